@@ -1,5 +1,6 @@
 using System.Buffers.Text;
 using System.Runtime.CompilerServices;
+using Actors.Api.Repeats;
 
 namespace Actors.Api.Notifications;
 
@@ -8,6 +9,7 @@ internal sealed class NotificationService(
     IGrainFactory grains,
     DeliveryStore deliveries,
     PushHistory history,
+    MessageSchedule schedule,
     TopicStore topics,
     UserTokens tokens,
     IOptions<PushOptions> options,
@@ -51,43 +53,36 @@ internal sealed class NotificationService(
     /// </summary>
     /// <param name="key">The Idempotency-Key header, or an empty string.</param>
     /// <returns>The message id.</returns>
-    public async Task<string> SendAsync(Caller caller, NewNotification message, SendMessage command, string key)
-    {
-        var topic = message.TopicId is null ? null : await topics.FindAsync(message.TopicId, CancellationToken.None);
-        return await actions.RunRoutineAsync(
-            caller,
-            PushScopes.Send,
-            message switch
-            {
-                { Everyone: true } => "everyone",
-                { TopicId: { } topicId } => $"topic {topic?.Name ?? topicId}",
-                { Group: { } group } => $"group {group}",
-                _ => $"user {message.User}",
-            },
-            async () =>
-            {
-                if (RequestBodies.GetValidationError(message, services) is { } error)
-                {
-                    throw ProblemException.ForField(ProblemException.WholeBody, error);
-                }
+    public Task<string> SendAsync(Caller caller, NewNotification message, SendMessage command, string key) =>
+        WriteAsync(caller, message, async author =>
+        {
+            var id = message.Id ?? CreateMessageId(caller, key);
+            var status = await grains.GetMessageGrain(id).SendAsync(command with { Author = author });
+            return status is SendStatus.NotUnique ? throw new ProblemException(PushProblems.MessageIdInUse) : id;
+        });
 
-                if (message.TopicId is not null && topic is null)
-                {
-                    throw ProblemException.ForField("topicId", Translatable("There is no such topic."));
-                }
-
-                var id = message.Id ?? CreateMessageId(caller, key);
-                var author = caller.IsConsole ? new NotificationAuthor(caller.Id, caller.Name) : null;
-                var status = await grains.GetMessageGrain(id).SendAsync(command with { Author = author });
-                if (status is SendStatus.NotUnique)
-                {
-                    throw new ProblemException(PushProblems.MessageIdInUse);
-                }
-
-                return id;
-            }
-        );
-    }
+    /// <summary>Schedules a message for each date. A retry with the same key adds nothing.</summary>
+    /// <param name="dates">When each message is sent and when it expires, in order.</param>
+    /// <param name="extendedSeries">The series to add the dates to, or null for a new one.</param>
+    /// <returns>The ID of the series.</returns>
+    public Task<string> RepeatNotificationAsync(
+        Caller caller,
+        NewNotification message,
+        RepeatResult dates,
+        string? extendedSeries,
+        string key
+    ) => WriteAsync(caller, message, async author =>
+        {
+            var secret = CreateMessageId(caller, key);
+            var series = extendedSeries ?? PushHistory.GetMessageReference(secret);
+            var existing = extendedSeries is null
+                ? null
+                : await history.ListUpcomingAsync(series, new(Limit: 1), CancellationToken.None);
+            EnsureCanSchedule(dates, existing?.Total ?? 0);
+            var command = message.ToCommand() with { Author = author };
+            await schedule.AddDatesAsync(series, secret, command, dates.Times, CancellationToken.None);
+            return series;
+        });
 
     /// <summary>
     /// Returns a message's progress and one recipient's deliveries. <paramref name="id"/> is a message ID or a
@@ -115,6 +110,22 @@ internal sealed class NotificationService(
 
     public Task<ListedGroup> ReplaceGroupAsync(Caller caller, string group, GroupMembersRequest users) =>
         ChangeGroupAsync(caller, group, users, grain => grain.ReplaceMembersAsync(users.DistinctUsers));
+
+    /// <summary>
+    /// Empties a group and ends its scheduled messages. Merely emptying it keeps them, because a portal may refill it.
+    /// </summary>
+    public Task DeleteGroupAsync(Caller caller, string group) =>
+        ChangeGroupAsync(
+            caller,
+            group,
+            new([]),
+            async grain =>
+            {
+                await schedule.EndForGroupAsync(group, CancellationToken.None);
+                await grain.ReplaceMembersAsync([]);
+            },
+            nameof(ReplaceGroupAsync)
+        );
 
     public Task<ListedGroup> AddToGroupAsync(Caller caller, string group, GroupMembersRequest users) =>
         ChangeGroupAsync(caller, group, users, grain => grain.AddMembersAsync(users.DistinctUsers));
@@ -166,6 +177,64 @@ internal sealed class NotificationService(
 
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{caller.Id}\n{key}"));
         return Base64Url.EncodeToString(hash.AsSpan(0, MessageIdBytes));
+    }
+
+    private void EnsureCanSchedule(RepeatResult dates, int existingCount)
+    {
+        if (dates.Problem is RepeatProblem.TooMany || existingCount + dates.Times.Length > MessageSchedule.MaxDates)
+        {
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("This series is too long. Choose an earlier last day, and extend it later.")
+            );
+        }
+
+        if (dates.Times.IsEmpty)
+        {
+            throw new ProblemException(Problem.Invalid, Translatable("No date matches these choices."));
+        }
+
+        if (dates.Times[0].From <= time.GetUtcNow())
+        {
+            throw new ProblemException(Problem.Invalid, Translatable("The first date is in the past."));
+        }
+    }
+
+    /// <summary>Authorizes, validates and audits the writing of a message.</summary>
+    private async Task<string> WriteAsync(
+        Caller caller,
+        NewNotification message,
+        Func<NotificationAuthor?, Task<string>> store,
+        [CallerMemberName] string action = ""
+    )
+    {
+        var topic = message.TopicId is null ? null : await topics.FindAsync(message.TopicId, CancellationToken.None);
+        return await actions.RunRoutineAsync(
+            caller,
+            PushScopes.Send,
+            message switch
+            {
+                { Everyone: true } => "everyone",
+                { TopicId: { } topicId } => $"topic {topic?.Name ?? topicId}",
+                { Group: { } group } => $"group {group}",
+                _ => $"user {message.User}",
+            },
+            async () =>
+            {
+                if (RequestBodies.GetValidationError(message, services) is { } error)
+                {
+                    throw ProblemException.ForField(ProblemException.WholeBody, error);
+                }
+
+                if (message.TopicId is not null && topic is null)
+                {
+                    throw ProblemException.ForField("topicId", Translatable("There is no such topic."));
+                }
+
+                return await store(caller.IsConsole ? new NotificationAuthor(caller.Id, caller.Name) : null);
+            },
+            action
+        );
     }
 
     /// <summary>Applies a change to a group and returns it with its new member count.</summary>

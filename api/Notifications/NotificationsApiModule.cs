@@ -31,6 +31,7 @@ public sealed class NotificationsApiModule : IApiModule
         services.AddSingleton(new CrossOriginFolder("/push/"));
         services.AddSingleton<PushHistoryService>();
         services.AddSingleton<MessageStopService>();
+        services.AddSingleton<MessageScheduleService>();
         services.AddSingleton<TopicService>();
         services.AddSingleton<TopicSubscriptionService>();
         services.AddSingleton<IStartPageSection, NewsSection>();

@@ -42,7 +42,8 @@ internal sealed partial class MessageGrain(
             new(Notified: 0, Last: null, IsDone: false),
             PushHistory.GetSearchKey(command.Content),
             command.Audience,
-            command.Author
+            command.Author,
+            command.Content.ValidTo
         );
         var stored = await messages.AddAsync(message, command.Users, CancellationToken.None);
         if (!stored.Fingerprint.AsSpan().SequenceEqual(command.Fingerprint.AsSpan()))
@@ -108,10 +109,19 @@ internal sealed partial class MessageGrain(
         );
     }
 
-    private async Task NotifyRecipientsAsync(StoredMessage message, CancellationToken cancellationToken)
+    private async Task NotifyRecipientsAsync(StoredMessage stored, CancellationToken cancellationToken)
     {
         try
         {
+            // Staff may have changed a scheduled message since it was read.
+            var message = stored.IsScheduled
+                ? await messages.TryStartAsync(Id, time.GetUtcNow(), CancellationToken.None)
+                : stored;
+            if (message is null)
+            {
+                return;
+            }
+
             if (DecodeOrSkip(message) is not { } content)
             {
                 await messages.SaveProgressAsync(Id, message.Progress with { IsDone = true }, CancellationToken.None);
@@ -176,9 +186,8 @@ internal sealed partial class MessageGrain(
     {
         var users = await ReadRecipientsAsync(message, progress);
         var isBulk = message.User is null;
-        var isAbandoned =
-            content.ValidTo <= time.GetUtcNow()
-            || (isBulk && await messages.IsStoppedAsync(Id, CancellationToken.None));
+        var isExpired = content.ValidTo <= time.GetUtcNow();
+        var isAbandoned = isExpired || (isBulk && await messages.IsStoppedAsync(Id, CancellationToken.None));
         if (!isAbandoned)
         {
             var created = message.Due > message.Created ? message.Due : message.Created;
@@ -208,7 +217,8 @@ internal sealed partial class MessageGrain(
 
         // A user ID is personal data, so store it only while the fan-out needs it to resume.
         var resumeAfter = isLast || message is { Group: null, Audience: null } ? null : users[^1];
-        var next = new MessageProgress(progress.Notified + (isAbandoned ? 0 : users.Length), resumeAfter, isLast);
+        var notified = progress.Notified + (isAbandoned ? 0 : users.Length);
+        var next = new MessageProgress(notified, resumeAfter, isLast, isExpired);
         await messages.SaveProgressAsync(Id, next, CancellationToken.None);
         return next;
     }

@@ -61,6 +61,7 @@ public sealed class NotificationsGrainModule : IGrainModule
             .AddSingleton(NotificationSecrets.UserTokenKeys)
             .AddSingleton(NotificationSecrets.VapidKey)
             .AddSingleton<MessageStore>()
+            .AddSingleton<MessageSchedule>()
             .AddSingleton<NotificationStore>()
             .AddSingleton<PushHistory>()
             .AddSingleton<DeliveryStore>()

@@ -6,6 +6,15 @@ namespace Actors.Api.StaffConsole.Notifications;
 /// </summary>
 internal static class NotificationLinks
 {
+    public const string UpcomingUrl = "/console/notifications/upcoming";
+
+    public static string GetSeriesUrl(string series) => UpcomingUrl + BuildQueryString("series", series);
+
+    public static string GetExtendUrl(string series) =>
+        $"/console/notifications/write{BuildQueryString("extend", series)}";
+
+    public static string GetCopyUrl(string reference) => $"/console/notifications/write?copy={reference}";
+
     public static string GetMessageUrl(string reference) => $"/console/notifications/messages/{reference}";
 
     public static string GetPersonUrl(string id) => $"/console/notifications/people/person{BuildQueryString("id", id)}";

@@ -8,6 +8,11 @@ internal static class NotificationsAuditPhrases
     public static IReadOnlyList<AuditPhrase> All { get; } =
     [
         new(Translatable("Wrote a notification"), "Send", "POST /api/notifications", "POST /api/notification/add"),
+        new(Translatable("Scheduled a series of notifications"), "RepeatNotification"),
+        new(Translatable("Edited a scheduled notification"), "EditNotification"),
+        new(Translatable("Skipped a scheduled notification"), "SkipNotification"),
+        new(Translatable("Restored a skipped notification"), "UnskipNotification"),
+        new(Translatable("Ended a series of notifications"), "EndNotificationSeries"),
         new(Translatable("Stopped a notification"), "StopNotification", "POST /api/push/messages/*/stop"),
         new(Translatable("Withdrew a notification"), "WithdrawNotification", "POST /api/push/messages/*/withdraw"),
         new(Translatable("Created a public topic"), "CreateTopic", "POST /api/push/topics"),
@@ -18,6 +23,9 @@ internal static class NotificationsAuditPhrases
             "ListMessages",
             "GetMessage",
             "ListReceived",
+            "ListUpcomingMessages",
+            "ListSeriesMessages",
+            "GET /api/push/upcoming",
             "GET /api/push/messages",
             "GET /api/push/messages/*",
             "GET /api/push/users/*/messages"

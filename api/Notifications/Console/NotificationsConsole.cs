@@ -1,5 +1,6 @@
 using Actors.Api.Notifications;
 using Actors.Api.StaffConsole.Components;
+using Actors.Api.StaffConsole.Home;
 
 namespace Actors.Api.StaffConsole.Notifications;
 
@@ -29,6 +30,7 @@ internal static class NotificationsConsole
                 PushScopes.Manage
             )
         );
+        services.AddSingleton<IHomeContributor, NotificationsHome>();
         services.AddSingleton(new SlotContent(ConsoleSlots.HomeDeliveries, typeof(PushQueueRow)));
     }
 }

@@ -121,6 +121,10 @@ public sealed record NewNotification(
         }
     }
 
+    /// <summary>Creates a message that has no recipients yet.</summary>
+    internal static NewNotification From(MessageText text) =>
+        new(text.Origin, text.Summary, text.Body, Url: text.Link, Urgency: text.IsUrgent ? "high" : null);
+
     internal SendMessage ToCommand()
     {
         var content = new NotificationContent(

@@ -48,6 +48,19 @@ internal static class PushHistoryEndpoints
             .WithSummary("Lists the messages of all senders, newest first. Sort by `created` or `summary`.");
         routes
             .MapGet(
+                "upcoming",
+                (
+                    Caller caller,
+                    PushHistoryService history,
+                    string? seriesId,
+                    [AsParameters] ListQuery query,
+                    CancellationToken cancellationToken
+                ) => history.ListUpcomingMessagesAsync(caller, seriesId, query, cancellationToken)
+            )
+            .WithName("listUpcomingPushMessages")
+            .WithSummary("Lists the scheduled messages and the future dates of repeated ones, earliest first.");
+        routes
+            .MapGet(
                 "messages/{reference}",
                 (Caller caller, PushHistoryService history, string reference, CancellationToken cancellationToken) =>
                     history.GetMessageAsync(caller, reference, cancellationToken)

@@ -16,6 +16,24 @@ internal sealed class PushHistoryService(
         CancellationToken cancellationToken
     ) => ReadPersonalAsync(caller, () => history.ListMessagesAsync(query, cancellationToken));
 
+    public Task<ListPage<ListedMessage>> ListUpcomingMessagesAsync(
+        Caller caller,
+        string? seriesId,
+        ListQuery query,
+        CancellationToken cancellationToken
+    ) => ReadPersonalAsync(caller, () =>
+        {
+            var series = seriesId is null ? null : Ids.EnsureValid(seriesId, nameof(seriesId));
+            return history.ListUpcomingAsync(series, query, cancellationToken);
+        });
+
+    public Task<ListPage<ListedMessage>> ListSeriesMessagesAsync(
+        Caller caller,
+        string series,
+        ListQuery query,
+        CancellationToken cancellationToken
+    ) => ReadPersonalAsync(caller, () => history.ListSeriesAsync(Ids.EnsureValid(series), query, cancellationToken));
+
     public async Task<MessageReport> GetMessageAsync(
         Caller caller,
         string reference,

@@ -1,10 +1,17 @@
+using Actors.Api.Repeats;
 using Actors.Api.Samples;
 using Actors.Api.StaffConsole.Notifications;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>A user with a simulated device, and a notification that is delivered to it.</summary>
-internal sealed class NotificationsSample(IGrainFactory grains, UserDataStore data) : IModuleSample
+/// <summary>A user with a simulated device, a notification that is delivered to it, and a weekly one.</summary>
+internal sealed class NotificationsSample(
+    IGrainFactory grains,
+    UserDataStore data,
+    MessageSchedule schedule,
+    PublicOptions publicOptions,
+    TimeProvider time
+) : IModuleSample
 {
     private const int TtlSeconds = 86_400;
     private const int MaxErasureBatches = 10;
@@ -47,9 +54,19 @@ internal sealed class NotificationsSample(IGrainFactory grains, UserDataStore da
             ValidTo: null
         );
         var id = GetMessage(samples);
-        await grains
-            .GetMessageGrain(id)
-            .SendAsync(new SendMessage([.. Encoding.UTF8.GetBytes(id)], content, user, Users: [], Group: null));
+        var message = new SendMessage([.. Encoding.UTF8.GetBytes(id)], content, user, Users: [], Group: null);
+        var reminder = content with { Summary = language.L("Sample: black bin tomorrow"), Body = "" };
+        await schedule.AddDatesAsync(
+            PushHistory.GetMessageReference(samples.DeriveId("series")),
+            id,
+            message with
+            {
+                Content = reminder,
+            },
+            ListReminderDates(),
+            CancellationToken.None
+        );
+        await grains.GetMessageGrain(id).SendAsync(message);
     }
 
     public async Task RemoveAsync(SampleSet samples)
@@ -94,4 +111,12 @@ internal sealed class NotificationsSample(IGrainFactory grains, UserDataStore da
     }
 
     private static string GetMessage(SampleSet samples) => samples.DeriveId("message");
+
+    private ImmutableArray<TimeWindow> ListReminderDates()
+    {
+        var zone = publicOptions.Zone;
+        var tomorrow = zone.ToLocalTime(time.GetUtcNow()).Date.AddDays(1);
+        var evening = new TimeWindow(zone.ToInstant(tomorrow.AddHours(18)), zone.ToInstant(tomorrow.AddDays(1)));
+        return new RepeatRule(evening, "FREQ=WEEKLY;COUNT=4").Generate(zone).Times;
+    }
 }

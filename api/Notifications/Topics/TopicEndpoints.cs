@@ -67,7 +67,7 @@ internal static class TopicEndpoints
         writes
             .MapDelete("topics/{topicId}", RemoveAsync)
             .WithName("removePushTopic")
-            .WithSummary("Removes a public topic. Its subscribers still receive messages to everyone.")
+            .WithSummary("Removes a topic and ends its scheduled messages. Subscribers still get those to everyone.")
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
 

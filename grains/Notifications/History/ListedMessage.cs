@@ -11,7 +11,7 @@ namespace Actors.Notifications;
 /// <param name="Told">The number of portal users who have it in their list, with or without a device.</param>
 /// <param name="Done">Whether all recipients have been processed. Deliveries can still be pending.</param>
 /// <param name="TopicId">The public topic that the message addresses, or null.</param>
-/// <param name="TopicName">That topic's name when the message was written.</param>
+/// <param name="TopicName">That topic's name when the message was sent.</param>
 /// <param name="Reached">The number of devices whose push service accepted the message.</param>
 /// <param name="Author">Who wrote it in the console. Null for other messages, and after the account is erased.</param>
 /// <param name="Link">
@@ -19,6 +19,12 @@ namespace Actors.Notifications;
 /// </param>
 /// <param name="Undelivered">The number of devices that the message will not reach.</param>
 /// <param name="Withdrawn">Whether staff took it off the subscription page, which stopping also does.</param>
+/// <param name="ValidTo">When the message expires, or null.</param>
+/// <param name="Expired">Whether it expired before all recipients were processed, as after an outage.</param>
+/// <param name="SeriesId">Shared by the dates of a repeated message. Their creation time is their due time.</param>
+/// <param name="Skipped">Whether it is a date of a series that was stopped before it was due.</param>
+/// <param name="Editable">Whether it was written in the console, and its time is still to come.</param>
+/// <param name="RunsOut">Whether it is the last date of a series that staff should now extend or let end.</param>
 public sealed record ListedMessage(
     string Reference,
     string Origin,
@@ -40,5 +46,11 @@ public sealed record ListedMessage(
     string? Author = null,
     string? Link = null,
     long Undelivered = 0,
-    bool Withdrawn = false
+    bool Withdrawn = false,
+    DateTimeOffset? ValidTo = null,
+    bool Expired = false,
+    string? SeriesId = null,
+    bool Skipped = false,
+    bool Editable = false,
+    bool RunsOut = false
 );

@@ -10,7 +10,7 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
 {
     private const string MessageColumns = """
         m.id, m.content, m.created, m.due, m.user_id, m.group_id, m.total, m.told, m.done, m.audience, m.stopped,
-        m.purged, m.topic_name, m.withdrawn,
+        m.purged, m.topic_name, m.withdrawn, m.series, m.started, m.expired, m.awaits_extension, m.author_id,
         coalesce((SELECT a.name FROM staff_account a WHERE a.id = m.author_id), m.author_name) AS author
         """;
     private const string MemberColumns = "group_id, user_id, added";
@@ -20,17 +20,42 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
     internal static string GetSearchKey(NotificationContent content) =>
         $"{NameKey.From(content.Summary)} {NameKey.From(content.Origin)}";
 
-    public async Task<ListPage<ListedMessage>> ListMessagesAsync(ListQuery query, CancellationToken cancellationToken)
+    /// <summary>Lists all messages, except the future dates of series.</summary>
+    public Task<ListPage<ListedMessage>> ListMessagesAsync(ListQuery query, CancellationToken cancellationToken) =>
+        PageMessagesAsync(
+            "(m.created <= @now OR m.series IS NULL)",
+            "m.created DESC, m.id DESC",
+            series: null,
+            query,
+            cancellationToken
+        );
+
+    /// <summary>Lists the scheduled messages and skipped dates, earliest first.</summary>
+    /// <param name="series">The only series to list, or null for all messages.</param>
+    public Task<ListPage<ListedMessage>> ListUpcomingAsync(
+        string? series,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
     {
-        var list = new ListSql(MessageColumns, "push_message m", "m.created DESC, m.id DESC")
-        {
-            NameSearchSql = "m.search_key",
-            TextSearchSql = "coalesce(m.user_id, m.group_id, '')",
-            Sorts = { ["created"] = "m.created", ["summary"] = "m.search_key" },
-        };
-        var page = await tables.PageAsync<MessageRow>(list, query, parameters: null, cancellationToken);
-        var reports = await ReadReportsAsync(page.Items, cancellationToken);
-        return page.Select(row => reports[row.Id].Message);
+        var where = MessageSchedule.IsUpcomingSql + (series is null ? "" : " AND m.series = @series");
+        return PageMessagesAsync(where, "m.due, m.topic_name, m.id", series, query, cancellationToken);
+    }
+
+    /// <summary>Lists the past and future dates of a series, latest first.</summary>
+    public Task<ListPage<ListedMessage>> ListSeriesAsync(
+        string series,
+        ListQuery query,
+        CancellationToken cancellationToken
+    ) => PageMessagesAsync("m.series = @series", "m.due DESC, m.id", series, query, cancellationToken);
+
+    /// <summary>Lists the last dates of the series that are about to run out, or have just done so.</summary>
+    public Task<ListPage<ListedMessage>> ListRunningOutAsync(ListQuery query, CancellationToken cancellationToken)
+    {
+        var notice = MessageSchedule.ExtensionNotice.Ticks;
+        var where =
+            $"m.series IS NOT NULL AND m.awaits_extension AND m.due BETWEEN @now - {notice} AND @now + {notice}";
+        return PageMessagesAsync(where, "m.due, m.id", series: null, query, cancellationToken);
     }
 
     public async Task<MessageReport?> FindMessageAsync(string reference, CancellationToken cancellationToken)
@@ -179,6 +204,27 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
             order
         );
 
+    private async Task<ListPage<ListedMessage>> PageMessagesAsync(
+        string where,
+        string order,
+        string? series,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var list = new ListSql(MessageColumns, "push_message m", order)
+        {
+            Where = where,
+            NameSearchSql = "m.search_key",
+            TextSearchSql = "coalesce(m.user_id, m.group_id, m.topic_name, '')",
+            Sorts = { ["created"] = "m.created", ["summary"] = "m.search_key" },
+        };
+        var parameters = new { series, now = time.GetUtcNow() };
+        var page = await tables.PageAsync<MessageRow>(list, query, parameters, cancellationToken);
+        var reports = await ReadReportsAsync(page.Items, cancellationToken);
+        return page.Select(row => reports[row.Id].Message);
+    }
+
     private async Task<ListPage<RecipientOutcome>> ListRecipientOutcomesAsync(
         ListSql list,
         ListQuery query,
@@ -266,6 +312,11 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         public required bool Stopped { get; init; }
         public required bool Withdrawn { get; init; }
         public required bool Purged { get; init; }
+        public required string? Series { get; init; }
+        public required bool Started { get; init; }
+        public required bool Expired { get; init; }
+        public required bool AwaitsExtension { get; init; }
+        public required string? AuthorId { get; init; }
 
         public MessageReport ToReport(StateCountRow[] counts, DateTimeOffset now)
         {
@@ -282,15 +333,17 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
                 _ => sent > 0 ? PushMessageStatus.Sent : PushMessageStatus.NotDelivered,
             };
             var undelivered = counts.Sum(count => count.Amount) - sent - waiting;
-            return new(ToMessage(status, sent, undelivered), sent, waiting, undelivered);
+            return new(ToMessage(status, sent, undelivered, now), sent, waiting, undelivered);
         }
 
-        private ListedMessage ToMessage(PushMessageStatus status, long reached, long undelivered)
+        private ListedMessage ToMessage(PushMessageStatus status, long reached, long undelivered, DateTimeOffset now)
         {
             var content = NotificationContentCodec.Decode(Content);
             // Hide the body of a message that delivers a print PIN. Anyone who sees the PIN could print the file.
             var body = ReservedUserIds.IsReserved(UserId) ? "" : content.Body;
-            var isLinkShared = Audience is not null || (Author is not null && GroupId is not null);
+            var isLinkShared = Audience is not null || (AuthorId is not null && GroupId is not null);
+            var isSkipped = Series is not null && Stopped && !Started;
+            var isEditable = Due > now && !Started && (Series is not null || (AuthorId is not null && !Done));
             return new(
                 GetMessageReference(Id),
                 content.Origin,
@@ -312,7 +365,13 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
                 Author,
                 isLinkShared ? content.Url : null,
                 undelivered,
-                Withdrawn || (Stopped && Audience is not null)
+                Withdrawn || (Stopped && Audience is not null && !isSkipped),
+                content.ValidTo,
+                Expired,
+                Series,
+                isSkipped,
+                isEditable,
+                AwaitsExtension && Due <= now + MessageSchedule.ExtensionNotice
             );
         }
     }

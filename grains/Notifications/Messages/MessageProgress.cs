@@ -8,4 +8,5 @@ namespace Actors.Notifications;
 /// The ID of the last recipient processed, after which a message to a group resumes. Null for other messages and for
 /// finished ones.
 /// </param>
-public sealed record MessageProgress(int Notified, string? Last, bool IsDone);
+/// <param name="IsExpired">Whether the expiry ended the work. Only <see cref="PushHistory"/> reads it back.</param>
+public sealed record MessageProgress(int Notified, string? Last, bool IsDone, bool IsExpired = false);

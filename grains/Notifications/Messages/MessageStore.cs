@@ -5,6 +5,10 @@ namespace Actors.Notifications;
 /// <summary>Stores messages, their recipients and how many of the recipients have been notified.</summary>
 public sealed class MessageStore(Tables tables)
 {
+    /// <summary>The name of a staff account is not copied, because it must disappear with the account.</summary>
+    internal const string AuthorNameSql =
+        "CASE WHEN NOT EXISTS (SELECT 1 FROM staff_account a WHERE a.id = @authorId) THEN @authorName END";
+
     /// <summary>
     /// The number of recipients in each row of <c>push_message_users</c>, where they are stored as a JSON array. One
     /// row per recipient would be too slow for a message with 100,000 recipients.
@@ -12,7 +16,7 @@ public sealed class MessageStore(Tables tables)
     private const int RecipientsPerRow = 1_000;
 
     private const string Columns =
-        "id, fingerprint, content, created, due, group_id, user_id, total, told, last, done, audience";
+        "id, fingerprint, content, created, due, group_id, user_id, total, told, last, done, audience, series";
 
     /// <summary>Adds a message and its list of recipients (empty for a group) in one transaction.</summary>
     /// <returns>The new message, or the existing message if the id is already in use.</returns>
@@ -29,10 +33,11 @@ public sealed class MessageStore(Tables tables)
         var stored = await tables.WriteAndSignalAsync<MessageRow>(
             [DeliveryStore.SignalName],
             $"""
-            INSERT INTO push_message ({Columns}, reference, search_key, topic_name, author_id, author_name)
+            INSERT INTO push_message ({Columns}, reference, search_key, valid_to, topic_name, author_id, author_name)
               VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Notified, @Last, @IsDone,
-                @Audience, @reference, @SearchKey, (SELECT t.name FROM push_topic t WHERE t.id = @Audience), @authorId,
-                CASE WHEN NOT EXISTS (SELECT 1 FROM staff_account a WHERE a.id = @authorId) THEN @authorName END)
+                @Audience, @Series, @reference, @SearchKey, @ValidTo,
+                (SELECT t.name FROM push_topic t WHERE t.id = @Audience), @authorId,
+                {AuthorNameSql})
               ON CONFLICT DO NOTHING;
             INSERT INTO push_message_users (message, chunk, users) SELECT @Id, chunk, users FROM {chunkRows}
               WHERE EXISTS (
@@ -55,6 +60,8 @@ public sealed class MessageStore(Tables tables)
                 message.Progress.IsDone,
                 message.SearchKey,
                 message.Audience,
+                message.Series,
+                message.ValidTo,
                 authorId = message.Author?.Id,
                 authorName = message.Author?.Name,
                 reference = PushHistory.GetMessageReference(message.Id),
@@ -72,6 +79,25 @@ public sealed class MessageStore(Tables tables)
             (MessageRow row) => row.ToMessage(),
             cancellationToken
         );
+
+    /// <summary>Closes a scheduled message to edits, and returns its final form.</summary>
+    /// <returns>Null if it has been postponed, skipped or deleted.</returns>
+    internal async Task<StoredMessage?> TryStartAsync(
+        string id,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await tables.WriteAsync<MessageRow>(
+            $"""
+            UPDATE push_message SET started = true WHERE id = @id AND NOT done AND due <= @now;
+            SELECT {Columns} FROM push_message WHERE id = @id AND started AND NOT done
+            """,
+            new { id, now },
+            cancellationToken
+        );
+        return rows.FirstOrDefault()?.ToMessage();
+    }
 
     /// <summary>Returns a batch of a message's recipients.</summary>
     /// <param name="from">The zero-based index of the first recipient.</param>
@@ -110,13 +136,17 @@ public sealed class MessageStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            "UPDATE push_message SET told = @Notified, last = @Last, done = @IsDone WHERE id = @id AND NOT done",
+            """
+            UPDATE push_message SET told = @Notified, last = @Last, done = @IsDone, expired = @IsExpired
+            WHERE id = @id AND NOT done
+            """,
             new
             {
                 id,
                 progress.Notified,
                 progress.Last,
                 progress.IsDone,
+                progress.IsExpired,
             },
             cancellationToken
         );
@@ -226,7 +256,8 @@ public sealed class MessageStore(Tables tables)
         int Told,
         string? Last,
         bool Done,
-        string? Audience
+        string? Audience,
+        string? Series
     )
     {
         public StoredMessage ToMessage() =>
@@ -240,7 +271,8 @@ public sealed class MessageStore(Tables tables)
                 UserId,
                 Total,
                 new MessageProgress(Told, Last, Done),
-                Audience: Audience
+                Audience: Audience,
+                Series: Series
             );
     }
 }

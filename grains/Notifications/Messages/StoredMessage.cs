@@ -13,6 +13,8 @@ namespace Actors.Notifications;
 /// </param>
 /// <param name="Audience">The ID of a public topic, <see cref="SendMessage.Everyone"/>, or null.</param>
 /// <param name="Author">Only <see cref="PushHistory"/> reads it back.</param>
+/// <param name="ValidTo">The expiry in the content, for queries. It is not read back.</param>
+/// <param name="Series">The series of a message that <see cref="MessageSchedule"/> added, or null.</param>
 public sealed record StoredMessage(
     string Id,
     ImmutableArray<byte> Fingerprint,
@@ -25,5 +27,10 @@ public sealed record StoredMessage(
     MessageProgress Progress,
     string SearchKey = "",
     string? Audience = null,
-    NotificationAuthor? Author = null
-);
+    NotificationAuthor? Author = null,
+    DateTimeOffset? ValidTo = null,
+    string? Series = null
+)
+{
+    public bool IsScheduled => Due > Created || Series is not null;
+}

@@ -3,7 +3,7 @@ using Actors.Privacy;
 namespace Actors.Notifications;
 
 /// <summary>
-/// Finds, exports and erases a message to several recipients whose text names a person. Its ID is the reference.
+/// Finds, exports and erases a message to several recipients whose text names a person.
 /// </summary>
 internal sealed class BulkMessageHandler(
     IGrainFactory grains,
@@ -12,6 +12,8 @@ internal sealed class BulkMessageHandler(
     TimeProvider time
 ) : IPersonalDataHandler
 {
+    private const int MessagesPerStep = 50;
+
     public string Kind => "notification-message";
 
     public LocalizableText Title { get; } = Translatable("Notification to several recipients");
@@ -25,8 +27,11 @@ internal sealed class BulkMessageHandler(
             var content = NotificationContentCodec.DecodeOrNull(message.Content);
             if (content is not null && match.IsMatch([content.Summary, content.Body]))
             {
-                var reference = PushHistory.GetMessageReference(message.Id);
-                found.Add(new(reference, content.Summary, [content.Origin, ColumnText.Truncate(content.Body)], []));
+                var id = message.GetRecordId();
+                if (!found.Exists(record => record.Id == id))
+                {
+                    found.Add(new(id, content.Summary, [content.Origin, ColumnText.Truncate(content.Body)], []));
+                }
             }
 
             if (found.Count > IPersonalDataHandler.MaxResults)
@@ -40,17 +45,8 @@ internal sealed class BulkMessageHandler(
 
     public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
     {
-        if (!id.All(char.IsAsciiHexDigit) || await store.FindAsync(id, cancellationToken) is not { } message)
-        {
-            return null;
-        }
-
-        PersonalDataField[] fields =
-        [
-            new("createdAt", Translatable("Date"), message.Created),
-            .. NotificationUserExport.DescribeContent(user: null, message.Content),
-        ];
-        return [new("message", Title, [fields])];
+        var dates = id.Any(char.IsControl) ? [] : await store.ListAsync(id, cancellationToken);
+        return dates.Count == 0 ? null : [new("message", Title, [.. dates.Select(Describe)])];
     }
 
     public Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken) =>
@@ -58,11 +54,31 @@ internal sealed class BulkMessageHandler(
 
     public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
     {
-        var queues = await messages.StopAsync(id, time.GetUtcNow(), cancellationToken);
+        var dates = await store.ListAsync(id, cancellationToken);
+        foreach (var date in dates.Take(MessagesPerStep))
+        {
+            if (!await TryEraseMessageAsync(date.Id, cancellationToken))
+            {
+                return false;
+            }
+        }
+
+        return dates.Count <= MessagesPerStep;
+    }
+
+    private static PersonalDataField[] Describe(BulkMessageRow message) =>
+        [
+            new("createdAt", Translatable("Date"), message.Created),
+            .. NotificationUserExport.DescribeContent(user: null, message.Content),
+        ];
+
+    private async Task<bool> TryEraseMessageAsync(string id, CancellationToken cancellationToken)
+    {
+        var queues = await messages.StopAsync(PushHistory.GetMessageReference(id), time.GetUtcNow(), cancellationToken);
         await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).ReloadAsync()));
 
         // Wait for the end of the fan-out, which could otherwise add notifications after the last batch.
-        var message = await store.FindAsync(id, cancellationToken);
-        return message is null || (message.Done && await store.DeleteBatchAsync(message.Id, cancellationToken));
+        var message = await messages.ReadAsync(id, cancellationToken);
+        return message is null || (message.Progress.IsDone && await store.DeleteBatchAsync(id, cancellationToken));
     }
 }

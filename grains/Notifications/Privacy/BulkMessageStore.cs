@@ -7,7 +7,7 @@ internal sealed class BulkMessageStore(Tables tables, MessageStore messages)
     private const int MaxSearchedMessages = 100_000;
 
     private const string SelectSql =
-        "SELECT id, created, content, done FROM push_message WHERE user_id IS NULL AND total <> 1";
+        "SELECT id, created, content, series FROM push_message WHERE user_id IS NULL AND total <> 1";
 
     public IAsyncEnumerable<BulkMessageRow> ReadNewestAsync(CancellationToken cancellationToken) =>
         KeysetPaging
@@ -21,12 +21,16 @@ internal sealed class BulkMessageStore(Tables tables, MessageStore messages)
             .SelectMany(page => page)
             .Take(MaxSearchedMessages);
 
-    public ValueTask<BulkMessageRow?> FindAsync(string reference, CancellationToken cancellationToken) =>
-        tables.FindAsync<BulkMessageRow>(
-            $"{SelectSql} AND reference = @reference",
-            new { reference },
+    /// <summary>Returns the messages that have this <see cref="BulkMessageRow.GetRecordId"/>, latest first.</summary>
+    public async Task<List<BulkMessageRow>> ListAsync(string recordId, CancellationToken cancellationToken)
+    {
+        var rows = await tables.ListAsync<BulkMessageRow>(
+            $"{SelectSql} AND (reference = @key OR series = @key)",
+            new { key = recordId.Split('-')[0] },
             cancellationToken
         );
+        return [.. rows.Where(row => row.GetRecordId() == recordId).OrderByDescending(row => row.Created)];
+    }
 
     /// <summary>Deletes a batch of a message's deliveries and notifications, and after the last one the message.</summary>
     /// <returns>Whether the message is deleted.</returns>
@@ -60,4 +64,14 @@ internal sealed class BulkMessageStore(Tables tables, MessageStore messages)
 }
 
 /// <summary>A message to several recipients.</summary>
-internal sealed record BulkMessageRow(string Id, DateTimeOffset Created, byte[] Content, bool Done);
+internal sealed record BulkMessageRow(string Id, DateTimeOffset Created, byte[] Content, string? Series)
+{
+    /// <summary>
+    /// Returns the message's reference. The dates of a series that have the same text instead share one ID, so that
+    /// they are found and erased together.
+    /// </summary>
+    public string GetRecordId() =>
+        Series is not null && NotificationContentCodec.DecodeOrNull(Content) is { } content
+            ? $"{Series}-{TextHash.ToHex($"{Series}\n{content.Summary}\n{content.Body}", bytes: 4)}"
+            : PushHistory.GetMessageReference(Id);
+}

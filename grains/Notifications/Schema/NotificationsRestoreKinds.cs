@@ -9,7 +9,7 @@ internal static class NotificationsRestoreKinds
 
     private static readonly ComparedTable s_users = ComparedTable.ForState(UserState.Name);
     private static readonly ComparedTable s_publicDevices = new("push_public_device", "id");
-    private static readonly ComparedTable s_messages = new("push_message", "id", "stopped, withdrawn");
+    private static readonly ComparedTable s_messages = new("push_message", "id", "stopped, withdrawn, done, edited_at");
 
     public static IReadOnlyList<RestoreKind> Withdrawals { get; } =
     [
@@ -57,18 +57,44 @@ internal static class NotificationsRestoreKinds
             """
             UPDATE push_message SET stopped = TRUE, done = TRUE
             WHERE NOT done AND id NOT IN (SELECT id FROM replaced.push_message)
+            """,
+            """
+            DELETE FROM push_message
+            WHERE series IS NOT NULL AND NOT started AND id NOT IN (SELECT id FROM replaced.push_message)
             """
         ) with
         {
             IsInferred = true,
         },
+        RestoreKind.FromSql(
+            "sent-messages",
+            Translatable("scheduled notifications that were already sent"),
+            s_messages,
+            """
+            UPDATE push_message SET done = TRUE, started = TRUE, purged = TRUE
+            WHERE NOT done AND NOT started AND (due > created OR series IS NOT NULL)
+              AND id IN (SELECT id FROM replaced.push_message WHERE done)
+            """
+        ),
     ];
 
     public static IReadOnlyList<RestoreKind> Losses { get; } =
     [
         RestoreKind.FromAdditions("push-messages", Translatable("notifications"), s_messages),
+        new("edited-messages", Translatable("changes to scheduled notifications"), [s_messages], CountEditsAsync),
         RestoreKind.FromAdditions("public-devices", Translatable("subscribed browsers"), s_publicDevices),
     ];
+
+    private static async Task<int> CountEditsAsync(RestoreComparison comparison)
+    {
+        var counts = await comparison.ListAsync<int>(
+            """
+            SELECT count(*) FROM push_message own JOIN replaced.push_message other ON other.id = own.id
+            WHERE NOT other.done AND (other.edited_at > coalesce(own.edited_at, 0) OR own.stopped > other.stopped)
+            """
+        );
+        return counts[0];
+    }
 
     private static async Task<int> KeepOptOutsAsync(RestoreComparison comparison)
     {

@@ -107,6 +107,7 @@ public sealed class PublicDeviceStore(Tables tables)
               SELECT m.id, m.due, m.created, t.id AS topic_id
               FROM push_message m LEFT JOIN push_topic t ON t.id = m.audience
               WHERE m.audience IS NOT NULL AND m.due > @since AND m.due <= @now AND NOT m.stopped AND NOT m.withdrawn
+                AND (m.valid_to IS NULL OR m.valid_to > @now)
                 AND (m.audience = '{SendMessage.Everyone}'
                   OR t.id IN (SELECT topic_id FROM push_topic_device WHERE device = @id))
               ORDER BY m.due DESC, m.created DESC LIMIT {MaxSearchedNews}

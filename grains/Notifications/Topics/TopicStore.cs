@@ -8,7 +8,7 @@ public sealed partial class TopicStore(Tables tables)
     /// <summary>All topics are shown on one page. The limit also bounds the rows of each device.</summary>
     public const int MaxTopics = 50;
 
-    private const int AdvisoryLockId = 99;
+    internal const int AdvisoryLockId = 99;
 
     private const string SelectCountedSql = """
         SELECT id, name, (SELECT count(*) FROM push_topic_device WHERE topic_id = t.id) AS devices FROM push_topic t
@@ -34,21 +34,34 @@ public sealed partial class TopicStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Renames a topic, also in the messages that are still to be sent.</summary>
     /// <returns>False if the name is taken or the topic does not exist.</returns>
     public Task<bool> TryRenameAsync(PublicTopic topic, CancellationToken cancellationToken) =>
         TryWriteAsync(
             """
             UPDATE push_topic SET name = @Name, name_key = @key
-            WHERE id = @Id AND NOT EXISTS (SELECT 1 FROM push_topic t WHERE t.name_key = @key AND t.id <> @Id)
+            WHERE id = @Id AND NOT EXISTS (SELECT 1 FROM push_topic t WHERE t.name_key = @key AND t.id <> @Id);
+            UPDATE push_message SET topic_name = @Name
+            WHERE audience = @Id AND NOT started AND (series IS NOT NULL OR (NOT done AND due > created))
+              AND EXISTS (SELECT 1 FROM push_topic t WHERE t.id = @Id AND t.name = @Name)
             """,
             topic,
             cancellationToken
         );
 
-    /// <summary>Deletes a topic. Subscriptions that a crash leaves are ignored, and go with their devices.</summary>
+    /// <summary>Deletes a topic, and ends its scheduled messages in the same transaction.</summary>
+    /// <remarks>Subscriptions that a crash leaves are ignored, and go with their devices.</remarks>
     public async Task DeleteAsync(string id, CancellationToken cancellationToken)
     {
-        await tables.WriteAsync("DELETE FROM push_topic WHERE id = @id", new { id }, cancellationToken);
+        await tables.WriteAsync(
+            $"""
+            {tables.AdvisoryLockSql(AdvisoryLockId)}
+            DELETE FROM push_topic WHERE id = @id;
+            {MessageSchedule.BuildEndSql("audience = @id")}
+            """,
+            new { id },
+            cancellationToken
+        );
         await Tables.DeleteInBatchesAsync(limit =>
             tables.WriteAsync(
                 """

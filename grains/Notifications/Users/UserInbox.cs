@@ -38,7 +38,9 @@ internal sealed class UserInbox(
             DeliveryPlan.CreateDeviceSnapshots(state.State.Devices, plan),
             replacementKey
         );
-        if (await notifications.AddAsync(notification, plan, CancellationToken.None))
+        var isAdded = await notifications.AddAsync(notification, plan, CancellationToken.None);
+        var isExpired = command.Content.ValidTo <= time.GetUtcNow();
+        if (isAdded && !isExpired)
         {
             await NotifyOpenPagesAsync(
                 new NotificationPush(

@@ -104,7 +104,7 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task Message_WithAScheduledTime_WaitsForIt_AndRefusesAPastOne()
+    public async Task Message_WithAScheduledTime_WaitsForIt_RefusesAPastOne_AndCanBeEdited()
     {
         await using var page = await host.OpenPageAsync("/console/notifications/write?group=growers");
         await page.FillAsync("Title", "Bay reopens");
@@ -121,6 +121,82 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
 
         Assert.StartsWith("Scheduled for", page.GetDefinitionValue("Status"), StringComparison.Ordinal);
         Assert.Contains("8:30", page.GetDefinitionValue("Scheduled time"), StringComparison.Ordinal);
+
+        await using var colleague = await host.OpenPageAsync(page.Path);
+        await colleague.ClickAsync("Edit");
+        await page.ClickAsync("Edit");
+        await page.FillAsync("Relevant until", "2099-07-14T11:45");
+        await page.SubmitAsync();
+        Assert.Contains("11:45", page.GetDefinitionValue("Relevant until"), StringComparison.Ordinal);
+        await colleague.SubmitExpectingErrorAsync("This was changed while you were editing it");
+    }
+
+    [Fact]
+    public async Task Series_ToAGroup_IsBoundedAndExtendedInItsRhythm_AndEndsWithTheGroup()
+    {
+        await host.PutAsync("/api/groups/rowers/members", new { users = new[] { "ines" } });
+        await using var page = await host.OpenPageAsync("/console/notifications/write?group=rowers");
+        await page.FillAsync("Title", "Training");
+        await page.SetCheckboxAsync("Repeat this message");
+        await page.FillAsync("Send at", "18:00");
+        await page.SelectAsync("Repeat", "Every day");
+        await SetDaysAsync("2001-01-05", "2001-01-06");
+        await page.SubmitExpectingErrorAsync("The first date is in the past.");
+        await SetDaysAsync("2099-01-05", "2100-06-01");
+        await page.SubmitExpectingErrorAsync("This series is too long.");
+        await page.SelectAsync("Repeat", "Every two weeks");
+        await SetDaysAsync("2099-01-05", "2099-03-02");
+        await page.SubmitAsync();
+
+        var dates = await host.ListItemsAsync("/api/push/upcoming?search=rowers");
+        await using var date = await host.OpenPageAsync($"/console/notifications/messages/{dates[2]["reference"]}");
+        await date.ClickAsync("Edit");
+        await date.FillAsync("Scheduled time", "2099-02-03T18:00");
+        await date.SubmitAsync();
+        await date.ClickAsync("Extend the series");
+        Assert.Equal("2099-03-16", date.FindField("First day").GetAttribute("value"));
+        await date.FillAsync("Last day", "2099-03-30");
+        await date.SubmitAsync();
+
+        await using var groups = await host.OpenPageAsync("/console/notifications/groups");
+        await groups.ClickAsync("rowers");
+        await groups.ClickAsync("Delete");
+        await groups.WaitUntilAsync(() => groups.ShowsText("7 scheduled messages will not be sent"));
+        await groups.SubmitAsync();
+        Assert.Empty(await host.ListItemsAsync("/api/push/upcoming?search=rowers"));
+
+        async Task SetDaysAsync(string first, string last)
+        {
+            await page.FillAsync("First day", first);
+            await page.FillAsync("Last day", last);
+        }
+    }
+
+    [Fact]
+    public async Task Series_ThatRunsOut_NeedsAttentionUntilStaffLetItEnd()
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        var lastYear = new MessageSchedule(
+            host.Factory.Services.GetRequiredService<Tables>(),
+            new FakeTimeProvider(now.AddYears(-1))
+        );
+        var message = new Actors.Api.Notifications.NewNotification("town", "Market day", Everyone: true).ToCommand();
+        await lastYear.AddDatesAsync(
+            "market",
+            "key",
+            message,
+            [new(now.AddDays(3), now.AddDays(4))],
+            TestContext.Current.CancellationToken
+        );
+        await using var page = await host.OpenPageAsync("/console");
+        await page.RefreshUntilAsync(() => page.ShowsText("Market day"));
+
+        await page.ClickAsync("Review the series");
+        await page.ClickAsync("Do not extend");
+
+        await using var home = await host.OpenPageAsync("/console");
+        Assert.False(home.ShowsText("Market day"));
+        Assert.Single(await host.ListItemsAsync("/api/push/upcoming?seriesId=market"));
     }
 
     [Fact]

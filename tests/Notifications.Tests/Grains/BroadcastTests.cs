@@ -5,6 +5,54 @@ public sealed class BroadcastTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task Series_AfterAnOutage_SendsOnlyTheDateThatIsStillRelevant_AlsoToANewMember()
+    {
+        await using var world = await NotificationWorld.StartAsync();
+        var subscription = new PushSubscription($"{NotificationWorld.PushServiceUrl}/public", [4], [1], Expires: null);
+        await world
+            .Cluster.Services.GetRequiredService<PublicDeviceStore>()
+            .TrySaveAsync(subscription, [], networkGroup: 0, world.Now, Cancellation);
+        var content = NotificationContentCodec.Decode(
+            """{"origin":"town","summary":"Bin","body":"","ttl":86400}"""u8.ToArray()
+        );
+        TimeWindow[] dates =
+        [
+            new(world.Now.AddHours(1), world.Now.AddHours(2)),
+            new(world.Now.AddHours(3), world.Now.AddHours(9)),
+        ];
+        var schedule = world.Cluster.Services.GetRequiredService<MessageSchedule>();
+        await schedule.AddDatesAsync(
+            "all",
+            "a",
+            new([1], content, User: null, [], Group: null, SendMessage.Everyone),
+            dates,
+            Cancellation
+        );
+        await schedule.AddDatesAsync("group", "b", new([1], content, User: null, [], "north"), dates, Cancellation);
+        world.Cluster.Clock.Advance(TimeSpan.FromSeconds(1));
+        await world.SubscribeNewDeviceAsync("ada");
+        await world.Cluster.Grains.GetGroupGrain("north").AddMembersAsync(["ada"]);
+
+        await world.Cluster.StopAsync();
+        world.Cluster.Clock.Advance(TimeSpan.FromHours(4));
+        await world.Cluster.StartAgainAsync();
+
+        var history = world.Cluster.Services.GetRequiredService<PushHistory>();
+        await world.AdvanceUntilAsync(
+            async () => (await ListAsync()).All(date => date.Status is not PushMessageStatus.Sending),
+            TimeSpan.FromMilliseconds(200)
+        );
+        Assert.Equal(
+            [(false, 1L), (false, 2L), (true, 0L), (true, 0L)],
+            (await ListAsync()).Select(date => (date.Expired, date.Reached)).Order()
+        );
+        Assert.Equal(3, world.Sender.AcceptedTitles.Count);
+
+        async Task<IReadOnlyList<ListedMessage>> ListAsync() =>
+            (await history.ListMessagesAsync(new(), Cancellation)).Items;
+    }
+
+    [Fact]
     public async Task Broadcast_WhileItsRequestsHang_IsOvertakenByOtherMessagesAndCanBeStopped()
     {
         const int PublicDevices = 600;

@@ -21,10 +21,29 @@ public sealed class NotificationPrivacyTests
         await grains.GetMessageGrain("a").SendAsync(new([1], content, User: null, [], Group: null, Audience: "topic"));
         await grains.GetMessageGrain("b").SendAsync(new([1], content, User: null, [], Group: "parents"));
         await grains.GetMessageGrain("c").SendAsync(new([1], content, User: null, ["ada", "lin"], Group: null));
+        var schedule = world.Cluster.Services.GetRequiredService<MessageSchedule>();
+        var repeated = new SendMessage([1], content, User: null, [], Group: "parents");
+        TimeWindow[] dates =
+        [
+            .. Enumerable
+                .Range(1, 60)
+                .Select(day => new TimeWindow(world.Now.AddDays(day), world.Now.AddDays(day + 1))),
+        ];
+        await schedule.AddDatesAsync("series", "named", repeated, dates[1..], Cancellation);
+        await schedule.AddDatesAsync(
+            "series",
+            "other",
+            repeated with
+            {
+                Content = content with { Body = "" },
+            },
+            dates[..1],
+            Cancellation
+        );
 
         var found = await handler.FindAsync(new("Maisie Cole"), Cancellation);
 
-        Assert.Equal(3, found.Count);
+        Assert.Equal(4, found.Count);
         foreach (var record in found)
         {
             Assert.NotNull(await handler.ExportAsync(record.Id, Cancellation));
@@ -32,6 +51,7 @@ public sealed class NotificationPrivacyTests
         }
 
         Assert.Empty(await handler.FindAsync(new("Maisie Cole"), Cancellation));
+        Assert.Single(await handler.FindAsync(new("Capsized"), Cancellation));
     }
 
     [Fact]

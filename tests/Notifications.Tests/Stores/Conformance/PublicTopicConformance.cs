@@ -202,7 +202,7 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
         var found = Assert.Single(await store.ReadNewestAsync(Cancellation).ToListAsync(Cancellation));
         Assert.True(await store.DeleteBatchAsync(found.Id, Cancellation));
 
-        Assert.Null(await store.FindAsync(PushHistory.GetMessageReference("m"), Cancellation));
+        Assert.Empty(await store.ListAsync(PushHistory.GetMessageReference("m"), Cancellation));
         Assert.Empty(await Deliveries.CountByStateAsync("m", Cancellation));
     }
 

@@ -26,6 +26,7 @@ internal sealed class NotificationsFacts : ModuleFacts
             push.send push.manage     GET    /api/push/topics/{topicId}
             push.send                 PUT    /api/push/topics/{topicId}
             console.read              GET    /api/push/services
+            push.manage               GET    /api/push/upcoming
             push.manage               GET    /api/push/users
             push.manage               GET    /api/push/users/{id}
             push.manage               GET    /api/push/users/{id}/messages
@@ -39,6 +40,7 @@ internal sealed class NotificationsFacts : ModuleFacts
             push.manage               GET    /console/notifications/people
             push.manage               GET    /console/notifications/people/person
             push.manage               GET    /console/notifications/topics
+            push.manage               GET    /console/notifications/upcoming
             console.read              GET    /console/notifications/services
             push.manage+push.send     GET    /console/notifications/write
             anyone                    GET    /sample/device/{key}

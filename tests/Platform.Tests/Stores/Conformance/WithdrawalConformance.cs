@@ -39,6 +39,7 @@ public abstract class WithdrawalConformance : IDisposable
 
         Assert.Equal(ReplacedData.Continued, report.Replaced);
         Assert.Empty(report.Incomplete);
+        Assert.Equal(1, report.Lost["edited-messages"]);
         var kinds = PlatformRestoreKinds.ListWithdrawals(SiloModules.All.GetSchemas());
         Assert.Empty(kinds.Select(kind => kind.Name).Except(report.Kept.Keys));
         await AssertWithdrawnAsync(after);
@@ -270,7 +271,11 @@ public abstract class WithdrawalConformance : IDisposable
         Assert.Equal(["b"], await sample.ListAsync("SELECT device FROM push_subscriber"));
         Assert.Equal(["stays"], await sample.ListAsync("SELECT id FROM push_public_device"));
         Assert.Equal(["bob"], await sample.ListAsync("SELECT user_id FROM push_group_member"));
-        Assert.Empty(await sample.ListAsync("SELECT id FROM push_message WHERE NOT stopped OR NOT done"));
+        Assert.Equal(["edited"], await sample.ListAsync("SELECT id FROM push_message WHERE NOT done"));
+        Assert.Equal(
+            ["deleted", "stopped"],
+            await sample.ListAsync("SELECT id FROM push_message WHERE stopped ORDER BY id")
+        );
 
         foreach (var key in (string[])["1-1", "1-2"])
         {

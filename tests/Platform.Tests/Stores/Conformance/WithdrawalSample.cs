@@ -98,6 +98,9 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             INSERT INTO push_group_member (group_id, user_id, added) VALUES ('g', 'ada', 0), ('g', 'bob', 0);
             INSERT INTO push_message (id, fingerprint, content, created, due, total, told, done)
             VALUES ('stopped', @bytes, @bytes, 0, 0, 0, 0, FALSE), ('deleted', @bytes, @bytes, 0, 0, 0, 0, FALSE);
+            INSERT INTO push_message (id, fingerprint, content, created, due, total, told, done, series)
+            VALUES ('sent', @bytes, @bytes, 1, 1, 0, 0, FALSE, 's'), ('edited', @bytes, @bytes, 2, 2, 0, 0, FALSE, 's'),
+              ('ended', @bytes, @bytes, 3, 3, 0, 0, FALSE, 's');
             INSERT INTO permit_source (name, address, procedure_number, token, mapping) VALUES ('s', 'a', 1, 't', '');
             INSERT INTO print_member (id, surname) VALUES (1, 'GONE'), (2, 'BLOCKED');
             INSERT INTO print_printer (id, member, surname, language, mail, created_at)
@@ -176,7 +179,9 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             DELETE FROM push_public_device WHERE id = 'gone';
             DELETE FROM push_group_member WHERE user_id = 'ada';
             UPDATE push_message SET stopped = TRUE WHERE id = 'stopped';
-            DELETE FROM push_message WHERE id = 'deleted';
+            DELETE FROM push_message WHERE id IN ('deleted', 'ended');
+            UPDATE push_message SET started = TRUE, done = TRUE WHERE id = 'sent';
+            UPDATE push_message SET edited_at = 1 WHERE id = 'edited';
             UPDATE permit_case SET withdrawn = TRUE WHERE key = '1-1';
             DELETE FROM permit WHERE key = '1-2';
             UPDATE permit_source SET address = NULL, procedure_number = NULL, token = NULL;

@@ -1,0 +1,21 @@
+using Actors.Api.Notifications;
+using Actors.Api.StaffConsole.Home;
+
+namespace Actors.Api.StaffConsole.Notifications;
+
+/// <summary>Supplies the notifications' part of the home page.</summary>
+internal sealed class NotificationsHome(PushHistory history, PublicOptions publicOptions) : IHomeContributor
+{
+    public ProductModule Product => NotificationsGrainModule.Product;
+
+    public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        if (!caller.HasScope(PushScopes.Manage) || !caller.HasScope(PushScopes.Send))
+        {
+            return null;
+        }
+
+        var lastDates = await history.ListRunningOutAsync(new(Limit: Today.MaxRows), cancellationToken);
+        return new NotificationsToday(lastDates.Items, publicOptions.Zone);
+    }
+}
