@@ -41,7 +41,7 @@ public sealed record ImportField(string Name, LocalizableText Label, string Head
     /// Returns the headers that are recognised as this field, best match first: <see cref="Headers"/>, and then the
     /// label and the export header in every language.
     /// </summary>
-    internal IEnumerable<string> GetKnownHeaders()
+    public IEnumerable<string> GetKnownHeaders()
     {
         LocalizableText[] labels = [Label, ExportHeader ?? Label];
         var translations = labels.SelectMany(label => Languages.All.Select(language => language.Translate(label)));

@@ -1,4 +1,4 @@
-using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 
 namespace Actors.Importing;
@@ -17,7 +17,8 @@ public sealed partial record ImportTable(
     private const int MinPartlyShownSecretLength = 12;
     private const int ShownSecretCharacters = 3;
 
-    private static readonly ConcurrentDictionary<ImportField, string[]> s_normalizedHeaders = new();
+    /// <summary>The keys are weak, because the fields that users name are created for each import.</summary>
+    private static readonly ConditionalWeakTable<ImportField, string[]> s_normalizedHeaders = [];
 
     public static ImportProblem NumberRounded { get; } =
         new("number_rounded", Translatable("A spreadsheet has rounded the number. Import the original file."));

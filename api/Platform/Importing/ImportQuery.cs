@@ -16,7 +16,7 @@ public sealed class ImportQuery
     public string? Columns { get; set; }
 
     /// <summary>
-    /// For attendee imports, the numbers of the extra columns to store as metadata, such as <c>5,6</c>.
+    /// For attendees and permits, the numbers of the extra columns to store, such as <c>5,6</c>.
     /// </summary>
     public string? Keep { get; set; }
 
