@@ -7,10 +7,17 @@ internal static class PermitScopes
     public const string Write = "permits.write";
     public const string Admin = "permits.admin";
 
+    /// <summary>Finds one permit at a time in the console. It allows no list, export or change.</summary>
+    public const string Lookup = "permits.lookup";
+
     public static ModuleAccess Access { get; } =
         new()
         {
-            Scopes = [Read, Write, Admin],
-            Roles = [new("permits", Translatable("Handles permits"), Read, Write, Admin)],
+            Scopes = [Read, Write, Admin, Lookup],
+            Roles =
+            [
+                new("permits", Translatable("Handles permits"), Read, Write, Admin),
+                new("warden", Translatable("Only looks up permits, as a warden"), Lookup),
+            ],
         };
 }

@@ -25,6 +25,8 @@ public sealed class PermitsApiModule : IApiModule
         services.AddSingleton<PermitRegisterService>();
         services.AddSingleton<PermitImportService>();
         services.AddSingleton<PermitHandoutPdf>();
+        services.AddSingleton<PermitOfficeService>();
+        services.AddSingleton<WardenService>();
         services.AddSingleton<PermitAlertService>();
         services.AddSingleton<PermitReportService>();
         services.AddSingleton<PermitScheduleService>();
@@ -57,6 +59,7 @@ public sealed class PermitsApiModule : IApiModule
         routes.MapPermitImport();
         routes.MapDossiers();
         routes.MapDossierSource();
+        routes.MapOfficeDetails();
         routes.MapAlerts();
         routes.MapReports();
         routes.MapSchedules();

@@ -27,6 +27,7 @@ internal static class ValidityCheckEndpoint
     private static async Task<IResult> CheckAsync(
         HttpContext http,
         PermitStore permits,
+        PublicDetails details,
         GuessLimiter limiter,
         WorkCalendar calendar,
         PermitInstruments instruments,
@@ -64,7 +65,14 @@ internal static class ValidityCheckEndpoint
         var lookup = new PermitLookup(now, guess.Value?.Number ?? number ?? 0, isValid, client.Key);
         await permits.AddLookupAsync(lookup, http.RequestAborted);
         instruments.ValidityCheckCounter.Increment(isValid ? "Valid" : "Invalid");
-        return Results.Ok(isValid ? PermitCheckResponse.From(guess.Value!) : PermitCheckResponse.Invalid);
+        if (!isValid)
+        {
+            return Results.Ok(PermitCheckResponse.Invalid);
+        }
+
+        var valid = guess.Value!;
+        var fields = valid.Fields.AddRange(await details.ListAsync(valid.Key, http.RequestAborted));
+        return Results.Ok(PermitCheckResponse.From(valid with { Fields = fields }));
     }
 
     /// <remarks>All spellings of an identifier have the same key, so they share one limit on guesses.</remarks>

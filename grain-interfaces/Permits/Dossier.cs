@@ -128,6 +128,10 @@ public sealed record Dossier
     [Id(26)]
     public string? Reference { get; init; }
 
+    /// <summary>The values of the office's own details, or null.</summary>
+    [Id(30)]
+    public PermitDetails? Details { get; init; }
+
     /// <summary>The secret that the public check accepts for a permit entered without a birth date, or null.</summary>
     [Id(27)]
     public string? CheckCode { get; init; }

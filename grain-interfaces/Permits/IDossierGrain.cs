@@ -96,6 +96,10 @@ public interface IDossierGrain : IGrainWithStringKey
     [Alias("set-withdrawn"), Idempotent]
     Task SetWithdrawnAsync(bool isWithdrawn);
 
+    /// <summary>Deletes the value of one of the office's own details, also from what an undo would restore.</summary>
+    [Alias("remove-detail"), Idempotent]
+    Task RemoveDetailAsync(string id);
+
     /// <summary>Deletes the permit if the import created it, or restores the values that the import replaced.</summary>
     /// <returns>False if the permit's current values do not come from this import.</returns>
     [Alias("undo-import"), Idempotent]

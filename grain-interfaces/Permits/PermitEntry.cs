@@ -17,4 +17,9 @@ public sealed record PermitEntry(
     string? Purpose = null,
     string? Siret = null,
     string? Reference = null
-);
+)
+{
+    /// <summary>The values of the office's own details, or null.</summary>
+    [Id(30)]
+    public PermitDetails? Details { get; init; }
+}

@@ -107,6 +107,8 @@ internal sealed partial class DossierGrain(
         await SyncCertificateAsync();
     }
 
+    public async Task RemoveDetailAsync(string id) => await ChangeAsync(old => old.WithoutDetail(id));
+
     public async Task<bool> UndoImportAsync(Guid importId)
     {
         if (_dossier is not { Imports: [.. var earlier, var last] } stored || last.ImportId != importId)

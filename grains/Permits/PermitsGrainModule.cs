@@ -66,6 +66,8 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<AlertStore>()
             .AddSingleton<PermitStore>()
             .AddSingleton<PermitRegister>()
+            .AddSingleton<OfficeDetailStore>()
+            .AddSingleton<PublicDetails>()
             .AddSingleton<PermitNumbers>()
             .AddSingleton(PermitNumbers.KeySetting)
             .AddSingleton<ReportStore>()

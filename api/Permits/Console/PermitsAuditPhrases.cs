@@ -15,6 +15,13 @@ internal static class PermitsAuditPhrases
             "GET /api/permits/*",
             "GET /api/permits/*/handout.pdf"
         ),
+        new(Translatable("Looked up permits"), "LookUpPermit"),
+        new(Translatable("Saved an extra detail for permits"), "SavePermitDetail", "PUT /api/permits/details/*"),
+        new(
+            Translatable("Deleted an extra detail from all permits"),
+            "DeletePermitDetail",
+            "DELETE /api/permits/details/*"
+        ),
         new(Translatable("Exported permits"), "ExportPermits", "GET /api/permits.xlsx"),
         new(Translatable("Ran a public check that found no valid permit"), "guess permits"),
         new(Translatable("Entered a permit"), "EnterPermit", "POST /api/permits"),

@@ -26,8 +26,10 @@ internal static class PermitsConsole
                 Translatable("Permits"),
                 Icons.Named("id-card"),
                 PermitsGrainModule.Product,
-                "permits",
-                PermitScopes.Read
+                [
+                    new("permits", PermitScopes.Read, Translatable("Permits")),
+                    new("permits/lookup", PermitScopes.Lookup, Translatable("Look up a permit")),
+                ]
             )
         );
         services.AddSingleton<IHomeContributor, PermitsHome>();

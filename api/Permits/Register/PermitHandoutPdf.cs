@@ -14,7 +14,7 @@ internal sealed class PermitHandoutPdf(FontLibrary fonts, OrganisationProvider o
     private const double LineSpacing = 1.3;
     private const int MaxLines = 4;
 
-    public byte[] Write(PermitResponse permit, Language language)
+    public byte[] Write(PermitResponse permit, IReadOnlyList<DossierField> publicDetails, Language language)
     {
         var organisation = organisations.Current;
         var title = language.L("How to check this permit");
@@ -44,6 +44,12 @@ internal sealed class PermitHandoutPdf(FontLibrary fonts, OrganisationProvider o
         {
             Draw(language.L("Reference"), plain, gap: 0);
             Draw(PermitReferences.GetNumber(permit.Reference), strong, Gap);
+        }
+
+        if (publicDetails.Count > 0)
+        {
+            // A single paragraph leaves room for the QR code, however many details there are.
+            Draw(string.Join(" · ", publicDetails.Select(detail => $"{detail.Label} {detail.Value}")), strong, Gap);
         }
 
         var address = permit.CheckUrl.Split('#')[0];

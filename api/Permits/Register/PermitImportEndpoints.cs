@@ -37,7 +37,8 @@ internal static class PermitImportEndpoints
         bool preview = false
     )
     {
-        var table = await ImportEndpoints.ReadTableAsync(http, query, PermitColumns.All);
+        var fields = await imports.ListFieldsAsync(caller, http.RequestAborted);
+        var table = await ImportEndpoints.ReadTableAsync(http, query, fields);
         var result = preview
             ? await imports.PreviewAsync(caller, table, http.RequestAborted)
             : await imports.ImportPermitsAsync(caller, table, progress: null);

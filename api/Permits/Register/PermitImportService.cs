@@ -9,12 +9,21 @@ internal sealed class PermitImportService(
     PermitRegister register,
     PermitNumbers permitNumbers,
     WorkCalendar calendar,
+    OfficeDetailStore officeDetails,
     ImportMemory memory,
     StaffActions actions,
     TimeProvider time
 )
 {
     public static ImportTarget Target { get; } = new("permits");
+
+    /// <summary>Returns the standard fields, and one for each of the office's own details.</summary>
+    public async Task<IReadOnlyList<ImportField>> ListFieldsAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        actions.Authorize(caller, PermitScopes.Write);
+        var details = await officeDetails.ListAsync(cancellationToken);
+        return [.. PermitColumns.All, .. details.Select(DetailColumns.ToField)];
+    }
 
     /// <remarks>It needs the scope for reading too, because it shows the stored values that would change.</remarks>
     public async Task<ImportResult> PreviewAsync(Caller caller, ImportTable table, CancellationToken cancellationToken)
@@ -44,6 +53,10 @@ internal sealed class PermitImportService(
                 await RunningUndos.EnsureNoneAsync(earlier, grains.GetPermitUndoGrain);
                 var plan = await PlanAsync(table, CancellationToken.None);
                 plan.Questions.ThrowIfOpen();
+                await officeDetails.ChangeAsync(
+                    details => PermitOfficeService.Validate(DetailColumns.MapKept(table, details).Details, "keep"),
+                    CancellationToken.None
+                );
 
                 var id = Guid.NewGuid();
                 var size = plan.Permits.Count(permit => IsChange(permit.Row));
@@ -129,6 +142,8 @@ internal sealed class PermitImportService(
 
     private async Task<PermitImportPlan> PlanAsync(ImportTable table, CancellationToken cancellationToken)
     {
+        var (mapped, details) = DetailColumns.MapKept(table, await officeDetails.ListAsync(cancellationToken));
+        PermitOfficeService.Validate(details, "keep");
         var stored = await register
             .ReadManualAsync(cancellationToken)
             .Select(KnownPermit.From)
@@ -138,7 +153,7 @@ internal sealed class PermitImportService(
         );
         var sourceNumbers = await register.FindSourceNumbersAsync(numbers.OfType<long>(), cancellationToken);
         var today = calendar.GetLocalDate(time.GetUtcNow());
-        return PermitImportPlanner.Plan(table, stored, sourceNumbers, today);
+        return PermitImportPlanner.Plan(mapped, stored, sourceNumbers, today);
     }
 
     private async Task<ImportRow> SaveAsync(PlannedPermit permit, Guid importId, int importSize)

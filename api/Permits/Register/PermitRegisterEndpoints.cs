@@ -17,7 +17,7 @@ internal static class PermitRegisterEndpoints
             .RequireScope(PermitScopes.Read)
             .WithName("listPermits")
             .WithSummary(
-                "Searches permits by name, number, reference, purpose or SIRET. `status` is `valid`, `upcoming`,"
+                "Searches permits by name, number, reference, purpose, SIRET or detail. `status` is `valid`, `upcoming`,"
                     + " `expired` or `withdrawn`. Sort by `number`, `lastName` or `ends`."
             );
         app.MapGet("/api/permits.xlsx", ExportAsync)
@@ -89,12 +89,15 @@ internal static class PermitRegisterEndpoints
         HttpContext http,
         Caller caller,
         PermitRegisterService permits,
+        PermitOfficeService office,
         string? language,
         CancellationToken cancellationToken
     )
     {
         var book = new PermitWorkbook(
             await permits.ExportPermitsAsync(caller, cancellationToken),
+            await office.ListDetailsAsync(caller, cancellationToken),
+            await office.UsesDossiersAsync(caller, cancellationToken),
             http.GetDocumentLanguage(language, PermitLanguage.TranslationArea)
         );
         return TypedResults.Stream(
@@ -168,12 +171,14 @@ internal static class PermitRegisterEndpoints
         Caller caller,
         PermitRegisterService permits,
         PermitHandoutPdf handout,
+        PublicDetails details,
         string id,
         string? language
     )
     {
         var permit = await permits.GetPermitAsync(caller, id, http.RequestAborted);
-        var file = handout.Write(permit, http.GetDocumentLanguage(language, PermitLanguage.TranslationArea));
+        var shown = await details.ListAsync(permit.Id, http.RequestAborted);
+        var file = handout.Write(permit, shown, http.GetDocumentLanguage(language, PermitLanguage.TranslationArea));
         return TypedResults.File(file, MediaTypeNames.Application.Pdf, $"{permit.Number}.pdf");
     }
 }

@@ -5,6 +5,7 @@ internal sealed class PermitRegisterService(
     IGrainFactory grains,
     PermitRegister register,
     PermitNumbers permitNumbers,
+    OfficeDetailStore officeDetails,
     PermitService dossiers,
     WorkCalendar calendar,
     ActionLimiter actionLimiter,
@@ -61,7 +62,7 @@ internal sealed class PermitRegisterService(
             about: "",
             async () =>
             {
-                var entry = Validate(request);
+                var entry = await ValidateAsync(request, cancellationToken);
                 var number = request.Number ?? await FindOrCreateNumberAsync(entry, cancellationToken);
                 var sourceNumbers = await register.FindSourceNumbersAsync([number], cancellationToken);
                 if (sourceNumbers.Contains(number))
@@ -99,7 +100,13 @@ internal sealed class PermitRegisterService(
                 );
             }
 
-            var entry = Validate(request);
+            var entry = await ValidateAsync(request, cancellationToken);
+            if (request.Details is null)
+            {
+                // A client that knows no details must not delete them.
+                entry = (request with { Details = permit.Details }).ToEntry();
+            }
+
             if (
                 !request.AllowsDuplicate && await register.FindAsync(id, cancellationToken) is { WithdrawnAt: null } old
             )
@@ -140,10 +147,24 @@ internal sealed class PermitRegisterService(
         return true;
     }
 
-    private PermitEntry Validate(PermitRequest request) =>
-        request.FindError(Today) is { } error
-            ? throw ProblemException.ForField(error.Field, error.Text)
-            : request.ToEntry();
+    private async Task<PermitEntry> ValidateAsync(PermitRequest request, CancellationToken cancellationToken)
+    {
+        if (request.FindError(Today) is { } error)
+        {
+            throw ProblemException.ForField(error.Field, error.Text);
+        }
+
+        var known = await officeDetails.ListAsync(cancellationToken);
+        if (request.Details?.Keys.FirstOrDefault(id => !known.Any(detail => detail.Id == id)) is { } unknown)
+        {
+            throw ProblemException.ForField(
+                "details",
+                Translatable("There is no extra detail “{name}”.", ColumnText.Truncate(unknown))
+            );
+        }
+
+        return request.ToEntry();
+    }
 
     /// <param name="old">The values before a correction. Their duplicates need no second confirmation.</param>
     private async Task RejectDuplicateAsync(

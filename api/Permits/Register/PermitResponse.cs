@@ -5,6 +5,7 @@ namespace Actors.Api.Permits;
 /// <param name="Starts">The first valid day, or null if the permit has no dates.</param>
 /// <param name="Ends">The last valid day, or null if the permit has no dates.</param>
 /// <param name="Fields">The other values that the public check shows, with their French labels.</param>
+/// <param name="Details">The values of the office's own details, by ID.</param>
 /// <param name="IsManual">Whether staff entered or imported the permit, and can therefore correct it.</param>
 /// <param name="IsSample">Whether it is sample data, which fails the public check whatever its status.</param>
 /// <param name="IsCertificateStale">Whether the latest change has yet to reach the permit's signed QR code.</param>
@@ -22,6 +23,7 @@ internal sealed record PermitResponse(
     string? Siret,
     string? Reference,
     IReadOnlyList<DossierField> Fields,
+    IReadOnlyDictionary<string, string> Details,
     PermitStatus Status,
     DateTimeOffset? WithdrawnAt,
     bool IsManual,
@@ -49,6 +51,7 @@ internal sealed record PermitResponse(
             entry.Siret,
             entry.Reference,
             isManual ? [] : record.Fields,
+            (record.Details?.Items ?? []).ToDictionary(item => item.Id, item => item.Value, StringComparer.Ordinal),
             permit.GetStatus(today),
             permit.WithdrawnAt,
             isManual,

@@ -7,8 +7,13 @@ using SpreadCheetah.Worksheets;
 namespace Actors.Api.Permits;
 
 /// <summary>Exports permits as an Excel workbook that can be imported again.</summary>
-/// <remarks>Every cell is text, because a mail merge drops the formats of dates and numbers.</remarks>
-internal sealed class PermitWorkbook(IAsyncEnumerable<PermitResponse> permits, Language language)
+/// <remarks>Numbers are text, so that they keep their leading zeros.</remarks>
+internal sealed class PermitWorkbook(
+    IAsyncEnumerable<PermitResponse> permits,
+    IReadOnlyList<OfficeDetail> details,
+    bool usesDossiers,
+    Language language
+)
 {
     private const int ColumnWidth = 26;
 
@@ -20,43 +25,60 @@ internal sealed class PermitWorkbook(IAsyncEnumerable<PermitResponse> permits, L
             cancellationToken
         );
 
-    private (ImportField Field, Func<PermitResponse, string?> Read)[] ListColumns() =>
+    private (ImportField Field, Func<PermitResponse, object?> Read)[] ListColumns() =>
         [
             (PermitColumns.Number, permit => $"{permit.Number:D6}"),
             (PermitColumns.Reference, permit => permit.Reference),
             (PermitColumns.LastName, permit => permit.LastName),
             (PermitColumns.FirstName, permit => permit.FirstName),
-            (PermitColumns.BirthDate, permit => Format(permit.BirthDate)),
-            (PermitColumns.Starts, permit => Format(permit.Starts)),
-            (PermitColumns.Ends, permit => Format(permit.Ends)),
+            (PermitColumns.BirthDate, permit => permit.BirthDate),
+            (PermitColumns.Starts, permit => permit.Starts),
+            (PermitColumns.Ends, permit => permit.Ends),
             (PermitColumns.Purpose, permit => permit.Purpose),
             (PermitColumns.Siret, permit => permit.Siret),
             (ExportedPermitColumns.Status, permit => language.GetStatusName(permit.Status)),
             (ExportedPermitColumns.CheckCode, permit => permit.CheckCode),
             (ExportedPermitColumns.CheckUrl, permit => permit.CheckUrl),
             (ExportedPermitColumns.Source, permit => permit.IsManual ? null : permit.Id),
+            .. details.Select(ToColumn),
         ];
 
-    private string? Format(DateOnly? date) => date is { } day ? language.FormatDate(day) : null;
+    private static (ImportField, Func<PermitResponse, object?>) ToColumn(OfficeDetail detail) =>
+        (DetailColumns.ToField(detail), permit => permit.Details.GetValueOrDefault(detail.Id));
 
     private async Task WriteSheetAsync(Spreadsheet book, CancellationToken cancellationToken)
     {
         var columns = ListColumns();
         var sheet = new WorksheetOptions { FrozenRows = 1 };
+
+        // Unused columns are hidden and not left out, so that the others keep their places for programs.
+        var showsAll = usesDossiers || await permits.AnyAsync(permit => permit.Siret is not null, cancellationToken);
+        ImportField[] hidden = showsAll ? [] : [PermitColumns.Siret, ExportedPermitColumns.Source];
         for (var number = 1; number <= columns.Length; number++)
         {
             sheet.Column(number).Width = ColumnWidth;
+            sheet.Column(number).Hidden = hidden.Contains(columns[number - 1].Field);
         }
 
         var text = book.AddStyle(Workbook.TextStyle);
+        var date = book.AddStyle(new Style { Format = NumberFormat.Standard(StandardNumberFormat.ShortDate) });
         var bold = book.AddStyle(new Style { Font = { Bold = true } });
         var headers = Array.ConvertAll(columns, column => language.Translate(column.Field.Label));
         await book.StartWorksheetAsync(SheetNames.Create(language.L("Permits"), 1), sheet, cancellationToken);
         await book.AddHeaderRowAsync(headers, bold, cancellationToken);
         await foreach (var permit in permits.WithCancellation(cancellationToken))
         {
-            var cells = Array.ConvertAll(columns, column => Workbook.CreateTextCell(column.Read(permit) ?? "", text));
+            var cells = Array.ConvertAll(columns, column => CreateCell(column.Read(permit)));
             await book.AddRowAsync(cells, cancellationToken);
         }
+
+        // Spreadsheets have no dates before 1900, but a dossier from a source can.
+        Cell CreateCell(object? value) =>
+            value switch
+            {
+                DateOnly { Year: >= 1900 } day => new Cell(day.ToDateTime(TimeOnly.MinValue), date),
+                DateOnly day => Workbook.CreateTextCell($"{day:O}", text),
+                _ => Workbook.CreateTextCell($"{value}", text),
+            };
     }
 }

@@ -61,4 +61,21 @@ internal sealed record StoredDossier(
         var step = new PermitImportStep(id, SavedAt, replaced is null ? null : ManualPermits.ToEntry(replaced), size);
         return this with { Imports = [.. Imports.Add(step).TakeLast(MaxImportSteps)] };
     }
+
+    public StoredDossier WithoutDetail(string id)
+    {
+        return this with
+        {
+            Record = Record with { Details = Record.Details?.Without(id) },
+            Imports = [.. Imports.Select(Clear)],
+        };
+
+        PermitImportStep Clear(PermitImportStep step) =>
+            step.Replaced is { Details: { } details } entry
+                ? step with
+                {
+                    Replaced = entry with { Details = details.Without(id) },
+                }
+                : step;
+    }
 }

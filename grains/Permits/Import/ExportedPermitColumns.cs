@@ -11,7 +11,7 @@ public sealed record ExportedPermitColumns(ImportTable Table)
     public static readonly ImportField CheckUrl = new("checkUrl", Translatable("Link to the public check"), "");
     public static readonly ImportField Source = new("source", Translatable("Source dossier"), "");
 
-    private static readonly ImportField[] s_fields = [Status, CheckCode, CheckUrl, Source];
+    internal static readonly ImportField[] All = [Status, CheckCode, CheckUrl, Source];
 
     private static readonly ILookup<string, PermitStatus> s_statuses = Enum.GetValues<PermitStatus>()
         .SelectMany(status => Languages.All.Select(language => (Name: language.GetStatusName(status), Status: status)))
@@ -20,7 +20,7 @@ public sealed record ExportedPermitColumns(ImportTable Table)
     /// <summary>Returns null unless the file is an export, in any language.</summary>
     public static ExportedPermitColumns? Find(ImportTable table)
     {
-        var columns = s_fields.ToDictionary(field => field, FindColumn);
+        var columns = All.ToDictionary(field => field, FindColumn);
         if (columns[CheckUrl] == 0)
         {
             return null;

@@ -110,6 +110,7 @@ public static class PermitColumns
             Starts = PermitDates.Parse(table.GetCell(row, Starts), table.Dates, latestStartYear),
             Ends = PermitDates.Parse(table.GetCell(row, Ends), table.Dates, today.Year + MaxYearsAhead),
             Purpose = table.GetCell(row, Purpose),
+            Details = DetailColumns.Read(table, row),
             Siret = table.GetCell(row, Siret),
             Reference = ImportRow.JoinDetails(number is null ? numberText : null, table.GetCell(row, Reference)),
         };

@@ -67,8 +67,11 @@ public sealed class PermitImportPlanner
 
     private PlannedPermit[] PlanRows(IReadOnlyList<KnownPermit> stored, QuestionList questions)
     {
-        var screening = new RowScreening(_export?.Table ?? _table, questions, StatusChoices.ForMembers, (_, text) =>
-            text
+        var screening = new RowScreening(
+            _export?.Table ?? DetailColumns.Unmap(_table),
+            questions,
+            StatusChoices.ForMembers,
+            (_, text) => text
         );
         var plan = _table.Rows.Select(row => PlanRow(row, screening)).ToArray();
         var corrections = PermitCorrections.Ask(plan, stored, questions);
@@ -95,13 +98,14 @@ public sealed class PermitImportPlanner
             FirstName = entry.FirstName.Length == 0 && entry.LastName == old.LastName ? old.FirstName : entry.FirstName,
             BirthDate = entry.BirthDate ?? old.BirthDate,
             Purpose = entry.Purpose ?? old.Purpose,
+            Details = PermitDetails.Merge(old.Details, entry.Details),
             Siret = entry.Siret ?? old.Siret,
             Reference = entry.Reference ?? old.Reference,
         };
         var compared = row with
         {
             Outcome = merged == old ? ImportOutcome.Unchanged : ImportOutcome.Updated,
-            Changes = PermitColumns.ListChanges(old, merged),
+            Changes = PermitColumns.ListChanges(old, merged).AddRange(DetailColumns.ListChanges(_table, old, merged)),
         };
         var warned = compared
             .WarnIfProblem(known.IsWithdrawn ? s_staysWithdrawn : null)
@@ -197,7 +201,8 @@ public sealed class PermitImportPlanner
 
         var needsOrder =
             _table.Dates is DateOrder.Unknown
-            && PermitColumns.Read(_table with { Dates = DateOrder.DayFirst }, source, _today) != request;
+            && PermitColumns.Read(_table with { Dates = DateOrder.DayFirst }, source, _today).ToEntry()
+                != request.ToEntry();
         return needsOrder ? s_dateOrderUnknown : new ImportProblem("invalid", error.Text);
     }
 

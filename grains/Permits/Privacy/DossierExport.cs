@@ -10,13 +10,15 @@ internal static class DossierExport
 {
     public static IReadOnlyList<PersonalDataSection> Create(
         StoredDossier stored,
-        ImmutableArray<PermitLookupRow> lookups
+        ImmutableArray<PermitLookupRow> lookups,
+        ImmutableArray<OfficeDetail> details
     )
     {
         var dossier = stored.Record;
         PersonalDataField[] form =
         [
             .. dossier.Fields.Select(item => new PersonalDataField(item.Label, Label: null, item.Value)),
+            .. DescribeDetails(dossier.Details, details),
         ];
         var replaced = stored.Imports.Select(step => step.Replaced).OfType<PermitEntry>();
         return
@@ -32,7 +34,11 @@ internal static class DossierExport
                 [.. lookups.Take(PersonalDataSection.MaxItems).Select(DescribeLookup)],
                 IsTruncated: lookups.Length > PersonalDataSection.MaxItems
             ),
-            new("replaced", Translatable("Values that an import replaced"), [.. replaced.Select(DescribeEntry)]),
+            new(
+                "replaced",
+                Translatable("Values that an import replaced"),
+                [.. replaced.Select(entry => DescribeEntry(entry, details))]
+            ),
         ];
     }
 
@@ -66,7 +72,17 @@ internal static class DossierExport
         ];
     }
 
-    private static PersonalDataField[] DescribeEntry(PermitEntry entry) =>
+    private static IEnumerable<PersonalDataField> DescribeDetails(
+        PermitDetails? values,
+        ImmutableArray<OfficeDetail> details
+    ) =>
+        (values?.Items ?? []).Select(item => new PersonalDataField(
+            details.FirstOrDefault(detail => detail.Id == item.Id)?.Name ?? item.Id,
+            Label: null,
+            item.Value
+        ));
+
+    private static PersonalDataField[] DescribeEntry(PermitEntry entry, ImmutableArray<OfficeDetail> details) =>
         [
             new("firstName", Translatable("First name"), entry.FirstName),
             new("lastName", Translatable("Last name"), entry.LastName),
@@ -75,6 +91,7 @@ internal static class DossierExport
             new("ends", Translatable("Last day of the permit"), entry.Ends),
             new("purpose", Translatable("Purpose of the permit"), entry.Purpose),
             new("siret", Translatable("SIRET number"), entry.Siret),
+            .. DescribeDetails(entry.Details, details),
             new("reference", Translatable("Internal reference"), entry.Reference),
         ];
 

@@ -12,6 +12,7 @@ internal sealed class DossierHandler(
     DossierStore dossiers,
     PermitStore permits,
     DossierCopies copies,
+    OfficeDetailStore officeDetails,
     AttendeeRecordStore attendees,
     AttendeeErasures attendeeErasures,
     CertificateEraser certificates
@@ -45,7 +46,7 @@ internal sealed class DossierHandler(
         ImmutableArray<PermitLookupRow> lookups = stored.Record.Number is { } number
             ? await permits.ListLookupsAsync(number, before: null, PersonalDataSection.MaxItems + 1, cancellationToken)
             : [];
-        return DossierExport.Create(stored, lookups);
+        return DossierExport.Create(stored, lookups, await officeDetails.ListAsync(cancellationToken));
     }
 
     public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
@@ -82,8 +83,28 @@ internal sealed class DossierHandler(
         var number = $"{dossier.Number}";
         var isIdentified = dossier.Key == text || dossier.Key[(dossier.Key.LastIndexOf('-') + 1)..] == text;
         return isIdentified
+            || HasDetail(stored, text, match)
             || match.IsMatch([number, GetName(dossier), dossier.Email ?? "", dossier.Reference ?? ""])
             || ListReplaced(stored).Any(entry => match.IsMatch([number, GetName(entry), entry.Reference ?? ""]));
+    }
+
+    /// <summary>A whole value also matches with other spacing, as a number plate must.</summary>
+    private static bool HasDetail(DossierStore.Document stored, string text, PersonMatch match)
+    {
+        var values = ListReplaced(stored)
+            .Select(entry => entry.Details)
+            .Append(stored.Case.Details)
+            .SelectMany(details => details?.Items ?? [])
+            .Select(item => item.Value)
+            .ToList();
+        var keys = values
+            .Where(value => !value.Contains('@', StringComparison.Ordinal))
+            .SelectMany(OfficeDetails.GetKeys);
+        return values.Count > 0
+            && (
+                match.IsMatch([GetName(stored.Case), .. values])
+                || keys.Contains(NameKey.From(text), StringComparer.Ordinal)
+            );
     }
 
     private static IEnumerable<PermitEntry> ListReplaced(DossierStore.Document stored) =>

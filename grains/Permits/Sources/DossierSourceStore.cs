@@ -59,7 +59,7 @@ public sealed class DossierSourceStore(Tables tables, SecretCipher cipher, IOpti
             cancellationToken
         );
 
-    internal async Task<bool> HasConnectionAsync(CancellationToken cancellationToken) =>
+    public async Task<bool> HasConnectionAsync(CancellationToken cancellationToken) =>
         await FindAddressAsync(cancellationToken) is not null;
 
     /// <summary>Returns the address of the connected site, or null. It does not need to decrypt the token.</summary>

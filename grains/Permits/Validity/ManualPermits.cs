@@ -45,7 +45,10 @@ public static class ManualPermits
             dossier.Fields.FirstOrDefault(field => field.Label == PurposeLabel)?.Value,
             dossier.Siret,
             dossier.Reference
-        );
+        )
+        {
+            Details = dossier.Details,
+        };
 
     /// <summary>Adds what corrections must not change: the time for the reports, and the check code.</summary>
     internal static Dossier Complete(Dossier entered, Dossier? old, DateTimeOffset now)
@@ -68,6 +71,7 @@ public static class ManualPermits
             Starts = entry.Starts,
             Ends = entry.Ends,
             Siret = entry.Siret,
+            Details = entry.Details,
             Reference = entry.Reference,
             Fields = entry.Purpose is { } purpose ? [new DossierField(PurposeLabel, purpose)] : [],
             AllowsLongPermit = true,

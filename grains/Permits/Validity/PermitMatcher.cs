@@ -41,6 +41,7 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
                     permit.Entry.Starts == entry.Starts
                     && AreCompatible(permit.Entry.Purpose, entry.Purpose)
                     && AreCompatible(permit.Entry.Siret, entry.Siret)
+                    && HaveCompatibleDetails(permit.Entry, entry)
                     && AreCompatible(permit.Entry.Reference, entry.Reference)
                 );
     }
@@ -57,6 +58,10 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
 
     private static bool AreCompatible(string? one, string? other) =>
         one is null || other is null || NameKey.AreSame(one, other);
+
+    /// <summary>A holder can have a permit for each of two cars.</summary>
+    private static bool HaveCompatibleDetails(PermitEntry one, PermitEntry other) =>
+        (one.Details?.Items ?? []).All(item => AreCompatible(item.Value, other.Details?.Find(item.Id)));
 
     private static string GetName(PermitEntry entry) => NameKey.From(entry.FirstName + entry.LastName);
 

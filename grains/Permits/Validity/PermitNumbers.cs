@@ -24,7 +24,11 @@ public sealed class PermitNumbers(SecretStore secrets, PermitRegister register)
             static () => RandomNumberGenerator.GetBytes(32),
             cancellationToken
         );
-        var hash = DossierCodec.Encode(entry);
+
+        // Details count only where no reference tells a holder's permits apart. Otherwise, importing one more column
+        // would bring back an erased permit.
+        var identity = entry.Reference is null ? entry : entry with { Details = null };
+        var hash = DossierCodec.Encode(identity);
         while (true)
         {
             hash = HMACSHA256.HashData(_key, hash);

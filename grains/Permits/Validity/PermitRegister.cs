@@ -11,8 +11,9 @@ public sealed class PermitRegister(Tables tables)
 
     /// <summary>Limits the size of an index entry, which PostgreSQL restricts to about 2,700 bytes.</summary>
     private const int MaxSearchedLength = 100;
+    private const int MaxSearchedDetailLength = 50;
 
-    /// <summary>Searches by name, number, reference, purpose or SIRET. The latest change comes first.</summary>
+    /// <summary>Searches by name, number, reference, purpose, SIRET or detail. The latest change comes first.</summary>
     public async Task<ListPage<RegisteredPermit>> SearchAsync(
         PermitStatus? status,
         DateOnly today,
@@ -70,6 +71,49 @@ public sealed class PermitRegister(Tables tables)
         );
         return [.. rows.Select(row => Decode(row.Record)).OfType<RegisteredPermit>()];
     }
+
+    /// <summary>Returns up to 1,000 candidates for <see cref="PermitIdentifiers"/>, latest end first.</summary>
+    public async Task<IReadOnlyList<RegisteredPermit>> ListByWholeValueAsync(
+        string text,
+        CancellationToken cancellationToken
+    )
+    {
+        // The key of any other text has no punctuation, so it needs no escaping.
+        if (!text.Any(char.IsLetterOrDigit))
+        {
+            return [];
+        }
+
+        var key = NameKey.From(text);
+        var number = PermitReferences.GetKey(text) ?? key;
+        var records = await tables.ListAsync<byte[]>(
+            """
+            SELECT record FROM permit_case WHERE key IN (
+              SELECT key FROM permit_case WHERE reference_key = @number
+              UNION SELECT key FROM permit_case WHERE search_text IS NOT NULL
+                AND (search_text || ' ' LIKE @keyPattern OR search_text || ' ' LIKE @numberPattern))
+            ORDER BY ends DESC, key LIMIT @PageSize
+            """,
+            new
+            {
+                number,
+                keyPattern = $"% {key} %",
+                numberPattern = $"% {number} %",
+                PageSize,
+            },
+            cancellationToken
+        );
+        return [.. records.Select(Decode).OfType<RegisteredPermit>()];
+    }
+
+    /// <summary>Returns whether any record comes from a source or the dossier API.</summary>
+    public async Task<bool> HasDossiersAsync(CancellationToken cancellationToken) =>
+        await tables.FindAsync<string>(
+            "SELECT key FROM permit_case WHERE key LIKE '%-%' LIMIT 1",
+            parameters: null,
+            cancellationToken
+        )
+            is not null;
 
     /// <summary>Reads all permits, in the default order of the list.</summary>
     public async IAsyncEnumerable<RegisteredPermit> ReadAllAsync(
@@ -178,7 +222,11 @@ public sealed class PermitRegister(Tables tables)
             purpose,
             dossier.Siret,
         ];
-        return string.Join(' ', parts.Select(part => ColumnText.Truncate(NameKey.From(part ?? ""), MaxSearchedLength)));
+        var keys = parts.Select(part => ColumnText.Truncate(NameKey.From(part ?? ""), MaxSearchedLength));
+        var details = (dossier.Details?.Items ?? []).Select(item =>
+            ColumnText.Truncate(string.Join(' ', OfficeDetails.GetKeys(item.Value)), MaxSearchedDetailLength)
+        );
+        return string.Join(' ', keys.Concat(details));
     }
 
     private static RegisteredPermit? Decode(byte[] record) =>

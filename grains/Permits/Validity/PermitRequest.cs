@@ -31,4 +31,7 @@ public sealed record PermitRequest
 
     /// <summary>Confirms the permit although another one has its holder or reference on some of its days.</summary>
     public bool AllowsDuplicate { get; set; }
+
+    /// <summary>The values of the office's own details, by ID. A correction that omits this keeps them all.</summary>
+    public IReadOnlyDictionary<string, string>? Details { get; set; }
 }

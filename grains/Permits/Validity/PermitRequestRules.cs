@@ -25,6 +25,7 @@ public static class PermitRequestRules
             ("lastName", entry.LastName),
             ("purpose", entry.Purpose),
             ("reference", entry.Reference),
+            .. (entry.Details?.Items ?? []).Select(item => ("details", (string?)item.Value)),
         ];
         if (Array.Find(texts, item => item.Text is [_, ..] && !TextRules.IsValidName(item.Text)).Field is { } name)
         {
@@ -74,7 +75,10 @@ public static class PermitRequestRules
             JoinWords(request.Purpose),
             JoinWords(request.Siret, separator: ""),
             JoinWords(request.Reference)
-        );
+        )
+        {
+            Details = PermitDetails.From(request.Details?.Select(ToDetailValue) ?? []),
+        };
 
     /// <summary>Parses a number that the public check accepts. Returns null for any other text.</summary>
     public static long? ParseNumber(string text) =>
@@ -82,6 +86,9 @@ public static class PermitRequestRules
         && number is >= ManualPermits.MinNumber and <= ManualPermits.MaxNumber
             ? number
             : null;
+
+    private static PermitDetailValue ToDetailValue(KeyValuePair<string, string> pair) =>
+        new(pair.Key, JoinWords(pair.Value) ?? "");
 
     private static string? JoinWords(string? text, string separator = " ") =>
         string.IsNullOrWhiteSpace(text)

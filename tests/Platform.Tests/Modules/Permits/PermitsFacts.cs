@@ -38,6 +38,9 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.write             GET    /api/permits/imports
             permits.write             POST   /api/permits/imports/{importId}/undo
             permits.read              GET    /api/permits/overview
+            permits.read              GET    /api/permits/details
+            permits.admin             PUT    /api/permits/details/{id}
+            permits.admin             DELETE /api/permits/details/{id}
             permits.read              GET    /api/permits/reports
             permits.read              GET    /api/permits/reports/{group}/{month}/report.xlsx
             admin                     GET    /api/permits/source/
@@ -55,6 +58,8 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.read              GET    /console/permits/alerts
             permits.read+permits.write GET    /console/permits/import
             permits.read              GET    /console/permits/departments
+            permits.lookup            GET    /console/permits/lookup
+            permits.read              GET    /console/permits/options
             permits.read              GET    /console/permits/problems
             permits.read              GET    /console/permits/reports
             permits.read              GET    /console/permits/schedules
@@ -79,7 +84,7 @@ internal sealed class PermitsFacts : ModuleFacts
 
     public override string[] PublicPages => ["/permit"];
 
-    public override (string Role, string Entries)[] RoleMenus => [("permits", "Permits")];
+    public override (string Role, string Entries)[] RoleMenus => [("permits", "Permits"), ("warden", "Permits")];
 
     public override string[] MenuEntries => ["Permits"];
 

@@ -1,0 +1,83 @@
+namespace Actors.Api.Permits;
+
+/// <summary>Finds single permits for staff who may not list them.</summary>
+internal sealed class WardenService(
+    PermitRegister register,
+    OfficeDetailStore store,
+    WorkCalendar calendar,
+    ActionLimiter limiter,
+    StaffActions actions,
+    TimeProvider time
+)
+{
+    /// <summary>A value that more permits share, such as a zone, would be a way to list them.</summary>
+    private const int MaxMatches = 5;
+
+    /// <summary>Allows one car every three seconds.</summary>
+    private static readonly ActionLimit s_limit = ActionLimit.ForSearches("permit-lookups", max: 200);
+
+    /// <summary>Returns the details that a warden sees, and can find a permit by.</summary>
+    public async Task<ImmutableArray<OfficeDetail>> ListDetailsAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        actions.Authorize(caller, PermitScopes.Lookup);
+        var details = await store.ListAsync(cancellationToken);
+        return details.RemoveAll(detail => detail.Audience is DetailAudience.Office);
+    }
+
+    /// <summary>Returns the valid permits that a text identifies or, if there are none, the others.</summary>
+    public async Task<IReadOnlyList<FoundPermit>> LookUpPermitAsync(
+        Caller caller,
+        string text,
+        CancellationToken cancellationToken
+    )
+    {
+        var access = actions.Authorize(caller, PermitScopes.Lookup);
+        await limiter.CountReadAsync(caller, s_limit, about: "", cancellationToken);
+        await access.RecordReadAsync();
+
+        var details = await ListDetailsAsync(caller, cancellationToken);
+        var candidates = await register.ListByWholeValueAsync(text, cancellationToken);
+        var matches = candidates.Where(permit => permit.Record.IsIdentifiedBy(text, details)).ToList();
+        var today = calendar.GetLocalDate(time.GetUtcNow());
+        var current = matches.FindAll(permit => permit.GetStatus(today) is PermitStatus.Valid);
+
+        // A car's earlier permits must not hide the one that is valid.
+        var shown = current.Count > 0 ? current : matches;
+        if (shown.Count > MaxMatches)
+        {
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("Many permits have this value. Enter one that belongs to a single permit.")
+            );
+        }
+
+        return shown.ConvertAll(Describe);
+
+        FoundPermit Describe(RegisteredPermit found)
+        {
+            var permit = PermitResponse.From(found, today, caller.BaseUrl);
+            return new(
+                permit.Number,
+                permit.GetHolderName(),
+                permit.Status,
+                permit.IsSample,
+                permit.Starts,
+                permit.Ends,
+                permit.Purpose,
+                [.. details.Label(found.Record.Details)]
+            );
+        }
+    }
+}
+
+/// <summary>A permit as a warden sees it: without the date of birth, the check code and the email address.</summary>
+internal sealed record FoundPermit(
+    long Number,
+    string Holder,
+    PermitStatus Status,
+    bool IsSample,
+    DateOnly? Starts,
+    DateOnly? Ends,
+    string? Purpose,
+    IReadOnlyList<DossierField> Details
+);
