@@ -1,8 +1,19 @@
 namespace Actors.Api.Meetings;
 
-/// <summary>Checks a list of people against a meeting's links before any of them is invited.</summary>
+/// <summary>Reads a list of people, and checks it against a meeting's links before any of them is invited.</summary>
 internal static class InviteeList
 {
+    private const int MinPhoneDigits = 8;
+    private static readonly char[] s_separators = [' ', '\u00a0', ',', '<', '>', '"'];
+
+    /// <summary>Reads one name and email address per line, as guests.</summary>
+    /// <exception cref="ProblemException">The text is empty, or a line is invalid.</exception>
+    public static List<CreateLinkRequest> Parse(string text)
+    {
+        var lines = text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        return [.. lines.SelectMany(SplitRecipients).DefaultIfEmpty("").Select(ParsePerson)];
+    }
+
     /// <summary>Returns the links to create. People who share an email address get different IDs.</summary>
     /// <exception cref="ProblemException">A person's link differs or is spent, or the list adds no link.</exception>
     public static List<CreateLinkRequest> SelectNew(
@@ -61,4 +72,30 @@ internal static class InviteeList
                 person.Name
             )
         );
+
+    // Outlook separates recipients with semicolons, and a spreadsheet separates one person's cells with them.
+    private static string[] SplitRecipients(string line)
+    {
+        var parts = line.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        return parts.All(part => part.Contains('@')) ? parts : [line];
+    }
+
+    private static CreateLinkRequest ParsePerson(string line)
+    {
+        // A row from a spreadsheet can have other cells, such as a phone number or a date.
+        var cells = line.Split('\t', ';').Where(cell => cell.Any(char.IsLetter));
+        var words = string.Join(' ', cells).Split(s_separators, StringSplitOptions.RemoveEmptyEntries);
+        var email = Array.Find(words, word => word.Contains('@'));
+        var hasPhoneNumber =
+            words.Where(word => !word.Any(char.IsLetter)).Sum(word => word.Count(char.IsDigit)) >= MinPhoneDigits;
+        var nameWords = words.Where(word => word != email && (!hasPhoneNumber || word.Any(char.IsLetter)));
+        var name = string.Join(' ', nameWords.DefaultIfEmpty(email?.Split('@')[0]));
+        var link = new CreateLinkRequest(email?.ToLowerInvariant() ?? name, name, email, Invite: email is not null);
+        return RequestBodies.GetValidationError(link) is null && !name.Contains('@')
+            ? link
+            : throw new ProblemException(
+                Problem.Invalid,
+                Translatable("Correct the line “{line}”: enter one name and one email address.", line)
+            );
+    }
 }

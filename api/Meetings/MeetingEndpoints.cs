@@ -75,7 +75,7 @@ internal static class MeetingEndpoints
         bool? running,
         bool? upcoming,
         CancellationToken cancellationToken
-    ) => staff.ListAsync(caller, query, running ?? false, upcoming ?? false, cancellationToken);
+    ) => staff.ListAsync(caller, query, new(running ?? false, upcoming ?? false), cancellationToken);
 
     private static Task<ListPage<WaitingMeeting>> ListWaitingAsync(
         Caller caller,

@@ -147,16 +147,9 @@ internal sealed class MeetingLinkService(
             {
                 var meeting = await meetings.GetAsync(reference);
                 var outcome = await change(grains.GetMeetingGrain(meeting.Id));
-                return outcome.Status switch
-                {
-                    LinkStatus.Done => (meeting, outcome.Link!),
-                    LinkStatus.NotUnique => throw new ProblemException(MeetingProblems.LinkIdInUse),
-                    LinkStatus.Closed => throw new ProblemException(MeetingProblems.MeetingClosed),
-                    LinkStatus.Full => throw new ProblemException(MeetingProblems.TooManyLinks),
-                    LinkStatus.NotInvitable => throw new ProblemException(MeetingProblems.LinkHasNoEmail),
-                    LinkStatus.UnknownLink => throw new ProblemException(MeetingProblems.UnknownLink),
-                    _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
-                };
+                return outcome.Status is LinkStatus.Done
+                    ? (meeting, outcome.Link!)
+                    : throw new ProblemException(MeetingProblems.From(outcome.Status));
             },
             describe: null,
             action

@@ -128,4 +128,15 @@ internal static class MeetingProblems
     /// <summary>Returns the detail for <see cref="BbbUnavailable"/>, or null if the cause is unknown.</summary>
     public static LocalizableText? DescribeOutage(BbbProblem? problem) =>
         problem is null ? null : BbbErrorTexts.DescribeOutage(problem.Message);
+
+    public static Problem From(LinkStatus rejection) =>
+        rejection switch
+        {
+            LinkStatus.NotUnique => LinkIdInUse,
+            LinkStatus.Closed => MeetingClosed,
+            LinkStatus.Full => TooManyLinks,
+            LinkStatus.NotInvitable => LinkHasNoEmail,
+            LinkStatus.UnknownLink => UnknownLink,
+            _ => UnknownMeeting,
+        };
 }

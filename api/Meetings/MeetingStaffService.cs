@@ -11,6 +11,7 @@ internal sealed class MeetingStaffService(
     IGrainFactory grains,
     BbbServerProvider servers,
     MeetingList list,
+    AppointmentStore appointments,
     SampleSetStore samples,
     PublicOptions organisation,
     StaffActions actions,
@@ -19,13 +20,10 @@ internal sealed class MeetingStaffService(
 )
 {
     /// <summary>Returns a page of meetings with their current participant counts.</summary>
-    /// <param name="running">Whether to list only meetings whose conference is running.</param>
-    /// <param name="upcoming">Whether to list only open meetings that start today or later, earliest first.</param>
     public async Task<ListPage<ListedMeeting>> ListAsync(
         Caller caller,
         ListQuery query,
-        bool running,
-        bool upcoming,
+        MeetingFilter filter,
         CancellationToken cancellationToken
     )
     {
@@ -47,11 +45,50 @@ internal sealed class MeetingStaffService(
         var today = zone.ToInstant(zone.ToLocalTime(time.GetUtcNow()).Date);
         var page = await list.ListAsync(
             query,
-            running ? participants.Keys : null,
-            upcoming ? today : null,
+            filter.Running ? participants.Keys : null,
+            filter.Upcoming ? today : null,
+            filter.Mine ? GetHostKeys(caller) : null,
             cancellationToken
         );
         return page.Select(meeting => meeting with { Participants = participants.GetValueOrDefault(meeting.Id) });
+    }
+
+    /// <summary>Returns a page of meetings with their hosts, guests and clashes.</summary>
+    public async Task<ListPage<Appointment>> ListAppointmentsAsync(
+        Caller caller,
+        ListQuery query,
+        MeetingFilter filter,
+        CancellationToken cancellationToken
+    )
+    {
+        var page = await ListAsync(caller, query, filter, cancellationToken);
+        var described = await appointments.DescribeAsync(page.Items, cancellationToken);
+        var clashing = await FindClashingAsync(described, cancellationToken);
+        return new([.. described.Select(row => row with { HasClash = clashing.Contains(row.Meeting.Id) })], page.Total);
+    }
+
+    /// <summary>Returns the waiting guests about whom the caller is alerted. A host is alerted first.</summary>
+    public async Task<IReadOnlyList<(WaitingMeeting Meeting, string HostNames)>> ListAlertsAsync(
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var waiting = (await ListWaitingAsync(caller, new(), cancellationToken)).Items;
+        var described = await DescribeAsync([.. waiting.Select(meeting => meeting.Id)], cancellationToken);
+        var alerts =
+            from meeting in waiting
+            join appointment in described on meeting.Id equals appointment.Meeting.Id
+            where appointment.Alerts(GetHostKeys(caller), meeting.Since, time.GetUtcNow())
+            select (meeting, appointment.HostNames);
+        return [.. alerts];
+    }
+
+    public async Task<Appointment> GetAppointmentAsync(Caller caller, Guid id, CancellationToken cancellationToken)
+    {
+        actions.Authorize(caller, MeetingScopes.Manage);
+        return await DescribeAsync([id], cancellationToken) is [var appointment]
+            ? appointment
+            : throw new ProblemException(MeetingProblems.UnknownMeeting);
     }
 
     /// <summary>Returns the open meetings in which guests are waiting, longest wait first.</summary>
@@ -119,5 +156,35 @@ internal sealed class MeetingStaffService(
             await list.ListInvitationStatusesAsync(meeting.Id, cancellationToken),
             await grains.GetMeetingGrain(meeting.Id).GetAttendanceAsync()
         );
+    }
+
+    /// <summary>Single sign-on creates no account, and portals name hosts in text, so the name counts too.</summary>
+    private static string[] GetHostKeys(Caller caller) => [caller.Id, MeetingHost.GetOutsideKey(caller.Name)];
+
+    private async Task<IReadOnlyList<Appointment>> DescribeAsync(Guid[] ids, CancellationToken cancellationToken)
+    {
+        if (ids.Length == 0)
+        {
+            return [];
+        }
+
+        var page = await list.ListAsync(new(Limit: ids.Length), ids, from: null, cancellationToken);
+        return await appointments.DescribeAsync(page.Items, cancellationToken);
+    }
+
+    private async Task<HashSet<Guid>> FindClashingAsync(
+        IEnumerable<Appointment> rows,
+        CancellationToken cancellationToken
+    )
+    {
+        var ahead = rows.Where(row => !row.IsOver(time.GetUtcNow()) && row.PersonalHosts.Any()).ToList();
+        if (ahead.Min(row => row.Meeting.Start) is not { } start || ahead.Max(row => row.End) is not { } end)
+        {
+            return [];
+        }
+
+        var keys = ahead.SelectMany(row => row.PersonalHosts).Select(host => host.Key);
+        var others = await appointments.ListOpenAsync(keys, new(start, end), cancellationToken);
+        return [.. ahead.Where(row => others.Any(row.ClashesWith)).Select(row => row.Meeting.Id)];
     }
 }

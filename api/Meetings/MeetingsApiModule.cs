@@ -32,6 +32,7 @@ public sealed class MeetingsApiModule : IApiModule
             .AddSingleton<MeetingService>()
             .AddSingleton<MeetingLinkService>()
             .AddSingleton<MeetingStaffService>()
+            .AddSingleton<HostService>()
             .AddSingleton<RecordingService>()
             .AddSingleton<BbbServerService>()
             .AddSingleton(new ErrorFormatPath(Prefix, new BbbEnvelope()));

@@ -32,6 +32,18 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("add-link"), Idempotent]
     Task<LinkOutcome> AddLinkAsync(AddLink command);
 
+    /// <summary>
+    /// Invites a member of the team as a host, revokes all links of the replaced host, and updates the guests'
+    /// invitations. A replaced host who has already joined stays in the conference.
+    /// </summary>
+    /// <returns><c>UnknownLink</c> if the replaced host has been removed or replaced by another person.</returns>
+    [Alias("assign-host"), Idempotent]
+    Task<LinkStatus> AssignHostAsync(AssignHost command);
+
+    /// <summary>Writes the meeting's row and its hosts to the list of meetings again.</summary>
+    [Alias("update-list"), Idempotent]
+    Task UpdateListAsync();
+
     /// <summary>Returns the personal links, oldest first, or null if the meeting does not exist.</summary>
     [Alias("links"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<LinkInfo>?> GetLinksAsync();

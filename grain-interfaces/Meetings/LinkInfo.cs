@@ -16,4 +16,8 @@ public sealed record LinkInfo(
     DateTimeOffset? Invited,
     int Joined,
     bool IsSpent
-);
+)
+{
+    /// <summary>Returns the link's number within its meeting, with which its key starts.</summary>
+    public int GetNumber() => int.Parse(Key.Split('-')[0], System.Globalization.CultureInfo.InvariantCulture);
+}

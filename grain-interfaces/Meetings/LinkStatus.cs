@@ -24,4 +24,7 @@ public enum LinkStatus
 
     /// <summary>The meeting is permanently closed.</summary>
     Closed = 6,
+
+    /// <summary>The new host has no active staff account.</summary>
+    UnknownHost = 7,
 }

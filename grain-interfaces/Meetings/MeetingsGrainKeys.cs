@@ -6,6 +6,9 @@ public static class MeetingsGrainKeys
     public static IMeetingGrain GetMeetingGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainCached<IMeetingGrain>($"meeting:{id:D}");
 
+    public static IHandOverGrain GetHandOverGrain(this IGrainFactory grains) =>
+        grains.GetGrainCached<IHandOverGrain>("hand-over:all");
+
     public static IWaitingRoomGrain GetWaitingRoomGrain(this IGrainFactory grains) =>
         grains.GetGrainCached<IWaitingRoomGrain>("waiting-room:all");
 

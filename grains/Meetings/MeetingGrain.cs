@@ -10,6 +10,8 @@ internal sealed class MeetingGrain(
     MeetingLifecycle lifecycle,
     MeetingAdmission admission,
     PersonalLinks personalLinks,
+    HostAssignment hostAssignment,
+    MeetingIndexer indexer,
     ConferenceTracker tracker,
     AttendanceRecorder attendanceRecorder,
     MeetingEraser eraser,
@@ -49,6 +51,11 @@ internal sealed class MeetingGrain(
     public Task<MeetingStatus> CancelAsync() => lifecycle.CancelAsync();
 
     public Task<LinkOutcome> AddLinkAsync(AddLink command) => personalLinks.AddAsync(command);
+
+    public Task<LinkStatus> AssignHostAsync(AssignHost command) => hostAssignment.AssignAsync(command);
+
+    public Task UpdateListAsync() =>
+        saved.Meeting is null ? indexer.RemoveRowsAsync() : indexer.UpdateMeetingListAsync();
 
     public Task<ImmutableArray<LinkInfo>?> GetLinksAsync() => personalLinks.ListAsync();
 

@@ -30,6 +30,7 @@ public sealed class MeetingsGrainModule : IGrainModule
         services
             .AddInstruments<MeetingInstruments>()
             .AddHostedService<MeetingCleanUp>()
+            .AddHostedService<AppointmentBackfill>()
             .AddHostedService<RecordingDeletionJob>()
             .AddHostedService<ServerWatch>()
             .AddHostedService<ConferenceEndPoller>();
@@ -40,6 +41,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddScoped<MeetingLifecycle>()
             .AddScoped<MeetingAdmission>()
             .AddScoped<HostAccounts>()
+            .AddScoped<HostAssignment>()
             .AddScoped<PersonalLinks>()
             .AddScoped<BbbApiProvider>()
             .AddScoped<BbbServerSelector>()
@@ -76,6 +78,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             // BigBlueButton's response, which the state keeps, contains the conference's passwords.
             .AddSingleton(new SecretGrainState(MeetingState.Name, typeof(MeetingState)))
             .AddSingleton<MeetingList>()
+            .AddSingleton<AppointmentStore>()
             .AddSingleton<MeetingRecordIndex>()
             .AddSingleton<RecordingDeletionQueue>()
             .AddSingleton<IRemoteErasures>(provider => provider.GetRequiredService<RecordingDeletionQueue>())

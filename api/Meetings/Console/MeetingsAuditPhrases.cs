@@ -11,11 +11,16 @@ internal static class MeetingsAuditPhrases
             Translatable("Viewed meetings"),
             "List /console/meetings",
             "ListWaiting",
+            "ListHosts",
+            "ListClashes",
+            "PreviewHandOver",
             "ReadMeeting",
             "GET /api/meetings",
             "GET /api/meetings/*"
         ),
         new(Translatable("Created a meeting"), "Create /console/meetings", "POST /api/meetings", "POST /bbb/*/meeting"),
+        new(Translatable("Chose a meeting’s host"), "AssignHost"),
+        new(Translatable("Handed over meetings"), "HandOver /console/meetings"),
         new(
             Translatable("Rescheduled a meeting"),
             "Reschedule",

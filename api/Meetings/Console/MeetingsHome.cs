@@ -27,10 +27,7 @@ internal sealed class MeetingsHome(
         return new MeetingsToday(await ListMeetingsAsync(caller, cancellationToken), listed.Items);
     }
 
-    private async Task<IReadOnlyList<ListedMeeting>> ListMeetingsAsync(
-        Caller caller,
-        CancellationToken cancellationToken
-    )
+    private async Task<IReadOnlyList<Appointment>> ListMeetingsAsync(Caller caller, CancellationToken cancellationToken)
     {
         var zone = publicOptions.Zone;
         var date = zone.ToLocalTime(time.GetUtcNow()).Date;
@@ -44,7 +41,7 @@ internal sealed class MeetingsHome(
         }
 
         var query = new ListQuery(Limit: MaxMeetings);
-        var page = await meetings.ListAsync(caller, query, running: false, upcoming: true, cancellationToken);
-        return [.. page.Items.Where(meeting => meeting.Start < end)];
+        var page = await meetings.ListAppointmentsAsync(caller, query, new(Upcoming: true), cancellationToken);
+        return [.. page.Items.Where(row => row.Meeting.Start < end)];
     }
 }

@@ -5,7 +5,7 @@ using Actors.Api.StaffConsole.Home;
 namespace Actors.Api.StaffConsole.Meetings;
 
 /// <summary>Today's meetings, earliest first, and the BigBlueButton servers.</summary>
-internal sealed record MeetingsToday(IReadOnlyList<ListedMeeting> Meetings, IReadOnlyList<ListedServer> Servers)
+internal sealed record MeetingsToday(IReadOnlyList<Appointment> Meetings, IReadOnlyList<ListedServer> Servers)
     : IHomeSummary
 {
     public bool HasActivity => Meetings.Count > 0;
@@ -25,9 +25,9 @@ internal sealed record MeetingsToday(IReadOnlyList<ListedMeeting> Meetings, IRea
             ));
 
     /// <summary>Lists the meetings around a time. Those that began over an hour ago give way to later ones.</summary>
-    public IEnumerable<ListedMeeting> ListAround(DateTimeOffset now) =>
+    public IEnumerable<Appointment> ListAround(DateTimeOffset now) =>
         Meetings
-            .OrderBy(meeting => meeting.Participants == 0 && meeting.Start < now.AddHours(-1))
+            .OrderBy(row => row.Meeting.Participants == 0 && row.Meeting.Start < now.AddHours(-1))
             .Take(Today.MaxRows)
-            .OrderBy(meeting => meeting.Start);
+            .OrderBy(row => row.Meeting.Start);
 }

@@ -16,7 +16,7 @@ internal static class CalendarAttachment
     /// <summary>Creates the attachment, or returns null if the start time is unknown.</summary>
     public static MailCalendar? Create(Invitation invitation, InvitationTexts texts)
     {
-        if (GetTimeRange(invitation, texts.Zone) is not { } time)
+        if (GetTimeRange(invitation.Content, invitation.Link, texts.Zone) is not { } time)
         {
             return null;
         }
@@ -30,7 +30,7 @@ internal static class CalendarAttachment
             DtStamp = ToUtc(invitation.RequestedAt),
             Start = ToUtc(time.Start),
             End = ToUtc(time.End),
-            Summary = invitation.Content.Name,
+            Summary = invitation.Title,
             Status = invitation.IsCancelled ? EventStatus.Cancelled : EventStatus.Confirmed,
             Transparency = TransparencyType.Opaque,
         };
@@ -64,13 +64,14 @@ internal static class CalendarAttachment
     /// Returns the start and end of the calendar event, or null if the start is unknown. Uses the planned times from
     /// the meeting's metadata, or else the period in which joining is allowed.
     /// </summary>
-    public static (DateTimeOffset Start, DateTimeOffset End)? GetTimeRange(Invitation invitation, TimeZoneInfo zone)
+    public static (DateTimeOffset Start, DateTimeOffset End)? GetTimeRange(
+        MeetingDefinition meeting,
+        LinkDefinition? link,
+        TimeZoneInfo zone
+    )
     {
-        var plan = MeetingPlan.Parse(invitation.Content.Metadata, zone);
-        if (
-            (plan.Start ?? invitation.Link.NotBefore ?? invitation.Content.NotBefore)
-            is not { Year: <= MeetingPlan.MaxYear } start
-        )
+        var plan = MeetingPlan.Parse(meeting.Metadata, zone);
+        if ((plan.Start ?? link?.NotBefore ?? meeting.NotBefore) is not { Year: <= MeetingPlan.MaxYear } start)
         {
             return null;
         }
@@ -82,7 +83,7 @@ internal static class CalendarAttachment
         }
         else if (plan.Start is null)
         {
-            end = invitation.Link.NotAfter ?? invitation.Content.NotAfter;
+            end = link?.NotAfter ?? meeting.NotAfter;
         }
 
         return (start, end > start ? end.Value : start.AddMinutes(DefaultDurationMinutes));

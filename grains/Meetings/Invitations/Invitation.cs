@@ -6,7 +6,8 @@ namespace Actors.Meetings;
 /// <param name="Link">The personal link, which holds the recipient's name and email address.</param>
 /// <param name="LinkCreatedAt">When the link was created.</param>
 /// <param name="RequestedAt">When the invitation was requested, the meeting changed or the link was revoked.</param>
-/// <param name="IsUpdate">Whether the email announces a new time or place.</param>
+/// <param name="IsUpdate">Whether the email announces a change.</param>
+/// <param name="GuestNames">Empty unless the email invites a host.</param>
 internal sealed record Invitation(
     Guid Meeting,
     int LinkNumber,
@@ -20,5 +21,13 @@ internal sealed record Invitation(
     bool IsUpdate = false,
     bool IsOneOfMany = false,
     string HostNames = "",
-    bool IsRenewed = false
-);
+    bool IsRenewed = false,
+    string GuestNames = ""
+)
+{
+    /// <summary>The subject with the guests, so that a host can tell appointments apart.</summary>
+    public string Title => GuestNames.Length == 0 ? Content.Name : $"{Content.Name} – {GuestNames}";
+
+    /// <summary>The people whom the recipient meets, or an empty string.</summary>
+    public string OtherNames => string.Join(", ", new[] { HostNames, GuestNames }.Where(names => names.Length > 0));
+}

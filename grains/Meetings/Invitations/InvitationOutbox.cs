@@ -47,19 +47,11 @@ internal sealed class InvitationOutbox(
         }
     }
 
-    /// <summary>A person invited without a name is named after their address, which others must not see.</summary>
-    private static bool IsNamedAfterAddress(LinkDefinition link) =>
-        link.Name == link.Email || link.Name == link.Email?.Split('@')[0];
-
     private async Task EnqueueInvitationAsync(StoredMeeting meeting, StoredLink link)
     {
         var site = link.GetSite(meeting, organisations.Current);
         var url = $"{meeting.Content.GetUrl(site, saved.Id)}join/link/{await saved.Keys.DeriveLinkKeyAsync(link)}/";
-        var hostNames = saved
-            .Links.Where(other => other is { Content.Role: MeetingRole.Agent, Invited: not null, Revoked: null })
-            .Where(host => host.Number != link.Number && !IsNamedAfterAddress(host.Content))
-            .Select(host => host.Content.Name)
-            .DefaultIfEmpty(meeting.Content.AgentFullName ?? "");
+        var invitesHost = link is { Content.Role: MeetingRole.Agent, Revoked: null };
         var invitation = new Invitation(
             saved.Id,
             link.Number,
@@ -71,9 +63,10 @@ internal sealed class InvitationOutbox(
             link.Revoked ?? link.Rescheduled ?? link.Invited!.Value,
             url,
             IsUpdate: link.Rescheduled is not null,
-            IsOneOfMany: saved.Links.Count(other => other.HasToNotify) > 1,
-            HostNames: string.Join(", ", hostNames),
-            IsRenewed: link.Renewals > 0
+            IsOneOfMany: saved.Links.Count(other => other.HasToNotify && other.Content.Role == link.Content.Role) > 1,
+            HostNames: ParticipantNames.ListHostsFor(link, meeting.Content, saved.Links),
+            IsRenewed: link.Renewals > 0,
+            GuestNames: invitesHost ? ParticipantNames.ListGuestsForHost(meeting.Content, saved.Links) : ""
         );
         await invitations.EnqueueAsync(invitation, CancellationToken.None);
     }

@@ -37,8 +37,8 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
         invitation switch
         {
             { IsCancelled: true } => language.L("Cancelled: {meeting}", invitation.Content.Name),
-            { IsUpdate: true } => language.L("Changed: {meeting}", invitation.Content.Name),
-            _ => language.L("Meeting: {meeting}", invitation.Content.Name),
+            { IsUpdate: true } => language.L("Changed: {meeting}", invitation.Title),
+            _ => language.L("Meeting: {meeting}", invitation.Title),
         };
 
     internal MailBuilder WriteBody(Invitation invitation, OrganisationProfile organisation)
@@ -93,14 +93,14 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
             { IsRenewed: true } => language.L("The meeting “{meeting}” has changed. Use the link below.", name),
             _ => language.L("The meeting “{meeting}” has changed. Your link stays the same.", name),
         };
-        if (CalendarAttachment.GetTimeRange(invitation, zone) is { } time)
+        if (CalendarAttachment.GetTimeRange(invitation.Content, invitation.Link, zone) is { } time)
         {
             yield return language.L("When: {time}", FormatTime(time.Start));
         }
 
-        if (invitation.HostNames.Length > 0)
+        if (invitation.OtherNames.Length > 0)
         {
-            yield return language.L("With: {names}", invitation.HostNames);
+            yield return language.L("With: {names}", invitation.OtherNames);
         }
 
         if (plan.Place is not null)

@@ -8,6 +8,7 @@ internal sealed class PersonalLinks(
     SavedMeeting saved,
     HostAccounts hosts,
     IOptions<MeetingOptions> options,
+    IOptions<PublicOptions> organisation,
     TimeProvider time
 )
 {
@@ -42,7 +43,8 @@ internal sealed class PersonalLinks(
                 return await InviteAsync(meeting, existing, address: null);
             }
 
-            return await outbox.SendPendingAsync(meeting, existing);
+            await FinishChangeAsync(meeting);
+            return new(LinkStatus.Done, await ToInfoAsync(existing));
         }
 
         if (await WasErasedAsync(command.Content))
@@ -55,8 +57,17 @@ internal sealed class PersonalLinks(
             return new(LinkStatus.Full);
         }
 
+        var added = CreateLink(command, await hosts.FindHolderAsync(command));
+        await pushReminders.ScheduleNextAsync(meeting, [.. saved.Links, added]);
+        await StoreChangeAsync(meeting, added, PlanHostUpdates(meeting, [.. saved.Links, added]));
+        return new(LinkStatus.Done, await ToInfoAsync(added));
+    }
+
+    /// <summary>Returns the meeting's next link, without storing it.</summary>
+    public StoredLink CreateLink(AddLink command, string? account)
+    {
         var now = time.GetUtcNow();
-        var link = new StoredLink(
+        return new StoredLink(
             saved.State.LastLink + 1,
             command.Content,
             now,
@@ -69,28 +80,52 @@ internal sealed class PersonalLinks(
             Mailed: 0,
             Joined: 0,
             IsReminded: false,
-            Account: await hosts.FindHolderAsync(command)
+            Account: account
         );
-        await pushReminders.ScheduleNextAsync(meeting, [.. saved.Links, link]);
+    }
 
+    /// <summary>Updates the existing links and adds a new one in one write, and then queues their emails.</summary>
+    public async Task StoreChangeAsync(StoredMeeting meeting, StoredLink? added, Func<StoredLink, StoredLink> update)
+    {
         // Revoked links are kept so that their holders see "revoked" instead of "unknown link". When the list is full,
         // drop the oldest revoked link.
-        var dropsLink = saved.Links.Length >= options.Value.MaxLinks;
-        if (dropsLink)
+        var isFull = added is not null && saved.Links.Length >= options.Value.MaxLinks;
+        var dropped = isFull ? saved.Links.FirstOrDefault(old => old.Revoked is not null) : null;
+        if (dropped is not null)
         {
             // The dropped link may hold the only record that its cancellation has not been queued yet.
             await outbox.SendAllPendingAsync(meeting);
         }
 
-        var kept = dropsLink ? saved.Links.Remove(saved.Links.First(old => old.Revoked is not null)) : saved.Links;
-        await indexer.AddRecordsAsync([MeetingRecord.ForLink(saved.Id, link)]);
-        await saved.StoreAsync(saved.State with { Links = [.. kept, link], LastLink = link.Number });
-        if (dropsLink)
+        var links = saved.Links.Where(link => link.Number != dropped?.Number).Select(update).ToList();
+        if (added is not null)
+        {
+            await indexer.AddRecordsAsync([MeetingRecord.ForLink(saved.Id, added)]);
+            links.Add(added);
+        }
+
+        await saved.StoreAsync(saved.State with { Links = links, LastLink = added?.Number ?? saved.State.LastLink });
+        if (dropped is not null)
         {
             await indexer.UpdateRecordIndexAsync();
         }
 
-        return await outbox.SendPendingAsync(meeting, link);
+        await FinishChangeAsync(meeting);
+    }
+
+    /// <summary>Runs the steps that follow a change to the links. A repeated request runs them again.</summary>
+    public async Task FinishChangeAsync(StoredMeeting meeting)
+    {
+        await indexer.UpdateAppointmentAsync();
+        await outbox.SendAllPendingAsync(meeting);
+    }
+
+    /// <summary>Returns the link with a pending updated invitation, unless its appointment is over.</summary>
+    public StoredLink AnnounceIfAhead(StoredMeeting meeting, StoredLink link)
+    {
+        var now = time.GetUtcNow();
+        var isOver = meeting.Closed is not null || meeting.GetEndTime(organisation.Value.Zone, link) <= now;
+        return isOver || link.Revoked is not null || link.HasExpired(now) ? link : link.AnnounceChange(now);
     }
 
     public async Task<ImmutableArray<LinkInfo>?> ListAsync() =>
@@ -117,13 +152,16 @@ internal sealed class PersonalLinks(
                 return new(LinkStatus.UnknownLink);
             }
 
-            return await outbox.SendPendingAsync(meeting, alreadyRevoked);
+            await FinishChangeAsync(meeting);
+            return new(LinkStatus.Done, await ToInfoAsync(alreadyRevoked));
         }
 
         var now = time.GetUtcNow();
         var revoked = notifies ? link.Revoke(now) : link.RevokeSilently(now);
-        await saved.StoreLinkAsync(revoked);
-        return await outbox.SendPendingAsync(meeting, revoked);
+        await RevokeFormerHostsAsync();
+        var updateHost = PlanHostUpdates(meeting, saved.GetLinksWithReplacement(revoked));
+        await StoreChangeAsync(meeting, added: null, old => old.Number == link.Number ? revoked : updateHost(old));
+        return new(LinkStatus.Done, await ToInfoAsync(revoked));
     }
 
     public async Task<LinkOutcome> SendInvitationAsync(string id, string? address)
@@ -164,7 +202,16 @@ internal sealed class PersonalLinks(
         if (!links.SequenceEqual(saved.Links))
         {
             await saved.StoreAsync(saved.State with { Links = links });
+            await indexer.UpdateAppointmentAsync();
         }
+    }
+
+    /// <summary>Returns a function that updates a host's invitation if the guests whom it names change.</summary>
+    private Func<StoredLink, StoredLink> PlanHostUpdates(StoredMeeting meeting, List<StoredLink> next)
+    {
+        var before = ParticipantNames.ListGuestsForHost(meeting.Content, saved.Links);
+        var hasChanged = before != ParticipantNames.ListGuestsForHost(meeting.Content, next);
+        return link => hasChanged && link.Content.Role is MeetingRole.Agent ? AnnounceIfAhead(meeting, link) : link;
     }
 
     private async Task<List<StoredLink>> GetEffectiveLinksAsync()

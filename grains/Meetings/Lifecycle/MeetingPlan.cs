@@ -20,7 +20,7 @@ public sealed record MeetingPlan(
 
     public const int MaxItemsToPrepare = 50;
 
-    internal const int DefaultDurationMinutes = 30;
+    public const int DefaultDurationMinutes = 30;
 
     /// <summary>Parses a meeting's metadata JSON. Malformed values are treated as missing.</summary>
     public static MeetingPlan Parse(string metadata, TimeZoneInfo zone)

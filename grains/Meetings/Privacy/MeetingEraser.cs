@@ -46,6 +46,7 @@ internal sealed class MeetingEraser(
             await saved.StoreAsync(next);
         }
 
+        await indexer.UpdateAppointmentAsync();
         await indexer.UpdateRecordIndexAsync();
     }
 

@@ -60,9 +60,15 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
             return RecordTraces.None;
         }
 
+        // The hosts' invitations name the guests, and may still be in the mail queue.
+        var links = await grains.GetMeetingGrain(record.Meeting).GetLinksAsync() ?? [];
+        var prefixes = links
+            .Where(other => link.Content.Role is MeetingRole.User && other.Content.Role is MeetingRole.Agent)
+            .Append(link)
+            .Select(other => InvitationSender.GetMailIdPrefix(record.Meeting, other.GetNumber(), other.Created));
         return new RecordTraces
         {
-            MailIdPrefixes = [InvitationSender.GetMailIdPrefix(record.Meeting, record.Link, link.Created)],
+            MailIdPrefixes = [.. prefixes],
             MailRecipients = link.Content.Email is { } address ? [address] : [],
             Audit = [MeetingAuditTraces.ForLink(link.Content)],
         };
@@ -120,9 +126,8 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
             return null;
         }
 
-        // A link's key starts with its number.
         var link = links.FirstOrDefault(candidate =>
-            candidate.Key.StartsWith($"{record.Link}-", StringComparison.Ordinal)
+            candidate.GetNumber() == record.Link
             && MeetingRecord.GetId(record.Meeting, record.Link, candidate.Created) == record.Id
         );
         var attendance = await grains.GetMeetingGrain(record.Meeting).GetAttendanceAsync();

@@ -68,6 +68,9 @@ internal static class MeetingsRestoreKinds
             {
                 var next = state with { Links = links, IsInvitationOnly = isInvitationOnly };
                 await comparison.WriteStateAsync(s_meetings, pair.Key, next);
+
+                // AppointmentBackfill then removes the revoked hosts and guests from the list.
+                await comparison.ExecuteAsync("UPDATE meeting SET guest_names = NULL WHERE id = @Id", new { pair.Id });
                 count++;
             }
         }

@@ -8,6 +8,8 @@ namespace Actors.Meetings;
 internal sealed class MeetingIndexer(
     SavedMeeting saved,
     MeetingList list,
+    AppointmentStore appointments,
+    HostAccounts hosts,
     MeetingRecordIndex records,
     MeetingEndedWebhooks events,
     IOptions<PublicOptions> organisation
@@ -19,8 +21,31 @@ internal sealed class MeetingIndexer(
     /// <remarks>
     /// If a crash prevents this update, the row is updated by the caller's retry or by the daily expiry check.
     /// </remarks>
-    public Task UpdateMeetingListAsync() =>
-        list.SaveAsync(saved.Id, saved.Meeting!, organisation.Value.Zone, CancellationToken.None);
+    public async Task UpdateMeetingListAsync()
+    {
+        await list.SaveAsync(saved.Id, saved.Meeting!, organisation.Value.Zone, CancellationToken.None);
+        await UpdateAppointmentAsync();
+    }
+
+    /// <summary>Updates only the people in that row. Call it after saving a change to the links.</summary>
+    public async Task UpdateAppointmentAsync()
+    {
+        if (saved.Meeting is not { } meeting)
+        {
+            return;
+        }
+
+        // Cancelling revokes all links, but the list still shows whose meeting it was.
+        var links = saved.Links.Where(link => link.Revoked is null || link.Revoked == meeting.Closed).ToList();
+        await appointments.SaveAsync(
+            saved.Id,
+            meeting.GetEndTime(organisation.Value.Zone),
+            await hosts.ListAsync(meeting, links),
+            ParticipantNames.ListGuests(meeting.Content, links),
+            links.Count(link => link.Content.Role is MeetingRole.User),
+            CancellationToken.None
+        );
+    }
 
     public async Task AddRecordsAsync(IEnumerable<MeetingRecord> added) =>
         await records.AddAsync(added, CancellationToken.None);

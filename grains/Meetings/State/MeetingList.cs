@@ -3,7 +3,7 @@ namespace Actors.Meetings;
 /// <summary>The searchable table of all meetings. Each meeting's grain keeps its own row up to date.</summary>
 public sealed class MeetingList(Tables tables)
 {
-    private const string Columns = "number, id, slug, name, created, starts, closed, cancelled";
+    internal const string Columns = "number, id, slug, name, created, starts, closed, cancelled";
 
     private string UuidSql => tables.IsPostgres ? "CAST(meeting.id AS uuid)" : "unhex(meeting.id, '-')";
 
@@ -44,7 +44,11 @@ public sealed class MeetingList(Tables tables)
     }
 
     internal async Task RemoveAsync(Guid id, CancellationToken cancellationToken) =>
-        await tables.WriteAsync("DELETE FROM meeting WHERE id = @id", new { id = $"{id}" }, cancellationToken);
+        await tables.WriteAsync(
+            "DELETE FROM meeting_host WHERE meeting = @id; DELETE FROM meeting WHERE id = @id",
+            new { id = $"{id}" },
+            cancellationToken
+        );
 
     /// <summary>Returns a page of the meetings that may have expired. Only their grains know their last use.</summary>
     /// <param name="cutoff">Meetings that were closed or that started up to this time are included.</param>
@@ -89,12 +93,26 @@ public sealed class MeetingList(Tables tables)
         IEnumerable<Guid>? only,
         DateTimeOffset? from,
         CancellationToken cancellationToken
+    ) => ListAsync(query, only, from, hostKeys: null, cancellationToken);
+
+    /// <summary>Returns a page of the meetings of some hosts, or of all meetings for null.</summary>
+    public Task<ListPage<ListedMeeting>> ListAsync(
+        ListQuery query,
+        IEnumerable<Guid>? only,
+        DateTimeOffset? from,
+        IEnumerable<string>? hostKeys,
+        CancellationToken cancellationToken
     )
     {
+        var hasHostSql = $"""
+            EXISTS (SELECT 1 FROM {AppointmentStore.CurrentHostsSql}
+                    AND host.meeting = meeting.id AND host.host_key IN {tables.JsonValuesSql("@hostKeys")})
+            """;
         var list = new ListSql(Columns, "meeting", from is null ? "created DESC, number DESC" : "starts, number")
         {
             Where =
                 (only is null ? "true" : $"id IN {tables.JsonValuesSql("@only")}")
+                + (hostKeys is null ? "" : $" AND {hasHostSql}")
                 + (from is null ? "" : " AND starts >= @from AND closed IS NULL"),
             NameSearchSql = "search_key",
             RelatedNameSearchSql = hasWord =>
@@ -109,7 +127,12 @@ public sealed class MeetingList(Tables tables)
         return tables.PageAsync(
             list,
             query,
-            new { only = ColumnTypes.ToJson(only), from = from ?? default },
+            new
+            {
+                only = ColumnTypes.ToJson(only),
+                from = from ?? default,
+                hostKeys = ColumnTypes.ToJson(hostKeys),
+            },
             (MeetingRow row) => row.ToMeeting(),
             cancellationToken
         );
@@ -154,7 +177,7 @@ public sealed class MeetingList(Tables tables)
             : $"{UuidSql} IN ({matches})";
     }
 
-    private sealed record MeetingRow(
+    internal sealed record MeetingRow(
         long Number,
         string Id,
         string Slug,

@@ -58,13 +58,10 @@ internal sealed class SavedMeeting(MeetingSecrets secrets)
         Publish(new MeetingState());
     }
 
-    private static bool IsOwnHostLink(LinkDefinition link) =>
-        link is { Role: MeetingRole.Agent, Email: null } && link.Id == LinkDefinition.GetOwnHostId(link.Name);
-
     private void Publish(MeetingState stored)
     {
         IsInvitationOnly = stored.IsInvitationOnly;
-        HasInvitees = stored.LastLink > stored.Links.Count(link => IsOwnHostLink(link.Content));
+        HasInvitees = stored.LastLink > stored.Links.Count(link => link.IsOwnHostLink());
         Meeting = stored.Meeting;
         Links = [.. stored.Links];
         Attendance = [.. stored.Attendance ?? []];

@@ -23,6 +23,7 @@ namespace Actors.Meetings;
 /// <param name="Account">The ID of the staff account that holds this host link, or null.</param>
 /// <param name="Renewals">How many times the used key of a single-use link has been replaced.</param>
 /// <param name="RenewalUsed">When the key of the latest renewal was first used, or null.</param>
+/// <param name="StandsInFor">The ID of the staff account from which this host took the meeting over, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored-link")]
 internal sealed record StoredLink(
     int Number,
@@ -42,7 +43,8 @@ internal sealed record StoredLink(
     int Moves = 0,
     string? Account = null,
     int Renewals = 0,
-    DateTimeOffset? RenewalUsed = null
+    DateTimeOffset? RenewalUsed = null,
+    string? StandsInFor = null
 )
 {
     /// <summary>Whether the latest invitation or cancellation still has to be queued.</summary>
@@ -50,6 +52,10 @@ internal sealed record StoredLink(
 
     /// <summary>Returns when the current key was first used, or null.</summary>
     public DateTimeOffset? GetKeyUseTime() => Renewals == 0 ? FirstUsed : RenewalUsed;
+
+    /// <summary>Returns whether a staff member created the link by joining from the console.</summary>
+    public bool IsOwnHostLink() =>
+        Content is { Role: MeetingRole.Agent, Email: null } && Content.Id == LinkDefinition.GetOwnHostId(Content.Name);
 
     public bool IsSpent() => Content.IsSingle && GetKeyUseTime() is not null;
 

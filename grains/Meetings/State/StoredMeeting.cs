@@ -50,4 +50,8 @@ internal sealed record StoredMeeting(
         var plan = MeetingPlan.Parse(Content.Metadata, zone);
         return new[] { plan.Start ?? Content.NotBefore, link?.Content.NotBefore }.Max();
     }
+
+    /// <summary>Returns the end that calendars show, or null if the meeting has no start.</summary>
+    public DateTimeOffset? GetEndTime(TimeZoneInfo zone, StoredLink? link = null) =>
+        CalendarAttachment.GetTimeRange(Content, link?.Content, zone)?.End;
 }

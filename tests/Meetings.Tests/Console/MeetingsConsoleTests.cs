@@ -44,7 +44,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         using var arrived = await guest.PutAsync(visit, content: null, cancellation);
         await page.RefreshUntilAsync(() => page.ShowsText("Zoé is waiting."));
         Assert.Equal("Parking", Assert.Single(page.GetTexts("[aria-live=assertive] a")));
-        await using var list = await host.OpenPageAsync("/console/meetings");
+        await using var list = await host.OpenPageAsync("/console/meetings?show=all");
         list.ShouldHaveRow("Parking", "Waiting for the host");
         await page.ClickAsync("Join");
         page.ShouldShow($"{meeting["id"]}/join/link/");
@@ -97,6 +97,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         var links = await host.ListItemsAsync($"/api/meetings/{booked["id"]}/links?search=marie");
         Assert.Null(Assert.Single(links)["revoked"]);
         await page.ClickAsync("All meetings");
+        await page.ClickAsync("All");
         await page.RefreshUntilAsync(() => !page.ShowsText("1 participant"));
         page.ShouldHaveRow("Permit interview", "6 May 2099 10:00", "Closed");
         var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=interview"));
@@ -214,7 +215,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
                 metadata,
             }
         );
-        await using var page = await host.OpenPageAsync("/console/meetings");
+        await using var page = await host.OpenPageAsync("/console/meetings?show=all");
         await page.ClickAsync("Bygone");
 
         Assert.False(page.ShowsText("Cancel meeting"));
@@ -262,6 +263,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         Assert.Equal("deleted", Assert.Single(Bbb.Recordings.GetStates(conference.Id)));
 
         await page.ClickAsync("All meetings");
+        await page.ClickAsync("All");
         await page.RefreshUntilAsync(() => page.ShowsText("Cancelled"));
         page.ShouldHaveRow("Housing advice", "Cancelled");
 

@@ -15,7 +15,7 @@ public sealed class HostAccountTests
         var guest = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(email: Email));
         var host = guest.Content with { Role = MeetingRole.Agent };
         var olderThanAccount = await world.AddLinkAsync(host with { Id = "older" });
-        var id = await CreateAccountAsync(world);
+        var id = await world.CreateAccountAsync("Marie");
         var invited = await world.AddLinkAsync(host with { Id = "invited", Email = "Marie@example.org" });
         var own = await AddOwnLinkAsync(id);
         await AssertJoinsAsync(MeetingStatus.Done, own, invited, olderThanAccount);
@@ -28,7 +28,7 @@ public sealed class HostAccountTests
         await accounts.TryDeleteAsync(id, Cancellation);
         await AssertJoinsAsync(MeetingStatus.Revoked, own, invited);
 
-        await AssertJoinsAsync(MeetingStatus.Done, await AddOwnLinkAsync(await CreateAccountAsync(world)));
+        await AssertJoinsAsync(MeetingStatus.Done, await AddOwnLinkAsync(await world.CreateAccountAsync("Marie")));
         await AssertJoinsAsync(MeetingStatus.Revoked, own);
 
         async Task<LinkInfo> AddOwnLinkAsync(string account)
@@ -52,7 +52,7 @@ public sealed class HostAccountTests
     {
         await using var world = await MeetingWorld.StartAsync();
         var accounts = world.Cluster.Services.GetRequiredService<StaffAccountStore>();
-        var id = await CreateAccountAsync(world);
+        var id = await world.CreateAccountAsync("Marie");
         var host = MeetingWorld.CreateLinkContent(email: Email) with { Role = MeetingRole.Agent };
 
         await InviteAndDeactivateAsync();
@@ -77,7 +77,7 @@ public sealed class HostAccountTests
     public async Task Meeting_WhoseHostJoinedFromTheConsoleAndLeft_IsNoLongerOpenById()
     {
         await using var world = await MeetingWorld.StartAsync();
-        var id = await CreateAccountAsync(world);
+        var id = await world.CreateAccountAsync("Marie");
         var own = MeetingWorld.CreateLinkContent() with { Id = "host Marie", Role = MeetingRole.Agent };
         await world.Meeting.AddLinkAsync(new AddLink(own, Invites: false, "https://example.org", id));
         Assert.True((await world.Meeting.GetAsync())!.IsOpenById());
@@ -86,13 +86,5 @@ public sealed class HostAccountTests
         await accounts.TryDeactivateAsync(id, allowLastAdmin: true, Cancellation);
 
         Assert.False((await world.Meeting.GetAsync())!.IsOpenById());
-    }
-
-    private static async Task<string> CreateAccountAsync(MeetingWorld world)
-    {
-        var accounts = world.Cluster.Services.GetRequiredService<StaffAccountStore>();
-        var account = new StaffAccount(StaffAccount.CreateId(), Email, "Marie", [], "stamp") { PasswordHash = "x" };
-        await accounts.TryInviteAsync(account, new(Guid.NewGuid().ToByteArray(), world.Now), Cancellation);
-        return account.Id;
     }
 }

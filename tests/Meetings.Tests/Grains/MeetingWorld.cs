@@ -105,6 +105,20 @@ internal sealed class MeetingWorld : IAsyncDisposable
             ).Status
         );
 
+    /// <summary>Creates an active staff account whose address is the name at example.org, and returns its ID.</summary>
+    public async Task<string> CreateAccountAsync(string name)
+    {
+        var accounts = Cluster.Services.GetRequiredService<StaffAccountStore>();
+        var email = $"{name.ToLowerInvariant()}@example.org";
+        var account = new StaffAccount(StaffAccount.CreateId(), email, name, [], "stamp") { PasswordHash = "x" };
+        await accounts.TryInviteAsync(
+            account,
+            new(Guid.NewGuid().ToByteArray(), Now),
+            TestContext.Current.CancellationToken
+        );
+        return account.Id;
+    }
+
     public static LinkDefinition CreateLinkContent(
         bool single = false,
         DateTimeOffset? opens = null,

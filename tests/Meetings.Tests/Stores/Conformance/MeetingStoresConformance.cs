@@ -76,6 +76,39 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
     }
 
     [Fact]
+    public async Task Appointment_IsFoundByItsHostAndTime_UntilTheHostLeaves()
+    {
+        var list = Storage.GetService<MeetingList>();
+        var store = Storage.GetService<AppointmentStore>();
+        var accounts = Storage.GetService<StaffAccountStore>();
+        var id = Guid.NewGuid();
+        var now = Storage.Clock.GetUtcNow();
+        var period = new TimeWindow(now, now.AddHours(1));
+        var account = new StaffAccount(StaffAccount.CreateId(), "a@example.org", "Anna", [], "stamp");
+        await accounts.TryInviteAsync(account, new([1], now), Cancellation);
+        var content = new MeetingDefinition("visio", "form-7", "RDV", [], [], [], null, null, "{}", now, null);
+        await list.SaveAsync(id, new(content, "", now, now, "visio", [], [], null), TimeZoneInfo.Utc, Cancellation);
+        Assert.Single(await store.ListMissingAsync(long.MaxValue, Cancellation));
+        var host = new MeetingHost(1, account.Id, "Mrs A.", now, StandsInFor: "staff:1");
+
+        await store.SaveAsync(id, period.Until, [host, new(2, "staff:deleted", "Bo", now)], "Zoé", 1, Cancellation);
+
+        Assert.Empty(await store.ListMissingAsync(long.MaxValue, Cancellation));
+        var found = Assert.Single(await store.ListOpenAsync([account.Id], period, Cancellation));
+        Assert.Equal(host with { Name = "Anna" }, Assert.Single(found.Hosts));
+        Assert.Equal("Zoé", found.GuestNames);
+        Assert.Equal(new(account.Id, "Anna"), Assert.Single(await store.ListHostsAsync(now, Cancellation)));
+        Assert.Single((await list.ListAsync(new(), only: null, now, [account.Id], Cancellation)).Items);
+        Assert.Empty((await list.ListAsync(new(), only: null, now, ["staff:1"], Cancellation)).Items);
+        Assert.Empty(await store.ListOpenAsync([account.Id], new(period.Until, DateTimeOffset.MaxValue), Cancellation));
+        Assert.Empty(await store.ListOpenAsync(hostKeys: null, period, Cancellation));
+
+        await accounts.TryDeactivateAsync(account.Id, allowLastAdmin: true, Cancellation);
+
+        Assert.True(Assert.Single(await store.ListOpenAsync(hostKeys: null, period, Cancellation)).NeedsHost(now));
+    }
+
+    [Fact]
     public async Task Records_AreFoundByNameOrIdentifierUntilTheyAreReplaced()
     {
         var (records, id, now) = (Storage.GetService<MeetingRecordIndex>(), Guid.NewGuid(), Storage.Clock.GetUtcNow());

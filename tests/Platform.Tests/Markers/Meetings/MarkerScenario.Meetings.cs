@@ -6,7 +6,7 @@ internal sealed partial class MarkerScenario
 
     private readonly List<string> _runningMeetings = [];
 
-    /// <summary>Gives each user a link to a shared meeting, a past appointment and a running one.</summary>
+    /// <summary>Gives each user two links to a shared meeting, a past appointment and a running one.</summary>
     public async Task PlantMeetingsAsync(Func<Task<StoredData>> readAsync)
     {
         var council = await PostAsync(MeetingsPath, new { name = "Council", idempotent_id = "council" });
@@ -22,6 +22,14 @@ internal sealed partial class MarkerScenario
                 invite = true,
             };
             await PostAsync($"{MeetingsPath}{council["data"]!["guid"]}/links/", link);
+            var host = new
+            {
+                id = person.Mark("hostid"),
+                name = person.Mark("hostname"),
+                user = person.Mark("user"),
+                role = "agent",
+            };
+            await PostAsync($"{MeetingsPath}{council["data"]!["guid"]}/links/", host);
             toEnd.Add(await StartAppointmentAsync(person, "past"));
             _runningMeetings.Add(await StartAppointmentAsync(person, "running"));
         }

@@ -8,7 +8,8 @@ internal sealed class MeetingsPersonalData : ModulePersonalData
 
     public override StorageDeclaration[] Tables =>
         [
-            new("meeting", Deleted, "A meeting's name"),
+            new("meeting", Deleted, "A meeting's name and the names of its first guests"),
+            new("meeting_host", Deleted, "A host's name and staff account ID"),
             new("meeting_record", Deleted, "Search words, email address and user ID"),
             new("meeting_recording_deletion", Pseudonymous, "The GUID of a meeting whose recordings are being deleted"),
             new("webhook_conference", Deleted, "The name of a running meeting"),
@@ -16,7 +17,10 @@ internal sealed class MeetingsPersonalData : ModulePersonalData
         ];
 
     public override StorageDeclaration[] GrainStates =>
-        [new("meeting", Blanked, "Names, parameters, metadata, personal links and attendance")];
+        [
+            new("meeting", Blanked, "Names, parameters, metadata, personal links and attendance"),
+            new("hand-over", Pseudonymous, "The IDs of meetings and of their new host, until they are handed over"),
+        ];
 
     public override string[] GetSiloSettings(MarkerScenario scenario) =>
         [

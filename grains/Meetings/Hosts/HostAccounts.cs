@@ -7,6 +7,34 @@ internal sealed class HostAccounts(StaffAccountStore accounts)
     public async Task<string?> FindHolderAsync(AddLink command) =>
         await FindAsync(command.Content, command.Account) is { IsActive: true } account ? account.Id : null;
 
+    /// <summary>Returns the holder of each host link.</summary>
+    public async Task<List<MeetingHost>> IdentifyAsync(IEnumerable<StoredLink> links)
+    {
+        var hosts = new List<MeetingHost>();
+        foreach (var link in links.Where(link => link.Content.Role is MeetingRole.Agent))
+        {
+            var account = await FindAsync(link.Content, link.Account);
+            var key = account?.Id ?? link.Account ?? MeetingHost.GetOutsideKey(link.Content.Name);
+            hosts.Add(new(link.Number, key, link.Content.Name, link.Created, link.StandsInFor));
+        }
+
+        return hosts;
+    }
+
+    /// <summary>Returns a meeting's hosts. Staff who joined from the console count only if it has no other.</summary>
+    public async Task<List<MeetingHost>> ListAsync(StoredMeeting meeting, IReadOnlyList<StoredLink> links)
+    {
+        var hosts = await IdentifyAsync(links.Where(link => !link.IsOwnHostLink()));
+        if (hosts.Count > 0)
+        {
+            return [.. hosts.DistinctBy(host => host.Key, StringComparer.Ordinal)];
+        }
+
+        return meeting.Content.AgentFullName is { Length: > 0 } name
+            ? [new(MeetingRecord.NoLink, MeetingHost.GetOutsideKey(name), name, meeting.Created)]
+            : await IdentifyAsync(links);
+    }
+
     /// <summary>Returns whether the holder's account was deactivated or deleted after the link was created.</summary>
     public async Task<bool> HasLeftAsync(StoredLink link) => await FindDepartureAsync(link) is not null;
 

@@ -1,0 +1,165 @@
+namespace Actors.Meetings;
+
+/// <summary>The hosts and guests of the meetings in <see cref="MeetingList"/>. Their grains write them.</summary>
+public sealed class AppointmentStore(Tables tables)
+{
+    public const int MaxResults = 1_000;
+
+    /// <summary>Omits hosts who have left, as <see cref="HostAccounts"/> does, without waiting for a grain.</summary>
+    internal const string CurrentHostsSql = $"""
+        meeting_host host LEFT JOIN staff_account account ON account.id = host.host_key
+        WHERE (account.id IS NOT NULL OR host.host_key NOT LIKE '{StaffAccount.IdPrefix}%')
+          AND (account.deactivated_at IS NULL OR account.deactivated_at < host.created)
+        """;
+
+    private const string HostColumns = "link integer, host_key text, name text, created bigint, stands_in_for text";
+
+    /// <summary>Adds the people to listed meetings, and keeps their order.</summary>
+    public async Task<IReadOnlyList<Appointment>> DescribeAsync(
+        IReadOnlyList<ListedMeeting> meetings,
+        CancellationToken cancellationToken
+    )
+    {
+        if (meetings.Count == 0)
+        {
+            return [];
+        }
+
+        var parameters = new { ids = ColumnTypes.ToJson(meetings.Select(meeting => meeting.Id)) };
+        var details = await tables.ListAsync<DetailsRow>(
+            $"SELECT number, ends, guest_names, guest_links FROM meeting WHERE id IN {tables.JsonValuesSql("@ids")}",
+            parameters,
+            cancellationToken
+        );
+        var hostRows = await tables.ListAsync<HostRow>(
+            $"""
+            SELECT host.meeting, host.link, host.host_key, coalesce(account.name, host.name) AS name, host.created,
+                   host.stands_in_for
+            FROM {CurrentHostsSql} AND host.meeting IN {tables.JsonValuesSql("@ids")} ORDER BY host.link
+            """,
+            parameters,
+            cancellationToken
+        );
+        var hosts = hostRows.ToLookup(row => Guid.Parse(row.Meeting), row => row.ToHost());
+        var appointments =
+            from meeting in meetings
+            join row in details on meeting.Number equals row.Number
+            select new Appointment(meeting, row.Ends, [.. hosts[meeting.Id]], row.GuestNames ?? "", row.GuestLinks);
+        return [.. appointments];
+    }
+
+    /// <summary>Returns the earliest <see cref="MaxResults"/> open meetings that overlap a period.</summary>
+    /// <param name="hostKeys">The hosts whose meetings to return, or null for the meetings without a host.</param>
+    public async Task<IReadOnlyList<Appointment>> ListOpenAsync(
+        IEnumerable<string>? hostKeys,
+        TimeWindow period,
+        CancellationToken cancellationToken
+    )
+    {
+        const string HostsSql = $"SELECT 1 FROM {CurrentHostsSql} AND host.meeting = meeting.id";
+        var hostFilter = hostKeys is null
+            ? $"NOT EXISTS ({HostsSql})"
+            : $"EXISTS ({HostsSql} AND host.link <> {MeetingRecord.NoLink} "
+                + $"AND host.host_key IN {tables.JsonValuesSql("@keys")})";
+        var meetings = await tables.ListAsync(
+            $"""
+            SELECT {MeetingList.Columns} FROM meeting
+            WHERE closed IS NULL AND ends > @From AND starts < @Until AND {hostFilter}
+            ORDER BY ends, number LIMIT {MaxResults}
+            """,
+            new
+            {
+                period.From,
+                period.Until,
+                keys = ColumnTypes.ToJson(hostKeys),
+            },
+            (MeetingList.MeetingRow row) => row.ToMeeting(),
+            cancellationToken
+        );
+        return await DescribeAsync([.. meetings.OrderBy(meeting => meeting.Start)], cancellationToken);
+    }
+
+    /// <summary>Returns the people who have a personal host link to an open meeting that is not over.</summary>
+    public ValueTask<ImmutableArray<HostChoice>> ListHostsAsync(
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<HostChoice>(
+            $"""
+            SELECT host.host_key AS key, min(coalesce(account.name, host.name)) AS name
+            FROM {CurrentHostsSql} AND host.link <> {MeetingRecord.NoLink}
+              AND host.meeting IN (SELECT id FROM meeting WHERE closed IS NULL AND ends > @now)
+            GROUP BY host.host_key ORDER BY 2 LIMIT {MaxResults}
+            """,
+            new { now },
+            cancellationToken
+        );
+
+    /// <summary>Replaces the end and the people of a meeting that is already in the list.</summary>
+    internal async Task SaveAsync(
+        Guid id,
+        DateTimeOffset? end,
+        IEnumerable<MeetingHost> hosts,
+        string guestNames,
+        int guestLinks,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = hosts.Select(host => new
+        {
+            host.Link,
+            HostKey = host.Key,
+            Name = ColumnText.Truncate(host.Name),
+            Created = ColumnTypes.ToTicks(host.Created),
+            host.StandsInFor,
+        });
+        var columns = Tables.GetColumnNames(HostColumns);
+        await tables.WriteAsync(
+            $"""
+            UPDATE meeting SET ends = @ends, guest_names = @guestNames, guest_links = @guestLinks WHERE id = @id;
+            DELETE FROM meeting_host WHERE meeting = @id;
+            INSERT INTO meeting_host (meeting, {columns})
+            SELECT @id, {columns} FROM {tables.JsonRowsSql("@rows", HostColumns)}
+            """,
+            new
+            {
+                id = $"{id:D}",
+                ends = ColumnTypes.ToTicks(end),
+                guestNames = ColumnText.Truncate(guestNames),
+                guestLinks,
+                rows = ColumnTypes.ToJson(rows),
+            },
+            cancellationToken
+        );
+    }
+
+    /// <summary>Returns a page of the meetings whose people have not been written, newest first.</summary>
+    /// <param name="before">The cursor. Only meetings with a lower number are returned.</param>
+    internal ValueTask<ImmutableArray<ListedMeeting>> ListMissingAsync(
+        long before,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT {MeetingList.Columns} FROM meeting WHERE guest_names IS NULL AND number < @before
+            ORDER BY number DESC LIMIT {MaxResults}
+            """,
+            new { before },
+            (MeetingList.MeetingRow row) => row.ToMeeting(),
+            cancellationToken
+        );
+
+    private sealed record DetailsRow(long Number, DateTimeOffset? Ends, string? GuestNames, int GuestLinks);
+
+    private sealed record HostRow(
+        string Meeting,
+        int Link,
+        string HostKey,
+        string Name,
+        DateTimeOffset Created,
+        string? StandsInFor
+    )
+    {
+        public MeetingHost ToHost() => new(Link, HostKey, Name, Created, StandsInFor);
+    }
+}

@@ -1,0 +1,115 @@
+using Actors.Privacy;
+
+namespace Actors.Meetings.Tests.Grains;
+
+public sealed class HandOverTests
+{
+    private static readonly LinkDefinition s_guest = MeetingWorld.CreateLinkContent(email: "m@example.org");
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task HandOver_InterruptedByACrash_FinishesOnceAndEndsAllLinksOfTheFormerHost()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var anna = await AddColleagueAsync(world, "Anna");
+        var karim = await AddColleagueAsync(world, "Karim") with { ReplacedLink = 1 };
+        await world.Meeting.AssignHostAsync(anna);
+        var invited = await world.GetOnlyLinkAsync();
+        var ownContent = invited.Content with { Id = "host Anna", Email = null };
+        var own = await world.Meeting.AddLinkAsync(new(ownContent, Invites: false, anna.Address, anna.Account));
+        var guest = await world.AddLinkAsync(s_guest, invites: true);
+        await world.DequeueInvitationMailsAsync();
+        world.MailFaults.ShouldFailEnqueue = true;
+
+        await world
+            .Cluster.Grains.GetHandOverGrain()
+            .StartAsync([new(world.MeetingId, karim), new(Guid.NewGuid(), karim)]);
+        await MeetingWorld.WaitUntilAsync(async () => await GetProgressAsync() is { Work.Status: WorkStatus.Retrying });
+        await world.Cluster.RestartAsync(graceful: false);
+        world.MailFaults.ShouldFailEnqueue = false;
+        await MeetingWorld.WaitUntilAsync(async () => await GetProgressAsync() is { Work.Status: WorkStatus.Done });
+
+        Assert.Equal(new(new(WorkStatus.Done, 1, 1), Skipped: 1), await GetProgressAsync());
+        var mails = await world.DequeueInvitationMailsAsync();
+        Assert.Equal(["CANCEL 2", "PUBLISH 0", "PUBLISH 1"], mails.Order(StringComparer.Ordinal));
+        Assert.Equal(MeetingStatus.Revoked, (await world.JoinAsync(invited)).Status);
+        Assert.Equal(MeetingStatus.Revoked, (await world.JoinAsync(own.Link!)).Status);
+        Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(guest)).Status);
+
+        Task<HandOverProgress?> GetProgressAsync() => world.Cluster.Grains.GetHandOverGrain().GetProgressAsync();
+    }
+
+    [Fact]
+    public async Task Meeting_PassedOnTwice_RemembersItsFirstHostAndIgnoresALateRepeat()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var anna = await AddColleagueAsync(world, "Anna");
+        var karim = await AddColleagueAsync(world, "Karim") with { ReplacedLink = 1 };
+        await world.Meeting.AssignHostAsync(anna);
+        await world.Meeting.AssignHostAsync(karim);
+        await world.Meeting.AssignHostAsync(await AddColleagueAsync(world, "Lea") with { ReplacedLink = 2 });
+        Assert.Equal(anna.Account, Assert.Single((await ReadAsync(world)).Hosts).StandsInFor);
+
+        await world.Meeting.AssignHostAsync(anna with { ReplacedLink = 3 });
+
+        Assert.Equal(LinkStatus.UnknownLink, await world.Meeting.AssignHostAsync(karim));
+        Assert.True((await ReadAsync(world)).Hosts is [{ Name: "Anna", StandsInFor: null }]);
+    }
+
+    [Fact]
+    public async Task HostsInvitation_IsUpdatedForTheFirstGuestsOnly_AndErasedWithAGuest()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        await world.Meeting.AssignHostAsync(await AddColleagueAsync(world, "Anna"));
+        var host = await world.GetOnlyLinkAsync();
+        foreach (var name in (string[])["Marie", "Omar", "Paul", "Rita", "Sam", "Tom"])
+        {
+            await world.AddLinkAsync(s_guest with { Id = name, Name = name });
+        }
+
+        Assert.Equal(5, (await world.DequeueInvitationMailsAsync()).Length);
+        var handler = world
+            .Cluster.Services.GetServices<IPersonalDataHandler>()
+            .OfType<ParticipantDataHandler>()
+            .First();
+        var record = Assert.Single(await handler.FindAsync(new("Marie"), Cancellation));
+        var traces = await handler.FindTracesAsync(record.Id, Cancellation);
+        await handler.EraseAsync(record.Id, Cancellation);
+
+        Assert.Contains(InvitationSender.GetMailIdPrefix(world.MeetingId, 1, host.Created), traces.MailIdPrefixes);
+        Assert.Equal("Omar, Paul, Rita…", (await ReadAsync(world)).GuestNames);
+    }
+
+    [Fact]
+    public async Task Meeting_ListedByTheLastRelease_GetsItsHostFromTheAddressOfALink()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        await world.AddLinkAsync(s_guest with { Role = MeetingRole.Agent, Email = "ANNA@example.org" });
+        var anna = await AddColleagueAsync(world, "Anna");
+        const string ForgetSql = "DELETE FROM meeting_host; UPDATE meeting SET guest_names = NULL, ends = NULL";
+        await world.Cluster.Services.GetRequiredService<Tables>().WriteAsync(ForgetSql, parameters: null, Cancellation);
+
+        await world.Cluster.AdvanceUntilAsync(
+            async () => (await ReadAsync(world)).End is not null,
+            TimeSpan.FromSeconds(20),
+            Cancellation
+        );
+
+        Assert.Equal(anna.Account, Assert.Single((await ReadAsync(world)).Hosts).Key);
+    }
+
+    private static async Task<Appointment> ReadAsync(MeetingWorld world)
+    {
+        var services = world.Cluster.Services;
+        var page = await services
+            .GetRequiredService<MeetingList>()
+            .ListAsync(new(), only: null, from: null, Cancellation);
+        return Assert.Single(
+            await services.GetRequiredService<AppointmentStore>().DescribeAsync(page.Items, Cancellation)
+        );
+    }
+
+    private static async Task<AssignHost> AddColleagueAsync(MeetingWorld world, string name) =>
+        new(await world.CreateAccountAsync(name), ReplacedLink: null, "en", "https://example.org");
+}
