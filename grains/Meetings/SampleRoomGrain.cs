@@ -9,20 +9,35 @@ internal sealed class SampleRoomGrain(TimeProvider time) : Grain, ISampleRoomGra
     private static readonly TimeSpan s_participantTimeout = TimeSpan.FromSeconds(90);
 
     private readonly List<Participant> _people = [];
+    private readonly HashSet<Room> _opened = [];
     private Room? _room;
     private bool _hasEnded;
 
     public Task OpenAsync(string meeting, string attendeePassword, string moderatorPassword)
     {
-        _room = new Room(meeting, attendeePassword, moderatorPassword);
+        _opened.Add(new Room(meeting, attendeePassword, moderatorPassword));
         return Task.CompletedTask;
     }
 
     public Task JoinAsync(string person, string password, string name, string userId)
     {
-        var isModerator = password == _room?.ModeratorPassword;
-        var isAdmitted = isModerator || password == _room?.AttendeePassword;
-        if (isAdmitted && _people.Count < MaxParticipants && !_people.Exists(other => other.Id == person))
+        var room = _opened.FirstOrDefault(open =>
+            password == open.ModeratorPassword || password == open.AttendeePassword
+        );
+        if (room is null)
+        {
+            return Task.CompletedTask;
+        }
+
+        // The sample meetings take turns in one room.
+        if (room != _room)
+        {
+            _people.Clear();
+            _room = room;
+        }
+
+        var isModerator = password == room.ModeratorPassword;
+        if (_people.Count < MaxParticipants && !_people.Exists(other => other.Id == person))
         {
             _hasEnded = false;
             _people.Add(new Participant(person, new(name, isModerator, userId)) { SeenAt = time.GetUtcNow() });

@@ -2,9 +2,17 @@ using Actors.Api.Samples;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>A meeting in a simulated room. It needs no BigBlueButton server, and uses none that exists.</summary>
-internal sealed class MeetingsSample(IGrainFactory grains) : IModuleSample
+/// <summary>Meetings in a simulated room. They need no BigBlueButton server, and use none that exists.</summary>
+internal sealed class MeetingsSample(IGrainFactory grains, PublicOptions organisation) : IModuleSample
 {
+    /// <summary>Two appointments to hand over, and one that shows the warning about a missing host.</summary>
+    private static readonly (int Hour, string Guest, string? Host)[] s_appointments =
+    [
+        (9, "Marie Dupont", "Sofia Rossi"),
+        (10, "Omar Haddad", "Sofia Rossi"),
+        (11, "Lena Novak", null),
+    ];
+
     public ProductModule Product => MeetingsGrainModule.Product;
 
     /// <summary>Returns the meeting's slug, which is also the name of its simulated server.</summary>
@@ -26,16 +34,39 @@ internal sealed class MeetingsSample(IGrainFactory grains) : IModuleSample
             NotAfter: samples.CreatedAt.AddYears(10),
             WaitForAgent: true
         );
-        var outcome = await grains
-            .GetMeetingGrain(GetId(samples))
-            .CreateAsync(new CreateMeeting(request.ToDefinition(), caller.BaseUrl));
-        if (outcome.Status is not MeetingStatus.Done)
+        await CreateAsync(caller, GetId(samples), request);
+
+        var tomorrow = organisation.Zone.ToLocalTime(samples.CreatedAt).Date.AddDays(1);
+        foreach (var (hour, guest, host) in s_appointments)
         {
-            throw new ProblemException(Problem.Conflict);
+            var start = organisation.Zone.ToInstant(tomorrow.AddHours(hour));
+            var appointment = new CreateMeetingRequest(
+                GetSlug(samples),
+                $"sample-{hour}",
+                language.L("Housing advice"),
+                start,
+                30,
+                WaitForAgent: true
+            );
+            var meeting = await CreateAsync(caller, GetAppointmentId(samples, hour), appointment);
+            await AddLinkAsync(meeting, new("guest", guest));
+            if (host is not null)
+            {
+                await AddLinkAsync(meeting, new("host", host, Role: "agent"));
+            }
         }
+
+        Task AddLinkAsync(IMeetingGrain meeting, CreateLinkRequest link) =>
+            meeting.AddLinkAsync(new(link.ToDefinition(language), Invites: false, caller.BaseUrl));
     }
 
-    public Task RemoveAsync(SampleSet samples) => SampleMeeting.EraseAsync(grains.GetMeetingGrain(GetId(samples)));
+    public async Task RemoveAsync(SampleSet samples)
+    {
+        foreach (var id in s_appointments.Select(item => GetAppointmentId(samples, item.Hour)).Append(GetId(samples)))
+        {
+            await SampleMeeting.EraseAsync(grains.GetMeetingGrain(id));
+        }
+    }
 
     public async Task<SampleGuide?> DescribeAsync(
         Caller caller,
@@ -57,5 +88,17 @@ internal sealed class MeetingsSample(IGrainFactory grains) : IModuleSample
                 new("host", language.L("Join as host"), meeting.GetAgentUrl(caller.BaseUrl)),
             ]
         );
+    }
+
+    private static Guid GetAppointmentId(SampleSet samples, int hour) => samples.DeriveUuid($"appointment {hour}");
+
+    private async Task<IMeetingGrain> CreateAsync(Caller caller, Guid id, CreateMeetingRequest request)
+    {
+        var meeting = grains.GetMeetingGrain(id);
+        var outcome = await meeting.CreateAsync(new CreateMeeting(request.ToDefinition(), caller.BaseUrl));
+
+        // A repeated request has other times if the organisation's time zone has changed since.
+        var exists = outcome.Status is MeetingStatus.Done || await meeting.GetAsync() is not null;
+        return exists ? meeting : throw new ProblemException(Problem.Conflict);
     }
 }

@@ -72,7 +72,7 @@ internal static class SampleRoomEndpoints
         var room = await grains.GetSampleRoomGrain(MeetingsSample.GetSlug(samples)).PollAsync(person);
         if (room is { Self.IsModerator: true })
         {
-            await grains.GetMeetingGrain(MeetingsSample.GetId(samples)).EndConferenceAsync(close: false);
+            await grains.GetMeetingGrain(Guid.Parse(room.Meeting)).EndConferenceAsync(close: false);
         }
 
         return await ShowAsync(http, store, grains, person);
