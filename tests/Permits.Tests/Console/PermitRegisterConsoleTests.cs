@@ -49,6 +49,34 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Clerk_NamesADetail_EntersAndCorrectsItsValue_AndDeletesIt()
+    {
+        await using var page = await host.OpenPageAsync("/console/permits/options");
+        await page.ClickAsync("Add a detail");
+        await page.FillAsync("Name", "Pitch");
+        await page.SubmitAsync();
+        await page.ClickAsync("All permits");
+        await page.ClickAsync("New permit");
+        await page.FillAsync("Surname", "Vosper");
+        await page.FillAsync("First day of the permit", "2026-01-01");
+        await page.FillAsync("Last day of the permit", "2030-01-01");
+        await page.FillAsync("Pitch", "North 12");
+        await page.SubmitAsync();
+        await page.WaitUntilAsync(() => page.ShowsText("For the holder"));
+        page.ShouldShow("North 12");
+
+        await page.ClickAsync("Correct the permit");
+        await page.FillAsync("Pitch", "South 3");
+        await page.SubmitAsync();
+        Assert.Single(await host.ListItemsAsync("/api/permits?search=south3"));
+
+        await page.ClickAsync("All permits");
+        await page.ClickAsync("Options");
+        await page.ClickAndConfirmAsync("Delete", "its value in every permit");
+        Assert.Empty(await host.ListItemsAsync("/api/permits?search=south3"));
+    }
+
+    [Fact]
     public async Task Clerk_RetypesTheWithdrawnPermitOfAClub_AndMustConfirmIt()
     {
         var old = await host.PostAsync(

@@ -175,6 +175,46 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     }
 
     [Fact]
+    public async Task Register_FindsAWardensPermit_OnlyByAWholeValueThatWardensSee()
+    {
+        var register = Storage.GetService<PermitRegister>();
+        var day = new DateOnly(2026, 3, 1);
+        var details = PermitDetails.From([new("plate", "TV48 CNH, AB-123-CD"), new("address", "75 Mill Lane")]);
+        var entry = new PermitEntry("", "Kay", BirthDate: null, day, day, Reference: "RP-7 · box 2")
+        {
+            Details = details,
+        };
+        await EnterAsync(ManualPermits.GetKey(100_001), entry);
+        string[] identifiers = ["tv48cnh", "T V48-CNH", "ab 123 cd", "rp7", "n° 100 001"];
+        string[] others = ["TV48", "10000", "Kay", "75 Mill Lane", "%", " "];
+
+        var found = new List<string>();
+        foreach (var text in identifiers.Concat(others))
+        {
+            var candidates = await register.ListByWholeValueAsync(text, Cancellation);
+            if (candidates.Any(permit => permit.Record.IsIdentifiedBy(text, [new("plate", "Plate")])))
+            {
+                found.Add(text);
+            }
+        }
+
+        Assert.Equal(identifiers, found);
+    }
+
+    [Fact]
+    public async Task HasDossiers_IgnoresManualPermits()
+    {
+        var register = Storage.GetService<PermitRegister>();
+        var day = new DateOnly(2026, 3, 1);
+        await EnterAsync(ManualPermits.GetKey(100_001), new("", "Kay", BirthDate: null, day, day));
+        Assert.False(await register.HasDossiersAsync(Cancellation));
+
+        await AddAsync(PermitSample.CreatePermit("123-7", 7));
+
+        Assert.True(await register.HasDossiersAsync(Cancellation));
+    }
+
+    [Fact]
     public async Task Reports_CountManualPermitsButNoSamples()
     {
         var month = new DateOnly(2026, 3, 1);

@@ -9,6 +9,9 @@ internal sealed partial class MarkerScenario
         var decidedAt = midMonth.AddMonths(-2);
         await PlantDossierAsync(Ada, 700_001, decidedAt);
         await PlantDossierAsync(Grace, 700_002, decidedAt);
+        await PutAsync("/api/permits/details/plate", new { name = "Plate" });
+        await PlantParkingPermitAsync(Ada);
+        await PlantParkingPermitAsync(Grace);
         await GetAsync(
             $"{PermitApi.WorkInFrancePrefix}/monthly-reports/{decidedAt.Year}/{decidedAt.Month}/75/download"
         );
@@ -42,5 +45,18 @@ internal sealed partial class MarkerScenario
         var handled = new { handled = true, comment = person.Mark("comment") };
         await SendAsync(_admin, HttpMethod.Patch, $"/api/alerts/{dossier.Key}/{(int)AlertCode.TooLong}", handled);
         await SendAsync(_visitor, HttpMethod.Get, $"/api/v1/apt_validity_check/{number}/1990-12-10", body: null);
+    }
+
+    private async Task PlantParkingPermitAsync(MarkedPerson person)
+    {
+        var today = DateOnly.FromDateTime(_startedAt.UtcDateTime);
+        var permit = new
+        {
+            lastName = person.Mark("resident"),
+            starts = today,
+            ends = today.AddMonths(1),
+            details = new { plate = person.Mark("plate") },
+        };
+        await PostAsync("/api/permits", permit);
     }
 }
