@@ -1,5 +1,3 @@
-using Cronos;
-
 namespace Actors.Permits;
 
 /// <summary>
@@ -33,6 +31,8 @@ internal sealed partial class ScheduleGrain(
     /// <summary>The job's cron expression. Each call reloads it, because the console can add a source.</summary>
     private string Cron { get; set; } = PermitJobs.DisabledCron;
 
+    private DateTimeOffset? DueTime => ScheduleTimes.GetDueTime(state.State, calendar.Zone);
+
     public async Task<DateTimeOffset?> WakeAsync()
     {
         await LoadCronAsync();
@@ -51,21 +51,24 @@ internal sealed partial class ScheduleGrain(
         {
             // The cron expression has changed. Recompute the next run, and skip any that were missed under the old
             // expression.
-            await StoreAsync(state.State with { Cron = Cron, Next = GetNextOccurrence(now) });
+            await StoreAsync(PlanNextRun(now));
         }
-        else if (state.State.Next > now && state.State.Next > GetNextOccurrence(now + ClockSkew.Tolerance))
+        else if (WasPlannedWithClockAhead(now))
         {
-            // The clock was ahead when the next run was planned.
             var lastSuccess = state.State.LastSuccess > now ? now : state.State.LastSuccess;
-            await StoreAsync(state.State with { Next = GetNextOccurrence(now), LastSuccess = lastSuccess });
+            await StoreAsync(PlanNextRun(now) with { LastSuccess = lastSuccess });
+        }
+        else if (state.State.TimeZone is null)
+        {
+            await StoreAsync(state.State with { TimeZone = calendar.Zone.Id });
         }
 
-        if (state.State.Next <= now)
+        if (DueTime <= now)
         {
             await StartRunAsync(now);
         }
 
-        return _currentRunId is null ? state.State.Next : now;
+        return _currentRunId is null ? DueTime : now;
     }
 
     public async Task<Guid> RunNowAsync()
@@ -86,7 +89,7 @@ internal sealed partial class ScheduleGrain(
             JobName,
             Cron,
             IsRunning: _currentRunId is not null,
-            state.State.Cron == Cron ? state.State.Next : GetNextOccurrence(time.GetUtcNow()),
+            state.State.Cron == Cron ? DueTime : PlanNextRun(time.GetUtcNow()).Next,
             state.State.LastSuccess
         );
     }
@@ -109,7 +112,7 @@ internal sealed partial class ScheduleGrain(
         }
 
         var run = new ScheduleRun(Guid.NewGuid(), JobName, now, Ended: null, Done: 0, Error: null);
-        await StoreAsync(state.State with { Run = run.Id, Started = now, Cron = Cron, Next = GetNextOccurrence(now) });
+        await StoreAsync(PlanNextRun(now) with { Run = run.Id, Started = now });
 
         // Store the run before returning its ID, so that the caller can read its status at once.
         await runs.WriteAsync(run, CancellationToken.None);
@@ -193,17 +196,18 @@ internal sealed partial class ScheduleGrain(
         return ended with { Failures = ended.Failures + 1, Next = ended.Next < retry ? ended.Next : retry };
     }
 
-    /// <summary>
-    /// Returns the next scheduled time in UTC, or null if there is none. The cron expression is evaluated in the
-    /// organisation's time zone.
-    /// </summary>
-    private DateTimeOffset? GetNextOccurrence(DateTimeOffset now) =>
-        Cron == PermitJobs.DisabledCron
-            ? null
-            : CronExpression
-                .Parse(Cron, CronFormat.IncludeSeconds)
-                .GetNextOccurrence(now, calendar.Zone)
-                ?.ToUniversalTime();
+    /// <summary>Returns the state with the next run planned in the organisation's time zone.</summary>
+    private ScheduleState PlanNextRun(DateTimeOffset now)
+    {
+        var zone = calendar.Zone;
+        return state.State with { Cron = Cron, Next = ScheduleTimes.GetNext(Cron, now, zone), TimeZone = zone.Id };
+    }
+
+    private bool WasPlannedWithClockAhead(DateTimeOffset now)
+    {
+        var zone = ScheduleTimes.GetPlannedZone(state.State, calendar.Zone);
+        return state.State.Next > ScheduleTimes.GetNext(Cron, now + ClockSkew.Tolerance, zone);
+    }
 
     private Task StoreAsync(ScheduleState next) => this.StoreAsync(state, next);
 

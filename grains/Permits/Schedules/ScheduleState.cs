@@ -27,4 +27,8 @@ internal sealed record ScheduleState
     /// <summary>The number of consecutive failed runs, which determines the backoff.</summary>
     [Id(5)]
     public int Failures { get; init; }
+
+    /// <summary>The time zone in which <see cref="Next"/> was computed. Version 2.0 stored none.</summary>
+    [Id(6)]
+    public string? TimeZone { get; init; }
 }

@@ -52,6 +52,32 @@ public sealed class ScheduleTests
     }
 
     [Fact]
+    public async Task Schedule_AfterTheTimeZoneChanges_NeitherRepeatsNorSkipsARun()
+    {
+        await using var world = await PermitWorld.StartAsync(options => options.AlertsCron = "0 0 12 * * *");
+        var organisation = world.Cluster.Services.GetRequiredService<IOptions<PublicOptions>>().Value;
+        var morning = world.GetScheduleGrain(PermitJobs.MailAlertsJob);
+        var noon = world.GetScheduleGrain(PermitJobs.EvaluateAlertsJob);
+        var hourly = world.GetScheduleGrain(PermitJobs.FetchDossiersJob);
+        await Task.WhenAll(morning.WakeAsync(), noon.WakeAsync(), hourly.WakeAsync());
+
+        // It is 3:00 in New York, but today's run of 6:30 is over.
+        organisation.GetEnteredTimeZone = () => "America/New_York";
+        Assert.Equal(new DateTimeOffset(2026, 1, 6, 6, 30, 0, TimeSpan.FromHours(-5)), await morning.WakeAsync());
+        Assert.Equal(new DateTimeOffset(2026, 1, 5, 4, 0, 0, TimeSpan.FromHours(-5)), await hourly.WakeAsync());
+
+        // It is 17:00 in Tokyo, but today's run of 12:00 has not taken place.
+        organisation.GetEnteredTimeZone = () => "Asia/Tokyo";
+        await noon.WakeAsync();
+        await world.AdvanceUntilAsync(async () => (await noon.GetAsync()).LastSuccess is not null);
+        Assert.Equal(new DateTimeOffset(2026, 1, 6, 12, 0, 0, TimeSpan.FromHours(9)), (await noon.GetAsync()).Next);
+
+        // The configuration overrides the console.
+        organisation.TimeZone = "Europe/London";
+        Assert.Equal(new DateTimeOffset(2026, 1, 6, 12, 0, 0, TimeSpan.Zero), (await noon.GetAsync()).Next);
+    }
+
+    [Fact]
     public async Task RunningJob_IsNotStartedTwice_ButIsRestartedAfterACrash()
     {
         await using var world = await PermitWorld.StartAsync();
