@@ -2,9 +2,9 @@ using Actors.Api.Samples;
 
 namespace Actors.Api.Permits;
 
-/// <summary>A permit that staff can list and open, and that the public check never reports as genuine.</summary>
-/// <remarks>The public page recognises it by its number and date of birth (<c>result-texts.ts</c>).</remarks>
-internal sealed class PermitsSample(IGrainFactory grains) : IModuleSample
+/// <summary>Two departments with dossiers, and a permit that the public check never reports as genuine.</summary>
+/// <remarks>The public page recognises the permit by its number and date of birth (<c>result-texts.ts</c>).</remarks>
+internal sealed class PermitsSample(IGrainFactory grains, ReportStore reports, WorkCalendar calendar) : IModuleSample
 {
     /// <summary>Sample numbers have 13 digits, one more than those that are created for real permits.</summary>
     private const long FirstNumber = 9_990_000_000_000;
@@ -15,7 +15,7 @@ internal sealed class PermitsSample(IGrainFactory grains) : IModuleSample
 
     public async Task AddAsync(Caller caller, SampleSet samples)
     {
-        var today = DateOnly.FromDateTime(samples.CreatedAt.UtcDateTime);
+        var today = calendar.GetLocalDate(samples.CreatedAt);
         var entry = new PermitEntry(
             "Amara",
             "Okafor",
@@ -25,9 +25,27 @@ internal sealed class PermitsSample(IGrainFactory grains) : IModuleSample
             samples.GetLanguage().L("Market stall")
         );
         await GetDossier(samples).EnterAsync(new EnterPermit(entry, MayReplace: true));
+        foreach (var department in SampleDepartment.List(samples))
+        {
+            var dossiers = department.ListDossiers(calendar);
+            await Task.WhenAll(dossiers.Select(item => grains.GetDossierGrain(item.Key).SaveAsync(item, isBulk: true)));
+            foreach (var month in department.ListMonths(calendar))
+            {
+                await grains.GetReportGrain(new(department.Group.Id, month)).ComputeAsync(department.Group.Label);
+            }
+        }
     }
 
-    public async Task RemoveAsync(SampleSet samples) => await GetDossier(samples).DeleteAsync();
+    public async Task RemoveAsync(SampleSet samples)
+    {
+        await GetDossier(samples).DeleteAsync();
+        foreach (var department in SampleDepartment.List(samples))
+        {
+            var dossiers = department.ListDossiers(calendar);
+            await Task.WhenAll(dossiers.Select(item => grains.GetDossierGrain(item.Key).DeleteAsync()));
+            await reports.DeleteDepartmentAsync(department.Group.Id, CancellationToken.None);
+        }
+    }
 
     public async Task<SampleGuide?> DescribeAsync(
         Caller caller,
@@ -48,6 +66,7 @@ internal sealed class PermitsSample(IGrainFactory grains) : IModuleSample
             [
                 new("permits", language.L("View the permits"), $"{caller.BaseUrl}/console/permits"),
                 new("check", language.L("Check the permit"), caller.BaseUrl + check),
+                new("alerts", language.L("View alerts"), $"{caller.BaseUrl}/console/permits/alerts"),
             ]
         );
     }

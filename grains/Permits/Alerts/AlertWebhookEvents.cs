@@ -11,6 +11,11 @@ internal static class AlertWebhookEvents
     /// <summary>Compares two versions of a dossier and creates an event for each newly opened alert.</summary>
     public static WebhookEvent[] FromAlerts(StoredDossier? before, StoredDossier after, Language language)
     {
+        if (SampleIds.IsSample(after.Record.Group.Id))
+        {
+            return [];
+        }
+
         var opened = after.Alerts.Where(alert => alert.ClosedAt is null && !WasOpen(alert.Code));
         return [.. opened.Select(alert => FromAlert(alert, language))];
 

@@ -55,6 +55,7 @@ public sealed class ReportJobs(
     public async Task<long> MailDashboardAsync(DateOnly today, CancellationToken cancellationToken)
     {
         var dashboard = await dashboards.BuildForWeekBeforeAsync(today, cancellationToken);
+        dashboard = dashboard with { Groups = dashboard.Groups.RemoveAll(row => SampleIds.IsSample(row.Group.Id)) };
         return await mails.SendDashboardAsync(dashboard, cancellationToken) ? dashboard.Groups.Length : 0;
     }
 
@@ -71,7 +72,7 @@ public sealed class ReportJobs(
     )
     {
         var departments = await reports.ListDepartmentsAsync(cancellationToken);
-        var groups = departments.Where(group => group.Id.Length > 0).ToList();
+        var groups = departments.Where(group => group.Id.Length > 0 && !SampleIds.IsSample(group.Id)).ToList();
         var calls = new FanOut(FanOut.DefaultLimit);
         for (var month = from; month < until; month = month.AddMonths(1))
         {

@@ -193,6 +193,17 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
         return [.. counts.Select(count => count.Group).Concat(others).DistinctBy(group => group.Id)];
     }
 
+    /// <summary>Deletes a department's reports and its counts of removed dossiers.</summary>
+    public async Task DeleteDepartmentAsync(string group, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            DELETE FROM permit_report WHERE group_id = @group;
+            DELETE FROM permit_removed_count WHERE group_id = @group
+            """,
+            new { group },
+            cancellationToken
+        );
+
     /// <summary>Returns the earliest month in which an erased or expired dossier was decided, or null.</summary>
     internal async ValueTask<DateOnly?> FindEarliestRemovedMonthAsync(CancellationToken cancellationToken)
     {

@@ -6,13 +6,17 @@ public sealed class ScheduleTests
     private static readonly DateOnly s_firstOfJanuary = new(2026, 1, 1);
 
     [Fact]
-    public async Task Run_EveryKnownJob_Succeeds()
+    public async Task Run_EveryKnownJob_SucceedsAndIgnoresSamples()
     {
         await using var world = await PermitWorld.StartAsync();
+        var sample = new Dossier { Key = "1-1", Group = new(SampleIds.Create(Guid.NewGuid()), "Sample") };
+        await world.Cluster.Grains.GetDossierGrain(sample.Key).SaveAsync(sample, isBulk: false);
 
         foreach (var job in PermitJobs.AllJobNames)
         {
-            Assert.Null((await world.RunScheduleAsync(job)).Error);
+            var run = await world.RunScheduleAsync(job);
+            Assert.Null(run.Error);
+            Assert.Equal(0, run.Done);
         }
     }
 

@@ -57,6 +57,10 @@ public sealed class SampleDataTests
             Cancellation
         );
         Assert.Equal("invalid", (string?)(await check.ReadJsonAsync())["status"]);
+        const string Reports = "/api/permits/reports";
+        await admin.GetUntilAsync("/api/alerts", page => (int)page["total"]! == 6);
+        await admin.GetUntilAsync(Reports, page => (int)page["total"]! == 6);
+        await admin.GetUntilAsync("/api/permits/overview", overview => overview["groups"]!.AsArray().Count == 2);
 
         await SampleLinks.RemoveAsync(admin);
         await SampleLinks.RemoveAsync(admin);
@@ -67,9 +71,18 @@ public sealed class SampleDataTests
             Assert.Equal(HttpStatusCode.NotFound, gone.StatusCode);
         }
 
-        foreach (
-            var path in (string[])["/api/campaigns", "/api/meetings", "/api/print/terminals", "/api/print/members"]
-        )
+        await admin.GetUntilAsync("/api/permits/overview", overview => overview["groups"]!.AsArray().Count == 0);
+        string[] lists =
+        [
+            "/api/campaigns",
+            "/api/meetings",
+            "/api/print/terminals",
+            "/api/print/members",
+            "/api/permits",
+            "/api/alerts",
+            Reports,
+        ];
+        foreach (var path in lists)
         {
             await admin.GetUntilAsync(path, page => (int)page["total"]! == 0);
         }

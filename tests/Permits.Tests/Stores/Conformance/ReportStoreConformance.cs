@@ -8,6 +8,18 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
     private ReportStore Reports => Storage.GetService<ReportStore>();
 
     [Fact]
+    public async Task DeleteDepartment_KeepsTheReportsOfOthers()
+    {
+        await Reports.WriteAsync(CreateReport(s_march, PermitSample.ParisDepartment, revision: 1), Cancellation);
+        await Reports.WriteAsync(CreateReport(s_march, PermitSample.AinDepartment, revision: 1), Cancellation);
+
+        await Reports.DeleteDepartmentAsync(PermitSample.ParisDepartment.Id, Cancellation);
+
+        var kept = Assert.Single(await Reports.ListAsync(s_march, s_march, Cancellation));
+        Assert.Equal(PermitSample.AinDepartment, kept.Report.Group);
+    }
+
+    [Fact]
     public async Task Write_NextRevision_ReplacesThePreviousOne()
     {
         var first = CreateReport(s_march, PermitSample.ParisDepartment, revision: 1, "a");
