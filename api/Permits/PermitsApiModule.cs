@@ -30,6 +30,7 @@ public sealed class PermitsApiModule : IApiModule
         services.AddSingleton<PermitAlertService>();
         services.AddSingleton<PermitReportService>();
         services.AddSingleton<PermitScheduleService>();
+        services.AddSingleton<PermitReminderService>();
         services.AddSingleton<DossierSourceService>();
         services.AddPermitsConsole();
         services.AddPermitsOperations();
@@ -63,6 +64,7 @@ public sealed class PermitsApiModule : IApiModule
         routes.MapAlerts();
         routes.MapReports();
         routes.MapSchedules();
+        routes.MapPermitReminders();
         routes.MapWorkInFranceRoutes(app.ServiceProvider.GetRequiredService<IOptions<PermitOptions>>().Value.Prefix);
         routes.MapMailPreview();
     }

@@ -19,6 +19,10 @@ public sealed record PermitEntry(
     string? Reference = null
 )
 {
+    /// <summary>The holder's address for reminders, or null. The check never shows it.</summary>
+    [Id(20)]
+    public string? Email { get; init; }
+
     /// <summary>The values of the office's own details, or null.</summary>
     [Id(30)]
     public PermitDetails? Details { get; init; }

@@ -16,6 +16,16 @@ internal static class PermitTexts
     public static string DescribeAlertCause(this ConsoleState state, AlertCode code) =>
         $"{(int)code} · " + state.PageLanguage.Translate(AlertTexts.Describe(code));
 
+    public static string GetFilterName(this Language language, PermitFilter filter) =>
+        filter switch
+        {
+            PermitFilter.Valid => language.GetStatusName(PermitStatus.Valid),
+            PermitFilter.Expiring => language.L("Expires soon"),
+            PermitFilter.Upcoming => language.GetStatusName(PermitStatus.Upcoming),
+            PermitFilter.Expired => language.GetStatusName(PermitStatus.Expired),
+            _ => language.GetStatusName(PermitStatus.Withdrawn),
+        };
+
     public static string GetScheduleName(this ConsoleState state, string name) =>
         name switch
         {
@@ -26,6 +36,7 @@ internal static class PermitTexts
             PermitJobs.MonthlyReportsJob => state.L("Monthly reports"),
             PermitJobs.RecomputeReportsJob => state.L("Report recalculation"),
             PermitJobs.MailDashboardJob => state.L("Dashboard email"),
+            PermitJobs.RemindHoldersJob => state.L("Email reminders"),
             _ => name,
         };
 }

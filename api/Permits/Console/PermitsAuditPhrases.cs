@@ -67,6 +67,7 @@ internal static class PermitsAuditPhrases
             "DeleteEarlierDossiers",
             "POST /api/permits/source/earlier-dossiers/purge"
         ),
+        new(Translatable("Changed the reminders for permits"), "SavePermitReminders", "PUT /api/permits/reminders"),
         new(Translatable("Viewed permit checks"), "ListChecks", "GET /api/permits/checks"),
         new(
             Translatable("Ran a scheduled task"),

@@ -3,8 +3,9 @@ using Actors.Api.StaffConsole.Home;
 
 namespace Actors.Api.StaffConsole.Permits;
 
-/// <summary>Reads the number of open alerts for the home page.</summary>
-internal sealed class PermitsHome(AlertStore alerts, TimeProvider time) : IHomeContributor
+/// <summary>Reads the numbers of open alerts and expiring permits for the home page.</summary>
+internal sealed class PermitsHome(AlertStore alerts, PermitRegister register, WorkCalendar calendar, TimeProvider time)
+    : IHomeContributor
 {
     public ProductModule Product => PermitsGrainModule.Product;
 
@@ -17,6 +18,8 @@ internal sealed class PermitsHome(AlertStore alerts, TimeProvider time) : IHomeC
 
         var search = new AlertSearch(Open: true, Handled: false, Snoozed: false);
         var page = await alerts.SearchAsync(search, new(Limit: 1), time.GetUtcNow(), cancellationToken);
-        return new PermitsToday(page.Total);
+        var today = calendar.GetLocalDate(time.GetUtcNow());
+        var expiring = await register.SearchAsync(PermitFilter.Expiring, today, new(Limit: 1), cancellationToken);
+        return new PermitsToday(page.Total, expiring.Total);
     }
 }

@@ -17,8 +17,9 @@ internal static class PermitRegisterEndpoints
             .RequireScope(PermitScopes.Read)
             .WithName("listPermits")
             .WithSummary(
-                "Searches permits by name, number, reference, purpose, SIRET or detail. `status` is `valid`, `upcoming`,"
-                    + " `expired` or `withdrawn`. Sort by `number`, `lastName` or `ends`."
+                "Searches permits by name, number, reference, purpose, SIRET or detail. `status` is `valid`,"
+                    + " `upcoming`, `expired`, `withdrawn` or `expiring` (to renew within 30 days)."
+                    + " Sort by `number`, `lastName` or `ends`."
             );
         app.MapGet("/api/permits.xlsx", ExportAsync)
             .RequireScope(PermitScopes.Read)
@@ -70,16 +71,17 @@ internal static class PermitRegisterEndpoints
         CancellationToken cancellationToken
     )
     {
-        PermitStatus? wanted = status switch
+        PermitFilter? wanted = status switch
         {
             null or "" => null,
-            "valid" => PermitStatus.Valid,
-            "upcoming" => PermitStatus.Upcoming,
-            "expired" => PermitStatus.Expired,
-            "withdrawn" => PermitStatus.Withdrawn,
+            "valid" => PermitFilter.Valid,
+            "expiring" => PermitFilter.Expiring,
+            "upcoming" => PermitFilter.Upcoming,
+            "expired" => PermitFilter.Expired,
+            "withdrawn" => PermitFilter.Withdrawn,
             _ => throw ProblemException.ForField(
                 "status",
-                Translatable("'status' must be valid, upcoming, expired or withdrawn.")
+                Translatable("'status' must be valid, expiring, upcoming, expired or withdrawn.")
             ),
         };
         return permits.SearchPermitsAsync(caller, wanted, query, cancellationToken);

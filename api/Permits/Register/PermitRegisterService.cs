@@ -6,6 +6,7 @@ internal sealed class PermitRegisterService(
     PermitRegister register,
     PermitNumbers permitNumbers,
     OfficeDetailStore officeDetails,
+    PermitReminderStore reminders,
     PermitService dossiers,
     WorkCalendar calendar,
     ActionLimiter actionLimiter,
@@ -17,7 +18,7 @@ internal sealed class PermitRegisterService(
 
     public async Task<ListPage<PermitResponse>> SearchPermitsAsync(
         Caller caller,
-        PermitStatus? status,
+        PermitFilter? status,
         ListQuery query,
         CancellationToken cancellationToken
     )
@@ -25,7 +26,14 @@ internal sealed class PermitRegisterService(
         await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync();
         var today = Today;
         var page = await register.SearchAsync(status, today, query, cancellationToken);
-        return page.Select(permit => PermitResponse.From(permit, today, caller.BaseUrl));
+        var keys = page.Items.Select(permit => permit.Record.Key);
+        var current = await reminders.FindCurrentAsync(keys, today, cancellationToken);
+        return page.Select(permit =>
+            PermitResponse.From(permit, today, caller.BaseUrl) with
+            {
+                Reminder = current.GetValueOrDefault(permit.Record.Key),
+            }
+        );
     }
 
     /// <summary>Returns all permits but the samples, which an import would turn into real ones.</summary>
@@ -47,7 +55,8 @@ internal sealed class PermitRegisterService(
         var access = actions.Authorize(caller, PermitScopes.Read);
         var permit = await ReadAsync(caller, id, cancellationToken);
         await access.RecordReadAsync(subject: id);
-        return permit;
+        var current = await reminders.FindCurrentAsync([permit.Id], Today, cancellationToken);
+        return permit with { Reminder = current.GetValueOrDefault(permit.Id) };
     }
 
     /// <summary>Creates a permit. Repeating the request returns the same permit.</summary>

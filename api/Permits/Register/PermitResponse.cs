@@ -33,6 +33,12 @@ internal sealed record PermitResponse(
     string CheckUrl
 )
 {
+    /// <summary>The holder's email address, if staff entered or imported one.</summary>
+    public string? Email { get; init; }
+
+    /// <summary>The email that announces the end of the last term, or null if none is planned or was sent.</summary>
+    public PermitReminder? Reminder { get; init; }
+
     public static PermitResponse From(RegisteredPermit permit, DateOnly today, string baseUrl)
     {
         var record = permit.Record;
@@ -59,7 +65,10 @@ internal sealed record PermitResponse(
             permit.Certificate is { IsStale: true },
             record.CheckCode,
             $"{baseUrl.TrimEnd('/')}/permit#{permit.Number:D6}/{secret}"
-        );
+        )
+        {
+            Email = isManual ? entry.Email : null,
+        };
     }
 
     public string GetHolderName() => $"{FirstName} {LastName}".Trim();

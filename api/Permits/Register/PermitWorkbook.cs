@@ -40,6 +40,7 @@ internal sealed class PermitWorkbook(
             (ExportedPermitColumns.CheckCode, permit => permit.CheckCode),
             (ExportedPermitColumns.CheckUrl, permit => permit.CheckUrl),
             (ExportedPermitColumns.Source, permit => permit.IsManual ? null : permit.Id),
+            (PermitColumns.Email, permit => permit.Email),
             .. details.Select(ToColumn),
         ];
 

@@ -113,6 +113,7 @@ public sealed class DossierStore(Tables tables)
             )} WHERE {WasWrittenSql};
             DELETE FROM permit WHERE key = @key AND {WasWrittenSql};
             {(permit is null ? "" : InsertPermitSql)}
+            {(ManualPermits.IsKey(record.Key) ? PermitReminderSql.Plan(WasWrittenSql) : "")}
             {WebhookOutbox.BuildInsertSql(tables, events, WasWrittenSql)}
             SELECT 1 WHERE {WasWrittenSql}
             """,
@@ -143,6 +144,8 @@ public sealed class DossierStore(Tables tables)
                 importId = lastImport?.ImportId.ToString(),
                 importedAt = lastImport?.At,
                 alerts = JsonSerializer.Serialize(alerts),
+                reminderAddress = PermitReminders.GetAddress(changed),
+                reminderDay = PermitReminders.GetDueDay(record).DayNumber,
                 events = ColumnTypes.ToJson(events),
                 number = permit?.Number ?? 0,
                 permitEnds = permit?.Ends?.DayNumber,
@@ -186,6 +189,8 @@ public sealed class DossierStore(Tables tables)
             $"""
             {(isCounted ? addCount : "")}
             {(removal?.Kind is DossierRemovalKind.Expired ? AddTombstone : "")}
+            {(ManualPermits.IsKey(key) ? PermitReminderSql.Drop($"r.key = @key AND {VersionMatches}") : "")}
+            DELETE FROM permit_reminder WHERE key = @key AND {VersionMatches};
             DELETE FROM permit_alert WHERE key = @key AND {VersionMatches};
             DELETE FROM permit WHERE key = @key AND {VersionMatches};
             DELETE FROM permit_case WHERE key = @key AND version = @version RETURNING 1

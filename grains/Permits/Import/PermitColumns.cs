@@ -38,6 +38,12 @@ public static class PermitColumns
         IsDate: true
     );
 
+    public static readonly ImportField Email = new(
+        "email",
+        Translatable("Email"),
+        "email, email address, holder email, courriel, adresse e-mail, adresse mail, adresse électronique, mail, mél"
+    );
+
     public static readonly ImportField Starts = new(
         "starts",
         Translatable("First day of the permit"),
@@ -86,7 +92,7 @@ public static class PermitColumns
     private const int MaxYearsAhead = 50;
 
     public static IReadOnlyList<ImportField> All { get; } =
-    [LastName, FirstName, Organisation, BirthDate, Starts, Ends, Number, Purpose, Siret, Reference];
+    [LastName, FirstName, Organisation, BirthDate, Starts, Ends, Number, Purpose, Siret, Reference, Email];
 
     /// <remarks>An office's own number, such as AT-26-042, becomes the reference.</remarks>
     public static PermitRequest Read(ImportTable table, SheetRow row, DateOnly today)
@@ -101,12 +107,14 @@ public static class PermitColumns
         // A person whose surname is missing must not get the name of an employer.
         var isPerson = table.GetCell(row, LastName).Length > 0 || table.GetCell(row, FirstName).Length > 0;
         var latestStartYear = today.Year + PermitRequestRules.UsualYearsAhead;
+        var email = table.GetCell(row, Email);
         return new PermitRequest
         {
             Number = number,
             FirstName = table.GetCell(row, FirstName),
             LastName = table.GetCell(row, isPerson ? LastName : Organisation),
             BirthDate = birthText.Length == 0 ? null : birthDate,
+            Email = PermitRequestRules.IsValidEmail(email) ? email : null,
             Starts = PermitDates.Parse(table.GetCell(row, Starts), table.Dates, latestStartYear),
             Ends = PermitDates.Parse(table.GetCell(row, Ends), table.Dates, today.Year + MaxYearsAhead),
             Purpose = table.GetCell(row, Purpose),
@@ -123,6 +131,7 @@ public static class PermitColumns
             new(LastName.Label, old.LastName, entry.LastName),
             new(FirstName.Label, old.FirstName, entry.FirstName),
             new(BirthDate.Label, $"{old.BirthDate:O}", $"{entry.BirthDate:O}"),
+            new(Email.Label, old.Email ?? "", entry.Email ?? ""),
             new(Starts.Label, $"{old.Starts:O}", $"{entry.Starts:O}"),
             new(Ends.Label, $"{old.Ends:O}", $"{entry.Ends:O}"),
             new(Purpose.Label, old.Purpose ?? "", entry.Purpose ?? ""),

@@ -25,6 +25,10 @@ public sealed class PermitImportPlanner
         "needs_new_sheet",
         Translatable("The date of birth changes, so the holder needs a new sheet or link.")
     );
+    private static readonly ImportProblem s_emailIgnored = new(
+        "email_ignored",
+        Translatable("The email address is not valid, so it is left out.")
+    );
     private static readonly ImportProblem s_dateOrderUnknown = new(
         "date_order_unknown",
         Translatable("Choose whether the day or the month comes first in the dates.")
@@ -99,6 +103,7 @@ public sealed class PermitImportPlanner
             BirthDate = entry.BirthDate ?? old.BirthDate,
             Purpose = entry.Purpose ?? old.Purpose,
             Details = PermitDetails.Merge(old.Details, entry.Details),
+            Email = entry.Email ?? old.Email,
             Siret = entry.Siret ?? old.Siret,
             Reference = entry.Reference ?? old.Reference,
         };
@@ -180,7 +185,8 @@ public sealed class PermitImportPlanner
             return new(row.RejectIfProblem(problem), number, entry);
         }
 
-        row = row.WarnIfProblem(screening.FindWarning(source));
+        var isEmailIgnored = entry.Email is null && _table.GetCell(source, PermitColumns.Email).Length > 0;
+        row = row.WarnIfProblem(screening.FindWarning(source)).WarnIfProblem(isEmailIgnored ? s_emailIgnored : null);
         if (known is not null)
         {
             return PlanUpdate(row, known, entry);

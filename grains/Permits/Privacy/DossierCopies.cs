@@ -17,7 +17,7 @@ internal sealed class DossierCopies(IGrainFactory grains, ReportStore reports)
         var alertMails = AlertLifecycle.EmailedAlertCodes.Select(code => PermitMailer.GetAlertMailIdPrefix(key, code));
         return new RecordTraces
         {
-            MailIdPrefixes = [.. alertMails, .. reportMails],
+            MailIdPrefixes = [.. alertMails, .. reportMails, PermitReminders.GetMailIdPrefix(key)],
             Webhooks = [new WebhookTrace(AlertWebhookEvents.EventType, "dossier", key)],
         };
     }

@@ -11,7 +11,8 @@ internal static class DossierExport
     public static IReadOnlyList<PersonalDataSection> Create(
         StoredDossier stored,
         ImmutableArray<PermitLookupRow> lookups,
-        ImmutableArray<OfficeDetail> details
+        ImmutableArray<OfficeDetail> details,
+        ImmutableArray<PermitReminder> reminders
     )
     {
         var dossier = stored.Record;
@@ -39,6 +40,7 @@ internal static class DossierExport
                 Translatable("Values that an import replaced"),
                 [.. replaced.Select(entry => DescribeEntry(entry, details))]
             ),
+            new("reminders", Translatable("Email reminders"), [.. reminders.Select(DescribeReminder)]),
         ];
     }
 
@@ -87,6 +89,7 @@ internal static class DossierExport
             new("firstName", Translatable("First name"), entry.FirstName),
             new("lastName", Translatable("Last name"), entry.LastName),
             new("birthDate", Translatable("Date of birth"), entry.BirthDate),
+            new("email", Translatable("Email"), entry.Email),
             new("starts", Translatable("First day of the permit"), entry.Starts),
             new("ends", Translatable("Last day of the permit"), entry.Ends),
             new("purpose", Translatable("Purpose of the permit"), entry.Purpose),
@@ -129,6 +132,12 @@ internal static class DossierExport
             new("handledAt", Translatable("Handled on"), alert.HandledAt),
             new("mailedAt", Translatable("Email sent on"), alert.Mail is AlertMail.Sent ? alert.MailAt : null),
             new("comment", Translatable("Comment"), alert.Comment),
+        ];
+
+    private static PersonalDataField[] DescribeReminder(PermitReminder reminder) =>
+        [
+            new("createdOn", Translatable("Created on"), reminder.Day),
+            new("isSent", Translatable("Email sent"), reminder.State is PermitReminderState.Sent),
         ];
 
     private static PersonalDataField[] DescribeLookup(PermitLookupRow row) =>

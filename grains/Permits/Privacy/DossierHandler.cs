@@ -11,6 +11,7 @@ internal sealed class DossierHandler(
     IGrainFactory grains,
     DossierStore dossiers,
     PermitStore permits,
+    PermitReminderStore reminders,
     DossierCopies copies,
     OfficeDetailStore officeDetails,
     AttendeeRecordStore attendees,
@@ -46,7 +47,8 @@ internal sealed class DossierHandler(
         ImmutableArray<PermitLookupRow> lookups = stored.Record.Number is { } number
             ? await permits.ListLookupsAsync(number, before: null, PersonalDataSection.MaxItems + 1, cancellationToken)
             : [];
-        return DossierExport.Create(stored, lookups, await officeDetails.ListAsync(cancellationToken));
+        var reminded = await reminders.ListHistoryAsync(id, cancellationToken);
+        return DossierExport.Create(stored, lookups, await officeDetails.ListAsync(cancellationToken), reminded);
     }
 
     public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
@@ -85,7 +87,8 @@ internal sealed class DossierHandler(
         return isIdentified
             || HasDetail(stored, text, match)
             || match.IsMatch([number, GetName(dossier), dossier.Email ?? "", dossier.Reference ?? ""])
-            || ListReplaced(stored).Any(entry => match.IsMatch([number, GetName(entry), entry.Reference ?? ""]));
+            || ListReplaced(stored)
+                .Any(entry => match.IsMatch([number, GetName(entry), entry.Email ?? "", entry.Reference ?? ""]));
     }
 
     /// <summary>A whole value also matches with other spacing, as a number plate must.</summary>

@@ -10,6 +10,8 @@ internal sealed class PermitCleanUp(
     PermitStore permits,
     ReportStore reports,
     ScheduleRunStore runs,
+    PermitReminderStore reminders,
+    WorkCalendar calendar,
     RetentionPeriods periods,
     JobScheduler scheduler,
     TimeProvider time,
@@ -26,6 +28,7 @@ internal sealed class PermitCleanUp(
         FanOut.RunStepsAsync(
             [
                 () => DeleteOldLogsAsync(cancellationToken),
+                () => reminders.SettleAsync(calendar.GetLocalDate(Time.GetUtcNow()), cancellationToken),
                 () => ExpireDossiersAsync(cancellationToken),
                 () => RemoveMissingKeysFromReportsAsync(cancellationToken),
             ],

@@ -6,6 +6,7 @@ namespace Actors.Permits;
 /// </summary>
 public sealed class PermitJobs(
     ReportJobs reportJobs,
+    PermitReminders reminders,
     DossierSynchronizer synchronizer,
     DossierStore dossiers,
     AlertStore alerts,
@@ -41,6 +42,9 @@ public sealed class PermitJobs(
     /// <summary>The job that emails the department statistics of the previous seven days.</summary>
     public const string MailDashboardJob = "dashboard";
 
+    /// <summary>The job that emails the holders of permits that expire soon.</summary>
+    public const string RemindHoldersJob = "reminders";
+
     /// <summary>The cron value that disables scheduled runs.</summary>
     public const string DisabledCron = "-";
 
@@ -55,6 +59,7 @@ public sealed class PermitJobs(
         MonthlyReportsJob,
         RecomputeReportsJob,
         MailDashboardJob,
+        RemindHoldersJob,
     ];
 
     /// <summary>Returns a job's cron expression, or <see cref="DisabledCron"/> if it is not scheduled.</summary>
@@ -73,6 +78,7 @@ public sealed class PermitJobs(
             MailAlertsJob => _options.AlertMailsCron,
             MonthlyReportsJob => _options.ReportsCron,
             MailDashboardJob => _options.DashboardCron,
+            RemindHoldersJob when await reminders.IsEnabledAsync(cancellationToken) => PermitReminders.Cron,
             _ => DisabledCron,
         };
     }
@@ -103,6 +109,7 @@ public sealed class PermitJobs(
                 cancellationToken
             ),
             MailDashboardJob => reportJobs.MailDashboardAsync(calendar.GetLocalDate(now), cancellationToken),
+            RemindHoldersJob => reminders.QueueDueAsync(now, cancellationToken),
             _ => throw new ArgumentOutOfRangeException(nameof(job), job, "There is no such job."),
         };
 

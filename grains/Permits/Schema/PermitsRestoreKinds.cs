@@ -68,7 +68,8 @@ internal static class PermitsRestoreKinds
             );
             var permit = permits is [var stored] ? DossierCodec.Decode<Permit>(stored) : null;
             await comparison.ExecuteAsync(
-                """
+                $"""
+                {PermitReminderSql.Drop("r.key = @key")}
                 UPDATE permit_case SET withdrawn = TRUE, record = @document, version = version + 1, saved_at = @now,
                   next_look = @now
                 WHERE key = @key;

@@ -48,6 +48,7 @@ public static class ManualPermits
         )
         {
             Details = dossier.Details,
+            Email = dossier.Email,
         };
 
     /// <summary>Adds what corrections must not change: the time for the reports, and the check code.</summary>
@@ -73,6 +74,7 @@ public static class ManualPermits
             Siret = entry.Siret,
             Details = entry.Details,
             Reference = entry.Reference,
+            Email = entry.Email,
             Fields = entry.Purpose is { } purpose ? [new DossierField(PurposeLabel, purpose)] : [],
             AllowsLongPermit = true,
         };

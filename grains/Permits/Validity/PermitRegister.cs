@@ -6,6 +6,9 @@ namespace Actors.Permits;
 /// <summary>Lists and searches the permits of every origin for staff. <see cref="DossierStore"/> writes them.</summary>
 public sealed class PermitRegister(Tables tables)
 {
+    /// <summary>How many days before its end a permit expires "soon".</summary>
+    public const int ExpiringDays = 30;
+
     private const string ListOrder = "saved_at DESC, key DESC";
     private const int PageSize = 1_000;
 
@@ -15,7 +18,7 @@ public sealed class PermitRegister(Tables tables)
 
     /// <summary>Searches by name, number, reference, purpose, SIRET or detail. The latest change comes first.</summary>
     public async Task<ListPage<RegisteredPermit>> SearchAsync(
-        PermitStatus? status,
+        PermitFilter? status,
         DateOnly today,
         ListQuery query,
         CancellationToken cancellationToken
@@ -23,13 +26,15 @@ public sealed class PermitRegister(Tables tables)
     {
         var condition = status switch
         {
-            PermitStatus.Valid => "AND NOT withdrawn AND (ends IS NULL OR @today BETWEEN starts AND ends)",
-            PermitStatus.Upcoming => "AND NOT withdrawn AND starts > @today",
-            PermitStatus.Expired => "AND NOT withdrawn AND ends < @today",
-            PermitStatus.Withdrawn => "AND withdrawn",
+            PermitFilter.Valid => "AND NOT withdrawn AND (ends IS NULL OR @today BETWEEN starts AND ends)",
+            PermitFilter.Upcoming => "AND NOT withdrawn AND starts > @today",
+            PermitFilter.Expired => "AND NOT withdrawn AND ends < @today",
+            PermitFilter.Expiring => "AND NOT withdrawn AND key NOT LIKE '%-%' AND starts <= @today "
+                + $"AND ends BETWEEN @today AND @today + {ExpiringDays}",
+            PermitFilter.Withdrawn => "AND withdrawn",
             _ => "",
         };
-        var list = new ListSql("record", "permit_case", ListOrder)
+        var list = new ListSql("record", "permit_case", status is PermitFilter.Expiring ? "ends, key" : ListOrder)
         {
             Where = $"search_text IS NOT NULL {condition}",
             NameSearchSql = "search_text",

@@ -14,6 +14,9 @@ public sealed record PermitRequest
     /// <summary>The holder's date of birth, which the public check asks for. Omit it to get a check code.</summary>
     public DateOnly? BirthDate { get; set; }
 
+    /// <summary>The holder's email address, for a reminder before the permit expires. It is never public.</summary>
+    public string? Email { get; set; }
+
     /// <summary>The first valid day. Required.</summary>
     public DateOnly? Starts { get; set; }
 

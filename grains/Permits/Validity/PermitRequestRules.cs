@@ -51,6 +51,7 @@ public static class PermitRequestRules
                 )
             ),
             _ when entry.Ends < entry.Starts => ("ends", Translatable("The permit ends before it starts.")),
+            { Email: { } email } when !IsValidEmail(email) => ("email", Translatable("Enter a valid email address.")),
             { Siret: { } siret } when siret.Length != SiretLength || !siret.All(char.IsAsciiDigit) => (
                 "siret",
                 Translatable("A SIRET number has 14 digits.")
@@ -58,6 +59,8 @@ public static class PermitRequestRules
             _ => null,
         };
     }
+
+    public static bool IsValidEmail(string text) => TextRules.IsValidName(text) && MailAddresses.IsValid(text);
 
     /// <summary>Returns a warning if the last day is unusually far ahead, unless it is already stored.</summary>
     public static LocalizableText? FindEndWarning(DateOnly? ends, DateOnly? stored, DateOnly today) =>
@@ -78,6 +81,7 @@ public static class PermitRequestRules
         )
         {
             Details = PermitDetails.From(request.Details?.Select(ToDetailValue) ?? []),
+            Email = JoinWords(request.Email),
         };
 
     /// <summary>Parses a number that the public check accepts. Returns null for any other text.</summary>

@@ -122,10 +122,10 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         Assert.Equal([manual.Key], await SearchAsync("lefevre puffin"));
         Assert.Equal([fetched.Key], await SearchAsync("roeux"));
         Assert.Equal([fetched.Key], await SearchAsync("N° 100 002"));
-        Assert.Equal([manual.Key], await SearchAsync("", PermitStatus.Valid));
-        Assert.Equal([manual.Key], await SearchAsync("", PermitStatus.Expired, daysLater: 1));
-        Assert.Equal([manual.Key], await SearchAsync("", PermitStatus.Upcoming, daysLater: -1));
-        Assert.Equal([fetched.Key], await SearchAsync("", PermitStatus.Withdrawn));
+        Assert.Equal([manual.Key], await SearchAsync("", PermitFilter.Valid));
+        Assert.Equal([manual.Key], await SearchAsync("", PermitFilter.Expired, daysLater: 1));
+        Assert.Equal([manual.Key], await SearchAsync("", PermitFilter.Upcoming, daysLater: -1));
+        Assert.Equal([fetched.Key], await SearchAsync("", PermitFilter.Withdrawn));
         Assert.Equal(PermitSample.Noon, (await register.FindAsync(fetched.Key, Cancellation))?.WithdrawnAt);
         Assert.Equal([manual.Key], await SearchAsync("lefevre 123 456 789"));
         Assert.Equal(2, (await register.ListByReferenceAsync("AT267", Cancellation)).Count);
@@ -149,7 +149,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
                 Version = 1,
             };
 
-        async Task<string[]> SearchAsync(string text, PermitStatus? status = null, int daysLater = 0)
+        async Task<string[]> SearchAsync(string text, PermitFilter? status = null, int daysLater = 0)
         {
             var page = await register.SearchAsync(status, day.AddDays(daysLater), new(text, "lastName"), Cancellation);
             return [.. page.Items.Select(permit => permit.Record.Key)];

@@ -53,6 +53,7 @@ internal sealed partial class MarkerScenario
         var permit = new
         {
             lastName = person.Mark("resident"),
+            email = person.MarkEmail("remindedemail"),
             starts = today,
             ends = today.AddMonths(1),
             details = new { plate = person.Mark("plate") },

@@ -13,6 +13,8 @@ internal sealed class PermitsPersonalData : ModulePersonalData
             new("permit_alert", Deleted, "Dossier key, comment and instructors"),
             new("permit_lookup", Deleted, "Dossier number and IP address of a check"),
             new("permit_report", Blanked, "Dossier keys"),
+            new("permit_reminder", Deleted, "The holder's address, and when a reminder was sent"),
+            new("permit_reminder_setting", NotPersonal, "Whether reminders are sent, and their text"),
             new("permit_run", NotPersonal, "When jobs ran, and their errors"),
             new("permit_expired", Pseudonymous, "Hashes of dossier keys"),
             new("permit_source", NotPersonal, "The address and token of the dossier source, and the mapping of fields"),

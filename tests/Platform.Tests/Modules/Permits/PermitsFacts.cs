@@ -41,6 +41,8 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.read              GET    /api/permits/details
             permits.admin             PUT    /api/permits/details/{id}
             permits.admin             DELETE /api/permits/details/{id}
+            permits.read              GET    /api/permits/reminders
+            permits.admin             PUT    /api/permits/reminders
             permits.read              GET    /api/permits/reports
             permits.read              GET    /api/permits/reports/{group}/{month}/report.xlsx
             admin                     GET    /api/permits/source/
@@ -118,5 +120,6 @@ internal sealed class PermitsFacts : ModuleFacts
         """
             permit_alert permit_expired permit_lookup permit_removed_count permit_report permit_run
             permit_source_cursor state:permit-undo-intent state:schedule
+            permit_reminder permit_reminder_setting
             """;
 }

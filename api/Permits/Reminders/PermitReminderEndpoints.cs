@@ -1,0 +1,30 @@
+namespace Actors.Api.Permits;
+
+/// <summary>The endpoints that switch reminders on and off.</summary>
+internal static class PermitReminderEndpoints
+{
+    public static void MapPermitReminders(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/api/permits/reminders", GetAsync)
+            .RequireScope(PermitScopes.Read)
+            .WithName("getPermitReminders")
+            .WithSummary("Returns whether holders are emailed before their permit expires, and how many are due.");
+        app.MapPut("/api/permits/reminders", SaveAsync)
+            .RequireScope(PermitScopes.Admin)
+            .WithName("putPermitReminders")
+            .WithSummary("Switches reminders on or off. The `reminders` schedule sends them daily at 9:00.");
+    }
+
+    private static Task<PermitRemindersResponse> GetAsync(
+        Caller caller,
+        PermitReminderService reminders,
+        CancellationToken cancellationToken
+    ) => reminders.GetRemindersAsync(caller, cancellationToken);
+
+    private static Task<PermitRemindersResponse> SaveAsync(
+        Caller caller,
+        PermitReminderService reminders,
+        PermitReminderSettings body,
+        CancellationToken cancellationToken
+    ) => reminders.SavePermitRemindersAsync(caller, body, cancellationToken);
+}

@@ -1,0 +1,11 @@
+namespace Actors.Permits;
+
+/// <summary>How far a reminder has got.</summary>
+/// <remarks>The values are persisted, and copied from the mail queue.</remarks>
+public enum PermitReminderState
+{
+    Planned = 0,
+    Queued = MailState.Queued,
+    Sent = MailState.Sent,
+    Failed = MailState.Failed,
+}

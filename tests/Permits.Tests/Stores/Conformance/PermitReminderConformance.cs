@@ -1,0 +1,153 @@
+using Actors.Organisations;
+
+namespace Actors.Permits.Tests.Stores;
+
+public abstract class PermitReminderConformance<THarness> : StorageConformance<THarness>
+    where THarness : IStorageHarness, new()
+{
+    private const string Key = "manual_100001";
+
+    private static DateOnly Today => DateOnly.FromDateTime(PermitSample.Noon.UtcDateTime);
+
+    private static PermitEntry Expiring =>
+        new("Iris", "Lamb", BirthDate: null, Today.AddMonths(-11), Today.AddDays(20), Reference: "RP-7")
+        {
+            Email = "iris@example.org",
+        };
+
+    private static PermitEntry Renewed => Expiring with { Starts = Today.AddDays(21), Ends = Today.AddDays(385) };
+
+    private PermitReminderStore Reminders => Storage.GetService<PermitReminderStore>();
+
+    private DossierStore Dossiers => Storage.GetService<DossierStore>();
+
+    private MailStore Mails => Storage.GetService<MailStore>();
+
+    [Fact]
+    public async Task ExpiringPermits_AreListedAndReminded_UnlessRenewedOrWithdrawn()
+    {
+        await SaveAsync(Expiring with { Ends = Today.AddDays(30) });
+        await SaveAsync(Expiring with { Email = null, Ends = Today }, "manual_2");
+        await SaveAsync(Expiring with { Starts = Today }, "manual_3");
+        await SaveAsync(Expiring, "sample_4");
+        await SaveAsync(Expiring with { Ends = Today.AddDays(31) }, "manual_5");
+        await SaveAsync(Expiring with { Ends = Today.AddDays(-1) }, "manual_6");
+        await SaveAsync(Renewed with { Ends = Today.AddDays(28) }, "manual_7");
+        await SaveAsync(Expiring, "manual_8", isWithdrawn: true);
+
+        var register = Storage.GetService<PermitRegister>();
+        var listed = await register.SearchAsync(PermitFilter.Expiring, Today, new(), Cancellation);
+        Assert.Equal(["manual_2", "manual_3", "sample_4", Key], listed.Items.Select(permit => permit.Record.Key));
+        Assert.Equal(1, await Reminders.CountDueAsync(Today, Cancellation));
+        Assert.Equal(0, await RunAsync());
+        Assert.Null(await FindStateAsync());
+
+        await SwitchOnAsync();
+        Assert.Equal(1, await RunAsync());
+        var mail = Encoding.UTF8.GetString(Assert.Single(await ClaimMailsAsync()).Payload);
+        Assert.Contains("RP-7", mail, StringComparison.Ordinal);
+        Assert.Contains("Come to desk 4.", mail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Reminder_IsSentOncePerTerm_EvenAfterACorrectionAndTheQueuesRetention()
+    {
+        await QueueAsync();
+        Assert.Equal(0, await RunAsync());
+        await Mails.MarkSentAsync(Assert.Single(await ClaimMailsAsync()).Id, Cancellation);
+        await Reminders.SettleAsync(Today, Cancellation);
+        Assert.Equal(1, await Mails.DeleteFinishedAsync(PermitSample.Noon.AddDays(9), 10, Cancellation));
+
+        await SaveAsync(Expiring with { Ends = Today.AddDays(19) });
+        Assert.Equal(0, await RunAsync());
+        Assert.Equal(PermitReminderState.Sent, await FindStateAsync());
+
+        await SaveAsync(Renewed);
+        Assert.Equal(PermitReminderState.Planned, await FindStateAsync());
+        Assert.Equal(1, await RunAsync(daysLater: 355));
+        Assert.Equal(2, (await Reminders.ListHistoryAsync(Key, Cancellation)).Length);
+
+        Assert.True(await Dossiers.DeleteAsync(Key, version: 3, Cancellation));
+        Assert.Empty(await Reminders.ListHistoryAsync(Key, Cancellation));
+    }
+
+    [Theory]
+    [InlineData("renewed")]
+    [InlineData("withdrawn")]
+    [InlineData("address removed")]
+    [InlineData("deleted")]
+    [InlineData("expired")]
+    [InlineData("switched off")]
+    public async Task QueuedReminder_ThatNoLongerApplies_IsNotSent(string change)
+    {
+        await QueueAsync();
+
+        var changing = change switch
+        {
+            "renewed" => SaveAsync(Renewed),
+            "withdrawn" => SaveAsync(Expiring, isWithdrawn: true),
+            "address removed" => SaveAsync(Expiring with { Email = null }),
+            "deleted" => Dossiers.DeleteAsync(Key, version: 1, Cancellation).AsTask(),
+            "expired" => Reminders.SettleAsync(Expiring.Ends.AddDays(1), Cancellation),
+            _ => Reminders.SaveSettingsAsync(new(IsEnabled: false), Cancellation),
+        };
+        await changing;
+
+        Assert.Empty(await ClaimMailsAsync());
+        Assert.Empty(await Reminders.ListHistoryAsync(Key, Cancellation));
+    }
+
+    [Fact]
+    public async Task FailedReminder_IsSentAgainOnlyToACorrectedAddress()
+    {
+        await QueueAsync();
+        await Mails.MarkFailedAsync(Assert.Single(await ClaimMailsAsync()).Id, "550", retryAt: null, Cancellation);
+        await SaveAsync(Expiring with { Purpose = "Parking" });
+        Assert.Equal(PermitReminderState.Failed, await FindStateAsync());
+        Assert.Equal(0, await RunAsync());
+
+        await SaveAsync(Expiring with { Email = "lamb@example.org" });
+        await RunAsync();
+
+        Assert.EndsWith(">lamb@example.org", Assert.Single(await ClaimMailsAsync()).Id, StringComparison.Ordinal);
+    }
+
+    private Task SwitchOnAsync() => Reminders.SaveSettingsAsync(new(IsEnabled: true, "Come to desk 4."), Cancellation);
+
+    private async Task QueueAsync()
+    {
+        await SaveAsync(Expiring);
+        await SwitchOnAsync();
+        Assert.Equal(1, await RunAsync());
+    }
+
+    private Task<long> RunAsync(int daysLater = 0)
+    {
+        var job = new PermitReminders(
+            Reminders,
+            Storage.GetService<PermitRegister>(),
+            new MailQueue(Mails, Storage.GetService<Tables>().Signals, TimeProvider.System),
+            OrganisationProvider.Fixed(new OrganisationProfile()),
+            new WorkCalendar(Options.Create(new PermitOptions()), Options.Create(new PublicOptions()))
+        );
+        return job.QueueDueAsync(PermitSample.Noon.AddDays(daysLater), Cancellation);
+    }
+
+    private ValueTask<ImmutableArray<QueuedMail>> ClaimMailsAsync() =>
+        Mails.ClaimDueAsync(PermitSample.Noon, PermitSample.Noon.AddMinutes(1), 10, lastMailing: "", Cancellation);
+
+    private async Task<PermitReminderState?> FindStateAsync() =>
+        (await Reminders.FindCurrentAsync([Key], Today, Cancellation)).GetValueOrDefault(Key)?.State;
+
+    private async Task SaveAsync(PermitEntry entry, string key = Key, bool isWithdrawn = false)
+    {
+        var old = await Dossiers.ReadAsync(key, Cancellation);
+        var record = ManualPermits.Complete(ManualPermits.ToDossier(key, entry), old?.Record, PermitSample.Noon);
+        var stored = StoredDossier.From(old, record, PermitSample.Noon) with
+        {
+            Version = (old?.Version ?? 0) + 1,
+            WithdrawnAt = isWithdrawn ? PermitSample.Noon : null,
+        };
+        Assert.True(await Dossiers.WriteAsync(stored, Cancellation));
+    }
+}
