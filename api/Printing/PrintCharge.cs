@@ -1,4 +1,5 @@
 namespace Actors.Api.Printing;
 
 /// <summary>A print that was charged to a member's quota.</summary>
-public sealed record PrintCharge(Guid Id, DateTimeOffset At, int Sheets, bool IsRefunded);
+/// <param name="Released">The part of the sheets that staff released beyond the limit.</param>
+public sealed record PrintCharge(Guid Id, DateTimeOffset At, int Sheets, bool IsRefunded, int Released);

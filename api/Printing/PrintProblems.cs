@@ -183,7 +183,7 @@ internal static class PrintProblems
     public static readonly Problem NoSheetsLeft = Create(
         "quota_exceeded",
         403,
-        Translatable("The monthly sheet quota is used up")
+        Translatable("The sheet quota is used up")
     );
     public static readonly Problem NoGuestSheetsLeft = Create(
         "guest_quota_exceeded",
@@ -259,14 +259,18 @@ internal static class PrintProblems
             _ => throw new ArgumentOutOfRangeException(nameof(status), status, message: null),
         };
 
-    /// <summary>Creates the error for a print that would exceed the owner's monthly sheet limit.</summary>
+    /// <summary>Creates the error for a print that would exceed the owner's daily or monthly sheet limit.</summary>
     /// <param name="left">The number of sheets that the owner has left, or null if unknown.</param>
-    public static PrintResult CreateQuotaExceededResult(int? limit, long? left) =>
+    public static PrintResult CreateQuotaExceededResult(int? limit, bool isDaily, long? left) =>
         new(
             NoSheetsLeft,
-            left is null
-                ? Translatable("{limit} sheets a month are allowed", limit)
-                : Translatable("{limit} sheets a month are allowed, {left} are left", limit, left)
+            (isDaily, left) switch
+            {
+                (true, null) => Translatable("{limit} sheets a day are allowed", limit),
+                (true, _) => Translatable("{limit} sheets a day are allowed, {left} are left", limit, left),
+                (false, null) => Translatable("{limit} sheets a month are allowed", limit),
+                (false, _) => Translatable("{limit} sheets a month are allowed, {left} are left", limit, left),
+            }
         );
 
     /// <summary>Creates the error for a two-sided file that exceeds the sheet limit on a one-sided printer.</summary>

@@ -87,7 +87,11 @@ internal sealed class PrintService(IGrainFactory grains, IOptions<PrintingOption
 
         if (exceededQuota is not null)
         {
-            return PrintProblems.CreateQuotaExceededResult(exceededQuota.Limit, exceededQuota.Left);
+            return PrintProblems.CreateQuotaExceededResult(
+                exceededQuota.Limit,
+                exceededQuota.IsDaily,
+                exceededQuota.Left
+            );
         }
 
         if (status is QueueStatus.Queued)

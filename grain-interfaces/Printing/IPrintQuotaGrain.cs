@@ -1,8 +1,8 @@
 namespace Actors.Printing;
 
-/// <summary>Enforces a member's monthly sheet quota. The grain's key is the member ID.</summary>
+/// <summary>Enforces a member's daily and monthly sheet limits. The grain's key is the member ID.</summary>
 /// <remarks>
-/// Months are calendar months in <c>Public:TimeZone</c>. The sheets of a queued print stay reserved until the print is
+/// Days and months follow <c>Public:TimeZone</c>. The sheets of a queued print stay reserved until the print is
 /// recorded as printed or is cancelled. The grain of <see cref="GuestAccount"/> applies the guests' daily limits.
 /// </remarks>
 [Alias("actors.printing.quota")]
@@ -19,7 +19,7 @@ public interface IPrintQuotaGrain : IGrainWithStringKey
     [Alias("release"), Idempotent]
     Task ReleaseAsync(ImmutableArray<Guid> prints);
 
-    /// <summary>Returns the number of sheets that are currently reserved.</summary>
+    /// <summary>Returns the number of sheets that are currently reserved, apart from released ones.</summary>
     [Alias("get-held"), Idempotent]
     Task<long> GetReservedSheetsAsync();
 
@@ -27,12 +27,24 @@ public interface IPrintQuotaGrain : IGrainWithStringKey
     [Alias("get-allowance"), Idempotent, ReadOnly]
     Task<SheetAllowance?> GetAllowanceAsync(Guid file);
 
-    /// <summary>Sets the member's monthly limit. Null restores the general limit.</summary>
+    /// <summary>Sets the member's monthly and daily limits. Null restores the general limit.</summary>
     [Alias("set-limit"), Idempotent]
-    Task SetLimitAsync(int? sheets);
+    Task SetLimitAsync(int? monthlySheets, int? dailySheets = null);
+
+    /// <summary>Lets a file print the sheets by which it exceeds the limit.</summary>
+    /// <param name="sheets">The sheets that one print of the file takes.</param>
+    /// <param name="total">The sheets released for the file so far, plus the excess that staff saw.</param>
+    /// <returns>False if the excess has changed. True without a change if the file already has this total.</returns>
+    [Alias("release-job"), Idempotent]
+    Task<bool> ReleaseJobAsync(Guid file, int sheets, int total, DateTimeOffset fileExpiresAt);
+
+    /// <summary>Takes back the released sheets that a file has not printed.</summary>
+    /// <returns>False if a job with the file is in progress.</returns>
+    [Alias("withdraw-job-release"), Idempotent]
+    Task<bool> WithdrawJobReleaseAsync(Guid file);
 
     /// <summary>
-    /// Adds sheets to this month's quota. A negative number deducts sheets. Idempotent by <paramref name="id"/>.
+    /// Adds sheets for today and this month. A negative number deducts sheets. Idempotent by <paramref name="id"/>.
     /// </summary>
     /// <returns>False if a deduction exceeds the remaining sheets.</returns>
     [Alias("grant"), Idempotent]

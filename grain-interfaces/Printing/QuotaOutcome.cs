@@ -5,7 +5,14 @@ namespace Actors.Printing;
 /// <param name="Left">
 /// The sheets remaining after the call, or <see cref="long.MaxValue"/> if the member has no limit.
 /// </param>
-/// <param name="Limit">The member's monthly limit in sheets, or null if there is none.</param>
+/// <param name="Limit">The member's limit that leaves the fewest sheets, or null if there is none.</param>
 /// <param name="IsGuest">Whether the daily limits for guests applied.</param>
+/// <param name="IsDaily">Whether the limit is per day. Otherwise it is per month.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.quota-outcome")]
-public sealed record QuotaOutcome(bool IsReserved, long Left, int? Limit = null, bool IsGuest = false);
+public sealed record QuotaOutcome(
+    bool IsReserved,
+    long Left,
+    int? Limit = null,
+    bool IsGuest = false,
+    bool IsDaily = false
+);

@@ -129,7 +129,10 @@ internal sealed class PrintFileGrain(
                 ]);
                 if (!reservation.IsReserved)
                 {
-                    return new(IsInQuota: false, file.ToFileInfo(Pin), reservation.Limit);
+                    return new(IsInQuota: false, file.ToFileInfo(Pin), reservation.Limit)
+                    {
+                        IsLimitDaily = reservation.IsDaily,
+                    };
                 }
             }
 
@@ -287,9 +290,25 @@ internal sealed class PrintFileGrain(
         if (status is PrintFileStatus.Done && next.StoredName is not null)
         {
             await fileList.UpsertAsync(next.ToFileInfo(Pin), time.GetUtcNow(), CancellationToken.None);
+            await MarkIfOverLimitAsync(next.ToFileInfo(Pin));
         }
 
         return new(status, _file!.ToFileInfo(Pin));
+    }
+
+    /// <summary>The upload page sends a visitor to the desk before any terminal has refused the file.</summary>
+    private async Task MarkIfOverLimitAsync(PrintFileInfo file)
+    {
+        if (file.QuotaAccount is not { } account)
+        {
+            return;
+        }
+
+        var allowance = await GrainFactory.GetPrintQuotaGrain(account).GetAllowanceAsync(file.Id);
+        if (allowance is not null && file.Sheets > allowance.Left)
+        {
+            await fileList.MarkOverLimitAsync([new(Guid.Empty, file.Sheets, File: file.Id)], CancellationToken.None);
+        }
     }
 
     private async Task<List<(string Terminal, PrintJobInfo Job)>> ListOpenJobsAsync(StoredPrintFile file)

@@ -5,6 +5,8 @@ internal sealed class PrintQuotaGrain(
     [PersistentState("print-quota")] IPersistentState<PrintQuotaState> state,
     QuotaStore store,
     GuestStore guests,
+    JobReleaseStore releases,
+    PrintFileList fileList,
     FileLifetime fileLifetime,
     IOptions<PrintingOptions> options,
     IOptions<PublicOptions> organisation,
@@ -17,31 +19,32 @@ internal sealed class PrintQuotaGrain(
 
     private long MemberId => long.Parse(this.GetId(), CultureInfo.InvariantCulture);
 
-    private long ReservedSheets => GetActiveReservations(time.GetUtcNow()).Sum(reservation => (long)reservation.Sheets);
+    private bool IsGuestAccount => MemberId == GuestAccount.Id;
 
     public async Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints)
     {
-        if (MemberId == GuestAccount.Id)
-        {
-            return await ReserveForGuestsAsync(prints);
-        }
-
-        var month = await ReadMonthlyUsageAsync();
-        if (month.GetRemainingSheets(_options, ReservedSheets) is not { } left)
+        var held = GetActiveReservations(time.GetUtcNow());
+        var added = prints.RemoveAll(print => held.Any(reservation => reservation.Print == print.Print));
+        var demand = await DeductReleasedSheetsAsync(added);
+        var (fits, allowance) = await CheckLimitsAsync(demand);
+        if (allowance is null)
         {
             return new(IsReserved: true, long.MaxValue);
         }
 
-        var held = GetActiveReservations(time.GetUtcNow());
-        var added = prints.RemoveAll(print => held.Any(reservation => reservation.Print == print.Print));
-        var requested = added.Sum(print => (long)print.Sheets);
-        if (requested > left || held.Length + added.Length > MaxReservations)
+        if (!fits)
         {
-            return new(IsReserved: false, Math.Max(0, left), month.GetLimit(_options));
+            await fileList.MarkOverLimitAsync(added, CancellationToken.None);
+        }
+
+        if (!fits || held.Length + added.Length > MaxReservations)
+        {
+            return new(IsReserved: false, allowance.Left, allowance.Limit, IsGuestAccount, allowance.IsDaily);
         }
 
         await AddReservationsAsync(held, added);
-        return new(IsReserved: true, left - requested, month.GetLimit(_options));
+        var left = Math.Max(0, allowance.Left - demand.AddedSheets);
+        return new(IsReserved: true, left, allowance.Limit, IsGuestAccount, allowance.IsDaily);
     }
 
     public async Task ReleaseAsync(ImmutableArray<Guid> prints)
@@ -54,27 +57,53 @@ internal sealed class PrintQuotaGrain(
         }
     }
 
-    public Task<long> GetReservedSheetsAsync() => Task.FromResult(ReservedSheets);
+    public async Task<long> GetReservedSheetsAsync() => (await DeductReleasedSheetsAsync([])).HeldSheets;
 
     public async Task<SheetAllowance?> GetAllowanceAsync(Guid file)
     {
-        if (MemberId == GuestAccount.Id)
-        {
-            var held = GetActiveReservations(time.GetUtcNow());
-            var (_, allowance) = await CheckGuestLimitsAsync(held, [new(Guid.Empty, Sheets: 0, File: file)]);
-            return allowance;
-        }
-
-        var month = await ReadMonthlyUsageAsync();
-        var left = month.GetRemainingSheets(_options, ReservedSheets) ?? 0;
-        return month.GetLimit(_options) is { } limit ? new(limit, Math.Max(0, left)) : null;
+        var demand = await DeductReleasedSheetsAsync([new(Guid.Empty, Sheets: 0, File: file)]);
+        var (_, allowance) = await CheckLimitsAsync(demand);
+        return allowance is null ? null : allowance with { Released = demand.Balance.GetUnused(file) };
     }
 
-    public Task SetLimitAsync(int? sheets) => store.SetLimitAsync(MemberId, sheets, CancellationToken.None);
+    public Task SetLimitAsync(int? monthlySheets, int? dailySheets = null) =>
+        store.SetLimitAsync(MemberId, new(monthlySheets, dailySheets), CancellationToken.None);
+
+    public async Task<bool> ReleaseJobAsync(Guid file, int sheets, int total, DateTimeOffset fileExpiresAt)
+    {
+        var release = await releases.GetAsync(file, CancellationToken.None);
+        if (release.Sheets == total)
+        {
+            return true;
+        }
+
+        var excess = (await GetAllowanceAsync(file))?.CountExcess(sheets) ?? 0;
+        if (release.Sheets + excess != total)
+        {
+            return false;
+        }
+
+        await releases.SetAsync(file, total, fileExpiresAt, CancellationToken.None);
+        return true;
+    }
+
+    public async Task<bool> WithdrawJobReleaseAsync(Guid file)
+    {
+        if (GetActiveReservations(time.GetUtcNow()).Any(reservation => reservation.File == file))
+        {
+            return false;
+        }
+
+        await releases.WithdrawUnusedAsync(file, CancellationToken.None);
+        return true;
+    }
 
     public async Task<bool> GrantSheetsAsync(Guid id, int sheets)
     {
-        if (sheets < 0 && (await ReadMonthlyUsageAsync()).GetRemainingSheets(_options, ReservedSheets) < -sheets)
+        if (
+            sheets < 0
+            && (await ReadUsageAsync()).GetAllowance(_options, await GetReservedSheetsAsync())?.Left < -sheets
+        )
         {
             return await store.HasGrantAsync(id, MemberId, CancellationToken.None);
         }
@@ -94,21 +123,38 @@ internal sealed class PrintQuotaGrain(
         await store.DeleteAsync(MemberId, CancellationToken.None);
     }
 
-    /// <summary>Reserves sheets within the daily limits for guests. One grain decides for all guests in turn.</summary>
-    private async Task<QuotaOutcome> ReserveForGuestsAsync(ImmutableArray<SheetReservation> prints)
+    private async Task<Demand> DeductReleasedSheetsAsync(ImmutableArray<SheetReservation> added)
     {
         var held = GetActiveReservations(time.GetUtcNow());
-        var added = prints.RemoveAll(print => held.Any(reservation => reservation.Print == print.Print));
-        var (fits, allowance) = await CheckGuestLimitsAsync(held, added);
-        var isReserved = fits && held.Length + added.Length <= MaxReservations;
-        if (isReserved)
-        {
-            await AddReservationsAsync(held, added);
-        }
-
-        return new(isReserved, allowance.Left, allowance.Limit, IsGuest: true);
+        Guid[] files = [.. held.Select(print => print.File).Concat(added.Select(print => print.File)).OfType<Guid>()];
+        var balance = new ReleaseBalance(
+            files.Length == 0 ? [] : await releases.ListAsync(files, CancellationToken.None)
+        );
+        return new Demand(
+            [.. held.Select(print => print with { Sheets = balance.Spend(print.File, print.Sheets) })],
+            [.. added.Select(print => print with { Sheets = balance.Spend(print.File, print.Sheets) })],
+            balance
+        );
     }
 
+    /// <summary>Returns whether the added prints fit, and the allowance before them, if there is a limit.</summary>
+    private async Task<(bool Fits, SheetAllowance? Allowance)> CheckLimitsAsync(Demand demand)
+    {
+        if (IsGuestAccount)
+        {
+            return await CheckGuestLimitsAsync(demand.Held, demand.Added);
+        }
+
+        if ((await ReadUsageAsync()).GetAllowance(_options, demand.HeldSheets) is not { } allowance)
+        {
+            return (true, null);
+        }
+
+        var left = Math.Max(0, allowance.Left);
+        return (demand.AddedSheets <= left, allowance with { Left = left });
+    }
+
+    /// <summary>Applies the daily limits for guests. One grain decides for all guests in turn.</summary>
     private async Task<(bool Fits, SheetAllowance Allowance)> CheckGuestLimitsAsync(
         ImmutableArray<StoredSheetReservation> held,
         ImmutableArray<SheetReservation> added
@@ -123,7 +169,7 @@ internal sealed class PrintQuotaGrain(
             used: [.. printed, .. held.Select(reservation => ToUsage(reservation.File, reservation.Sheets))],
             requested: [.. added.Select(print => ToUsage(print.File, print.Sheets))]
         );
-        return (fits, new SheetAllowance(settings.SheetsPerDevice, left));
+        return (fits, new SheetAllowance(settings.SheetsPerDevice, left, IsDaily: true));
 
         GuestUsage ToUsage(Guid? file, int sheets)
         {
@@ -143,7 +189,7 @@ internal sealed class PrintQuotaGrain(
         }
 
         // A reservation must expire even if its job never ends. By default, it lasts as long as a file is kept.
-        var retention = await fileLifetime.GetAsync(isGuest: MemberId == GuestAccount.Id, CancellationToken.None);
+        var retention = await fileLifetime.GetAsync(IsGuestAccount, CancellationToken.None);
         var now = time.GetUtcNow();
         var reservations = added.Select(print => new StoredSheetReservation(
             print.Print,
@@ -154,12 +200,25 @@ internal sealed class PrintQuotaGrain(
         await StoreAsync([.. held, .. reservations]);
     }
 
-    private async Task<MemberMonthlyUsage> ReadMonthlyUsageAsync() =>
-        (await store.ListMonthlyUsageAsync([MemberId], organisation.Value.Zone, CancellationToken.None))[0];
+    private async Task<MemberUsage> ReadUsageAsync() =>
+        (await store.ListUsageAsync([MemberId], organisation.Value.Zone, CancellationToken.None))[0];
 
     private ImmutableArray<StoredSheetReservation> GetActiveReservations(DateTimeOffset now) =>
         state.State.Held.IsDefaultOrEmpty ? [] : state.State.Held.RemoveAll(reservation => reservation.Until <= now);
 
     private Task StoreAsync(ImmutableArray<StoredSheetReservation> held) =>
         this.StoreAsync(state, new PrintQuotaState { Held = held });
+
+    /// <summary>The reserved and the requested prints, each with only the sheets that no release covers.</summary>
+    /// <param name="Balance">The released sheets that remain after these prints.</param>
+    private sealed record Demand(
+        ImmutableArray<StoredSheetReservation> Held,
+        ImmutableArray<SheetReservation> Added,
+        ReleaseBalance Balance
+    )
+    {
+        public long HeldSheets => Held.Sum(print => (long)print.Sheets);
+
+        public long AddedSheets => Added.Sum(print => (long)print.Sheets);
+    }
 }

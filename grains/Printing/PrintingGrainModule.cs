@@ -76,6 +76,7 @@ public sealed class PrintingGrainModule : IGrainModule
             .AddSingleton<MemberChangeWriter>()
             .AddSingleton<MemberImportStore>()
             .AddSingleton<QuotaStore>()
+            .AddSingleton<JobReleaseStore>()
             .AddSingleton<GuestStore>()
             .AddSingleton<PrinterStore>()
             .AddSingleton<MailCodeStore>()

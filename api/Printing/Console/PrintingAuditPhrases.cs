@@ -33,7 +33,7 @@ internal static class PrintingAuditPhrases
             "DELETE /api/print/members/*/*"
         ),
         new(
-            Translatable("Set a member’s monthly limit"),
+            Translatable("Set a member’s limit"),
             "SetMemberLimit",
             "SetMemberLimits",
             "PUT /api/print/members/*/*/limit"
@@ -45,8 +45,19 @@ internal static class PrintingAuditPhrases
             "DELETE /api/print/members/*/*/printers"
         ),
         new(Translatable("Changed guest printing"), "SaveGuestPrinting", "PUT /api/print/guests"),
-        new(Translatable("Viewed print files"), "SearchFiles", "GET /api/print/desk/files"),
+        new(
+            Translatable("Viewed print files"),
+            "SearchFiles",
+            "GET /api/print/desk/files",
+            "GET /api/print/desk/files/*/release"
+        ),
         new(Translatable("Viewed a file’s PIN"), "ShowPin", "POST /api/print/desk/files/*/pin"),
+        new(Translatable("Released a print over the limit"), "ReleaseJob", "PUT /api/print/desk/files/*/release"),
+        new(
+            Translatable("Took back the release of a print"),
+            "WithdrawJobRelease",
+            "DELETE /api/print/desk/files/*/release"
+        ),
         new(Translatable("Refunded a print"), "RefundPrint", "PUT /api/print/desk/files/*/refunds/*"),
         new(
             Translatable("Cancelled a print"),
@@ -76,7 +87,8 @@ internal static class PrintingAuditPhrases
             Translatable("Viewed print statistics"),
             "GetStatistics",
             "GET /api/print/statistics",
-            "GET /api/print/statistics.csv"
+            "GET /api/print/statistics.csv",
+            "GET /api/print/statistics.xlsx"
         ),
         new(
             Translatable("Printed a badge"),
@@ -99,7 +111,7 @@ internal static class PrintingAuditPhrases
         new($"{AuditTerm.Number} members$", count => TranslatablePlural("{count} member", "{count} members", count)),
         new($"{AuditTerm.Number} sheets$", count => TranslatablePlural("{count} sheet", "{count} sheets", count)),
         new("sheets a month$", _ => TranslatableIn("audit subject", "sheets a month")),
-        new("sheets a day$", _ => TranslatableIn("audit subject", "sheets a day")),
+        new("sheets a day(?=$|, [0-9])", _ => TranslatableIn("audit subject", "sheets a day")),
         new("^member(?= [0-9])", _ => TranslatableIn("audit subject", "member")),
         new("^file(?= )", _ => TranslatableIn("audit subject", "file")),
         new("(?<= )job(?= [0-9a-f-]+$)", _ => TranslatableIn("audit subject", "job")),

@@ -163,7 +163,7 @@ internal static class FileEndpoints
 
         if (!isInQuota)
         {
-            return PrintProblems.CreateQuotaExceededResult(limit, left: null).ToResult();
+            return PrintProblems.CreateQuotaExceededResult(limit, outcome.IsLimitDaily, left: null).ToResult();
         }
 
         if (file is null)

@@ -15,7 +15,8 @@ internal static class HelpDeskEndpoints
             .WithName("searchFiles")
             .WithSummary(
                 "Searches files by surname or file name. PINs are not returned. "
-                    + "Filters by `stage` (waiting, printed or failed). Sorts by `at` (time), `owner` or `sheets`."
+                    + "Filters by `stage` (waiting, printed, failed or over-limit). "
+                    + "Sorts by `at` (time), `owner` or `sheets`."
             );
         var file = desk.MapGroup("files/{fileId}");
         file.MapPost("pin", ShowPinAsync)
@@ -30,7 +31,24 @@ internal static class HelpDeskEndpoints
         file.MapPut("refunds/{printId}", RefundAsync)
             .WithName("refundPrint")
             .Produces(StatusCodes.Status204NoContent)
-            .WithSummary("Refunds a print: adds its sheets to the file owner's quota for this month. Idempotent.");
+            .WithSummary(
+                "Refunds a print: returns its sheets to the owner's quota and the file's release. Idempotent."
+            );
+        file.MapGet("release", (Guid fileId, Caller caller, HelpDeskService service, HttpContext http) =>
+                service.GetJobReleaseAsync(caller, fileId, http.RequestAborted)
+            )
+            .WithName("getJobRelease")
+            .WithSummary("Returns how many sheets of the file are beyond the limit, and how many staff have released.");
+        file.MapPut("release", ReleaseAsync)
+            .WithName("releaseJob")
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithSummary("Lets the file print once beyond the limit. Idempotent. Answers 409 if the excess changed.");
+        file.MapDelete("release", WithdrawReleaseAsync)
+            .WithName("withdrawJobRelease")
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithSummary("Takes back the unused released sheets. Answers 409 while a job with the file is unfinished.");
         file.MapDelete("", RemoveAsync)
             .WithName("removeFile")
             .WithSummary("Deletes the file and frees its PIN.")
@@ -70,6 +88,29 @@ internal static class HelpDeskEndpoints
     )
     {
         await desk.RefundPrintAsync(caller, fileId, printId, cancellationToken);
+        return Results.NoContent();
+    }
+
+    private static async Task<IResult> ReleaseAsync(
+        Guid fileId,
+        ReleaseJobRequest body,
+        Caller caller,
+        HelpDeskService desk,
+        CancellationToken cancellationToken
+    )
+    {
+        await desk.ReleaseJobAsync(caller, fileId, body, cancellationToken);
+        return Results.NoContent();
+    }
+
+    private static async Task<IResult> WithdrawReleaseAsync(
+        Guid fileId,
+        Caller caller,
+        HelpDeskService desk,
+        CancellationToken cancellationToken
+    )
+    {
+        await desk.WithdrawJobReleaseAsync(caller, fileId, cancellationToken);
         return Results.NoContent();
     }
 

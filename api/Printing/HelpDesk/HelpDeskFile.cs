@@ -11,6 +11,7 @@ namespace Actors.Api.Printing;
 /// <param name="TerminalName">The name of the terminal used for the latest print, or null.</param>
 /// <param name="Charges">The prints charged to the file's owner, oldest first.</param>
 /// <param name="IsGuest">Whether a guest sent the file.</param>
+/// <param name="Release">Set if the file has exceeded a limit since its last print, or has an unused release.</param>
 public sealed record HelpDeskFile(
     Guid Id,
     string Name,
@@ -23,5 +24,6 @@ public sealed record HelpDeskFile(
     string? Reason,
     string? TerminalName,
     ImmutableArray<PrintCharge> Charges,
-    bool IsGuest = false
+    bool IsGuest = false,
+    JobReleaseStatus? Release = null
 );

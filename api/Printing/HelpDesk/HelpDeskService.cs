@@ -10,6 +10,7 @@ internal sealed class HelpDeskService(
     IGrainFactory grains,
     PrintFileList list,
     GuestStore guests,
+    JobReleaseStore releases,
     TerminalNames names,
     FileCountQuota uploads,
     StaffActions actions
@@ -22,7 +23,8 @@ internal sealed class HelpDeskService(
         return new(
             counts.GetValueOrDefault(PrintFileList.WaitingStage),
             counts.GetValueOrDefault(PrintFileList.PrintedStage),
-            counts.GetValueOrDefault(PrintFileList.FailedStage)
+            counts.GetValueOrDefault(PrintFileList.FailedStage),
+            await list.CountOverLimitAsync(cancellationToken)
         );
     }
 
@@ -35,10 +37,20 @@ internal sealed class HelpDeskService(
     {
         var access = actions.Authorize(caller, PrintScopes.FileService);
         if (
-            stage is not (null or PrintFileList.WaitingStage or PrintFileList.PrintedStage or PrintFileList.FailedStage)
+            stage
+            is not (
+                null
+                or PrintFileList.WaitingStage
+                or PrintFileList.PrintedStage
+                or PrintFileList.FailedStage
+                or PrintFileList.OverLimitFilter
+            )
         )
         {
-            throw ProblemException.ForField("stage", Translatable("'stage' must be waiting, printed or failed."));
+            throw ProblemException.ForField(
+                "stage",
+                Translatable("'stage' must be waiting, printed, failed or over-limit.")
+            );
         }
 
         await access.RecordReadAsync();
@@ -50,8 +62,9 @@ internal sealed class HelpDeskService(
         var prints = await list.ListPrintsAsync(ownedFileIds.Concat(guestFileIds), cancellationToken);
         var charges = prints.ToLookup(
             row => row.Print.File,
-            row => new PrintCharge(row.Print.Id, row.Print.At, row.Print.Sheets, row.IsRefunded)
+            row => new PrintCharge(row.Print.Id, row.Print.At, row.Print.Sheets, row.IsRefunded, row.Released)
         );
+        var statuses = await ListReleaseStatusesAsync(page.Items, cancellationToken);
         return page.Select(file => new HelpDeskFile(
             file.Id,
             file.Name,
@@ -64,7 +77,8 @@ internal sealed class HelpDeskService(
             file.Reason,
             terminals.GetValueOrDefault(file.Terminal ?? ""),
             [.. charges[file.Id]],
-            guestFileIds.Contains(file.Id)
+            guestFileIds.Contains(file.Id),
+            statuses.GetValueOrDefault(file.Id)
         ));
     }
 
@@ -96,7 +110,7 @@ internal sealed class HelpDeskService(
             async _ =>
             {
                 var prints = await list.ListPrintsAsync([id], cancellationToken);
-                var print = prints.FirstOrDefault(row => row.Print.Id == printId).Print;
+                var (print, _, released) = prints.FirstOrDefault(row => row.Print.Id == printId);
                 if (print is not { Member: { } member })
                 {
                     throw new ProblemException(
@@ -105,7 +119,8 @@ internal sealed class HelpDeskService(
                     );
                 }
 
-                return await grains.GetPrintQuotaGrain(member).GrantSheetsAsync(print.Id, print.Sheets);
+                // The released sheets return to the file's release, so that they cannot be spent on another file.
+                return await grains.GetPrintQuotaGrain(member).GrantSheetsAsync(print.Id, print.Sheets - released);
             },
             cancellationToken
         );
@@ -122,11 +137,116 @@ internal sealed class HelpDeskService(
             cancellationToken
         );
 
+    public async Task<JobReleaseStatus> GetJobReleaseAsync(Caller caller, Guid id, CancellationToken cancellationToken)
+    {
+        actions.Authorize(caller, PrintScopes.FileService);
+        var file = await list.FindAsync(id, cancellationToken) ?? throw CreateFileGoneException();
+        return await ReadReleaseStatusAsync(file, (await releases.GetAsync(id, cancellationToken)).Sheets);
+    }
+
+    /// <summary>Lets a file print beyond its sender's limit, provided that the excess is what staff saw.</summary>
+    public async Task ReleaseJobAsync(
+        Caller caller,
+        Guid id,
+        ReleaseJobRequest body,
+        CancellationToken cancellationToken
+    )
+    {
+        var before = await releases.GetAsync(id, cancellationToken);
+        await WithFileAsync(caller, id, ReleaseAsync, cancellationToken, Math.Max(0, body.Released - before.Sheets));
+
+        async Task<bool> ReleaseAsync(ListedFile file)
+        {
+            ProblemException.ThrowIfInvalid(body);
+            var account = await FindAccountAsync(file);
+            if (account is GuestAccount.Id && !(await guests.ReadSettingsAsync(cancellationToken)).IsEnabled)
+            {
+                throw new ProblemException(
+                    Problem.Conflict,
+                    Translatable("Guest printing is off, so this file cannot be printed.")
+                );
+            }
+
+            if (
+                account is null
+                || !await grains
+                    .GetPrintQuotaGrain(account.Value)
+                    .ReleaseJobAsync(id, file.Sheets, body.Released, file.ExpiresAt)
+            )
+            {
+                throw new ProblemException(
+                    Problem.Conflict,
+                    Translatable("The number of sheets over the limit has changed. Check the file again.")
+                );
+            }
+
+            return true;
+        }
+    }
+
+    public async Task WithdrawJobReleaseAsync(Caller caller, Guid id, CancellationToken cancellationToken)
+    {
+        var before = await releases.GetAsync(id, cancellationToken);
+        await WithFileAsync(caller, id, WithdrawAsync, cancellationToken, before.Unused);
+
+        async Task<bool> WithdrawAsync(ListedFile file)
+        {
+            if (
+                await FindAccountAsync(file) is { } account
+                && !await grains.GetPrintQuotaGrain(account).WithdrawJobReleaseAsync(id)
+            )
+            {
+                throw new ProblemException(
+                    Problem.Conflict,
+                    Translatable("This file is being printed. Cancel the print first.")
+                );
+            }
+
+            return true;
+        }
+    }
+
+    private static ProblemException CreateFileGoneException() =>
+        new(Problem.NotFound, Translatable("This file was deleted or has expired. Its owner has to upload it again."));
+
+    /// <summary>Reads only the files that exceeded a limit or have a release, because each takes grain calls.</summary>
+    private async Task<Dictionary<Guid, JobReleaseStatus>> ListReleaseStatusesAsync(
+        IReadOnlyList<ListedFile> files,
+        CancellationToken cancellationToken
+    )
+    {
+        var stored = await releases.ListAsync(files.Select(file => file.Id), cancellationToken);
+        var byFile = stored.ToDictionary(release => release.File);
+        var affected = files
+            .Where(file => file.OverLimitAt is not null || byFile.GetValueOrDefault(file.Id)?.Unused > 0)
+            .ToList();
+        var statuses = await GrainCallBatches.SelectAsync(affected, async file =>
+            (file.Id, await ReadReleaseStatusAsync(file, byFile.GetValueOrDefault(file.Id)?.Sheets ?? 0))
+        );
+        return statuses.ToDictionary();
+    }
+
+    private async Task<JobReleaseStatus> ReadReleaseStatusAsync(ListedFile file, int released)
+    {
+        var allowance = await FindAccountAsync(file) is { } account
+            ? await grains.GetPrintQuotaGrain(account).GetAllowanceAsync(file.Id)
+            : null;
+        return new(file.Sheets, allowance?.CountExcess(file.Sheets) ?? 0, released, allowance?.Released ?? 0);
+    }
+
+    private async Task<long?> FindAccountAsync(ListedFile file)
+    {
+        var current = await grains.GetPrintFileGrain(file.Pin).GetAsync();
+        return current?.Id == file.Id ? current.QuotaAccount : null;
+    }
+
+    /// <param name="sheets">The number of sheets that the action concerns, for the audit log.</param>
     private async Task<T> WithFileAsync<T>(
         Caller caller,
         Guid id,
         Func<ListedFile, Task<T>> act,
         CancellationToken cancellationToken,
+        int? sheets = null,
         [CallerMemberName] string action = ""
     )
     {
@@ -134,7 +254,7 @@ internal sealed class HelpDeskService(
         return await actions.RunAsync(
             caller,
             PrintScopes.FileService,
-            $"file {id} {file?.Owner}",
+            sheets is null ? $"file {id} {file?.Owner}" : $"file {id} {file?.Owner}: {sheets} sheets",
             ActAsync,
             describe: null,
             action
@@ -145,10 +265,7 @@ internal sealed class HelpDeskService(
             // The file may have expired, and its PIN may now belong to another file.
             if (file is null || (await grains.GetPrintFileGrain(file.Pin).GetAsync())?.Id != id)
             {
-                throw new ProblemException(
-                    Problem.NotFound,
-                    Translatable("This file was deleted or has expired. Its owner has to upload it again.")
-                );
+                throw CreateFileGoneException();
             }
 
             return await act(file);

@@ -5,6 +5,7 @@ namespace Actors.Api.Printing;
 /// <param name="To">The day after the last day of the period.</param>
 /// <param name="Rows">One row per day, member or terminal, ordered by key. The row with an empty key is first.</param>
 /// <param name="IsCut">Whether rows may be missing because the limit of 10,000 rows was reached.</param>
+/// <param name="Released">The part of the sheets that staff released beyond a limit, without refunded prints.</param>
 public sealed record PrintStatistics(
     PrintSumBy By,
     string From,
@@ -12,7 +13,8 @@ public sealed record PrintStatistics(
     ImmutableArray<PrintStatisticsRow> Rows,
     long Prints,
     long Sheets,
-    bool IsCut
+    bool IsCut,
+    long Released
 )
 {
     /// <summary>Returns the rows as the console and its export list them: latest day or most sheets first.</summary>

@@ -1,3 +1,5 @@
+using Actors.Spreadsheets;
+
 namespace Actors.Api.Printing;
 
 /// <summary>The routes that return print statistics to staff.</summary>
@@ -14,6 +16,38 @@ internal static class PrintStatisticsEndpoints
             .WithSummary("Returns the print statistics as CSV, with the columns key, label, prints and sheets.")
             .RequireScope(PrintScopes.TerminalService)
             .ProducesFile("text/csv");
+        api.MapGet("/statistics.xlsx", ExportReportAsync)
+            .WithName("exportPrintReport")
+            .WithSummary("Returns the print statistics as a workbook, with the period, released sheets and totals.")
+            .WithDescription("It includes member numbers if the caller also has the scope `print.user.update`.")
+            .RequireScope(PrintScopes.TerminalService)
+            .ProducesFile(Workbook.ContentType);
+    }
+
+    private static async Task<IResult> ExportReportAsync(
+        [AsParameters] PrintStatisticsQuery query,
+        string? language,
+        Caller caller,
+        PrintStatisticsService service,
+        TimeProvider time,
+        PublicOptions publicOptions,
+        OrganisationProvider organisation,
+        CancellationToken cancellationToken
+    )
+    {
+        var statistics = await ReadAsync(query, caller, service, time, publicOptions, cancellationToken);
+        var members = await service.ListMembersAsync(caller, statistics, cancellationToken);
+        var report = new PrintStatisticsWorkbook(
+            statistics,
+            members,
+            organisation.Current,
+            Languages.Find(language, "console/print") ?? organisation.Current.DefaultLanguage
+        );
+        return Results.Stream(
+            output => report.WriteAsync(output, cancellationToken),
+            Workbook.ContentType,
+            report.FileName
+        );
     }
 
     private static async Task<IResult> ExportAsync(

@@ -5,4 +5,18 @@ namespace Actors.Api.Printing;
 /// The day, the member id (0 for guests) or the terminal id. Empty for files without an owner.
 /// </param>
 /// <param name="Label">The text to display: the day, the member's name or the terminal's name.</param>
-public sealed record PrintStatisticsRow(string Key, string Label, long Prints, long Sheets);
+/// <param name="Released">The part of the sheets that staff released beyond a limit, without refunded prints.</param>
+public sealed record PrintStatisticsRow(string Key, string Label, long Prints, long Sheets, long Released)
+{
+    /// <summary>Returns the name of the row's member or terminal, or says why it has none.</summary>
+    internal string GetName(PrintSumBy by, Language language) =>
+        (by, this) switch
+        {
+            (_, { Key: "" }) => language.L("No member"),
+            (PrintSumBy.Member, _) when Key == $"{GuestAccount.Id}" => language.P("printing", "Guests"),
+            (PrintSumBy.Member, { Label: "" }) => language.L("Removed member"),
+            (_, { Label: "" }) => language.L("Removed print terminal"),
+            (PrintSumBy.Member, _) => Label.TrimEnd(' ', '…'),
+            _ => Label,
+        };
+}

@@ -62,12 +62,32 @@ internal sealed class PrintStatisticsService(
                     sum.Key ?? "",
                     labels.GetValueOrDefault(sum.Key ?? "", ""),
                     sum.Prints,
-                    sum.Sheets
+                    sum.Sheets,
+                    sum.Released
                 )),
             ],
             sums.Sum(sum => sum.Prints),
             sums.Sum(sum => sum.Sheets),
-            sums.Length == MaxStatisticsRows
+            sums.Length == MaxStatisticsRows,
+            sums.Sum(sum => sum.Released)
         );
+    }
+
+    /// <summary>Returns the members of the rows by key, if the caller may also read the list of members.</summary>
+    /// <remarks>A surname and a number are enough to print in a member's name.</remarks>
+    public async Task<Dictionary<string, PrintOwner>> ListMembersAsync(
+        Caller caller,
+        PrintStatistics statistics,
+        CancellationToken cancellationToken
+    )
+    {
+        actions.Authorize(caller, PrintScopes.TerminalService);
+        if (statistics.By is not PrintSumBy.Member || !caller.HasScope(PrintScopes.UserUpdate))
+        {
+            return [];
+        }
+
+        var ids = statistics.Rows.Select(row => row.Key).Where(key => key.Length > 0).Select(long.Parse);
+        return (await members.ListAsync(ids, cancellationToken)).ToDictionary(member => $"{member.Id}");
     }
 }

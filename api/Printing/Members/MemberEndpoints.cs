@@ -67,11 +67,11 @@ internal static class MemberEndpoints
             )
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("getGeneralLimit")
-            .WithSummary("Returns the monthly sheet limit of members without their own. Null means unlimited.");
+            .WithSummary("Returns the sheet limits of members without their own. Null means unlimited.");
         api.MapPut("/member-limit", SetGeneralLimitAsync)
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("setGeneralLimit")
-            .WithSummary("Sets the monthly sheet limit of members without their own.")
+            .WithSummary("Sets the sheet limits of members without their own.")
             .Produces(StatusCodes.Status204NoContent);
         // A number cannot address a member: it is a credential, it is optional, and one member's union number can be
         // another's student number. IDs look like numbers, so they need a path of their own.
@@ -104,13 +104,13 @@ internal static class MemberEndpoints
             .MapPut("limit", SetLimitAsync)
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("setMemberLimit")
-            .WithSummary("Sets a member's individual monthly sheet limit.")
+            .WithSummary("Sets a member's individual sheet limits.")
             .Produces(StatusCodes.Status204NoContent);
         member
             .MapPost("grants", GrantAsync)
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("grantSheets")
-            .WithSummary("Adds sheets to this month's quota, or deducts them. The member must have a monthly limit.")
+            .WithSummary("Adds sheets for today and this month, or deducts them. The member must have a limit.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict);
     }

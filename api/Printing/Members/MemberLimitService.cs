@@ -6,16 +6,17 @@ internal sealed class MemberLimitService(QuotaStore quotas, StaffActions actions
     public async Task<MemberLimit> GetGeneralLimitAsync(Caller caller, CancellationToken cancellationToken)
     {
         actions.Authorize(caller, PrintScopes.UserUpdate);
-        return new(await quotas.ReadGeneralLimitAsync(cancellationToken) ?? options.Value.MonthlySheets);
+        var limits = await quotas.ReadGeneralLimitAsync(cancellationToken);
+        return new(limits.Monthly ?? options.Value.MonthlySheets, limits.Daily);
     }
 
     public Task SetGeneralLimitAsync(Caller caller, MemberLimit body, CancellationToken cancellationToken)
     {
-        var about = body.MonthlySheets is { } sheets ? $"{sheets} sheets a month" : "";
+        var about = body.DescribeForAudit() ?? "";
         return actions.RunAsync(caller, PrintScopes.UserUpdate, about, async () =>
         {
             ProblemException.ThrowIfInvalid(body);
-            await quotas.SetGeneralLimitAsync(body.MonthlySheets, cancellationToken);
+            await quotas.SetGeneralLimitAsync(new(body.MonthlySheets, body.DailySheets), cancellationToken);
             return true;
         });
     }

@@ -7,8 +7,10 @@ namespace Actors.Api.Printing;
 /// <param name="Granted">The sheets granted or refunded, minus the sheets deducted.</param>
 /// <param name="Held">The sheets reserved for unfinished jobs.</param>
 /// <param name="Left">
-/// The remaining sheets, or null if there is no limit. Negative if the limit was lowered below the usage.
+/// The sheets that both limits leave, or null if there is no limit. Negative if a limit was lowered below the usage.
 /// </param>
+/// <param name="DailySheets">The member's individual daily limit, or else the general one. Null if unlimited.</param>
+/// <param name="Released">The printed sheets that staff released beyond the limits.</param>
 public sealed record MemberQuota(
     long Id,
     string Surname,
@@ -19,5 +21,8 @@ public sealed record MemberQuota(
     long Granted,
     long Printed,
     long Held,
-    long? Left
+    long? Left,
+    int? DailySheets,
+    bool HasOwnDailyLimit,
+    long Released
 );

@@ -153,17 +153,17 @@ internal sealed class MemberService(
             cancellationToken
         );
 
-    /// <summary>Sets a member's individual monthly sheet limit.</summary>
+    /// <summary>Sets a member's individual sheet limits.</summary>
     public Task SetMemberLimitAsync(Caller caller, long id, MemberLimit body, CancellationToken cancellationToken) =>
         WithMemberAsync(
             caller,
             PrintScopes.UserUpdate,
             id,
-            body.MonthlySheets is null ? ": the general limit" : $": {body.MonthlySheets} sheets a month",
+            $": {body.DescribeForAudit() ?? "the general limit"}",
             _ =>
             {
                 ProblemException.ThrowIfInvalid(body);
-                return grains.GetPrintQuotaGrain(id).SetLimitAsync(body.MonthlySheets);
+                return grains.GetPrintQuotaGrain(id).SetLimitAsync(body.MonthlySheets, body.DailySheets);
             },
             cancellationToken
         );
@@ -177,8 +177,8 @@ internal sealed class MemberService(
             async _ =>
             {
                 ProblemException.ThrowIfInvalid(body);
-                var months = await quotas.ListMonthlyUsageAsync([id], organisation.Zone, cancellationToken);
-                if (months[0].GetLimit(options.Value) is null)
+                var months = await quotas.ListUsageAsync([id], organisation.Zone, cancellationToken);
+                if (months[0].GetAllowance(options.Value, reservedSheets: 0) is null)
                 {
                     throw new ProblemException(
                         Problem.Conflict,
@@ -235,28 +235,27 @@ internal sealed class MemberService(
         CancellationToken cancellationToken
     )
     {
-        var usage = await quotas.ListMonthlyUsageAsync(
-            owners.Select(owner => owner.Id),
-            organisation.Zone,
-            cancellationToken
-        );
+        var usage = await quotas.ListUsageAsync(owners.Select(owner => owner.Id), organisation.Zone, cancellationToken);
         var months = usage.ToDictionary(month => month.Member);
         return await GrainCallBatches.SelectAsync(owners, async owner =>
         {
             var month = months[owner.Id];
-            var limit = month.GetLimit(options.Value);
-            var held = limit is null ? 0 : await grains.GetPrintQuotaGrain(owner.Id).GetReservedSheetsAsync();
+            var isUnlimited = month.GetAllowance(options.Value, reservedSheets: 0) is null;
+            var held = isUnlimited ? 0 : await grains.GetPrintQuotaGrain(owner.Id).GetReservedSheetsAsync();
             return new MemberQuota(
                 owner.Id,
                 owner.Surname,
                 owner.UnionNumber,
                 owner.StudentNumber,
-                limit,
+                month.GetMonthlyLimit(options.Value),
                 month.OwnLimit is not null,
                 month.Granted,
                 month.Printed,
                 held,
-                month.GetRemainingSheets(options.Value, held)
+                month.GetAllowance(options.Value, held)?.Left,
+                month.GetDailyLimit(),
+                month.OwnDailyLimit is not null,
+                month.Released
             );
         });
     }

@@ -8,11 +8,19 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
     public const string PrintedStage = "printed";
     public const string FailedStage = "failed";
 
-    private const string Columns = "id, pin, name, owner, sheets, expires_at, at, stage, state, reason, terminal, job";
+    /// <summary>Selects the files that recently exceeded a limit, whatever their stage.</summary>
+    public const string OverLimitFilter = "over-limit";
+
+    private const string OverLimitSql = "over_limit_at > @recently";
+    private const string Columns =
+        "id, pin, name, owner, sheets, expires_at, at, stage, state, reason, terminal, job, over_limit_at";
+
+    /// <summary>Long enough for a visit. The next morning's list starts empty.</summary>
+    private static readonly TimeSpan s_overLimitWindow = TimeSpan.FromHours(12);
 
     internal static string GetSearchKey(string surname, string name) => $"{NameKey.From(surname)} {NameKey.From(name)}";
 
-    /// <summary>Inserts a file's row. If the row exists, updates only its sheet count.</summary>
+    /// <summary>Inserts a file's row. If the row exists, updates its sheet count and clears its mark.</summary>
     internal async Task UpsertAsync(PrintFileInfo file, DateTimeOffset at, CancellationToken cancellationToken)
     {
         var name = ColumnText.Truncate(file.Name);
@@ -22,7 +30,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             $"""
             INSERT INTO print_file (id, pin, name, owner, search_key, sheets, expires_at, at, stage)
             VALUES (@Id, @Pin, @name, @owner, @key, @Sheets, @ExpiresAt, @at, '{WaitingStage}')
-            ON CONFLICT (id) DO UPDATE SET sheets = excluded.sheets
+            ON CONFLICT (id) DO UPDATE SET sheets = excluded.sheets, over_limit_at = NULL
             """,
             new
             {
@@ -69,7 +77,8 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             await tables.WriteAsync(
                 $"""
                 UPDATE print_file SET terminal = item.terminal, job = item.job, at = item.at, stage = item.stage,
-                  state = item.state, reason = item.reason, sheets = coalesce(item.sheets, print_file.sheets)
+                  state = item.state, reason = item.reason, sheets = coalesce(item.sheets, print_file.sheets),
+                  over_limit_at = CASE WHEN over_limit_at > item.at THEN over_limit_at END
                 FROM {items}
                 WHERE print_file.id = item.file AND (print_file.state IS NULL
                   OR (print_file.at <= item.at AND (item.state <> @cancelled OR print_file.job = item.job))
@@ -86,6 +95,21 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             );
         }
     }
+
+    /// <summary>Marks files as over the limit, with the sheets that the refusing terminal needs for them.</summary>
+    internal async Task MarkOverLimitAsync(IEnumerable<SheetReservation> prints, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"""
+            UPDATE print_file SET over_limit_at = @now, sheets = item.sheets
+            FROM {tables.JsonRowsSql("@rows", "file uuid, sheets integer")} WHERE print_file.id = item.file
+            """,
+            new
+            {
+                rows = ColumnTypes.ToJson(prints.Select(print => new { print.File, print.Sheets })),
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
 
     internal async Task DeleteAsync(Guid id, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM print_file WHERE id = @id", new { id }, cancellationToken);
@@ -104,16 +128,21 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         tables.FindAsync<ListedFile>($"SELECT {Columns} FROM print_file WHERE id = @id", new { id }, cancellationToken);
 
     /// <summary>Returns a page of unexpired files, newest first by default.</summary>
-    /// <param name="stage"><c>waiting</c>, <c>printed</c> or <c>failed</c>, or null for all files.</param>
+    /// <param name="stage">A stage, <see cref="OverLimitFilter"/>, or null for all files.</param>
     public Task<ListPage<ListedFile>> SearchAsync(
         ListQuery query,
         string? stage,
         CancellationToken cancellationToken
     ) =>
         tables.PageAsync<ListedFile>(
-            new(Columns, "print_file", "at DESC, id DESC")
+            new(Columns, "print_file", stage is OverLimitFilter ? "over_limit_at DESC, id DESC" : "at DESC, id DESC")
             {
-                Where = "expires_at > @now" + (stage is null ? "" : " AND stage = @stage"),
+                Where = stage switch
+                {
+                    null => "expires_at > @now",
+                    OverLimitFilter => $"expires_at > @now AND {OverLimitSql}",
+                    _ => "expires_at > @now AND stage = @stage",
+                },
                 NameSearchSql = "search_key",
                 Sorts =
                 {
@@ -123,7 +152,12 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
                 },
             },
             query,
-            new { now = time.GetUtcNow(), stage },
+            new
+            {
+                now = time.GetUtcNow(),
+                recently = time.GetUtcNow() - s_overLimitWindow,
+                stage,
+            },
             cancellationToken
         );
 
@@ -138,19 +172,25 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         return counts.ToDictionary(row => row.Stage, row => row.Files);
     }
 
-    /// <summary>Returns the print log entries of these files, oldest first, and whether each was refunded.</summary>
-    public ValueTask<ImmutableArray<(PrintLogEntry Print, bool IsRefunded)>> ListPrintsAsync(
+    public ValueTask<long> CountOverLimitAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<long>(
+            $"SELECT count(*) FROM print_file WHERE expires_at > @now AND {OverLimitSql}",
+            new { now = time.GetUtcNow(), recently = time.GetUtcNow() - s_overLimitWindow },
+            cancellationToken
+        );
+
+    /// <summary>Returns the prints of these files, oldest first, with their refunds and released sheets.</summary>
+    public ValueTask<ImmutableArray<(PrintLogEntry Print, bool IsRefunded, int Released)>> ListPrintsAsync(
         IEnumerable<Guid> files,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
             $"""
-            SELECT fact.id, fact.file, fact.member, fact.terminal, fact.at, fact.sheets, refund.id AS refund
-            FROM print_fact fact LEFT JOIN print_grant refund ON refund.member = fact.member AND refund.id = fact.id
-            WHERE fact.file IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id uuid")}) ORDER BY fact.place
+            SELECT id, file, member, terminal, at, sheets, is_refunded, released FROM print_fact
+            WHERE file IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id uuid")}) ORDER BY place
             """,
             new { rows = ColumnTypes.ToJson(files.Select(id => new { id })) },
-            (PrintRow row) => (row.ToEntry(), row.Refund is not null),
+            (PrintRow row) => (row.ToEntry(), row.IsRefunded, row.Released),
             cancellationToken
         );
 
@@ -175,7 +215,8 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         string Terminal,
         DateTimeOffset At,
         int Sheets,
-        Guid? Refund
+        bool IsRefunded,
+        int Released
     )
     {
         public PrintLogEntry ToEntry() => new(Id, File, Member, Terminal, At, Sheets);

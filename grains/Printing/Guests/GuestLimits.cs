@@ -33,7 +33,9 @@ public static class GuestLimits
         }
 
         var usedAfterwards = used.AddRange(requested);
-        var fits = requested.All(guest => CountLeft(settings, usedAfterwards, guest.Device, guest.Address) >= 0);
+        var fits = requested.All(guest =>
+            guest.Amount == 0 || CountLeft(settings, usedAfterwards, guest.Device, guest.Address) >= 0
+        );
         var left = requested.Select(guest => CountLeft(settings, used, guest.Device, guest.Address));
         return (fits, Math.Max(0, left.DefaultIfEmpty().Min()));
     }

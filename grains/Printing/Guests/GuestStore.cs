@@ -84,14 +84,15 @@ public sealed class GuestStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Returns the sheets that guests have printed today, less refunds, by device and address.</summary>
+    /// <summary>Returns today's sheets of guests, less releases and refunds, by device and address.</summary>
     public ValueTask<ImmutableArray<GuestUsage>> ListSheetsOfTodayAsync(
         TimeZoneInfo zone,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<GuestUsage>(
             """
-            SELECT guest.device, guest.address, CAST(sum(fact.sheets - coalesce(refund.sheets, 0)) AS bigint) AS amount
+            SELECT guest.device, guest.address,
+              CAST(sum(fact.sheets - fact.released - coalesce(refund.sheets, 0)) AS bigint) AS amount
             FROM print_fact fact
             LEFT JOIN print_grant refund ON refund.member = fact.member AND refund.id = fact.id
             LEFT JOIN print_guest_file guest ON guest.file = fact.file

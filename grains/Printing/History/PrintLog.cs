@@ -22,12 +22,19 @@ public sealed class PrintLog(Tables tables)
         }
 
         WebhookEvent[] events = [PrintWebhookEvents.FromPrint(entry)];
+
+        // A print uses its file's released sheets first. The UPDATE only locks the release, so that two terminals
+        // cannot use the same sheets.
         await tables.WriteAndSignalAsync(
             [WebhookOutbox.SignalName],
             $"""
             {WebhookOutbox.BuildInsertSql(tables, events)}
-            INSERT INTO print_fact (id, file, member, terminal, at, sheets)
-            VALUES (@Id, @File, @Member, @Terminal, @At, @Sheets)
+            UPDATE print_release SET sheets = sheets WHERE file = @File;
+            INSERT INTO print_fact (id, file, member, terminal, at, sheets, released)
+            VALUES (@Id, @File, @Member, @Terminal, @At, @Sheets, coalesce((
+              SELECT CASE WHEN unused < @Sheets THEN unused ELSE @Sheets END
+              FROM (SELECT sheets - {JobReleaseStore.UsedSql} AS unused FROM print_release WHERE file = @File) AS own
+            ), 0))
             ON CONFLICT (id) DO NOTHING
             """,
             new
@@ -85,7 +92,8 @@ public sealed class PrintLog(Tables tables)
         };
         var sums = await tables.ListAsync<PrintTotals>(
             $"""
-            SELECT CAST({key} AS text) AS key, count(*) AS prints, CAST(sum(sheets) AS bigint) AS sheets
+            SELECT CAST({key} AS text) AS key, count(*) AS prints, CAST(sum(sheets) AS bigint) AS sheets,
+              CAST(sum(CASE WHEN is_refunded THEN 0 ELSE released END) AS bigint) AS released
             FROM print_fact WHERE {PeriodSql} GROUP BY {key} ORDER BY {key} NULLS FIRST LIMIT @limit
             """,
             new
@@ -102,7 +110,12 @@ public sealed class PrintLog(Tables tables)
         }
 
         var days = sums.GroupBy(GetLocalDay)
-            .Select(day => new PrintTotals(day.Key, day.Sum(sum => sum.Prints), day.Sum(sum => sum.Sheets)));
+            .Select(day => new PrintTotals(
+                day.Key,
+                day.Sum(sum => sum.Prints),
+                day.Sum(sum => sum.Sheets),
+                day.Sum(sum => sum.Released)
+            ));
         return [.. days.Take(limit)];
 
         string GetLocalDay(PrintTotals sum)
@@ -114,4 +127,5 @@ public sealed class PrintLog(Tables tables)
 }
 
 /// <summary>The number of prints and sheets in one group of the statistics.</summary>
-public sealed record PrintTotals(string? Key, long Prints, long Sheets);
+/// <param name="Released">The sheets that were printed beyond a limit and not refunded.</param>
+public sealed record PrintTotals(string? Key, long Prints, long Sheets, long Released = 0);

@@ -1,57 +1,68 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// Stores each member's monthly sheet limit and grants (one-off additions or deductions of sheets). Only the member's
+/// Stores each member's sheet limits and grants (one-off additions or deductions of sheets). Only the member's
 /// <see cref="PrintQuotaGrain"/> adds grants.
 /// </summary>
 public sealed class QuotaStore(Tables tables, TimeProvider time)
 {
-    /// <summary>Returns each member's limit, grants and usage for the current month.</summary>
-    public ValueTask<ImmutableArray<MemberMonthlyUsage>> ListMonthlyUsageAsync(
+    /// <summary>Returns each member's limits, grants and usage for the current month and day.</summary>
+    public ValueTask<ImmutableArray<MemberUsage>> ListUsageAsync(
         IEnumerable<long> members,
         TimeZoneInfo zone,
         CancellationToken cancellationToken
     )
     {
+        const string monthSql = "at >= @since AND at < @until";
+        const string daySql = "at >= @today AND at < @tomorrow";
         var today = zone.ToLocalTime(time.GetUtcNow()).Date;
         var first = today.AddDays(1 - today.Day);
-        return tables.ListAsync<MemberMonthlyUsage>(
+        return tables.ListAsync<MemberUsage>(
             $"""
-            SELECT item.id AS member, (SELECT sheets FROM print_limit WHERE member = item.id) AS own_limit,
-              {SumSql("print_grant")} AS granted, {SumSql("print_fact")} AS printed,
-              (SELECT sheets FROM print_general_limit) AS general_limit
+            SELECT item.id AS member, own.sheets AS own_limit, own.daily_sheets AS own_daily_limit,
+              shared.sheets AS general_limit, shared.daily_sheets AS general_daily_limit,
+              {SumSql("sheets", "print_grant", monthSql)} AS granted,
+              {SumSql("sheets", "print_fact", monthSql)} AS printed,
+              {SumSql("released", "print_fact", monthSql)} AS released,
+              {SumSql("sheets - released", "print_fact", daySql)}
+                - {SumSql("sheets", "print_grant", daySql)} AS used_today
             FROM {tables.JsonRowsSql("@rows", "id bigint")}
+            LEFT JOIN print_limit own ON own.member = item.id
+            LEFT JOIN print_general_limit shared ON shared.id = 1
             """,
             new
             {
                 rows = ColumnTypes.ToJson(members.Select(id => new { id })),
                 since = zone.ToInstant(first),
                 until = zone.ToInstant(first.AddMonths(1)),
+                today = zone.ToInstant(today),
+                tomorrow = zone.ToInstant(today.AddDays(1)),
             },
             cancellationToken
         );
 
-        static string SumSql(string table) =>
-            $"""
-                (SELECT CAST(coalesce(sum(sheets), 0) AS bigint) FROM {table}
-                  WHERE member = item.id AND at >= @since AND at < @until)
-                """;
+        static string SumSql(string value, string table, string period) =>
+            $"(SELECT CAST(coalesce(sum({value}), 0) AS bigint) FROM {table} WHERE member = item.id AND {period})";
     }
 
-    public ValueTask<int?> ReadGeneralLimitAsync(CancellationToken cancellationToken) =>
-        tables.FindAsync<int?>("SELECT sheets FROM print_general_limit", parameters: null, cancellationToken);
+    public async Task<QuotaLimits> ReadGeneralLimitAsync(CancellationToken cancellationToken) =>
+        await tables.FindAsync<QuotaLimits>(
+            "SELECT sheets AS monthly, daily_sheets AS daily FROM print_general_limit",
+            parameters: null,
+            cancellationToken
+        ) ?? new(Monthly: null);
 
-    public async Task SetGeneralLimitAsync(int? sheets, CancellationToken cancellationToken) =>
+    public async Task SetGeneralLimitAsync(QuotaLimits limits, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
-            INSERT INTO print_general_limit (id, sheets) VALUES (1, @sheets)
-            ON CONFLICT (id) DO UPDATE SET sheets = excluded.sheets
+            INSERT INTO print_general_limit (id, sheets, daily_sheets) VALUES (1, @Monthly, @Daily)
+            ON CONFLICT (id) DO UPDATE SET sheets = excluded.sheets, daily_sheets = excluded.daily_sheets
             """,
-            new { sheets },
+            limits,
             cancellationToken
         );
 
-    /// <summary>Returns the individual limits, by member ID.</summary>
+    /// <summary>Returns the individual monthly limits, by member ID.</summary>
     internal async Task<Dictionary<long, int>> ListLimitsAsync(CancellationToken cancellationToken)
     {
         var rows = await tables.ListAsync<LimitRow>(
@@ -63,24 +74,31 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>Sets an individual limit. Null restores the general limit.</summary>
-    internal async Task SetLimitAsync(long member, int? sheets, CancellationToken cancellationToken) =>
+    internal async Task SetLimitAsync(long member, QuotaLimits limits, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
-            INSERT INTO print_limit (member, sheets) VALUES (@member, @sheets)
-            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets
+            INSERT INTO print_limit (member, sheets, daily_sheets) VALUES (@member, @Monthly, @Daily)
+            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets, daily_sheets = excluded.daily_sheets
             """,
-            new { member, sheets },
+            new
+            {
+                member,
+                limits.Monthly,
+                limits.Daily,
+            },
             cancellationToken
         );
 
     /// <summary>
-    /// Adds sheets to a member's quota for the current month. Repeating a call with the same ID has no effect.
+    /// Adds sheets to a member's quota for the current day and month. Repeating a call with the same ID has no effect.
+    /// A grant with the ID of a print is its refund.
     /// </summary>
     internal async Task GrantAsync(Guid id, long member, int sheets, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
             INSERT INTO print_grant (id, member, at, sheets) VALUES (@id, @member, @now, @sheets)
-            ON CONFLICT (member, id) DO NOTHING
+            ON CONFLICT (member, id) DO NOTHING;
+            UPDATE print_fact SET is_refunded = TRUE WHERE id = @id AND member = @member
             """,
             new
             {

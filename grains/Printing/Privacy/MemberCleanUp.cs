@@ -11,6 +11,7 @@ internal sealed class MemberCleanUp(
     MailCodeStore codes,
     PrintLog printLog,
     QuotaStore quotas,
+    JobReleaseStore releases,
     MemberImportStore imports,
     RetentionPeriods retention
 )
@@ -22,6 +23,7 @@ internal sealed class MemberCleanUp(
                 () => formerMembers.RequestMissedErasuresAsync(cancellationToken),
                 () => ApplyAsync(PrintRetention.History, printLog.AnonymiseOldAsync),
                 () => ApplyAsync(PrintRetention.History, quotas.DeleteOldGrantsAsync),
+                () => releases.DeleteExpiredAsync(cancellationToken),
                 () => ApplyAsync(PrintRetention.MailCodes, codes.DeleteOldAsync),
                 () => ApplyAsync(PrintRetention.Imports, imports.DeleteOldAsync),
                 () => ApplyAsync(PrintRetention.Printers, EraseUnusedPrintersAsync),

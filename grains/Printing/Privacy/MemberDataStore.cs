@@ -70,8 +70,12 @@ internal sealed class MemberDataStore(Tables tables)
             cancellationToken
         );
 
-    public ValueTask<int?> FindLimitAsync(long id, CancellationToken cancellationToken) =>
-        tables.FindAsync<int?>("SELECT sheets FROM print_limit WHERE member = @id", new { id }, cancellationToken);
+    public ValueTask<QuotaLimits?> FindLimitAsync(long id, CancellationToken cancellationToken) =>
+        tables.FindAsync<QuotaLimits>(
+            "SELECT sheets AS monthly, daily_sheets AS daily FROM print_limit WHERE member = @id",
+            new { id },
+            cancellationToken
+        );
 
     public ValueTask<ImmutableArray<GrantRow>> ListGrantsAsync(long member, CancellationToken cancellationToken) =>
         ListAsync<GrantRow>(
@@ -83,7 +87,7 @@ internal sealed class MemberDataStore(Tables tables)
     public ValueTask<ImmutableArray<PrintRow>> ListPrintsAsync(long member, CancellationToken cancellationToken) =>
         ListAsync<PrintRow>(
             """
-            SELECT fact.at, fact.sheets, coalesce(token.name, fact.terminal) AS terminal
+            SELECT fact.at, fact.sheets, fact.released, coalesce(token.name, fact.terminal) AS terminal
             FROM print_fact fact LEFT JOIN api_token token ON token.id = fact.terminal
             WHERE fact.member = @member ORDER BY fact.at DESC
             """,
@@ -194,7 +198,7 @@ internal sealed class MemberDataStore(Tables tables)
 
     public sealed record GrantRow(DateTimeOffset At, int Sheets);
 
-    public sealed record PrintRow(DateTimeOffset At, int Sheets, string Terminal);
+    public sealed record PrintRow(DateTimeOffset At, int Sheets, string Terminal, int Released);
 
     public sealed record PrinterRow(
         string Surname,

@@ -3,7 +3,7 @@ using Actors.Privacy;
 namespace Actors.Printing;
 
 /// <summary>Builds a member's export. It has no PINs, printer keys or confirmation codes.</summary>
-internal sealed class MemberExporter(MemberDataStore data, OrganisationProvider organisation)
+internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore releases, OrganisationProvider organisation)
 {
     /// <param name="identity">The member's surname and numbers, or null if they are no longer stored.</param>
     public async Task<IReadOnlyList<PersonalDataSection>> ExportAsync(
@@ -22,12 +22,13 @@ internal sealed class MemberExporter(MemberDataStore data, OrganisationProvider 
         var codes = await data.ListMailCodesAsync(member, cancellationToken);
         var addresses = await data.ListIpAddressesAsync(member, cancellationToken);
         var imported = await data.ListImportedValuesAsync(member, cancellationToken);
+        var released = await releases.ListAsync(files.Select(file => file.Id), cancellationToken);
         PrintOwner?[] profiles = identity is null && limit is null ? [] : [identity];
         return
         [
             CreateSection("member", Translatable("Print member"), profiles, owner => Describe(owner, limit, lastUse)),
             CreateSection("grants", Translatable("Sheets given or taken"), grants, DescribeGrant),
-            CreateSection("files", Translatable("Files to print"), files, DescribeFile),
+            CreateSection("files", Translatable("Files to print"), files, file => DescribeFile(file, released)),
             CreateSection("ipAddresses", Translatable("IP addresses of uploads"), addresses, DescribeIpAddress),
             CreateSection("prints", Translatable("Print history"), prints, DescribePrint),
             CreateSection("printers", Translatable("Personal printers"), printers, DescribePrinter),
@@ -50,12 +51,13 @@ internal sealed class MemberExporter(MemberDataStore data, OrganisationProvider 
             IsTruncated: rows.Count > PersonalDataSection.MaxItems
         );
 
-    private PersonalDataField[] Describe(PrintOwner? member, int? limit, DateTimeOffset? lastUse) =>
+    private PersonalDataField[] Describe(PrintOwner? member, QuotaLimits? limit, DateTimeOffset? lastUse) =>
         [
             new("surname", Translatable("Surname"), member?.Surname),
             new("unionNumber", organisation.Current.MemberNumberText, member?.UnionNumber),
             new("studentNumber", Translatable("Student number"), member?.StudentNumber),
-            new("monthlySheets", Translatable("Sheets a month"), limit),
+            new("monthlySheets", Translatable("Sheets a month"), limit?.Monthly),
+            new("dailySheets", Translatable("Sheets a day"), limit?.Daily),
             new("usedAt", Translatable("Last used"), lastUse),
         ];
 
@@ -71,11 +73,16 @@ internal sealed class MemberExporter(MemberDataStore data, OrganisationProvider 
     private static PersonalDataField[] DescribeGrant(MemberDataStore.GrantRow grant) =>
         [new("at", Translatable("When"), grant.At), new("sheets", Translatable("Sheets"), grant.Sheets)];
 
-    private static PersonalDataField[] DescribeFile(PrintFileInfo file) =>
+    private static PersonalDataField[] DescribeFile(PrintFileInfo file, ImmutableArray<JobRelease> released) =>
         [
             new("name", Translatable("File"), file.Name),
             new("pages", Translatable("Pages"), file.Pages),
             new("sheets", Translatable("Sheets"), file.Sheets),
+            new(
+                "releasedSheets",
+                Translatable("Released sheets"),
+                released.FirstOrDefault(release => release.File == file.Id)?.Sheets
+            ),
             new("expiresAt", Translatable("Valid until"), file.ExpiresAt),
         ];
 
@@ -87,6 +94,7 @@ internal sealed class MemberExporter(MemberDataStore data, OrganisationProvider 
             new("at", Translatable("When"), print.At),
             new("terminal", Translatable("Print terminal"), print.Terminal),
             new("sheets", Translatable("Sheets"), print.Sheets),
+            new("releasedSheets", Translatable("Released sheets"), print.Released),
         ];
 
     private static PersonalDataField[] DescribePrinter(MemberDataStore.PrinterRow printer) =>

@@ -21,12 +21,19 @@ internal static class PrintingRestoreKinds
         RestoreKind.FromSql(
             "lowered-limits",
             Translatable("members who are blocked or have a lower limit"),
-            new("print_limit", "member", "sheets"),
+            new("print_limit", "member", "sheets, daily_sheets"),
             """
-            INSERT OR REPLACE INTO print_limit (member, sheets)
+            INSERT INTO print_limit (member, sheets)
             SELECT member, other.sheets FROM replaced.print_limit other LEFT JOIN main.print_limit own USING (member)
             WHERE member IN (SELECT id FROM main.print_member) AND CASE WHEN own.member IS NULL THEN other.sheets = 0
               ELSE other.sheets < coalesce(own.sheets, other.sheets + 1) END
+            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets;
+            INSERT INTO print_limit (member, daily_sheets)
+            SELECT member, other.daily_sheets
+            FROM replaced.print_limit other LEFT JOIN main.print_limit own USING (member)
+            WHERE member IN (SELECT id FROM main.print_member) AND other.daily_sheets
+              < coalesce(own.daily_sheets, (SELECT daily_sheets FROM main.print_general_limit), other.daily_sheets + 1)
+            ON CONFLICT (member) DO UPDATE SET daily_sheets = excluded.daily_sheets
             """
         ) with
         {

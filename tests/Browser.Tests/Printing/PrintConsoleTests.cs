@@ -217,11 +217,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-print-statistics");
         await desk.ClickAsync("Print terminal", desk.MainContent.Locator(".segments"));
         await Expect(desk.Row("Basement").Locator("td")).ToHaveTextAsync(["Basement", "1", "3"]);
-        Assert.Contains(
-            "\"Basement\",1,3",
-            Encoding.UTF8.GetString(await desk.DownloadAsync("Download as CSV")),
-            StringComparison.Ordinal
-        );
+        Assert.Contains("Basement|1|3|0", PrintReport.ReadRows(await desk.DownloadAsync("Download Excel file")));
         await desk.Field("To").FillAsync("2001-01-01");
         await Expect(desk.MainContent.GetByRole(AriaRole.Alert)).ToContainTextAsync("Choose a period");
         await Expect(code).ToBeVisibleAsync();

@@ -15,7 +15,7 @@ public sealed partial class AuditDescriptionTests
     [Theory]
     [InlineData("POST /print/is_union_member", "", "Imported members", "")]
     [InlineData("POST /api/campaigns/gala/mailing", "", "Sent tickets", "gala")]
-    [InlineData("PUT /api/print/members/…/7/limit", "", "Set a member’s monthly limit", "7")]
+    [InlineData("PUT /api/print/members/…/7/limit", "", "Set a member’s limit", "7")]
     [InlineData("GET /api/push/users/{id}", "", "Viewed notification recipients", "")]
     [InlineData("Revoke /console/tokens", "k1", "Revoked an API key", "k1")]
     [InlineData("Revoke /console/campaigns/gala/people", "t1", "Revoked a ticket", "t1")]

@@ -10,6 +10,68 @@ public sealed class HelpDeskTests(PrintApi api)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task Release_CoversOnlyWhatStaffSaw_AndReturnsWithARefund()
+    {
+        var (member, file, pin) = await NewMemberWithFileAsync("Released");
+        await SendExpectingStatusAsync(NoContent, "PUT", $"{member}/limit", new { dailySheets = 1 });
+        await PrintAsync(Forbidden);
+        var listed = await GetSingleItemAsync("desk/files?stage=over-limit&search=released");
+        Assert.Equal(1, (int)listed["release"]!["excess"]!);
+
+        await SetCopiesAsync(2);
+        await SendExpectingStatusAsync(Conflict, "PUT", $"{file}/release", new { released = 1 });
+        await SetCopiesAsync(1);
+        await SendExpectingStatusAsync(NoContent, "PUT", $"{file}/release", new { released = 1 });
+        await SetCopiesAsync(2);
+        await PrintAsync(Forbidden);
+        await SetCopiesAsync(1);
+        await PrintAsync(OK);
+        await PrintAsync(Forbidden);
+
+        var print = (await GetSingleItemAsync("desk/files?search=released"))["charges"]![0]!["id"];
+        await SendExpectingStatusAsync(NoContent, "PUT", $"{file}/refunds/{print}");
+        Assert.Equal(1, (int)(await SendExpectingStatusAsync(OK, "GET", member))["left"]!);
+        Assert.Equal(1, (int)(await SendExpectingStatusAsync(OK, "GET", $"{file}/release"))["unused"]!);
+        await SendExpectingStatusAsync(NoContent, "DELETE", $"{file}/release");
+        await PrintAsync(Forbidden);
+
+        Task SetCopiesAsync(int copies) =>
+            SendExpectingStatusAsync(OK, "PATCH", $"/print/file/{pin}", new { options = new { copies } });
+
+        // Each attempt has its own terminal, because a second fetch at the same one counts as a retry.
+        async Task PrintAsync(HttpStatusCode expected)
+        {
+            using var response = await api.EnterPinAtTerminalAsync((await api.NewTerminalAsync()).Token, pin);
+            Assert.Equal(expected, response.StatusCode);
+        }
+    }
+
+    [Fact]
+    public async Task Report_ShowsMemberNumbers_OnlyToThoseWhoManageMembers()
+    {
+        var (_, _, pin) = await NewMemberWithFileAsync("Reported");
+        using var printed = await api.EnterPinAtTerminalAsync((await api.NewTerminalAsync()).Token, pin);
+        var key = await SendExpectingStatusAsync(
+            Created,
+            "POST",
+            "/api/tokens",
+            new { name = "Technician", scopes = (string[])["print.terminal.service"] }
+        );
+        using var technician = api.Server.CreateClient(admin: false);
+        technician.DefaultRequestHeaders.Authorization = new("Bearer", (string)key["token"]!);
+        var report = "/api/print/statistics.xlsx?by=member".ToUri();
+
+        Assert.Contains(
+            "REPORTED|REPORTED-1|1|2|0",
+            PrintReport.ReadRows(await api.AdminClient.GetByteArrayAsync(report, Cancellation))
+        );
+        Assert.Contains(
+            "REPORTED …-1|1|2|0",
+            PrintReport.ReadRows(await technician.GetByteArrayAsync(report, Cancellation))
+        );
+    }
+
+    [Fact]
     public async Task QuotaRefundsAndGrants_AreIdempotent_AndSurviveAMemberImport()
     {
         var (member, file, pin) = await NewMemberWithFileAsync("Refunded");

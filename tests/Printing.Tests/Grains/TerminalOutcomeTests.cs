@@ -140,6 +140,35 @@ public sealed class TerminalOutcomeTests
         Assert.Null(replaced.PrinterAbilities);
     }
 
+    [Fact]
+    public async Task ReleasedJob_AfterAFailureAndARestart_PrintsExactlyOnce()
+    {
+        await using var world = await PrintWorld.StartAsync();
+        var file = (await world.File.GetAsync())!;
+        await world.Quota.SetLimitAsync(monthlySheets: null, dailySheets: 1);
+        Assert.True(await world.Quota.ReleaseJobAsync(file.Id, file.Sheets, total: 2, file.ExpiresAt));
+        await ConnectAsync(world, s_kiosk);
+
+        foreach (var outcome in (PrintState[])[PrintState.Failed, PrintState.Done])
+        {
+            var job = world.CreatePrintRequest();
+            await SubmitAsync(world, job);
+            Assert.True(await world.Terminal.AcknowledgeAsync(_connection, job.Id));
+            await world.Cluster.DeactivateAllAsync();
+            Assert.False((await world.File.FetchForPrintingAsync("annexe")).IsInQuota);
+            Assert.False(await world.Quota.WithdrawJobReleaseAsync(file.Id));
+            await world.Terminal.ReportProgressAsync(
+                _connection,
+                job.Id,
+                new(outcome, Sheet: null, Of: null, Reason: null)
+            );
+        }
+
+        // A late retry of the release adds nothing.
+        Assert.True(await world.Quota.ReleaseJobAsync(file.Id, file.Sheets, total: 2, file.ExpiresAt));
+        Assert.Equal(new(1, Left: 0, IsDaily: true, Released: 0), await world.Quota.GetAllowanceAsync(file.Id));
+    }
+
     private static async Task<PrintState> GetStateAsync(ITerminalGrain terminal, QueuePrintJob job) =>
         (await terminal.GetJobAsync(job.Id))!.Progress.State;
 

@@ -229,10 +229,16 @@ export class FileCard {
   }
 
   private describePhase(): string {
-    const { phase, progress, needsApproval, format, optionsError } = this.file;
+    const { phase, progress, needsApproval, format, optionsError, releasedSheets } = this.file;
     if (needsApproval) return this.isExpanded ? L('This is how it will look on A4.') : '';
     if (optionsError && this.isWaitingForTerminal)
       return L('Not saved. The PIN still prints with the previous options.');
+    if (releasedSheets > 0)
+      return N(
+        'Staff have released {count} extra sheet for this file.',
+        'Staff have released {count} extra sheets for this file.',
+        releasedSheets,
+      );
     if (phase === 'checking' && format !== 'pdf') return L('Preparing the preview…');
     if (phase === 'checking') return L('Checking your file…');
     if (phase === 'waiting') return L('Waiting to upload');
@@ -241,11 +247,15 @@ export class FileCard {
   }
 
   private describeValidity(): string {
-    const { expiresAt, monthlySheetsLeft: sheets } = this.file;
+    const { expiresAt, memberSheetsLeft: sheets, isLimitDaily } = this.file;
     if (expiresAt === null) return '';
     if (expiresAt <= Date.now()) return L('This file has expired.');
     const expiry = L('Valid until {date}', { date: formatDateTime(new Date(expiresAt)) });
-    return sheets === null ? expiry : `${expiry} · ${L('Sheets left this month: {sheets}', { sheets })}`;
+    if (sheets === null) return expiry;
+    const left = isLimitDaily
+      ? L('Sheets left today: {sheets}', { sheets })
+      : L('Sheets left this month: {sheets}', { sheets });
+    return `${expiry} · ${left}`;
   }
 
   private async copyPin(): Promise<void> {

@@ -71,6 +71,9 @@ export class FileUpload {
   fill = false;
   /** The name under which the API stores the content. */
   storedName: string | null = null;
+  /** The sheets that staff allow this file to print beyond the limit. */
+  releasedSheets = 0;
+  isLimitDaily = false;
   onChange: () => void = () => undefined;
   private pageCount = 0;
   private sheetsLeft: number | null = null;
@@ -154,12 +157,14 @@ export class FileUpload {
   /** A warning that a guest's file needs more sheets than a whole day allows, or null. */
   get guestLimitWarning(): Problem | null {
     const sheets = this.context.configuration.guestSheets;
-    if (!this.isGuestFile || !sheets || (this.sheetCount ?? 0) <= sheets) return null;
+    if (!this.isGuestFile || !sheets || this.countedSheets <= sheets) return null;
+    // A released file keeps its PIN and controls after it is sent. `quotaWarning` covers another print.
+    if (this.job) return null;
     return createProblem(this.context.getOwner() ? 'sent-as-guest' : 'guest-file-too-long', { sheets });
   }
 
-  /** The sheets that the member has left this month. Null for a guest, or if there is no limit. */
-  get monthlySheetsLeft(): number | null {
+  /** The sheets that the member has left. Null for a guest, or if there is no limit. */
+  get memberSheetsLeft(): number | null {
     return this.isGuestFile ? null : this.sheetsLeft;
   }
 
@@ -167,8 +172,8 @@ export class FileUpload {
   get quotaWarning(): Problem | null {
     const { sheetsLeft, job } = this;
     const isToBePrinted = this.isSelected || !job || job.state === 'cancelled' || job.state === 'failed';
-    if (!isToBePrinted || sheetsLeft === null || (this.sheetCount ?? 0) <= sheetsLeft) return null;
-    if (!this.isGuestFile) return createProblem('quota', { sheetsLeft });
+    if (!isToBePrinted || sheetsLeft === null || this.countedSheets <= sheetsLeft) return null;
+    if (!this.isGuestFile) return createProblem(this.isLimitDaily ? 'daily-quota' : 'quota', { sheetsLeft });
     return createProblem(this.context.getOwner() ? 'sent-as-guest' : 'guest-quota', { sheetsLeft });
   }
 
@@ -178,6 +183,11 @@ export class FileUpload {
     return this.pageCount === 0 || typeof numbers === 'string' || !this.hasValidCopies()
       ? null
       : countSheets(numbers.length, this.effectiveOptions);
+  }
+
+  /** The sheets of the next print that count towards the limit. */
+  private get countedSheets(): number {
+    return (this.sheetCount ?? 0) - this.releasedSheets;
   }
 
   /** Gets a PIN for the file, then uploads it. Call it again to retry after a failure. */
@@ -325,6 +335,8 @@ export class FileUpload {
     this.storedName = info.storedName;
     this.isGuestFile = info.isGuest === true;
     this.sheetsLeft = info.allowance?.left ?? null;
+    this.releasedSheets = info.allowance?.released ?? 0;
+    this.isLimitDaily = info.allowance?.isDaily ?? false;
     // Staff may have changed the limit since the page was loaded.
     const { configuration } = this.context;
     if (this.isGuestFile && info.allowance && configuration.guestSheets)

@@ -16,7 +16,12 @@ export interface PrintFile {
   readonly job: PrintJob | null;
   readonly isGuest?: boolean;
   /** The sender's sheets. Null without a limit, or while a job is in progress. */
-  readonly allowance?: { readonly limit: number; readonly left: number } | null;
+  readonly allowance?: {
+    readonly limit: number;
+    readonly left: number;
+    readonly isDaily?: boolean;
+    readonly released?: number;
+  } | null;
 }
 
 /** The member who owns a file. */

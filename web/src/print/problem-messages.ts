@@ -1,5 +1,5 @@
 import { L, N } from '../i18n';
-import { describeGuestQuota, describeQuota } from '../printing/quota-messages';
+import { describeDailyQuota, describeGuestQuota, describeQuota } from '../printing/quota-messages';
 
 /** An error to display. It is translated each time it is shown, because the language can change. */
 export interface Problem {
@@ -21,7 +21,7 @@ export interface ProblemValues {
   readonly files?: number;
   /** The file's page count, or 0 if it is unknown. */
   readonly pages?: number;
-  /** The number of sheets left in the monthly quota, or null if it is unknown. */
+  /** The number of sheets left in the quota, or null if it is unknown. */
   readonly sheetsLeft?: number | null;
   /** How long to wait before retrying. */
   readonly seconds?: number;
@@ -105,11 +105,12 @@ const messages = {
     L('Nothing was printed. Sample files need the sample terminal, and other files need a real one.'),
   'terminal-full': () => L('This terminal’s queue is full. Wait a few minutes or use another terminal.'),
   quota: ({ sheetsLeft = null }) => describeQuota(sheetsLeft),
+  'daily-quota': ({ sheetsLeft = 0 }) => describeDailyQuota(sheetsLeft),
   'guest-quota': ({ sheetsLeft = 0 }) => describeGuestQuota(sheetsLeft),
   'guest-file-too-long': ({ sheets = 0 }) =>
     N(
-      'Guests can print {count} sheet a day. Choose fewer pages or copies.',
-      'Guests can print {count} sheets a day. Choose fewer pages or copies.',
+      'Guests can print {count} sheet a day. Choose fewer pages or ask a member of staff.',
+      'Guests can print {count} sheets a day. Choose fewer pages or ask a member of staff.',
       sheets,
     ),
   'sent-as-guest': () => L('You sent this file as a guest. Add it again to print it as a member.'),

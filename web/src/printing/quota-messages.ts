@@ -6,8 +6,18 @@ export function parseSheetsLeft(message: string): number | null {
   return digits === undefined ? null : Number(digits);
 }
 
+/** Whether a refusal is about a member's daily limit, which only its message says. */
+export function isDailyLimit(message: string): boolean {
+  return message.includes('sheets a day');
+}
+
 export function describeGuestQuota(sheetsLeft: number | null): string {
   if (!sheetsLeft) return L('You cannot print any more as a guest today. Ask a member of staff.');
+  return describeDailyQuota(sheetsLeft);
+}
+
+export function describeDailyQuota(sheetsLeft: number | null): string {
+  if (!sheetsLeft) return L('You have no sheets left today. Ask a member of staff.');
   return N(
     'You can print only {count} more sheet today. Choose fewer pages or ask a member of staff.',
     'You can print only {count} more sheets today. Choose fewer pages or ask a member of staff.',

@@ -2,7 +2,7 @@ import catalogs from 'virtual:catalogs/terminal';
 import { getLanguage, L } from '../i18n';
 import { getOfferedLanguages, preloadCatalogs, setLanguage, setUpLanguage } from '../i18n/page';
 import type { PrintConfiguration } from '../printing/jobs';
-import { parseSheetsLeft } from '../printing/quota-messages';
+import { isDailyLimit, parseSheetsLeft } from '../printing/quota-messages';
 import { request, getUntilSuccessful, sleep } from '../ui/http';
 import { button, byId, setPageTitle, setText } from '../ui/dom';
 import { CatalogRecovery } from './catalog-recovery';
@@ -215,7 +215,9 @@ async function printByPin(hub: TerminalHub, typed: string): Promise<void> {
     if (job.isSingleSidedInstead) pinView?.showMessage('single_sided');
   } catch (error) {
     pinView?.showError(
-      getErrorCode(error).replace('files_unknown', 'pin_unknown'),
+      isDailyLimit(String(error))
+        ? 'daily_quota'
+        : getErrorCode(error).replace('files_unknown', 'pin_unknown'),
       parseSheetsLeft(String(error)),
     );
   }

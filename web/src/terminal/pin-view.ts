@@ -1,6 +1,6 @@
 import { L } from '../i18n';
 import type { PrintConfiguration } from '../printing/jobs';
-import { describeGuestQuota, describeQuota } from '../printing/quota-messages';
+import { describeDailyQuota, describeGuestQuota, describeQuota } from '../printing/quota-messages';
 import { button, byId, create, setText } from '../ui/dom';
 import { IdleTimer } from './idle-timer';
 import { PinEntry, pinSymbolPattern } from './pin-entry';
@@ -21,13 +21,20 @@ const messages = {
   terminal_full: () => L('The print queue is full. Try again in a few minutes.'),
   file_queued: () => L('This file is already in the queue. You do not need to enter its PIN again.'),
   quota_exceeded: describeQuota,
+  daily_quota: describeDailyQuota,
   guest_quota_exceeded: describeGuestQuota,
   too_many_misses: () => L('Too many wrong PINs. Try again in a few minutes.'),
   offline: () => L('No connection. Nothing was printed. Try again.'),
   refused: () => L('This file cannot be printed right now.'),
 };
 
-const errorsOfValidPins = ['file_queued', 'file_too_long', 'quota_exceeded', 'guest_quota_exceeded'];
+const errorsOfValidPins = [
+  'file_queued',
+  'file_too_long',
+  'quota_exceeded',
+  'daily_quota',
+  'guest_quota_exceeded',
+];
 
 type PinMessage = keyof typeof messages;
 

@@ -153,7 +153,7 @@ describe('counting sheets', () => {
     const file = chosen();
     await file.upload();
     expect(file.quotaWarning).toBeNull();
-    expect(file.monthlySheetsLeft).toBe(93);
+    expect(file.memberSheetsLeft).toBe(93);
   });
 
   it('counts one sheet per page if the terminal cannot print double-sided', async () => {

@@ -19,6 +19,9 @@ internal sealed class PrintingFacts : ModuleFacts
             print.file.service        DELETE /api/print/desk/files/{fileId}/job
             print.file.service        POST   /api/print/desk/files/{fileId}/pin
             print.file.service        PUT    /api/print/desk/files/{fileId}/refunds/{printId}
+            print.file.service        DELETE /api/print/desk/files/{fileId}/release
+            print.file.service        GET    /api/print/desk/files/{fileId}/release
+            print.file.service        PUT    /api/print/desk/files/{fileId}/release
             anyone                    GET    /api/print/files/{pin}/
             anyone                    PUT    /api/print/files/{pin}/document
             anyone                    DELETE /api/print/files/{pin}/job
@@ -51,6 +54,7 @@ internal sealed class PrintingFacts : ModuleFacts
             anyone                    POST   /api/print/printers/{secret}/tokens
             print.terminal.service    GET    /api/print/statistics
             print.terminal.service    GET    /api/print/statistics.csv
+            print.terminal.service    GET    /api/print/statistics.xlsx
             anyone                    POST   /api/print/terminal-printer
             print.terminal.service    GET    /api/print/terminals/
             print.terminal.service    POST   /api/print/terminals/
@@ -129,6 +133,6 @@ internal sealed class PrintingFacts : ModuleFacts
             print_badge print_chunk print_content print_deleted_member print_fact print_file print_file_expiry
             print_general_limit print_grant print_guest_file print_kept print_mail_code print_printer_job
             print_terminal print_terminal_printer state:pairing state:print-quota state:print-submission
-            state:qr-token print_import print_import_change state:member-undo-intent
+            state:qr-token print_import print_import_change state:member-undo-intent print_release
             """;
 }

@@ -36,8 +36,8 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
     {
         await Imports.ImportAsync("AUBRY;1;11 BLANC;2;12 AUBRY;;13");
         var before = await Members.ListAllAsync(Cancellation);
-        await Quotas.SetLimitAsync(before[0].Id, 5, Cancellation);
-        await Quotas.SetLimitAsync(before[1].Id, 0, Cancellation);
+        await Quotas.SetLimitAsync(before[0].Id, new(Monthly: 5), Cancellation);
+        await Quotas.SetLimitAsync(before[1].Id, new(Monthly: 0), Cancellation);
 
         var import = await Imports.ImportAsync(rows, answer);
         Assert.Equal(expected, await DescribeAsync());
@@ -58,7 +58,7 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
         await Members.UpdateAsync(stored[0], new("AUBREY", "1", "12"), Cancellation);
         await Members.AddAsync(new("ZOLA", "03", null), Cancellation);
         await UploadAsync(stored[2]);
-        await Quotas.SetLimitAsync(stored[3].Id, 7, Cancellation);
+        await Quotas.SetLimitAsync(stored[3].Id, new(Monthly: 7), Cancellation);
 
         Assert.Equal(new(import, Now, Count: 1, KeptCount: 5), Assert.Single(await Imports.ListAsync(Cancellation)));
         await UndoAsync(import);

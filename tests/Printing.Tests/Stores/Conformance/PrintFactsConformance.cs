@@ -64,9 +64,9 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         }
 
         await quotas.GrantAsync(Guid.NewGuid(), member: 1, sheets: 100, Cancellation);
-        await quotas.SetLimitAsync(1, 10, Cancellation);
-        await quotas.SetLimitAsync(3, 10, Cancellation);
-        await quotas.SetLimitAsync(3, null, Cancellation);
+        await quotas.SetLimitAsync(1, new(Monthly: 10), Cancellation);
+        await quotas.SetLimitAsync(3, new(Monthly: 10), Cancellation);
+        await quotas.SetLimitAsync(3, new(Monthly: null), Cancellation);
         Storage.Clock.SetUtcNow(january.ToUniversalTime());
         var grant = Guid.NewGuid();
         await quotas.GrantAsync(grant, member: 1, sheets: -3, Cancellation);
@@ -76,9 +76,101 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         Assert.True(await quotas.HasGrantAsync(grant, member: 1, Cancellation));
         Assert.False(await quotas.HasGrantAsync(grant, member: 2, Cancellation));
         Assert.Equal(
-            [new(1, 10, -3, 6, null), new(3, null, 5, 0, null)],
-            await quotas.ListMonthlyUsageAsync([1, 3], paris, Cancellation)
+            [
+                new(1, 10, -3, 6, null, Released: 0, UsedToday: 5, null, null),
+                new(3, null, 5, 0, null, Released: 0, UsedToday: -5, null, null),
+            ],
+            await quotas.ListUsageAsync([1, 3], paris, Cancellation)
         );
+    }
+
+    [Fact]
+    public async Task DailyLimit_RenewsAtLocalMidnight_WithinTheMonthlyLimit()
+    {
+        var quotas = Storage.GetService<QuotaStore>();
+        var midnightInParis = new DateTimeOffset(2040, 1, 10, 23, 0, 0, TimeSpan.Zero);
+        await quotas.SetGeneralLimitAsync(new(Monthly: null, Daily: 10), Cancellation);
+        Storage.Clock.SetUtcNow(midnightInParis.AddMinutes(-1));
+        await PrintLog.AddAsync(
+            new(Guid.NewGuid(), Guid.NewGuid(), 1, "hall", Storage.Clock.GetUtcNow(), 8),
+            Cancellation
+        );
+        Assert.Equal(new(10, Left: 2, IsDaily: true), await ReadAsync());
+
+        Storage.Clock.SetUtcNow(midnightInParis);
+        Assert.Equal(new(10, Left: 10, IsDaily: true), await ReadAsync());
+
+        await quotas.SetLimitAsync(1, new(Monthly: 20, Daily: 15), Cancellation);
+        Assert.Equal(new(20, Left: 12, IsDaily: false), await ReadAsync());
+
+        async Task<SheetAllowance?> ReadAsync()
+        {
+            var usage = await quotas.ListUsageAsync([1], TimeZones.Find("Europe/Paris"), Cancellation);
+            return usage[0].GetAllowance(new PrintingOptions(), reservedSheets: 0);
+        }
+    }
+
+    [Fact]
+    public async Task Release_IsUsedByPrints_RestoredByARefund_AndDeletedAfterItsFile()
+    {
+        var releases = Storage.GetService<JobReleaseStore>();
+        var now = Storage.Clock.GetUtcNow();
+        var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), Member: 7, "hall", now, Sheets: 3);
+        await releases.SetAsync(print.File, sheets: 4, fileExpiresAt: now, Cancellation);
+        await releases.DeleteExpiredAsync(Cancellation);
+
+        await PrintLog.AddAsync(print, Cancellation);
+        await PrintLog.AddAsync(print, Cancellation);
+        Assert.Equal(1, (await releases.GetAsync(print.File, Cancellation)).Unused);
+        await PrintLog.AddAsync(print with { Id = Guid.NewGuid() }, Cancellation);
+        await Storage.GetService<QuotaStore>().GrantAsync(print.Id, member: 7, sheets: 0, Cancellation);
+        Assert.Equal(3, (await releases.GetAsync(print.File, Cancellation)).Unused);
+
+        await releases.WithdrawUnusedAsync(print.File, Cancellation);
+        Assert.Equal(new(print.File, Sheets: 1, Unused: 0), await releases.GetAsync(print.File, Cancellation));
+
+        Storage.Clock.Advance(TimeSpan.FromDays(1));
+        await releases.DeleteExpiredAsync(Cancellation);
+        Assert.Empty(await releases.ListAsync([print.File], Cancellation));
+        var totals = await PrintLog.GetTotalsAsync(
+            PrintSumBy.Member,
+            now,
+            now.AddDays(1),
+            TimeZoneInfo.Utc,
+            10,
+            Cancellation
+        );
+        Assert.Equal(new("7", Prints: 2, Sheets: 6, Released: 1), Assert.Single(totals));
+    }
+
+    [Fact]
+    public async Task File_OverTheLimit_IsListedWithTheRefusedSheetsUntilItIsPrinted()
+    {
+        var list = Storage.GetService<PrintFileList>();
+        var now = Storage.Clock.GetUtcNow();
+        var file = new PrintFileInfo(
+            Guid.NewGuid(),
+            "AB12CD",
+            "a.pdf",
+            Owner: null,
+            PrintOptions.Default,
+            "stored",
+            Pages: 4,
+            Sheets: 2,
+            now.AddDays(1),
+            Job: null,
+            TakenBy: null,
+            TakenAt: null
+        );
+        await list.UpsertAsync(file, now, Cancellation);
+
+        await list.MarkOverLimitAsync([new(Guid.NewGuid(), Sheets: 4, File: file.Id)], Cancellation);
+        var page = await list.SearchAsync(new(Limit: 10), PrintFileList.OverLimitFilter, Cancellation);
+        Assert.Equal(4, Assert.Single(page.Items).Sheets);
+        Assert.Equal(1, await list.CountOverLimitAsync(Cancellation));
+
+        await list.SetProgressAsync([new(file.Id, "hall", Job: null, now, PrintState.Taken)], Cancellation);
+        Assert.Equal(0, await list.CountOverLimitAsync(Cancellation));
     }
 
     [Fact]
@@ -86,17 +178,17 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
     {
         var quotas = Storage.GetService<QuotaStore>();
         var options = new PrintingOptions { MonthlySheets = 5 };
-        await quotas.SetLimitAsync(1, 0, Cancellation);
-        await quotas.SetLimitAsync(2, sheets: null, Cancellation);
-        await quotas.SetGeneralLimitAsync(10, Cancellation);
+        await quotas.SetLimitAsync(1, new(Monthly: 0), Cancellation);
+        await quotas.SetLimitAsync(2, new(Monthly: null), Cancellation);
+        await quotas.SetGeneralLimitAsync(new(Monthly: 10), Cancellation);
 
-        var usage = await quotas.ListMonthlyUsageAsync([1, 2, 3], TimeZoneInfo.Utc, Cancellation);
-        Assert.Equal([0, 10, 10], usage.Select(month => month.GetLimit(options)));
+        var usage = await quotas.ListUsageAsync([1, 2, 3], TimeZoneInfo.Utc, Cancellation);
+        Assert.Equal([0, 10, 10], usage.Select(month => month.GetMonthlyLimit(options)));
         Assert.Equal(KeyValuePair.Create(1L, 0), Assert.Single(await quotas.ListLimitsAsync(Cancellation)));
-        Assert.Equal(10, await quotas.ReadGeneralLimitAsync(Cancellation));
+        Assert.Equal(new(Monthly: 10), await quotas.ReadGeneralLimitAsync(Cancellation));
 
-        await quotas.SetGeneralLimitAsync(null, Cancellation);
-        Assert.Null(await quotas.ReadGeneralLimitAsync(Cancellation));
+        await quotas.SetGeneralLimitAsync(new(Monthly: null), Cancellation);
+        Assert.Equal(new(Monthly: null), await quotas.ReadGeneralLimitAsync(Cancellation));
     }
 
     [Fact]
@@ -182,7 +274,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
             ),
             Assert.Single((await list.SearchAsync(new("these muller", Sort: "owner"), "failed", Cancellation)).Items)
         );
-        Assert.Equal((print, true), Assert.Single(await list.ListPrintsAsync([file.Id, other.Id], Cancellation)));
+        Assert.Equal((print, true, 0), Assert.Single(await list.ListPrintsAsync([file.Id, other.Id], Cancellation)));
         Assert.Equal(1, (await list.CountByStageAsync(Cancellation))["waiting"]);
         var cancelled = stopped with { File = other.Id, State = PrintState.Cancelled, Sheets = 3 };
         await list.SetProgressAsync([cancelled], Cancellation);

@@ -19,7 +19,7 @@ public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THa
         var bob = await AddActiveMemberAsync("BOB", "2");
         Assert.Equal(6, await CountRowsAsync(ann));
         Assert.Equal(Now, await Data.FindLastUseAsync(ann, Cancellation));
-        Assert.Equal(10, await Data.FindLimitAsync(ann, Cancellation));
+        Assert.Equal(new(10, Daily: 4), await Data.FindLimitAsync(ann, Cancellation));
 
         await Members.DeleteAsync(ann, Cancellation);
         Assert.Equal(ann, Assert.Single(await Data.ListDeletedIdsAsync(Cancellation)));
@@ -143,7 +143,7 @@ public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THa
         var printer = new PersonalPrinter(surname, id, surname, "en", Mail: null);
         var printers = Storage.GetService<PrinterStore>();
         await Expiries.AddNewAsync(surname, Now.AddDays(7), id, Cancellation);
-        await Storage.GetService<QuotaStore>().SetLimitAsync(id, 10, Cancellation);
+        await Storage.GetService<QuotaStore>().SetLimitAsync(id, new(10, Daily: 4), Cancellation);
         await Storage.GetService<QuotaStore>().GrantAsync(Guid.NewGuid(), id, 5, Cancellation);
         await Storage.GetService<PrintLog>().AddAsync(new(Guid.NewGuid(), file, id, "hall", Now, 3), Cancellation);
         await printers.AddAsync(printer, Cancellation);

@@ -1,0 +1,103 @@
+using Actors.Spreadsheets;
+using SpreadCheetah;
+using SpreadCheetah.Styling;
+using SpreadCheetah.Worksheets;
+
+namespace Actors.Api.Printing;
+
+/// <summary>Writes print statistics as a report: the period, a table and its totals.</summary>
+/// <param name="members">The members whose numbers are shown, by row key.</param>
+internal sealed class PrintStatisticsWorkbook(
+    PrintStatistics statistics,
+    IReadOnlyDictionary<string, PrintOwner> members,
+    OrganisationProfile organisation,
+    Language language
+)
+{
+    private const int ColumnWidth = 24;
+
+    public string FileName => $"prints-{statistics.By}-{FirstDay:O}-{LastDay:O}.xlsx".ToLowerInvariant();
+
+    private DateOnly FirstDay => DateOnly.ParseExact(statistics.From, "O");
+
+    private DateOnly LastDay => DateOnly.ParseExact(statistics.To, "O").AddDays(-1);
+
+    public Task WriteAsync(Stream output, CancellationToken cancellationToken) =>
+        Workbook.WriteAsync(
+            output,
+            book => WriteSheetAsync(book, cancellationToken),
+            complete: null,
+            cancellationToken
+        );
+
+    private async Task WriteSheetAsync(Spreadsheet book, CancellationToken cancellationToken)
+    {
+        var text = book.AddStyle(Workbook.TextStyle);
+        var bold = book.AddStyle(new Style { Font = { Bold = true } });
+        var date = book.AddStyle(new Style { Format = NumberFormat.Standard(StandardNumberFormat.ShortDate) });
+        var nameTitles = GetNameTitles();
+        string[] titles = [.. nameTitles, language.L("Prints"), language.L("Sheets"), language.L("Of which released")];
+        var options = new WorksheetOptions();
+        for (var column = 1; column <= titles.Length; column++)
+        {
+            options.Column(column).Width = ColumnWidth;
+        }
+
+        await book.StartWorksheetAsync(language.L("Statistics"), options, cancellationToken);
+        await AddRowAsync([Title(language.P("period", "From")), Day(FirstDay)]);
+        await AddRowAsync([Title(language.P("period", "To")), Day(LastDay)]);
+        await AddRowAsync(statistics.IsCut ? [Title(DescribeCut())] : []);
+        await AddRowAsync([.. titles.Select(Title)]);
+        foreach (var row in statistics.SortRows())
+        {
+            Cell[] names =
+                statistics.By is PrintSumBy.Day
+                    ? [Day(DateOnly.ParseExact(row.Key, "O"))]
+                    : [.. GetNames(row).Select(name => Workbook.CreateTextCell(name, text))];
+            await AddRowAsync([.. names, new(row.Prints), new(row.Sheets), new(row.Released)]);
+        }
+
+        await AddRowAsync([
+            Title(language.L("Total")),
+            .. new Cell[nameTitles.Length - 1],
+            new(statistics.Prints, bold),
+            new(statistics.Sheets, bold),
+            new(statistics.Released, bold),
+        ]);
+
+        Cell Title(string title) => Workbook.CreateTextCell(title, bold);
+        Cell Day(DateOnly day) => new(day.ToDateTime(default), date);
+        ValueTask AddRowAsync(Cell[] cells) => book.AddRowAsync(cells, cancellationToken);
+    }
+
+    private string[] GetNameTitles() =>
+        statistics.By switch
+        {
+            PrintSumBy.Day => [language.L("Day")],
+            PrintSumBy.Member when members.Count > 0 =>
+            [
+                language.L("Member"),
+                organisation.GetMemberNumberLabel(language),
+            ],
+            PrintSumBy.Member => [language.L("Member")],
+            _ => [language.L("Print terminal")],
+        };
+
+    private string[] GetNames(PrintStatisticsRow row)
+    {
+        if (members.TryGetValue(row.Key, out var member))
+        {
+            return [member.Surname, member.UnionNumber ?? member.StudentNumber ?? ""];
+        }
+
+        var name = row.GetName(statistics.By, language);
+        return members.Count > 0 ? [name, ""] : [name];
+    }
+
+    private string DescribeCut() =>
+        language.N(
+            "Only the first {count} row is counted. Choose a shorter period.",
+            "Only the first {count} rows are counted. Choose a shorter period.",
+            statistics.Rows.Length
+        );
+}

@@ -1,0 +1,45 @@
+namespace Actors.Printing;
+
+/// <summary>A member's limits and usage in the current month and day, in sheets.</summary>
+/// <param name="OwnLimit">The member's individual monthly limit, or null if the general limit applies.</param>
+/// <param name="Granted">The sheets that staff added or refunded this month, minus those that they deducted.</param>
+/// <param name="GeneralLimit">The limit that staff set, or null if <c>Print:MonthlySheets</c> applies.</param>
+/// <param name="Released">The part of <paramref name="Printed"/> that staff released beyond the limits.</param>
+/// <param name="UsedToday">The sheets that count towards today's limit, after today's grants.</param>
+public sealed record MemberUsage(
+    long Member,
+    int? OwnLimit,
+    long Granted,
+    long Printed,
+    int? GeneralLimit,
+    long Released,
+    long UsedToday,
+    int? OwnDailyLimit,
+    int? GeneralDailyLimit
+)
+{
+    public int? GetMonthlyLimit(PrintingOptions options) => OwnLimit ?? GeneralLimit ?? options.MonthlySheets;
+
+    public int? GetDailyLimit() => OwnDailyLimit ?? GeneralDailyLimit;
+
+    /// <summary>
+    /// Returns the limit that leaves the fewest sheets, or null if there is no limit. The sheets left are negative if
+    /// usage exceeds the limit.
+    /// </summary>
+    public SheetAllowance? GetAllowance(PrintingOptions options, long reservedSheets)
+    {
+        // The month comes first and wins a tie, because the next day would then bring no new sheets.
+        var allowances = new List<SheetAllowance>();
+        if (GetMonthlyLimit(options) is { } monthly)
+        {
+            allowances.Add(new(monthly, monthly + Granted - (Printed - Released) - reservedSheets));
+        }
+
+        if (GetDailyLimit() is { } daily)
+        {
+            allowances.Add(new(daily, daily - UsedToday - reservedSheets, IsDaily: true));
+        }
+
+        return allowances.MinBy(allowance => allowance.Left);
+    }
+}

@@ -1,0 +1,71 @@
+namespace Actors.Printing;
+
+/// <summary>Stores the releases of jobs. Only the sender's <see cref="PrintQuotaGrain"/> changes them.</summary>
+/// <remarks>The print log records their use, so a print that fails before it is logged uses nothing.</remarks>
+public sealed class JobReleaseStore(Tables tables, TimeProvider time)
+{
+    /// <summary>The used sheets of the current row of <c>print_release</c>.</summary>
+    internal const string UsedSql = """
+        (SELECT CAST(coalesce(sum(used.released), 0) AS integer) FROM print_fact used
+          WHERE used.file = print_release.file AND NOT used.is_refunded)
+        """;
+
+    /// <summary>How long after a file's expiry a terminal may still report its print.</summary>
+    private static readonly TimeSpan s_reportMargin = TimeSpan.FromDays(1);
+
+    public ValueTask<ImmutableArray<JobRelease>> ListAsync(
+        IEnumerable<Guid> files,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<JobRelease>(
+            $"""
+            SELECT file, sheets, sheets - {UsedSql} AS unused FROM print_release
+            WHERE file IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id uuid")})
+            """,
+            new { rows = ColumnTypes.ToJson(files.Select(id => new { id })) },
+            cancellationToken
+        );
+
+    /// <summary>Returns a file's release, which has no sheets if staff have released none.</summary>
+    public async Task<JobRelease> GetAsync(Guid file, CancellationToken cancellationToken) =>
+        (await ListAsync([file], cancellationToken)).FirstOrDefault() ?? new(file, Sheets: 0, Unused: 0);
+
+    internal async Task SetAsync(
+        Guid file,
+        int sheets,
+        DateTimeOffset fileExpiresAt,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            """
+            INSERT INTO print_release (file, sheets, until) VALUES (@file, @sheets, @until)
+            ON CONFLICT (file) DO UPDATE SET sheets = excluded.sheets
+            """,
+            new
+            {
+                file,
+                sheets,
+                until = fileExpiresAt + s_reportMargin,
+            },
+            cancellationToken
+        );
+
+    internal async Task WithdrawUnusedAsync(Guid file, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"UPDATE print_release SET sheets = {UsedSql} WHERE file = @file",
+            new { file },
+            cancellationToken
+        );
+
+    internal Task DeleteExpiredAsync(CancellationToken cancellationToken) =>
+        Tables.DeleteInBatchesAsync(limit =>
+            tables.WriteAsync(
+                """
+                DELETE FROM print_release
+                WHERE file IN (SELECT file FROM print_release WHERE until <= @now LIMIT @limit)
+                """,
+                new { now = time.GetUtcNow(), limit },
+                cancellationToken
+            )
+        );
+}
