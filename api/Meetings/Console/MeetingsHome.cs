@@ -8,6 +8,7 @@ internal sealed class MeetingsHome(
     MeetingStaffService meetings,
     MeetingList meetingList,
     BbbServerService servers,
+    BbbServerProvider serverProvider,
     PublicOptions publicOptions,
     TimeProvider time
 ) : IHomeContributor
@@ -15,6 +16,18 @@ internal sealed class MeetingsHome(
     private const int MaxMeetings = 50;
 
     public ProductModule Product => MeetingsGrainModule.Product;
+
+    public async Task<SetupStep?> FindSetupStepAsync(CancellationToken cancellationToken)
+    {
+        var known = await serverProvider.ReadAsync(cancellationToken);
+        return new SetupStep(
+            Translatable("Connect a BigBlueButton server"),
+            Translatable("Your video meetings take place on it."),
+            TranslatableIn("set-up step", "Connect"),
+            "/console/meetings/servers",
+            IsDone: known.All.Count > 0
+        );
+    }
 
     public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)
     {

@@ -4,9 +4,22 @@ using Actors.Api.StaffConsole.Home;
 namespace Actors.Api.StaffConsole.Notifications;
 
 /// <summary>Supplies the notifications' part of the home page.</summary>
-internal sealed class NotificationsHome(PushHistory history, PublicOptions publicOptions) : IHomeContributor
+internal sealed class NotificationsHome(PushHistory history, TopicStore topics, PublicOptions publicOptions)
+    : IHomeContributor
 {
     public ProductModule Product => NotificationsGrainModule.Product;
+
+    public async Task<SetupStep?> FindSetupStepAsync(CancellationToken cancellationToken)
+    {
+        var known = await topics.ListAsync(cancellationToken);
+        return new SetupStep(
+            Translatable("Create your first topic"),
+            Translatable("People subscribe to it to get your notifications, such as bin reminders."),
+            TranslatableIn("set-up step", "Create"),
+            "/console/notifications/topics",
+            IsDone: !known.IsEmpty
+        );
+    }
 
     public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)
     {

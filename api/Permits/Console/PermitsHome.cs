@@ -9,6 +9,18 @@ internal sealed class PermitsHome(AlertStore alerts, PermitRegister register, Wo
 {
     public ProductModule Product => PermitsGrainModule.Product;
 
+    public async Task<SetupStep?> FindSetupStepAsync(CancellationToken cancellationToken)
+    {
+        var hasOwn = await register.HasOwnPermitAsync(cancellationToken);
+        return new SetupStep(
+            Translatable("Add your first permits"),
+            Translatable("Enter them, import a spreadsheet, or connect a source of dossiers."),
+            TranslatableIn("set-up step", "Add"),
+            "/console/permits",
+            IsDone: hasOwn
+        );
+    }
+
     public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)
     {
         if (!caller.HasScope(PermitScopes.Read))

@@ -4,9 +4,21 @@ using Actors.Api.StaffConsole.Home;
 namespace Actors.Api.StaffConsole.Printing;
 
 /// <summary>Reads the print terminals for the home page.</summary>
-internal sealed class PrintingHome(TerminalService terminals) : IHomeContributor
+internal sealed class PrintingHome(TerminalService terminals, TerminalNames names) : IHomeContributor
 {
     public ProductModule Product => PrintingGrainModule.Product;
+
+    public async Task<SetupStep?> FindSetupStepAsync(CancellationToken cancellationToken)
+    {
+        var known = await names.LoadAllAsync(cancellationToken);
+        return new SetupStep(
+            Translatable("Add your first print terminal"),
+            Translatable("Pair a computer beside your printer, then choose who may print."),
+            TranslatableIn("set-up step", "Add"),
+            "/console/print/terminals",
+            IsDone: known.Keys.Any(id => !SampleIds.IsSample(id))
+        );
+    }
 
     public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)
     {

@@ -163,6 +163,14 @@ public sealed class PermitRegister(Tables tables)
             .SelectMany(page => page.Where(row => ManualPermits.IsKey(row.Key)).Select(row => Decode(row.Record)))
             .OfType<RegisteredPermit>();
 
+    /// <summary>Returns whether there is a permit that is not sample data.</summary>
+    public ValueTask<bool> HasOwnPermitAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            "SELECT 1 FROM permit_case WHERE search_text IS NOT NULL AND key NOT LIKE @samples LIMIT 1",
+            new { samples = $"{ManualPermits.SampleKeyPrefix}%" },
+            cancellationToken
+        );
+
     /// <summary>Returns those of the numbers that belong to the permit of a dossier from a source or the API.</summary>
     public async Task<HashSet<long>> FindSourceNumbersAsync(
         IEnumerable<long> numbers,

@@ -22,14 +22,27 @@ public sealed class HomeConsoleTests : IAsyncLifetime
         Assert.Equal(["Needs attention"], coordinatorsHome.GetTexts("h2"));
         coordinatorsHome.ShouldShow("Nothing needs your attention");
         Assert.Equal("Get started", home.GetTexts("h2")[0]);
-        Assert.Equal(["Connect your mail server"], home.GetTexts(".setup li.good strong"));
+        Assert.Equal(
+            ["Connect your mail server", "Connect a BigBlueButton server"],
+            home.GetTexts(".setup li.good strong")
+        );
         Assert.Equal(["Customise"], home.GetTexts(".setup .primary"));
         Assert.Equal(["Nothing needs your attention"], home.GetTexts(".attention li strong"));
+        home.ShouldShow("Add your first print terminal");
+        home.ShouldShow("Create your first topic");
+        home.ShouldShow("Add your first permits");
         home.ShouldShow("Set up backups");
 
         await using var modules = await _host.OpenPageAsync("/console/settings/modules");
         await using var afterVisit = await _host.OpenPageAsync("/console");
-        Assert.Equal(["Choose your modules", "Connect your mail server"], afterVisit.GetTexts(".setup li.good strong"));
+        Assert.Equal(
+            ["Choose your modules", "Connect your mail server", "Connect a BigBlueButton server"],
+            afterVisit.GetTexts(".setup li.good strong")
+        );
+
+        await _host.PostAsync("/api/print/terminals", new { name = "Hall" });
+        await using var withTerminal = await _host.OpenPageAsync("/console");
+        Assert.Contains("Add your first print terminal", withTerminal.GetTexts(".setup li.good strong"));
 
         await home.ClickAsync("Hide checklist");
         await using var later = await _host.OpenPageAsync("/console");

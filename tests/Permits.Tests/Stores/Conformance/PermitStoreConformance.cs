@@ -135,6 +135,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         Assert.Equal(2, exported.Count);
         Assert.Equal(listed.Items.Select(permit => permit.Number), exported.Select(permit => permit.Number));
         Assert.Equal(100_001, (await register.ReadManualAsync(Cancellation).SingleAsync(Cancellation)).Number);
+        Assert.True(await register.HasOwnPermitAsync(Cancellation));
         Assert.Equal(100_002, Assert.Single(await register.FindSourceNumbersAsync([100_001, 100_002], Cancellation)));
         Assert.Equal(
             new(importId, PermitSample.Noon, 1, 2),
