@@ -12,7 +12,7 @@ internal sealed record PermitCheckResponse(
 {
     public static readonly PermitCheckResponse Invalid = new("invalid", []);
 
-    public static PermitCheckResponse From(Permit permit) =>
+    public static PermitCheckResponse From(Permit permit, PermitTerm? term) =>
         new(
             "valid",
             [
@@ -24,8 +24,8 @@ internal sealed record PermitCheckResponse(
                     permit.LastName,
                     $"{permit.BirthDate:yyyy-MM-dd}",
                     HasExpired: false,
-                    $"{permit.Starts:yyyy-MM-dd}",
-                    $"{permit.Ends:yyyy-MM-dd}",
+                    $"{term?.Starts:yyyy-MM-dd}",
+                    $"{term?.Ends:yyyy-MM-dd}",
                     [
                         .. permit.Fields.Select(field => new FormFieldJson(
                             field.Value,
@@ -44,8 +44,8 @@ internal sealed record PermitCheckResponse(
 /// <param name="LastName">The holder's last name, masked if the permit has a birth date.</param>
 /// <param name="BirthDate">Empty if the permit was checked with its check code.</param>
 /// <param name="HasExpired">Always false, because expired permits are reported as invalid.</param>
-/// <param name="Starts">The first valid day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>
-/// <param name="Ends">The last valid day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>
+/// <param name="Starts">The term's first day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>
+/// <param name="Ends">The term's last day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>
 internal sealed record ValidPermitJson(
     [property: JsonPropertyName("type")] string Type,
     [property: JsonPropertyName("ds_id")] long Number,

@@ -86,6 +86,16 @@ internal static class PermitProblems
         409,
         Translatable("The permit with this number was erased on request or at the end of its retention period.")
     );
+    public static readonly Problem TermOverlaps = new(
+        "term_overlaps",
+        409,
+        Translatable("The permit is already valid on some of these days.")
+    );
+    public static readonly Problem OnlyTerm = new(
+        "only_term",
+        409,
+        Translatable("This is the permit’s only term. Withdraw or delete the permit instead.")
+    );
 
     public static bool IsDuplicate(Problem problem) => problem == PermitWithdrawn || problem == PermitOverlaps;
 

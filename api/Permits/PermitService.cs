@@ -41,8 +41,8 @@ internal sealed class PermitService(
     public async Task<DossierInfo> GetDossierAsync(Caller caller, string key)
     {
         var access = actions.Authorize(caller, PermitScopes.Read);
-        var dossier = await GetDossierGrainOrThrow(key).GetAsync()
-            ?? throw new ProblemException(PermitProblems.DossierUnknown);
+        var grain = await GetDossierGrainAsync(key);
+        var dossier = await grain.GetAsync() ?? throw new ProblemException(PermitProblems.DossierUnknown);
         await access.RecordReadAsync(subject: key);
         return dossier;
     }
@@ -51,14 +51,18 @@ internal sealed class PermitService(
     public Task<bool> DeleteDossierAsync(Caller caller, string key) =>
         actions.RunAsync(caller, PermitScopes.Write, key, async () =>
         {
-            var grain = GetDossierGrainOrThrow(key);
+            var grain = await GetDossierGrainAsync(key);
             var dossier = await grain.GetAsync();
             if (!await grain.DeleteAsync())
             {
                 throw new ProblemException(PermitProblems.DossierUnknown);
             }
 
-            await erasures.RequestAsync(DossierErasureKinds.Deletion, key, CancellationToken.None);
+            await erasures.RequestAsync(
+                DossierErasureKinds.Deletion,
+                dossier?.Record.Key ?? key,
+                CancellationToken.None
+            );
             if (dossier?.Certificate is { } certificate)
             {
                 await attendeeErasures.RequestAsync(certificate.Campaign, certificate.Id, CancellationToken.None);
@@ -90,7 +94,7 @@ internal sealed class PermitService(
                 throw new ProblemException(PermitProblems.CampaignUnknown);
             }
 
-            var grain = GetDossierGrainOrThrow(key);
+            var grain = await GetDossierGrainAsync(key);
             var previous = await grain.GetAsync();
             var outcome = await grain.IssueCertificateAsync(campaign);
             var id = outcome.Status switch
@@ -117,8 +121,8 @@ internal sealed class PermitService(
         return await permits.ListLookupsAsync(number, before, limit, cancellationToken);
     }
 
-    private IDossierGrain GetDossierGrainOrThrow(string key) =>
+    private async Task<IDossierGrain> GetDossierGrainAsync(string key) =>
         DossierReader.IsValidKey(key)
-            ? grains.GetDossierGrain(key)
+            ? grains.GetDossierGrain(await dossiers.FindMergedKeyAsync(key, CancellationToken.None) ?? key)
             : throw new ProblemException(PermitProblems.DossierUnknown);
 }

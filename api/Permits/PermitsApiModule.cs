@@ -24,6 +24,7 @@ public sealed class PermitsApiModule : IApiModule
         services.AddSingleton<PermitService>();
         services.AddSingleton<PermitRegisterService>();
         services.AddSingleton<PermitImportService>();
+        services.AddSingleton<PermitRenewalService>();
         services.AddSingleton<PermitHandoutPdf>();
         services.AddSingleton<PermitOfficeService>();
         services.AddSingleton<WardenService>();
@@ -58,6 +59,7 @@ public sealed class PermitsApiModule : IApiModule
         routes.MapValidityCheck();
         routes.MapPermitRegister();
         routes.MapPermitImport();
+        routes.MapPermitRenewals();
         routes.MapDossiers();
         routes.MapDossierSource();
         routes.MapOfficeDetails();

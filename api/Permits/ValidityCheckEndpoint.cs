@@ -72,7 +72,14 @@ internal static class ValidityCheckEndpoint
 
         var valid = guess.Value!;
         var fields = valid.Fields.AddRange(await details.ListAsync(valid.Key, http.RequestAborted));
-        return Results.Ok(PermitCheckResponse.From(valid with { Fields = fields }));
+        return Results.Ok(Describe(valid with { Fields = fields }, number, today));
+    }
+
+    /// <remarks>The sheet of a merged permit is answered with the number that is printed on it.</remarks>
+    private static PermitCheckResponse Describe(Permit permit, long? asked, DateOnly today)
+    {
+        var number = permit.Merged.FirstOrDefault(merged => merged.Number == asked)?.Number ?? permit.Number;
+        return PermitCheckResponse.From(permit with { Number = number }, permit.ListTerms().FindCurrent(today));
     }
 
     /// <remarks>All spellings of an identifier have the same key, so they share one limit on guesses.</remarks>
@@ -105,7 +112,7 @@ internal static class ValidityCheckEndpoint
             return numbered;
         }
 
-        // A number can also be a reference: 000042, or that of the permit which another one renews.
+        // A number can also be a reference, such as 000042.
         var candidates = await permits.ListNumbersAsync(key, today, cancellationToken);
         var matches = await Task.WhenAll(candidates.Select(ChooseAsync));
         return matches.OfType<Permit>().MaxBy(permit => permit.IsValidOn(today)) ?? numbered;

@@ -78,13 +78,21 @@ public sealed record Dossier
     [Id(15)]
     public string? Nationality { get; init; }
 
-    /// <summary>The first day of the permit, or null.</summary>
+    /// <summary>The first day of the permit, or null. After a renewal, that of its last term.</summary>
     [Id(16)]
     public DateOnly? Starts { get; init; }
 
     /// <summary>The last day of the permit, or null.</summary>
     [Id(17)]
     public DateOnly? Ends { get; init; }
+
+    /// <summary>The terms before the last one, oldest first. Only an entered or imported permit has any.</summary>
+    [Id(40)]
+    public ImmutableArray<PermitTerm> EarlierTerms { get; init; } = [];
+
+    /// <summary>The permits of version 2.0 that were merged into this one, including the first, or none.</summary>
+    [Id(41)]
+    public ImmutableArray<MergedPermit> Merged { get; init; } = [];
 
     /// <summary>The other form fields that the public validity check shows, such as the type of contract.</summary>
     [Id(18)]

@@ -89,6 +89,17 @@ public interface IDossierGrain : IGrainWithStringKey
     [Alias("enter"), Idempotent]
     Task<SaveDossierStatus> EnterAsync(EnterPermit command);
 
+    /// <summary>Adds a term to a permit that has no source.</summary>
+    /// <param name="importId">The ID with which a renewal of many permits is undone like an import, or null.</param>
+    /// <param name="importSize">The number of permits that are renewed together.</param>
+    [Alias("renew"), Idempotent]
+    Task<RenewalOutcome> RenewAsync(PermitTerm term, Guid? importId, int importSize);
+
+    /// <summary>Removes the term that starts on this day, if there is one.</summary>
+    /// <returns>False if it is the permit's only term, which stays.</returns>
+    [Alias("remove-term"), Idempotent]
+    Task<bool> RemoveTermAsync(DateOnly starts);
+
     /// <summary>
     /// Withdraws the permit and revokes its certificate, or reinstates the permit. A withdrawal outlasts corrections,
     /// imports and new versions from the source.

@@ -76,7 +76,8 @@ internal sealed partial class DossierGrain(
         await StoreAsync(async old =>
         {
             var now = time.GetUtcNow();
-            var record = ManualPermits.Complete(values, old?.Record, now);
+            var terms = (old?.Record.ListTerms() ?? []).Apply(command);
+            var record = ManualPermits.Complete(values.WithTerms(terms), old?.Record, now);
 
             // Entering an expired permit again is not a new decision.
             status = old is null
@@ -94,6 +95,33 @@ internal sealed partial class DossierGrain(
         }
 
         return status;
+    }
+
+    public async Task<RenewalOutcome> RenewAsync(PermitTerm term, Guid? importId, int importSize)
+    {
+        var outcome = RenewalOutcome.Unknown;
+        await ChangeAsync(old =>
+        {
+            var terms = old.Record.ListTerms();
+            outcome = RenewalRules.Check(old.Record, old.WithdrawnAt is not null, term);
+            return outcome is RenewalOutcome.Renewed && !terms.Contains(term)
+                ? ReplaceTerms(old, terms.Put(term)).WithImport(importId, importSize, old.Record)
+                : old;
+        });
+        await SyncCertificateAsync();
+        return _dossier is null ? RenewalOutcome.Unknown : outcome;
+    }
+
+    public async Task<bool> RemoveTermAsync(DateOnly starts)
+    {
+        await ChangeAsync(old =>
+        {
+            var terms = old.Record.ListTerms();
+            var kept = terms.RemoveAll(term => term.Starts == starts);
+            return kept.IsEmpty || kept.Length == terms.Length ? old : ReplaceTerms(old, kept) with { Imports = [] };
+        });
+        await SyncCertificateAsync();
+        return _dossier?.Record.Starts != starts;
     }
 
     public async Task SetWithdrawnAsync(bool isWithdrawn)
@@ -121,7 +149,7 @@ internal sealed partial class DossierGrain(
             return await DeleteVersionAsync(stored.Version);
         }
 
-        var values = ManualPermits.ToDossier(Key, last.Replaced);
+        var values = ManualPermits.ToDossier(Key, last.Replaced) with { EarlierTerms = last.EarlierTerms };
         var record = ManualPermits.Complete(values, stored.Record, time.GetUtcNow());
         var restored = StoredDossier.From(stored with { Imports = earlier }, record, time.GetUtcNow());
         await ChangeAsync(old => old.Version == stored.Version ? ApplyAlertRules(restored) : old);
@@ -231,24 +259,21 @@ internal sealed partial class DossierGrain(
                 return new(IssueStatus.ArchivedCampaign, Certificate: null);
             }
 
-            if (certificate is not null)
-            {
-                await permitCertificates.RevokeAsync(certificate);
-            }
+            await permitCertificates.RevokeAllAsync(stored);
 
             // Store the certificate's ID before creating the certificate. Otherwise a crash between the two steps would
             // leave a certificate that this grain cannot revoke.
             certificate = new DossierCertificate(Guid.NewGuid(), campaign, IsStale: false);
-            await ChangeAsync(old => old with { Certificate = certificate });
+            await ChangeAsync(old => ApplyAlertRules(old.WithCertificate(certificate)));
         }
 
-        var status = await permitCertificates.SaveAsync(certificate, permit);
+        var status = await permitCertificates.SaveAsync(certificate, _dossier?.MergedCertificates ?? [], permit);
         if (status is SaveCertificateStatus.Saved)
         {
             return new(IssueStatus.Issued, certificate);
         }
 
-        await ChangeAsync(old => old with { Certificate = null });
+        await ChangeAsync(old => old.WithCertificate(certificate: null));
 
         // If staff revoked the certificate directly in its campaign, call this method again to issue a new one.
         return status is SaveCertificateStatus.Revoked
@@ -262,11 +287,7 @@ internal sealed partial class DossierGrain(
     {
         while (_dossier is { } old && (version is null || old.Version == version))
         {
-            if (old.Certificate is { } certificate)
-            {
-                await permitCertificates.RevokeAsync(certificate);
-            }
-
+            await permitCertificates.RevokeAllAsync(old);
             await persistence.DeleteLookupsAsync(old);
 
             // Reload instead of assuming success. A second activation of this grain may have changed the dossier and
@@ -297,14 +318,17 @@ internal sealed partial class DossierGrain(
             DossierCertificate? updated = null;
             if (permitCertificates.GetValidPermit(stored) is not { } permit)
             {
-                await permitCertificates.RevokeAsync(certificate);
+                await permitCertificates.RevokeAllAsync(stored);
             }
-            else if (await permitCertificates.SaveAsync(certificate, permit) is SaveCertificateStatus.Saved)
+            else if (
+                await permitCertificates.SaveAsync(certificate, stored.MergedCertificates, permit)
+                is SaveCertificateStatus.Saved
+            )
             {
                 updated = certificate with { IsStale = false };
             }
 
-            await ChangeAsync(old => ApplyAlertRules(old with { Certificate = updated, NextLook = null }));
+            await ChangeAsync(old => ApplyAlertRules(old.WithCertificate(updated) with { NextLook = null }));
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
@@ -313,6 +337,9 @@ internal sealed partial class DossierGrain(
         }
     }
 
+    private StoredDossier ReplaceTerms(StoredDossier old, ImmutableArray<PermitTerm> terms) =>
+        ApplyAlertRules(StoredDossier.From(old, old.Record.WithTerms(terms), time.GetUtcNow()));
+
     /// <summary>Applies the alert rules at the current time. Returns the same instance if nothing changed.</summary>
     private StoredDossier ApplyAlertRules(StoredDossier stored)
     {
@@ -320,8 +347,19 @@ internal sealed partial class DossierGrain(
         var findings = rules.Evaluate(stored.Record, now);
         var alerts = AlertLifecycle.Update(stored.Alerts, stored.Record, findings.Codes, now);
 
+        // A renewed permit becomes due when a gap begins.
+        if (
+            stored is { Certificate: { IsStale: false } certificate, Record.EarlierTerms.IsEmpty: false }
+            && stored.NextLook <= now
+        )
+        {
+            stored = stored with { Certificate = certificate with { IsStale = true } };
+        }
+
+        var deadline = findings.NextDeadline ?? permitCertificates.FindNextChange(stored);
+
         // If the certificate still needs updating, keep an evaluation scheduled. That evaluation retries the update.
-        var nextLook = stored.Certificate is { IsStale: true } ? stored.NextLook ?? now : findings.NextDeadline;
+        var nextLook = stored.Certificate is { IsStale: true } ? stored.NextLook ?? now : deadline;
         return nextLook == stored.NextLook && alerts.SequenceEqual(stored.Alerts)
             ? stored
             : stored with

@@ -11,6 +11,8 @@ internal static class PermitsAuditPhrases
             Translatable("Viewed permits"),
             "SearchPermits",
             "GetPermit",
+            "PreviewRenewals",
+            "POST /api/permits/renew/preview",
             "GET /api/permits",
             "GET /api/permits/*",
             "GET /api/permits/*/handout.pdf"
@@ -26,6 +28,9 @@ internal static class PermitsAuditPhrases
         new(Translatable("Ran a public check that found no valid permit"), "guess permits"),
         new(Translatable("Entered a permit"), "EnterPermit", "POST /api/permits"),
         new(Translatable("Corrected a permit"), "CorrectPermit", "PUT /api/permits/*"),
+        new(Translatable("Renewed a permit"), "RenewPermit", "POST /api/permits/*/renew"),
+        new(Translatable("Renewed permits"), "RenewPermits", "POST /api/permits/renew"),
+        new(Translatable("Removed a term of a permit"), "RemovePermitTerm", "DELETE /api/permits/*/terms/*"),
         new(Translatable("Withdrew a permit"), "WithdrawPermit", "POST /api/permits/*/withdraw"),
         new(Translatable("Reinstated a permit"), "ReinstatePermit", "POST /api/permits/*/reinstate"),
         new(Translatable("Imported permits"), "ImportPermits", "POST /api/permits/import"),

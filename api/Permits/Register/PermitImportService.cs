@@ -59,8 +59,10 @@ internal sealed class PermitImportService(
                 );
 
                 var id = Guid.NewGuid();
-                var size = plan.Permits.Count(permit => IsChange(permit.Row));
-                var rows = await RunInBatchesAsync(plan.Permits, permit => SaveAsync(permit, id, size), progress);
+                var size = plan.Permits.Count(IsWrite);
+                var saved = await RunInBatchesAsync(plan.Permits, permit => SaveAsync(permit, id, size), progress);
+                var byLine = saved.ToDictionary(row => row.Source.Line);
+                var rows = plan.Permits.Select(permit => GetResult(permit, byLine)).ToList();
                 return new ImportResult(table, rows)
                 {
                     Id = rows.Exists(IsChange) ? id : null,
@@ -116,7 +118,14 @@ internal sealed class PermitImportService(
 
     private static bool IsChange(ImportRow row) => row.Outcome is ImportOutcome.New or ImportOutcome.Updated;
 
-    private static async Task<List<TResult>> RunInBatchesAsync<TItem, TResult>(
+    private static bool IsWrite(PlannedPermit permit) => IsChange(permit.Row) && permit.SavedWithLine is null;
+
+    private static ImportRow GetResult(PlannedPermit permit, Dictionary<int, ImportRow> saved) =>
+        permit.SavedWithLine is { } line
+            ? permit.Row.RejectIfProblem(saved[line].Problem)
+            : saved[permit.Row.Source.Line];
+
+    internal static async Task<List<TResult>> RunInBatchesAsync<TItem, TResult>(
         IEnumerable<TItem> items,
         Func<TItem, Task<TResult>> call,
         IProgress<int>? progress
@@ -159,7 +168,7 @@ internal sealed class PermitImportService(
     private async Task<ImportRow> SaveAsync(PlannedPermit permit, Guid importId, int importSize)
     {
         var row = permit.Row;
-        if (!IsChange(row))
+        if (!IsWrite(permit))
         {
             return row;
         }
@@ -169,7 +178,10 @@ internal sealed class PermitImportService(
             MayReplace: row.Outcome is ImportOutcome.Updated,
             importId,
             importSize
-        );
+        )
+        {
+            OtherTerms = permit.OtherTerms,
+        };
         try
         {
             var number = permit.Number ?? await permitNumbers.AssignAsync(permit.Entry, CancellationToken.None);

@@ -32,7 +32,10 @@ internal static class PermitRegisterEndpoints
             .WithExample(Example)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("enterPermit")
-            .WithSummary("Creates a permit that has no dossier source. Repeating the request returns the same one.");
+            .WithSummary(
+                "Creates a permit that has no dossier source, or adds a term to the one with this reference"
+                    + " and holder. Repeating the request returns the same permit."
+            );
         app.MapGet("/api/permits/{id}", GetAsync)
             .RequireScope(PermitScopes.Read)
             .WithName("getPermit")
@@ -42,7 +45,10 @@ internal static class PermitRegisterEndpoints
             .WithExample(Example)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("correctPermit")
-            .WithSummary("Replaces the values of an entered or imported permit. Its number cannot change.");
+            .WithSummary(
+                "Replaces the values of an entered or imported permit. Its number cannot change. The dates"
+                    + " correct the term that they lengthen or shorten, or else the current one."
+            );
         app.MapDelete("/api/permits/{id}", DeleteAsync)
             .RequireScope(PermitScopes.Write)
             .ProducesProblem(StatusCodes.Status409Conflict)

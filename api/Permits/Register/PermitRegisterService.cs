@@ -54,12 +54,12 @@ internal sealed class PermitRegisterService(
     {
         var access = actions.Authorize(caller, PermitScopes.Read);
         var permit = await ReadAsync(caller, id, cancellationToken);
-        await access.RecordReadAsync(subject: id);
+        await access.RecordReadAsync(subject: permit.Id);
         var current = await reminders.FindCurrentAsync([permit.Id], Today, cancellationToken);
         return permit with { Reminder = current.GetValueOrDefault(permit.Id) };
     }
 
-    /// <summary>Creates a permit. Repeating the request returns the same permit.</summary>
+    /// <summary>Creates a permit, or renews the one with its reference and holder. It can be repeated.</summary>
     public Task<(PermitResponse Permit, bool IsNew)> EnterPermitAsync(
         Caller caller,
         PermitRequest request,
@@ -72,6 +72,16 @@ internal sealed class PermitRegisterService(
             async () =>
             {
                 var entry = await ValidateAsync(request, cancellationToken);
+                if (
+                    request is { Number: null, AllowsDuplicate: false }
+                    && await FindRenewedAsync(entry, cancellationToken) is { } renewed
+                )
+                {
+                    var key = ManualPermits.GetKey(renewed.Number);
+                    var isAdded = await SaveAsync(key, new EnterPermit(renewed.Merge(entry), MayReplace: true));
+                    return (Permit: await ReadAsync(caller, key, cancellationToken), IsNew: isAdded);
+                }
+
                 var number = request.Number ?? await FindOrCreateNumberAsync(entry, cancellationToken);
                 var sourceNumbers = await register.FindSourceNumbersAsync([number], cancellationToken);
                 if (sourceNumbers.Contains(number))
@@ -101,7 +111,7 @@ internal sealed class PermitRegisterService(
     ) => actions.RunAsync(caller, PermitScopes.Write, id, async () =>
         {
             var permit = await ReadManualAsync(caller, id, cancellationToken);
-            if (request.Number is { } number && number != permit.Number)
+            if (request.Number is { } number && number != permit.Number && ManualPermits.GetKey(number) != id)
             {
                 throw ProblemException.ForField(
                     "number",
@@ -116,14 +126,20 @@ internal sealed class PermitRegisterService(
                 entry = (request with { Details = permit.Details }).ToEntry();
             }
 
+            var current = permit.Terms.First(term => term.Starts == permit.Starts);
             if (
                 !request.AllowsDuplicate && await register.FindAsync(id, cancellationToken) is { WithdrawnAt: null } old
             )
             {
-                await RejectDuplicateAsync(old.Number, entry, ManualPermits.ToEntry(old.Record), cancellationToken);
+                await RejectDuplicateAsync(
+                    old.Number,
+                    entry,
+                    ManualPermits.ToEntry(old.Record).WithTerm(current),
+                    cancellationToken
+                );
             }
 
-            await SaveAsync(id, new EnterPermit(entry, MayReplace: true));
+            await SaveAsync(permit.Id, new EnterPermit(entry, MayReplace: true) { CorrectedTerm = current });
             return await ReadAsync(caller, id, cancellationToken);
         });
 
@@ -151,8 +167,8 @@ internal sealed class PermitRegisterService(
         CancellationToken cancellationToken
     )
     {
-        await ReadAsync(caller, id, cancellationToken);
-        await grains.GetDossierGrain(id).SetWithdrawnAsync(isWithdrawn);
+        var permit = await ReadAsync(caller, id, cancellationToken);
+        await grains.GetDossierGrain(permit.Id).SetWithdrawnAsync(isWithdrawn);
         return true;
     }
 
@@ -173,6 +189,19 @@ internal sealed class PermitRegisterService(
         }
 
         return request.ToEntry();
+    }
+
+    /// <summary>Returns the permit that an entry renews, or has renewed. An overlap needs a confirmation.</summary>
+    private async Task<KnownPermit?> FindRenewedAsync(PermitEntry entry, CancellationToken cancellationToken)
+    {
+        var candidates = (await ListByReferenceAsync(entry, cancellationToken))
+            .Where(permit => permit.WithdrawnAt is null && permit.Record.Key == ManualPermits.GetKey(permit.Number))
+            .Select(KnownPermit.From)
+            .Where(permit => RelatedPermits.GetReferenceKey(permit.Entry) == RelatedPermits.GetReferenceKey(entry))
+            .ToList();
+        return candidates.Exists(permit => permit.Overlaps(entry))
+            ? candidates.Find(permit => !permit.EarlierTerms.IsEmpty && permit.Has(permit.Merge(entry)))
+            : RenewalMatcher.FindRenewed(candidates, entry);
     }
 
     /// <param name="old">The values before a correction. Their duplicates need no second confirmation.</param>
@@ -238,7 +267,7 @@ internal sealed class PermitRegisterService(
         var same = namesakes.FirstOrDefault(permit =>
             permit.WithdrawnAt is null
             && permit.Record.Key == ManualPermits.GetKey(permit.Number)
-            && ManualPermits.ToEntry(permit.Record) == entry
+            && KnownPermit.From(permit).Has(entry)
         );
         return same?.Number ?? await permitNumbers.AssignAsync(entry, cancellationToken);
     }
@@ -251,7 +280,8 @@ internal sealed class PermitRegisterService(
             : status is SaveDossierStatus.Saved;
     }
 
-    private async Task<PermitResponse> ReadManualAsync(Caller caller, string id, CancellationToken cancellationToken)
+    /// <summary>Reads an entered or imported permit for a caller that is already authorized.</summary>
+    internal async Task<PermitResponse> ReadManualAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
         var permit = await ReadAsync(caller, id, cancellationToken);
         return permit.IsManual ? permit : throw new ProblemException(PermitProblems.PermitFromSource);

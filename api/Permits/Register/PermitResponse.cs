@@ -2,8 +2,10 @@ namespace Actors.Api.Permits;
 
 /// <summary>A permit as staff see it.</summary>
 /// <param name="Id">The permit's ID, which is also that of its dossier.</param>
-/// <param name="Starts">The first valid day, or null if the permit has no dates.</param>
-/// <param name="Ends">The last valid day, or null if the permit has no dates.</param>
+/// <param name="Starts">The first day of today's term, or else of the next or last one. Null without dates.</param>
+/// <param name="Ends">The last day of that term, or null if the permit has no dates.</param>
+/// <param name="Terms">All terms, oldest first. The permit is not valid between them.</param>
+/// <param name="Merged">The separate permits of version 2.0 that became its terms, or none.</param>
 /// <param name="Fields">The other values that the public check shows, with their French labels.</param>
 /// <param name="Details">The values of the office's own details, by ID.</param>
 /// <param name="IsManual">Whether staff entered or imported the permit, and can therefore correct it.</param>
@@ -19,6 +21,8 @@ internal sealed record PermitResponse(
     DateOnly? BirthDate,
     DateOnly? Starts,
     DateOnly? Ends,
+    IReadOnlyList<PermitTerm> Terms,
+    IReadOnlyList<MergedPermit> Merged,
     string? Purpose,
     string? Siret,
     string? Reference,
@@ -43,6 +47,8 @@ internal sealed record PermitResponse(
     {
         var record = permit.Record;
         var entry = ManualPermits.ToEntry(record);
+        var terms = record.ListTerms();
+        var current = terms.FindCurrent(today);
         var isManual = ManualPermits.IsKey(record.Key);
         var secret = record.BirthDate is { } born ? $"{born:O}" : record.CheckCode;
         return new(
@@ -51,8 +57,10 @@ internal sealed record PermitResponse(
             entry.FirstName,
             entry.LastName,
             entry.BirthDate,
-            record.Starts,
-            record.Ends,
+            current?.Starts ?? record.Starts,
+            current?.Ends ?? record.Ends,
+            terms,
+            record.Merged,
             isManual ? entry.Purpose : null,
             entry.Siret,
             entry.Reference,
@@ -71,11 +79,14 @@ internal sealed record PermitResponse(
         };
     }
 
+    public DateOnly? GetLastDay() => Terms is [.., var last] ? last.Ends : Ends;
+
     public string GetHolderName() => $"{FirstName} {LastName}".Trim();
 
     /// <summary>Returns the labelled values that both staff and the holder see.</summary>
     public IEnumerable<DossierField> ListFacts(Language language)
     {
+        var next = Terms.FirstOrDefault(term => term.Starts > Starts);
         DossierField[] facts =
         [
             new(language.L("Permit holder"), GetHolderName()),
@@ -84,6 +95,7 @@ internal sealed record PermitResponse(
             new(language.P("permit", "Check code"), BirthDate is null ? $"{CheckCode}" : ""),
             new(language.L("First day of the permit"), Starts is { } starts ? language.FormatDate(starts) : ""),
             new(language.L("Last day of the permit"), Ends is { } ends ? language.FormatDate(ends) : ""),
+            new(language.L("Next term"), next is null ? "" : language.FormatTerm(next)),
             new(language.L("Purpose of the permit"), Purpose ?? ""),
             new(language.L("SIRET number"), Siret ?? ""),
         ];

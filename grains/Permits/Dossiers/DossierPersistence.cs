@@ -25,6 +25,11 @@ internal sealed class DossierPersistence(
             return SaveDossierStatus.Erased;
         }
 
+        if (await dossiers.FindMergedKeyAsync(key, CancellationToken.None) is not null)
+        {
+            return SaveDossierStatus.NumberTaken;
+        }
+
         if (await dossiers.FindExpiryTimeAsync(key, CancellationToken.None) is not { } expiredAt)
         {
             return SaveDossierStatus.Saved;

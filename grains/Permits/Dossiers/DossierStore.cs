@@ -59,7 +59,8 @@ public sealed class DossierStore(Tables tables)
             return null;
         }
 
-        var (record, certificate, withdrawnAt, imports) = DossierCodec.Decode<Document>(first.Record);
+        var document = DossierCodec.Decode<Document>(first.Record);
+        var (record, certificate, withdrawnAt, imports) = document;
         return new StoredDossier(
             record,
             first.Version,
@@ -72,6 +73,7 @@ public sealed class DossierStore(Tables tables)
         {
             WithdrawnAt = withdrawnAt,
             Imports = [.. imports ?? []],
+            MergedCertificates = document.MergedCertificates,
         };
     }
 
@@ -101,6 +103,17 @@ public sealed class DossierStore(Tables tables)
             snoozed_until = ColumnTypes.ToTicks(alert.SnoozedUntil),
             record = ColumnTypes.ToByteaHex(DossierCodec.Encode(alert)),
         });
+        var terms = record.EarlierTerms.Select(term => new
+        {
+            starts = term.Starts.DayNumber,
+            ends = term.Ends.DayNumber,
+        });
+        var termRows = tables.JsonRowsSql("@terms", "starts integer, ends integer");
+        var replaceTerms = $"""
+            DELETE FROM permit_earlier_term WHERE key = @key AND {WasWrittenSql};
+            INSERT INTO permit_earlier_term (key, starts, ends)
+              SELECT @key, item.starts, item.ends FROM {termRows} WHERE {WasWrittenSql};
+            """;
         var rows = await tables.WriteAndSignalAsync<int>(
             [PermitScheduler.SignalName, WebhookOutbox.SignalName],
             $"""
@@ -114,6 +127,7 @@ public sealed class DossierStore(Tables tables)
             DELETE FROM permit WHERE key = @key AND {WasWrittenSql};
             {(permit is null ? "" : InsertPermitSql)}
             {(ManualPermits.IsKey(record.Key) ? PermitReminderSql.Plan(WasWrittenSql) : "")}
+            {(ManualPermits.IsKey(record.Key) ? replaceTerms : "")}
             {WebhookOutbox.BuildInsertSql(tables, events, WasWrittenSql)}
             SELECT 1 WHERE {WasWrittenSql}
             """,
@@ -136,7 +150,13 @@ public sealed class DossierStore(Tables tables)
                 ends = record.Ends?.DayNumber,
                 nationality = Truncate(record.Nationality),
                 faults = record.Faults.IsEmpty ? null : DossierCodec.Encode(record.Faults),
-                record = DossierCodec.Encode(new Document(record, changed.Certificate, changed.WithdrawnAt, imports)),
+                record = DossierCodec.Encode(
+                    new Document(record, changed.Certificate, changed.WithdrawnAt, imports)
+                    {
+                        MergedCertificates = changed.MergedCertificates,
+                    }
+                ),
+                terms = ColumnTypes.ToJson(terms),
                 listedNumber,
                 searchText = listedNumber is null ? null : PermitRegister.GetSearchText(record),
                 referenceKey = listedNumber is null ? null : PermitReferences.GetKey(record.Reference),
@@ -193,6 +213,8 @@ public sealed class DossierStore(Tables tables)
             DELETE FROM permit_reminder WHERE key = @key AND {VersionMatches};
             DELETE FROM permit_alert WHERE key = @key AND {VersionMatches};
             DELETE FROM permit WHERE key = @key AND {VersionMatches};
+            DELETE FROM permit_earlier_term WHERE key = @key AND {VersionMatches};
+            DELETE FROM permit_merged WHERE key = @key AND {VersionMatches};
             DELETE FROM permit_case WHERE key = @key AND version = @version RETURNING 1
             """,
             new
@@ -207,6 +229,16 @@ public sealed class DossierStore(Tables tables)
         );
         return rows.Any();
     }
+
+    /// <summary>Returns the key of the permit into which a renewal of version 2.0 was merged, or null.</summary>
+    public async ValueTask<string?> FindMergedKeyAsync(string formerKey, CancellationToken cancellationToken) =>
+        ManualPermits.IsKey(formerKey)
+            ? await tables.FindAsync<string>(
+                "SELECT key FROM permit_merged WHERE former_key = @formerKey",
+                new { formerKey },
+                cancellationToken
+            )
+            : null;
 
     /// <summary>Returns when retention last deleted the dossier with this key, or null if it never did.</summary>
     internal ValueTask<DateTimeOffset?> FindExpiryTimeAsync(string key, CancellationToken cancellationToken) =>
@@ -439,7 +471,10 @@ public sealed class DossierStore(Tables tables)
         DossierCertificate? Certificate,
         DateTimeOffset? WithdrawnAt,
         PermitImportStep[]? Imports
-    );
+    )
+    {
+        public ImmutableArray<DossierCertificate> MergedCertificates { get; init; } = [];
+    }
 
     private sealed record PartRow(
         int Part,

@@ -19,7 +19,9 @@ internal static class DossierUpdateRules
 
     public static SaveDossierStatus GetStatus(StoredDossier stored, EnterPermit command)
     {
-        if (ManualPermits.ToEntry(stored.Record) == command.Entry)
+        var terms = stored.Record.ListTerms();
+        var values = ManualPermits.ToEntry(stored.Record).WithTerm(command.Entry.GetTerm());
+        if (values == command.Entry && terms.Apply(command).SequenceEqual(terms))
         {
             // A retried call must still count for the import that made the change.
             var isRetry = stored.Imports is [.., var last] && last.ImportId == command.ImportId;

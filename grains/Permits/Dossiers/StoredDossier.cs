@@ -24,6 +24,9 @@ internal sealed record StoredDossier(
     /// <summary>The latest imports since the last correction by hand, oldest first.</summary>
     public ImmutableArray<PermitImportStep> Imports { get; init; } = [];
 
+    /// <summary>The certificates of merged permits. They change and end with <see cref="Certificate"/>.</summary>
+    public ImmutableArray<DossierCertificate> MergedCertificates { get; init; } = [];
+
     /// <summary>Returns the dossier with new data. It keeps the alerts and the withdrawal of the old one.</summary>
     public static StoredDossier From(StoredDossier? old, Dossier record, DateTimeOffset savedAt)
     {
@@ -45,6 +48,13 @@ internal sealed record StoredDossier(
         };
     }
 
+    public StoredDossier WithCertificate(DossierCertificate? certificate) =>
+        this with
+        {
+            Certificate = certificate,
+            MergedCertificates = certificate?.Id == Certificate?.Id ? MergedCertificates : [],
+        };
+
     /// <summary>Records the import that supplied the current values. Without one, no import can be undone.</summary>
     public StoredDossier WithImport(Guid? importId, int size, Dossier? replaced)
     {
@@ -58,7 +68,10 @@ internal sealed record StoredDossier(
             return this;
         }
 
-        var step = new PermitImportStep(id, SavedAt, replaced is null ? null : ManualPermits.ToEntry(replaced), size);
+        var step = new PermitImportStep(id, SavedAt, replaced is null ? null : ManualPermits.ToEntry(replaced), size)
+        {
+            EarlierTerms = replaced?.EarlierTerms ?? [],
+        };
         return this with { Imports = [.. Imports.Add(step).TakeLast(MaxImportSteps)] };
     }
 

@@ -132,8 +132,6 @@ public static class PermitColumns
             new(FirstName.Label, old.FirstName, entry.FirstName),
             new(BirthDate.Label, $"{old.BirthDate:O}", $"{entry.BirthDate:O}"),
             new(Email.Label, old.Email ?? "", entry.Email ?? ""),
-            new(Starts.Label, $"{old.Starts:O}", $"{entry.Starts:O}"),
-            new(Ends.Label, $"{old.Ends:O}", $"{entry.Ends:O}"),
             new(Purpose.Label, old.Purpose ?? "", entry.Purpose ?? ""),
             new(Siret.Label, old.Siret ?? "", entry.Siret ?? ""),
             new(Reference.Label, old.Reference ?? "", entry.Reference ?? ""),

@@ -9,7 +9,7 @@ internal static class PermitDuplicateWarnings
     {
         var byNumber = stored.ToDictionary(permit => permit.Number);
         var byLine = new Dictionary<int, KnownPermit>();
-        foreach (var (row, number, entry) in plan)
+        foreach (var (row, number, entry) in plan.Where(planned => planned.SavedWithLine is null))
         {
             var line = row.Source.Line;
             if (row.Outcome is ImportOutcome.New)

@@ -34,8 +34,8 @@ public sealed class PermitImportPlanner
         Translatable("Choose whether the day or the month comes first in the dates.")
     );
 
-    /// <summary>The first line of each permit. A permit without a number is identified by its values.</summary>
-    private readonly Dictionary<(long? Number, PermitEntry? Entry), int> _lines = [];
+    /// <summary>The lines of each permit. A permit without a number is identified by its values.</summary>
+    private readonly Dictionary<(long? Number, PermitEntry? Entry), List<(int Line, PermitEntry Entry)>> _lines = [];
     private readonly ImportTable _table;
     private readonly PermitMatcher _matcher;
     private readonly IReadOnlySet<long> _sourceNumbers;
@@ -79,7 +79,7 @@ public sealed class PermitImportPlanner
         );
         var plan = _table.Rows.Select(row => PlanRow(row, screening)).ToArray();
         var corrections = PermitCorrections.Ask(plan, stored, questions);
-        return PermitDuplicateWarnings.Add(Array.ConvertAll(plan, Correct), stored);
+        return PermitDuplicateWarnings.Add(PermitTermRows.Combine(Array.ConvertAll(plan, Correct), stored), stored);
 
         PlannedPermit Correct(PlannedPermit planned)
         {
@@ -96,52 +96,48 @@ public sealed class PermitImportPlanner
     /// <summary>An empty cell or a missing column keeps the stored value.</summary>
     private PlannedPermit PlanUpdate(ImportRow row, KnownPermit known, PermitEntry entry)
     {
-        var old = known.Entry;
-        var merged = entry with
-        {
-            FirstName = entry.FirstName.Length == 0 && entry.LastName == old.LastName ? old.FirstName : entry.FirstName,
-            BirthDate = entry.BirthDate ?? old.BirthDate,
-            Purpose = entry.Purpose ?? old.Purpose,
-            Details = PermitDetails.Merge(old.Details, entry.Details),
-            Email = entry.Email ?? old.Email,
-            Siret = entry.Siret ?? old.Siret,
-            Reference = entry.Reference ?? old.Reference,
-        };
+        var term = entry.GetTerm();
+        var terms = known.Terms.Put(term);
+        var old = known.Entry.WithTerm(term);
+
+        // The file of a past term must not bring back the values that a renewal has changed.
+        var isPast = term != terms[^1] && term.Ends < _today;
+        var merged = isPast ? old : known.Merge(entry);
         var compared = row with
         {
-            Outcome = merged == old ? ImportOutcome.Unchanged : ImportOutcome.Updated,
-            Changes = PermitColumns.ListChanges(old, merged).AddRange(DetailColumns.ListChanges(_table, old, merged)),
+            Outcome = known.Has(merged) ? ImportOutcome.Unchanged : ImportOutcome.Updated,
+            Changes =
+            [
+                .. PermitTermRows.ListChanges(known, term),
+                .. PermitColumns.ListChanges(old, merged),
+                .. DetailColumns.ListChanges(_table, old, merged),
+            ],
         };
+        var endsValidity = !known.IsWithdrawn && CoversToday(known.Terms) && !CoversToday(terms);
         var warned = compared
             .WarnIfProblem(known.IsWithdrawn ? s_staysWithdrawn : null)
-            .WarnIfProblem(!known.IsWithdrawn && CoversToday(old) && !CoversToday(merged) ? s_endsValidity : null)
+            .WarnIfProblem(endsValidity ? s_endsValidity : null)
             .WarnIfProblem(old.BirthDate is not null && old.BirthDate != merged.BirthDate ? s_needsNewSheet : null)
-            .WarnIfProblem(FindEndWarning(merged, old));
+            .WarnIfProblem(FindEndWarning(merged, known.Terms.FirstOrDefault(term.IsVersionOf)));
         return new(warned, known.Number, merged);
     }
 
-    private ImportProblem? FindEndWarning(PermitEntry entry, PermitEntry? old) =>
+    private ImportProblem? FindEndWarning(PermitEntry entry, PermitTerm? old) =>
         PermitRequestRules.FindEndWarning(entry.Ends, old?.Ends, _today) is { } text ? new("distant_end", text) : null;
 
-    private bool CoversToday(PermitEntry entry) => entry.Starts <= _today && _today <= entry.Ends;
+    private bool CoversToday(ImmutableArray<PermitTerm> terms) => terms.Any(term => term.Covers(_today));
 
-    /// <summary>A renewal is a permit of its own, so the number of the renewed one becomes its reference.</summary>
+    /// <summary>Finds a renewal of version 2.0 that was not merged. Its reference is the renewed number.</summary>
     private PermitRequest ResolveRenewal(PermitRequest request)
     {
-        if (request.Number is not { } number)
+        var entry = request.ToEntry();
+        if (request.Number is not { } number || _matcher.Find(number, entry)?.HasSameTerm(entry) == true)
         {
             return request;
         }
 
-        // In an export, the office's own number is the reference, and must go on passing the check.
-        var entry = request.ToEntry();
-        var prefix = _export is null || entry.Reference is null ? $"{number}" : null;
-        var renewal = request with { Number = null, Reference = ImportRow.JoinDetails(prefix, entry.Reference) };
-
-        // Retention deletes the renewed permit before its renewal.
-        var isRenewal = _matcher.Find(number, entry) is { } known
-            ? PermitMatcher.HasSameHolder(known.Entry, entry) && !known.HasSameTerm(entry)
-            : _matcher.Find(number: null, renewal.ToEntry())?.Entry.Reference == renewal.Reference;
+        var renewal = request with { Number = null, Reference = ImportRow.JoinDetails($"{number}", entry.Reference) };
+        var isRenewal = _matcher.Find(number: null, renewal.ToEntry())?.Entry.Reference == renewal.Reference;
         return isRenewal ? renewal : request;
     }
 
@@ -212,7 +208,7 @@ public sealed class PermitImportPlanner
         return needsOrder ? s_dateOrderUnknown : new ImportProblem("invalid", error.Text);
     }
 
-    /// <summary>Reserves a permit for a line, unless it belongs to another person or an earlier line.</summary>
+    /// <summary>Reserves a permit's term for a line, unless it belongs to another person or an earlier line.</summary>
     private ImportProblem? Claim(int line, long? number, PermitEntry entry, KnownPermit? known)
     {
         var isTaken = known is null
@@ -224,8 +220,17 @@ public sealed class PermitImportPlanner
         }
 
         var identity = (number, number is null ? entry : null);
-        return _lines.TryAdd(identity, line)
-            ? null
-            : new ImportProblem("duplicate", Translatable("Same permit as on line {line}.", _lines[identity]));
+        _lines.TryAdd(identity, []);
+        var claims = _lines[identity];
+        foreach (var claim in claims)
+        {
+            if (claim.Entry.GetTerm().IsVersionOf(entry.GetTerm()) || !PermitMatcher.HasSameHolder(claim.Entry, entry))
+            {
+                return new ImportProblem("duplicate", Translatable("Same permit as on line {line}.", claim.Line));
+            }
+        }
+
+        claims.Add((line, entry));
+        return null;
     }
 }

@@ -4,4 +4,11 @@ namespace Actors.Permits;
 
 /// <summary>A row of an import with the values to store.</summary>
 /// <param name="Number">The permit's number, or null if one is to be assigned.</param>
-public sealed record PlannedPermit(ImportRow Row, long? Number, PermitEntry Entry);
+public sealed record PlannedPermit(ImportRow Row, long? Number, PermitEntry Entry)
+{
+    /// <summary>The terms of the other rows for this permit, which are saved with this row.</summary>
+    public ImmutableArray<PermitTerm> OtherTerms { get; init; } = [];
+
+    /// <summary>The line that saves this row's term, or null if the row is saved by itself.</summary>
+    public int? SavedWithLine { get; init; }
+}

@@ -41,8 +41,24 @@ internal static class DossierExport
                 [.. replaced.Select(entry => DescribeEntry(entry, details))]
             ),
             new("reminders", Translatable("Email reminders"), [.. reminders.Select(DescribeReminder)]),
+            new("earlierTerms", Translatable("Earlier terms"), [.. dossier.EarlierTerms.Select(DescribeTerm)]),
+            new("merged", Translatable("Issued as separate permits"), [.. dossier.Merged.Select(DescribeMerged)]),
         ];
     }
+
+    private static PersonalDataField[] DescribeTerm(PermitTerm term) =>
+        [
+            new("starts", Translatable("First day of the permit"), term.Starts),
+            new("ends", Translatable("Last day of the permit"), term.Ends),
+        ];
+
+    private static PersonalDataField[] DescribeMerged(MergedPermit permit) =>
+        [
+            new("number", Translatable("Permit number"), permit.Number),
+            .. DescribeTerm(permit.Term),
+            new("purpose", Translatable("Purpose of the permit"), permit.Purpose),
+            new("reference", Translatable("Internal reference"), permit.Reference),
+        ];
 
     private static PersonalDataField[] DescribeDossier(StoredDossier stored)
     {

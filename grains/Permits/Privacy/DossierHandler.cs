@@ -12,6 +12,8 @@ internal sealed class DossierHandler(
     DossierStore dossiers,
     PermitStore permits,
     PermitReminderStore reminders,
+    PermitNumbers numbers,
+    ErasureStore erasures,
     DossierCopies copies,
     OfficeDetailStore officeDetails,
     AttendeeRecordStore attendees,
@@ -69,6 +71,7 @@ internal sealed class DossierHandler(
             return true;
         }
 
+        await EraseRenewalKeysAsync(id, cancellationToken);
         await EraseCertificatesAsync(id, cancellationToken);
         await grains.GetDossierGrain(id).EraseAsync().WaitAsync(cancellationToken);
         await copies.RemoveAsync(id, cancellationToken);
@@ -86,6 +89,7 @@ internal sealed class DossierHandler(
         var isIdentified = dossier.Key == text || dossier.Key[(dossier.Key.LastIndexOf('-') + 1)..] == text;
         return isIdentified
             || HasDetail(stored, text, match)
+            || dossier.Merged.Any(merged => match.IsMatch([$"{merged.Number}", merged.Reference ?? ""]))
             || match.IsMatch([number, GetName(dossier), dossier.Email ?? "", dossier.Reference ?? ""])
             || ListReplaced(stored)
                 .Any(entry => match.IsMatch([number, GetName(entry), entry.Email ?? "", entry.Reference ?? ""]));
@@ -137,6 +141,34 @@ internal sealed class DossierHandler(
             [.. details.Where(detail => detail.Length > 0)],
             emails
         );
+    }
+
+    /// <summary>
+    /// Also erases the keys that a permit's terms had, or would get as new permits. Otherwise the file of a renewal
+    /// could bring the holder back.
+    /// </summary>
+    private async Task EraseRenewalKeysAsync(string key, CancellationToken cancellationToken)
+    {
+        if (!ManualPermits.IsKey(key) || await dossiers.ReadAsync(key, cancellationToken) is not { Record: var record })
+        {
+            return;
+        }
+
+        var others = record.Merged.Select(merged => merged.Number).ToList();
+        if (!record.EarlierTerms.IsEmpty)
+        {
+            foreach (var entry in record.ListTerms().Select(ManualPermits.ToEntry(record).WithTerm))
+            {
+                others.Add(await numbers.AssignAsync(entry, cancellationToken));
+            }
+        }
+
+        foreach (
+            var other in await dossiers.FindMissingKeysAsync(others.Select(ManualPermits.GetKey), cancellationToken)
+        )
+        {
+            await erasures.RequestAsync(Kind, other, cancellationToken);
+        }
     }
 
     /// <summary>

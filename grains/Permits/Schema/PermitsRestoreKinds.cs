@@ -3,14 +3,19 @@ namespace Actors.Permits;
 /// <summary>What a restore keeps and counts of permits and dossiers.</summary>
 internal static class PermitsRestoreKinds
 {
-    private static readonly ComparedTable s_dossiers = new("permit_case", "key", "withdrawn");
+    private static readonly ComparedTable s_dossiers = new("permit_case", "key", "withdrawn, ends");
     private static readonly ComparedTable s_permits = new("permit", "key");
 
     public static IReadOnlyList<RestoreKind> Withdrawals { get; } =
     [
-        new("withdrawn-permits", Translatable("withdrawn permits"), [s_dossiers], comparison =>
-            WithdrawAsync(comparison, "key IN (SELECT key FROM replaced.permit_case WHERE withdrawn)")
-        ),
+        new("withdrawn-permits", Translatable("withdrawn permits"), [s_dossiers], comparison => WithdrawAsync(
+                comparison,
+                """
+                key IN (
+                  SELECT coalesce(m.key, c.key) FROM replaced.permit_case c
+                  LEFT JOIN main.permit_merged m ON m.former_key = c.key WHERE c.withdrawn)
+                """
+            )),
         // The dossier itself stays, because its deletion may be the reason for the restore. A permit also loses its row
         // once it has ended.
         new(
@@ -22,7 +27,9 @@ internal static class PermitsRestoreKinds
                     comparison,
                     """
                     key IN (SELECT key FROM main.permit WHERE coalesce(ends, @today) >= @today)
-                    AND key NOT IN (SELECT key FROM replaced.permit)
+                    AND key NOT IN (
+                      SELECT coalesce(m.key, p.key) FROM replaced.permit p
+                      LEFT JOIN main.permit_merged m ON m.former_key = p.key)
                     """
                 )
         )
@@ -45,7 +52,23 @@ internal static class PermitsRestoreKinds
     ];
 
     public static IReadOnlyList<RestoreKind> Losses { get; } =
-    [RestoreKind.FromAdditions("dossiers", Translatable("permits and dossiers"), s_dossiers)];
+    [
+        RestoreKind.FromAdditions(
+            "dossiers",
+            Translatable("permits and dossiers"),
+            s_dossiers,
+            "key NOT IN (SELECT former_key FROM main.permit_merged)"
+        ),
+        new("permit-renewals", Translatable("renewals of permits"), [s_dossiers], CountRenewalsAsync),
+    ];
+
+    private static async Task<int> CountRenewalsAsync(RestoreComparison comparison)
+    {
+        var counts = await comparison.ListAsync<int>(
+            "SELECT count(*) FROM main.permit_case c JOIN replaced.permit_case r ON r.key = c.key AND r.ends > c.ends"
+        );
+        return counts[0];
+    }
 
     /// <summary>
     /// Does what <see cref="DossierGrain.SetWithdrawnAsync"/> does. The dossier becomes due, so that its grain revokes

@@ -6,15 +6,45 @@ public sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdraw
     /// <summary>The line of an import that adds the permit, or null if it is already stored.</summary>
     public int? NewOnLine { get; init; }
 
+    /// <summary>The terms before that of <see cref="Entry"/>.</summary>
+    public ImmutableArray<PermitTerm> EarlierTerms { get; init; } = [];
+
+    public ImmutableArray<MergedPermit> Merged { get; init; } = [];
+
+    public ImmutableArray<PermitTerm> Terms => EarlierTerms.Add(Entry.GetTerm());
+
     public static KnownPermit From(RegisteredPermit permit) =>
-        new(permit.Number, ManualPermits.ToEntry(permit.Record), permit.WithdrawnAt is not null);
+        new(permit.Number, ManualPermits.ToEntry(permit.Record), permit.WithdrawnAt is not null)
+        {
+            EarlierTerms = permit.Record.EarlierTerms,
+            Merged = permit.Record.Merged,
+        };
 
     public bool MayBeBornOn(DateOnly? day) => Entry.BirthDate is null || day is null || Entry.BirthDate == day;
 
-    public bool Overlaps(PermitEntry other) => Entry.Starts <= other.Ends && other.Starts <= Entry.Ends;
+    public bool IsHeldBy(PermitEntry other) =>
+        MayBeBornOn(other.BirthDate) && RelatedPermits.GetNameKey(Entry) == RelatedPermits.GetNameKey(other);
 
-    /// <summary>A correction lengthens or shortens the term. A renewal moves both ends, even if it overlaps.</summary>
-    public bool HasSameTerm(PermitEntry other) =>
-        (Entry.Starts <= other.Starts && other.Ends <= Entry.Ends)
-        || (other.Starts <= Entry.Starts && Entry.Ends <= other.Ends);
+    public bool Overlaps(PermitEntry other) => Terms.Any(other.GetTerm().Overlaps);
+
+    public bool HasSameTerm(PermitEntry other) => Terms.Any(other.GetTerm().IsVersionOf);
+
+    /// <summary>Returns whether the permit has exactly these values, and their dates as one of its terms.</summary>
+    public bool Has(PermitEntry other) => Terms.Contains(other.GetTerm()) && Entry.WithTerm(other.GetTerm()) == other;
+
+    /// <summary>Fills in the values that an entry leaves empty with the stored ones.</summary>
+    public PermitEntry Merge(PermitEntry entry)
+    {
+        var old = Entry;
+        return entry with
+        {
+            FirstName = entry.FirstName.Length == 0 && entry.LastName == old.LastName ? old.FirstName : entry.FirstName,
+            BirthDate = entry.BirthDate ?? old.BirthDate,
+            Purpose = entry.Purpose ?? old.Purpose,
+            Details = PermitDetails.Merge(old.Details, entry.Details),
+            Email = entry.Email ?? old.Email,
+            Siret = entry.Siret ?? old.Siret,
+            Reference = entry.Reference ?? old.Reference,
+        };
+    }
 }

@@ -51,11 +51,11 @@ public static class ManualPermits
             Email = dossier.Email,
         };
 
-    /// <summary>Adds what corrections must not change: the time for the reports, and the check code.</summary>
+    /// <summary>Adds what corrections must not change: the time for the reports, and the check codes.</summary>
     internal static Dossier Complete(Dossier entered, Dossier? old, DateTimeOffset now)
     {
         var code = old?.CheckCode ?? (entered.BirthDate is null ? PermitSecret.CreateCode() : null);
-        var record = entered with { CheckCode = code };
+        var record = entered with { CheckCode = code, Merged = old?.Merged ?? [] };
         return IsSampleKey(record.Key) ? record : record with { Group = Group, ProcessedAt = old?.ProcessedAt ?? now };
     }
 

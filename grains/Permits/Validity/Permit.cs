@@ -17,4 +17,11 @@ public sealed record Permit(
     ImmutableArray<DossierField> Fields,
     bool IsWithdrawn = false,
     string? CheckCode = null
-);
+)
+{
+    /// <summary>The terms before the one from <see cref="Starts"/> to <see cref="Ends"/>, oldest first.</summary>
+    public ImmutableArray<PermitTerm> EarlierTerms { get; init; } = [];
+
+    /// <summary>The permits of version 2.0 whose sheets lead to this one.</summary>
+    public ImmutableArray<MergedPermit> Merged { get; init; } = [];
+}

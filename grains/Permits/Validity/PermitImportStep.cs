@@ -3,4 +3,8 @@ namespace Actors.Permits;
 /// <summary>What is needed to undo one import's change to a permit.</summary>
 /// <param name="Replaced">The permit's values before the import, or null if the import created it.</param>
 /// <param name="Size">The number of permits that the import set out to create or change.</param>
-internal sealed record PermitImportStep(Guid ImportId, DateTimeOffset At, PermitEntry? Replaced, int Size);
+internal sealed record PermitImportStep(Guid ImportId, DateTimeOffset At, PermitEntry? Replaced, int Size)
+{
+    /// <summary>The terms that the permit had before that of <see cref="Replaced"/>.</summary>
+    public ImmutableArray<PermitTerm> EarlierTerms { get; init; } = [];
+}

@@ -7,6 +7,13 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
     public const int MaxCandidates = 100;
 
     private readonly Dictionary<long, KnownPermit> _byNumber = permits.ToDictionary(permit => permit.Number);
+    private readonly ILookup<long, KnownPermit> _byFormerNumber = permits
+        .SelectMany(permit => permit.Merged, (permit, merged) => (merged.Number, Permit: permit))
+        .ToLookup(pair => pair.Number, pair => pair.Permit);
+    private readonly ILookup<string?, KnownPermit> _byReferenceKey = permits.ToLookup(
+        permit => RelatedPermits.GetReferenceKey(permit.Entry),
+        StringComparer.Ordinal
+    );
     private readonly ILookup<PermitEntry, KnownPermit> _byValues = permits.ToLookup(permit => permit.Entry);
     private readonly ILookup<string?, KnownPermit> _byReference = permits.ToLookup(
         permit => permit.Entry.Reference,
@@ -28,23 +35,39 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
     {
         if (number is { } given)
         {
-            return _byNumber.GetValueOrDefault(given);
+            return _byNumber.GetValueOrDefault(given) ?? _byFormerNumber[given].FirstOrDefault();
         }
 
         return _byValues[entry].FirstOrDefault()
             ?? ListWithReference(entry)
                 .Where(permit => permit.HasSameTerm(entry))
-                .OrderBy(permit => permit.Entry.Starts != entry.Starts)
+                .OrderBy(permit => (!permit.Has(entry), !HasStart(permit, entry)))
                 .FirstOrDefault(permit => HasSameHolder(permit.Entry, entry))
             ?? ListWithHolder(entry)
                 .FirstOrDefault(permit =>
-                    permit.Entry.Starts == entry.Starts
+                    HasStart(permit, entry)
                     && AreCompatible(permit.Entry.Purpose, entry.Purpose)
                     && AreCompatible(permit.Entry.Siret, entry.Siret)
                     && HaveCompatibleDetails(permit.Entry, entry)
                     && AreCompatible(permit.Entry.Reference, entry.Reference)
-                );
+                )
+            ?? FindForAnotherTerm(entry);
     }
+
+    private KnownPermit? FindForAnotherTerm(PermitEntry entry)
+    {
+        if (RelatedPermits.GetReferenceKey(entry) is not { } key)
+        {
+            return null;
+        }
+
+        var candidates = _byReferenceKey[key].Take(MaxCandidates).ToList();
+        return candidates.Find(permit => permit.EarlierTerms.Contains(entry.GetTerm()) && permit.IsHeldBy(entry))
+            ?? RenewalMatcher.FindRenewed(candidates, entry);
+    }
+
+    private static bool HasStart(KnownPermit permit, PermitEntry entry) =>
+        permit.Terms.Any(term => term.Starts == entry.Starts);
 
     private IEnumerable<KnownPermit> ListWithReference(PermitEntry entry) =>
         entry.Reference is null ? [] : _byReference[entry.Reference].Take(MaxCandidates);
@@ -56,11 +79,11 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
             .Take(MaxCandidates)
             .Where(permit => permit.MayBeBornOn(entry.BirthDate));
 
-    private static bool AreCompatible(string? one, string? other) =>
+    internal static bool AreCompatible(string? one, string? other) =>
         one is null || other is null || NameKey.AreSame(one, other);
 
     /// <summary>A holder can have a permit for each of two cars.</summary>
-    private static bool HaveCompatibleDetails(PermitEntry one, PermitEntry other) =>
+    internal static bool HaveCompatibleDetails(PermitEntry one, PermitEntry other) =>
         (one.Details?.Items ?? []).All(item => AreCompatible(item.Value, other.Details?.Find(item.Id)));
 
     private static string GetName(PermitEntry entry) => NameKey.From(entry.FirstName + entry.LastName);

@@ -34,9 +34,9 @@ public sealed class PermitNumbers(SecretStore secrets, PermitRegister register)
             hash = HMACSHA256.HashData(_key, hash);
             var number = FirstNumber + (long)(BinaryPrimitives.ReadUInt64BigEndian(hash) % NumberCount);
             var stored = await register.FindAsync(ManualPermits.GetKey(number), cancellationToken);
-            if (stored is null || (stored.WithdrawnAt is null && ManualPermits.ToEntry(stored.Record) == entry))
+            if (stored is null || (stored.WithdrawnAt is null && KnownPermit.From(stored).Has(entry)))
             {
-                return number;
+                return stored?.Number ?? number;
             }
         }
     }

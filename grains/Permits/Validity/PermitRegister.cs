@@ -9,12 +9,19 @@ public sealed class PermitRegister(Tables tables)
     /// <summary>How many days before its end a permit expires "soon".</summary>
     public const int ExpiringDays = 30;
 
+    /// <summary>A SQL condition for a row of <c>permit_case</c> that has a term on <c>@today</c>.</summary>
+    internal const string CoversTodaySql = """
+        (@today <= ends AND (starts <= @today OR EXISTS (
+          SELECT 1 FROM permit_earlier_term t WHERE t.key = permit_case.key AND @today BETWEEN t.starts AND t.ends)))
+        """;
+
     private const string ListOrder = "saved_at DESC, key DESC";
     private const int PageSize = 1_000;
 
     /// <summary>Limits the size of an index entry, which PostgreSQL restricts to about 2,700 bytes.</summary>
     private const int MaxSearchedLength = 100;
     private const int MaxSearchedDetailLength = 50;
+    private const int MaxSearchedNumbers = 12;
 
     /// <summary>Searches by name, number, reference, purpose, SIRET or detail. The latest change comes first.</summary>
     public async Task<ListPage<RegisteredPermit>> SearchAsync(
@@ -26,8 +33,8 @@ public sealed class PermitRegister(Tables tables)
     {
         var condition = status switch
         {
-            PermitFilter.Valid => "AND NOT withdrawn AND (ends IS NULL OR @today BETWEEN starts AND ends)",
-            PermitFilter.Upcoming => "AND NOT withdrawn AND starts > @today",
+            PermitFilter.Valid => $"AND NOT withdrawn AND (ends IS NULL OR {CoversTodaySql})",
+            PermitFilter.Upcoming => $"AND NOT withdrawn AND starts > @today AND NOT {CoversTodaySql}",
             PermitFilter.Expired => "AND NOT withdrawn AND ends < @today",
             PermitFilter.Expiring => "AND NOT withdrawn AND key NOT LIKE '%-%' AND starts <= @today "
                 + $"AND ends BETWEEN @today AND @today + {ExpiringDays}",
@@ -52,9 +59,14 @@ public sealed class PermitRegister(Tables tables)
         return new([.. page.Items.Select(Decode).OfType<RegisteredPermit>()], page.Total);
     }
 
+    /// <summary>Finds a permit by its key, or by that of a renewal which was merged into it.</summary>
     public ValueTask<RegisteredPermit?> FindAsync(string key, CancellationToken cancellationToken) =>
         tables.FindAsync<byte[], RegisteredPermit?>(
-            "SELECT record FROM permit_case WHERE key = @key AND permit_number IS NOT NULL",
+            """
+            SELECT record FROM permit_case
+            WHERE key = coalesce((SELECT key FROM permit_merged WHERE former_key = @key), @key)
+              AND permit_number IS NOT NULL
+            """,
             new { key },
             Decode,
             cancellationToken
@@ -231,6 +243,7 @@ public sealed class PermitRegister(Tables tables)
             dossier.LastName,
             dossier.FirstName,
             $"{dossier.Number}",
+            .. dossier.Merged.Skip(1).TakeLast(MaxSearchedNumbers).Select(merged => $"{merged.Number}"),
             identifier,
             purpose,
             dossier.Siret,

@@ -40,6 +40,19 @@ public static class PermitRequestRules
                 "birthDate",
                 Translatable("The date of birth is invalid or in the future. Leave it empty if the holder has none.")
             ),
+            _ when FindError(entry.GetTerm()) is { } error => error,
+            { Email: { } email } when !IsValidEmail(email) => ("email", Translatable("Enter a valid email address.")),
+            { Siret: { } siret } when siret.Length != SiretLength || !siret.All(char.IsAsciiDigit) => (
+                "siret",
+                Translatable("A SIRET number has 14 digits.")
+            ),
+            _ => null,
+        };
+    }
+
+    public static (string Field, LocalizableText Text)? FindError(this PermitTerm term) =>
+        term switch
+        {
             { Starts.Year: < MinYear or > MaxYear } => (
                 "starts",
                 Translatable("The first day of the permit is missing or invalid.")
@@ -50,15 +63,9 @@ public static class PermitRequestRules
                     "The last day of the permit is missing or invalid. If it has no end, enter a distant date."
                 )
             ),
-            _ when entry.Ends < entry.Starts => ("ends", Translatable("The permit ends before it starts.")),
-            { Email: { } email } when !IsValidEmail(email) => ("email", Translatable("Enter a valid email address.")),
-            { Siret: { } siret } when siret.Length != SiretLength || !siret.All(char.IsAsciiDigit) => (
-                "siret",
-                Translatable("A SIRET number has 14 digits.")
-            ),
+            _ when term.Ends < term.Starts => ("ends", Translatable("The permit ends before it starts.")),
             _ => null,
         };
-    }
 
     public static bool IsValidEmail(string text) => TextRules.IsValidName(text) && MailAddresses.IsValid(text);
 

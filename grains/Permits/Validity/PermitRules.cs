@@ -37,7 +37,11 @@ public static class PermitRules
             Show(dossier.LastName ?? ""),
             dossier.Fields,
             CheckCode: dossier.CheckCode
-        );
+        )
+        {
+            EarlierTerms = dossier.EarlierTerms,
+            Merged = dossier.Merged,
+        };
 
         // A birth date can be guessed. A check code cannot, and leaves only the name to identify the holder.
         string Show(string name) => dossier.BirthDate is null ? name : MaskName(name);
@@ -49,9 +53,9 @@ public static class PermitRules
     /// </summary>
     public static bool IsValidOn(this Permit permit, DateOnly day) => !permit.IsWithdrawn && permit.Covers(day);
 
-    /// <summary>Returns whether a day is within the permit's term, even if the permit is withdrawn.</summary>
+    /// <summary>Returns whether a day is within one of the permit's terms, even if the permit is withdrawn.</summary>
     public static bool Covers(this Permit permit, DateOnly day) =>
-        permit.IsIntroduction || (permit.Starts <= day && day <= permit.Ends);
+        permit.IsIntroduction || permit.ListTerms().Any(term => term.Covers(day));
 
     /// <summary>Chooses the permit that answers a public check, or null if the secret matches none.</summary>
     /// <param name="permits">The permits that have the requested number, highest key first.</param>

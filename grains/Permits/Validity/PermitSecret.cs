@@ -21,7 +21,7 @@ public sealed class PermitSecret
     /// <summary>Returns the permit if the secret fits. A code does not reveal a birth date that was added.</summary>
     internal Permit? Open(Permit permit)
     {
-        if (_text == permit.CheckCode)
+        if (_text == permit.CheckCode || permit.Merged.Any(merged => _text == merged.CheckCode))
         {
             return permit with { BirthDate = null };
         }

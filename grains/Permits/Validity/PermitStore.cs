@@ -9,8 +9,12 @@ public sealed class PermitStore(Tables tables)
     /// <summary>Returns the permits with this number, highest dossier key first. Normally there is one.</summary>
     public ValueTask<ImmutableArray<Permit>> ListAsync(long number, CancellationToken cancellationToken) =>
         tables.ListAsync(
-            "SELECT record FROM permit WHERE number = @number ORDER BY key DESC LIMIT 100",
-            new { number },
+            """
+            SELECT record FROM permit
+            WHERE number = @number OR key = (SELECT key FROM permit_merged WHERE former_key = @formerKey)
+            ORDER BY key DESC LIMIT 100
+            """,
+            new { number, formerKey = ManualPermits.GetKey(number) },
             (byte[] record) => DossierCodec.Decode<Permit>(record),
             cancellationToken
         );
@@ -23,9 +27,9 @@ public sealed class PermitStore(Tables tables)
     )
     {
         var numbers = await tables.ListAsync<long>(
-            """
+            $"""
             SELECT permit_number FROM permit_case
-            WHERE reference_key = @referenceKey AND NOT withdrawn AND @today BETWEEN starts AND ends LIMIT @limit
+            WHERE reference_key = @referenceKey AND NOT withdrawn AND {PermitRegister.CoversTodaySql} LIMIT @limit
             """,
             new
             {

@@ -12,11 +12,6 @@ public sealed record RegisteredPermit(Dossier Record, DateTimeOffset? WithdrawnA
             return PermitStatus.Withdrawn;
         }
 
-        if (Record.Ends < today)
-        {
-            return PermitStatus.Expired;
-        }
-
-        return Record.Starts > today ? PermitStatus.Upcoming : PermitStatus.Valid;
+        return Record.ListTerms().FindCurrent(today)?.GetStatus(today) ?? PermitStatus.Valid;
     }
 }

@@ -30,7 +30,7 @@ public sealed class RelatedPermits(IReadOnlyList<KnownPermit> permits)
         List(entry).Where(permit => permit.Overlaps(entry));
 
     /// <summary>Ignores the order of the words, because lists write both "Luc Durand" and "DURAND Luc".</summary>
-    private static string GetNameKey(PermitEntry entry) =>
+    internal static string GetNameKey(PermitEntry entry) =>
         string.Concat(
             $"{entry.FirstName} {entry.LastName}".Split(' ', '-').Select(NameKey.From).Order(StringComparer.Ordinal)
         );

@@ -17,6 +17,8 @@ public sealed class ConversionTables
     public Task<ImmutableArray<T>> ListAsync<T>(string sql, object parameters) =>
         _connection.QueryRowsAsync<T>(sql, parameters, CancellationToken.None);
 
+    public Task ExecuteAsync(string sql, object parameters) => _connection.ExecuteAsync(sql, parameters);
+
     /// <summary>Updates existing rows with one statement, and skips those that already have the values.</summary>
     /// <param name="key">The column that identifies a row, with its type, such as <c>id uuid</c>.</param>
     /// <param name="columns">The columns to set, as for <see cref="Tables.JsonRowsSql"/>.</param>

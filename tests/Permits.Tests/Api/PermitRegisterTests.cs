@@ -202,7 +202,7 @@ public sealed class PermitRegisterTests(PermitApi api)
     [InlineData("M/063", "ref-M063", "2020-04-01,2097-03-31", "2019-04-01,2020-03-31")]
     [InlineData("720064", "720064", "2020-04-01,2097-03-31", "2097-04-01,2098-03-31")]
     [InlineData("720065", "720065", "2019-04-01,2020-03-31", "2020-04-01,2097-03-31")]
-    public async Task Import_OfAnotherTerm_AddsAPermitOnce_AndTheCurrentOneIsValid(
+    public async Task Import_OfAnotherTerm_AddsItToThePermitOnce_AndTheCurrentOneIsValid(
         string own,
         string asked,
         string first,
@@ -212,10 +212,77 @@ public sealed class PermitRegisterTests(PermitApi api)
         var start = $"{Header}{own},Trewin {own},1965-02-03,";
         await ImportAsync(start + first);
 
-        Assert.Equal("""{"new":1}""", (await ImportAsync(start + second))["counts"]!.ToJsonString());
+        Assert.Equal("""{"updated":1}""", (await ImportAsync(start + second))["counts"]!.ToJsonString());
         Assert.Equal("""{"unchanged":1}""", (await ImportAsync(start + second))["counts"]!.ToJsonString());
+        Assert.Equal("""{"unchanged":1}""", (await ImportAsync(start + first))["counts"]!.ToJsonString());
         var check = await api.GetJsonAsync($"/api/v1/apt_validity_check/{asked}/1965-02-03");
-        Assert.Equal("valid", (string?)check["status"]);
+        Assert.Equal("2097-03-31", (string?)check["data"]![0]!["date_de_fin_apt"]);
+    }
+
+    [Theory]
+    [InlineData("RP-0111", "Ulmer")]
+    [InlineData("720112", "Upjohn")]
+    public async Task Import_OfSeveralTerms_MakesOnePermitWithTheLatestValues_AndIsUndone(string own, string name)
+    {
+        var start = $"Permit no,Name,Purpose,Start date,Expiry date\n{own},{name},";
+        var history = $"{start}Van,2021-01-01,2021-12-31\n{own},{name},Bike,2020-01-01,2020-12-31";
+        await ImportAsync(history);
+        var renewal = await ImportAsync(start + "Car,2022-01-01,2098-12-31");
+
+        Assert.Equal("""{"unchanged":2}""", (await ImportAsync(history))["counts"]!.ToJsonString());
+        Assert.Equal("Car, valid, 3 terms", await SummarizeAsync(name));
+        await SendAsync($"/api/permits/imports/{renewal["id"]}/undo");
+        Assert.Equal("Van, expired, 2 terms", await SummarizeAsync(name));
+    }
+
+    [Fact]
+    public async Task Enter_WithTheReferenceAndHolderOfAPermit_RenewsItOnce()
+    {
+        const string Body = """{"lastName":"Ugarte","reference":"RP-113","starts":"2022-01-01","ends":"2098-01-01"}""";
+        await ImportAsync("Permit no,Name,Purpose,Start date,Expiry date\nRP-113,Ugarte,Van,2021-01-01,2021-12-31");
+
+        var renewed = await SendAsync("/api/permits", Body);
+
+        Assert.Equal($"{renewed}", $"{await SendAsync("/api/permits", Body)}");
+        Assert.Equal("Van, valid, 2 terms", await SummarizeAsync("Ugarte"));
+    }
+
+    [Fact]
+    public async Task Renew_AddsOneTerm_WhichACorrectionKeepsAndAWithdrawalEnds()
+    {
+        const string Next = """{"starts":"2098-01-02","ends":"2099-01-01"}""";
+        var id = (await SendAsync("/api/permits", Describe("Urbain")))["id"];
+        var path = $"/api/permits/{id}";
+        var preview = await SendAsync("/api/permits/renew/preview", $$"""{"ids":["{{id}}"],"ends":"2099-01-01"}""");
+        Assert.Equal(Next, preview["permits"]![0]!["term"]!.ToJsonString());
+
+        var many = $$"""{"permits":[{"id":"{{id}}","term":{{Next}} }]}""";
+        Assert.NotNull((await SendAsync("/api/permits/renew", many))["importId"]);
+        Assert.Null((await SendAsync("/api/permits/renew", many))["importId"]);
+        var overlap = await SendAsync($"{path}/renew", """{"starts":"2098-02-01","ends":"2099-02-01"}""");
+        Assert.Equal("term_overlaps", (string?)overlap["code"]);
+        using var corrected = await api.SendAsync(HttpMethod.Put, path, Describe("Urbaine"));
+        using var withdrawn = await api.SendAsync(HttpMethod.Post, $"{path}/withdraw");
+        Assert.Equal(", withdrawn, 2 terms", await SummarizeAsync("Urbaine"));
+        Assert.Equal("permit_withdrawn", (string?)(await SendAsync($"{path}/renew", Next))["code"]);
+
+        using var removed = await api.SendAsync(HttpMethod.Delete, $"{path}/terms/2098-01-02");
+        using var only = await api.SendAsync(HttpMethod.Delete, $"{path}/terms/2020-01-01");
+        Assert.Equal("only_term", (string?)(await only.ReadJsonAsync())["code"]);
+    }
+
+    [Fact]
+    public async Task Import_OfTheRenewalOfAnErasedPermit_IsRefused()
+    {
+        const string Renewal = Header + "RP-114,Uxley" + Term;
+        await ImportAsync(Header + "RP-114,Uxley,,2019-01-31,2020-01-30");
+        await ImportAsync(Renewal);
+        var key = (string)(await api.GetJsonAsync("/api/permits?search=uxley"))["items"]![0]!["id"]!;
+        var handler = api.Services.GetServices<IPersonalDataHandler>().OfType<DossierHandler>().Single();
+
+        await handler.EraseAsync(key, TestContext.Current.CancellationToken);
+
+        Assert.Equal("permit_number_retired", (string?)(await ImportAsync(Renewal))["refused"]![0]!["code"]);
     }
 
     [Theory]
@@ -354,6 +421,12 @@ public sealed class PermitRegisterTests(PermitApi api)
                 ends = "2098-01-01",
             }
         );
+
+    private async Task<string> SummarizeAsync(string name)
+    {
+        var permit = Assert.Single((await api.GetJsonAsync($"/api/permits?search={name}"))["items"]!.AsArray())!;
+        return $"{permit["purpose"]}, {permit["status"]}, {permit["terms"]!.AsArray().Count} terms";
+    }
 
     private Task<JsonNode> ImportAsync(string file, string query = "") =>
         SendAsync($"/api/permits/import?suggestions=true{query}", file, "text/csv");

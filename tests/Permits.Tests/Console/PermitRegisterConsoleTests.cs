@@ -77,6 +77,40 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Clerk_RenewsFromTheListAndFromThePermit_AndTakesBothBack()
+    {
+        const string Valid = "/api/permits?search=finch&status=valid";
+        await host.PostAsync(
+            "/api/permits",
+            new
+            {
+                number = 730_101,
+                lastName = "Finch",
+                starts = "2020-01-01",
+                ends = "2020-12-31",
+            }
+        );
+        await using var page = await host.OpenPageAsync("/console/permits");
+
+        await page.TickRowAsync("Select Finch");
+        await page.ClickAsync("Renew");
+        page.ShouldShow("1 new term");
+        Assert.Empty(await host.ListItemsAsync(Valid));
+        await page.SubmitAsync();
+        Assert.Single(await host.ListItemsAsync(Valid));
+        await page.ClickAndConfirmAsync("Undo the renewal", "Remove the new terms?");
+        Assert.Empty(await host.ListItemsAsync(Valid));
+
+        await page.ClickAsync("730101");
+        await page.ClickAsync("Renew the permit");
+        page.ShouldShow("The permit is not valid from");
+        await page.SubmitAsync();
+        Assert.Single(await host.ListItemsAsync(Valid));
+        await page.ClickAndConfirmAsync("Remove term 2", "only during its other terms");
+        Assert.Empty(await host.ListItemsAsync(Valid));
+    }
+
+    [Fact]
     public async Task Clerk_RetypesTheWithdrawnPermitOfAClub_AndMustConfirmIt()
     {
         var old = await host.PostAsync(

@@ -34,6 +34,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "bookingId",
             "extensionId",
             "importId",
+            "starts",
             "eventId",
             "fileId",
             "job",

@@ -79,10 +79,12 @@ public sealed class UpgradeTests : IDisposable
         var fair = new RunningEvent(admin, installation, servers.Webhooks);
         var club = new ClientTickets(admin);
         using var errands = new OpenErrands(admin, installation, servers);
+        var permits = new RenewedPermits(admin, installation);
         var emails = new WaitingEmails(admin, installation);
 
         await fair.BeginAsync();
         await club.BeginAsync();
+        await permits.BeginAsync();
         var tooEarly = await RunAsync(
             programs: null,
             installation,
@@ -116,6 +118,7 @@ public sealed class UpgradeTests : IDisposable
         await club.ContinueAsync();
         await errands.FinishAsync();
         await emails.FinishAsync();
+        await permits.ContinueAsync();
         var dailyReminder = Assert.Single(reminders, reminder =>
             reminder.EndsWith(" expiry", StringComparison.Ordinal)
         );

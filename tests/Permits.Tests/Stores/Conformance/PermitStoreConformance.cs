@@ -216,6 +216,47 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     }
 
     [Fact]
+    public async Task RenewedPermit_IsNotValidInAGap_AndIsKeptUntilItsLastTermHasEnded()
+    {
+        var day = DateOnly.FromDateTime(PermitSample.Noon.UtcDateTime);
+        var key = ManualPermits.GetKey(100_001);
+        var entry = new PermitEntry("", "Kay", day, day.AddDays(5), day.AddDays(6), Reference: "7");
+        var record = ManualPermits.ToDossier(key, entry) with { EarlierTerms = [new(day, day)] };
+        var dossiers = Storage.GetService<DossierStore>();
+        var register = Storage.GetService<PermitRegister>();
+        await dossiers.WriteAsync(
+            StoredDossier.From(old: null, record, PermitSample.Noon) with
+            {
+                Version = 1,
+            },
+            Cancellation
+        );
+
+        foreach (var days in Enumerable.Range(0, 8))
+        {
+            var today = day.AddDays(days);
+            var now = PermitSample.Noon.AddDays(days);
+            var upcoming = await register.SearchAsync(PermitFilter.Upcoming, today, new(), Cancellation);
+            var expired = dossiers.ReadExpiredPagesAsync(new(now, now, now), Cancellation).SelectMany(page => page);
+            Assert.Equal(days is 0 or 5 or 6, (await Permits.ListNumbersAsync("7", today, Cancellation)).Any());
+            Assert.Equal(days is > 0 and < 5, upcoming.Total > 0);
+            Assert.Equal(days > 6, await expired.AnyAsync(Cancellation));
+        }
+
+        var tables = Storage.GetService<Tables>();
+        await tables.WriteAsync(
+            "INSERT INTO permit_merged (former_key, key) VALUES ('manual_2', @key)",
+            new { key },
+            Cancellation
+        );
+        Assert.Equal(key, await dossiers.FindMergedKeyAsync("manual_2", Cancellation));
+        Assert.Equal(key, Assert.Single(await Permits.ListAsync(2, Cancellation)).Key);
+        await dossiers.DeleteAsync(key, version: 1, Cancellation);
+        const string ListKeys = "SELECT key FROM permit_earlier_term UNION SELECT key FROM permit_merged";
+        Assert.Empty(await tables.ListAsync<string>(ListKeys, parameters: null, Cancellation));
+    }
+
+    [Fact]
     public async Task Reports_CountManualPermitsButNoSamples()
     {
         var month = new DateOnly(2026, 3, 1);

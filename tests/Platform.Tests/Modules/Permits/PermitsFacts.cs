@@ -33,6 +33,10 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.read              GET    /api/permits/{id}/handout.pdf
             permits.write             POST   /api/permits/{id}/reinstate
             permits.write             POST   /api/permits/{id}/withdraw
+            permits.read+permits.write POST   /api/permits/{id}/renew
+            permits.write             DELETE /api/permits/{id}/terms/{starts}
+            permits.read+permits.write POST   /api/permits/renew
+            permits.read              POST   /api/permits/renew/preview
             permits.admin             GET    /api/permits/checks
             permits.read+permits.write POST   /api/permits/import
             permits.write             GET    /api/permits/imports
@@ -118,6 +122,7 @@ internal sealed class PermitsFacts : ModuleFacts
 
     public override string StorageWithoutWithdrawals =>
         """
+            permit_earlier_term permit_merged
             permit_alert permit_expired permit_lookup permit_removed_count permit_report permit_run
             permit_source_cursor state:permit-undo-intent state:schedule
             permit_reminder permit_reminder_setting

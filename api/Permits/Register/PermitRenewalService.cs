@@ -1,0 +1,162 @@
+namespace Actors.Api.Permits;
+
+/// <summary>Authorizes, validates and audits the changes to the terms of permits.</summary>
+/// <remarks>A renewal names its dates and never a duration, so repeating it adds no second term.</remarks>
+internal sealed class PermitRenewalService(
+    IGrainFactory grains,
+    PermitRegister register,
+    PermitRegisterService permits,
+    WorkCalendar calendar,
+    StaffActions actions,
+    TimeProvider time
+)
+{
+    public const int MaxPermits = 1_000;
+
+    private DateOnly Today => calendar.GetLocalDate(time.GetUtcNow());
+
+    public static void ValidateCount(string field, int count)
+    {
+        if (count is < 1 or > MaxPermits)
+        {
+            throw ProblemException.ForField(
+                field,
+                Translatable("Select 1 to {max} permits. To renew more at once, import a file.", MaxPermits)
+            );
+        }
+    }
+
+    public Task<PermitResponse> RenewPermitAsync(
+        Caller caller,
+        string id,
+        PermitTerm term,
+        CancellationToken cancellationToken
+    ) => actions.RunAsync(caller, PermitScopes.Write, id, async () =>
+        {
+            actions.Authorize(caller, PermitScopes.Read);
+            var permit = await permits.ReadManualAsync(caller, id, cancellationToken);
+            Validate(term);
+            var outcome = await grains.GetDossierGrain(permit.Id).RenewAsync(term, importId: null, importSize: 0);
+            return outcome switch
+            {
+                RenewalOutcome.Withdrawn => throw new ProblemException(
+                    PermitProblems.PermitWithdrawn,
+                    PermitRenewal.Explain(outcome)
+                ),
+                RenewalOutcome.Overlaps => throw new ProblemException(PermitProblems.TermOverlaps),
+                _ => await permits.ReadManualAsync(caller, id, cancellationToken),
+            };
+        });
+
+    public Task RemovePermitTermAsync(Caller caller, string id, DateOnly starts, CancellationToken cancellationToken) =>
+        actions.RunAsync(caller, PermitScopes.Write, id, async () =>
+        {
+            var permit = await permits.ReadManualAsync(caller, id, cancellationToken);
+            var isRemoved = await grains.GetDossierGrain(permit.Id).RemoveTermAsync(starts);
+            return isRemoved ? permit : throw new ProblemException(PermitProblems.OnlyTerm);
+        });
+
+    public async Task<PermitRenewals> PreviewRenewalsAsync(
+        Caller caller,
+        RenewalPreviewRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var access = actions.Authorize(caller, PermitScopes.Read);
+        ValidateCount("ids", request.Ids?.Count ?? 0);
+        if (request.Ends is { } ends)
+        {
+            Validate(new PermitTerm(Today, ends));
+        }
+
+        var proposals = new List<PermitRenewal>();
+        foreach (var id in request.Ids!.Distinct(StringComparer.Ordinal))
+        {
+            proposals.Add(Propose(id, await FindAsync(id, cancellationToken), request.Ends));
+        }
+
+        await access.RecordReadAsync();
+        return new(proposals, ImportId: null);
+    }
+
+    /// <summary>Renews each permit that can be renewed. It continues if the caller disconnects.</summary>
+    public Task<PermitRenewals> RenewPermitsAsync(Caller caller, RenewPermitsRequest request) =>
+        actions.RunAsync(
+            caller,
+            PermitScopes.Write,
+            about: "",
+            async () =>
+            {
+                actions.Authorize(caller, PermitScopes.Read);
+                var items = request.Permits ?? [];
+                ValidateCount("permits", items.Count);
+                foreach (var item in items)
+                {
+                    Validate(item?.Term ?? new PermitTerm(default, default));
+                }
+
+                var id = Guid.NewGuid();
+                var results = await PermitImportService.RunInBatchesAsync(
+                    items,
+                    item => RenewAsync(item, id, items.Count),
+                    progress: null
+                );
+                var changed = await register.ListImportedKeysAsync(id, CancellationToken.None);
+                return new PermitRenewals(results, changed.IsEmpty ? null : id);
+            },
+            static result =>
+            {
+                var refused = result.Permits.Count(permit => permit.Term is null);
+                return $"{result.Permits.Count - refused} saved, {refused} refused";
+            }
+        );
+
+    private static void Validate(PermitTerm term)
+    {
+        if (term.FindError() is { } error)
+        {
+            throw ProblemException.ForField(error.Field, error.Text);
+        }
+    }
+
+    private static PermitRenewal Describe(string id, RegisteredPermit? permit, RenewalOutcome outcome, PermitTerm? term)
+    {
+        var holder = permit is null ? null : $"{permit.Record.FirstName} {permit.Record.LastName}".Trim();
+        return new(id, holder, outcome, outcome is RenewalOutcome.Renewed ? term : null);
+    }
+
+    private PermitRenewal Propose(string id, RegisteredPermit? permit, DateOnly? ends)
+    {
+        if (permit is null || !ManualPermits.IsKey(id))
+        {
+            return Describe(
+                id,
+                permit,
+                permit is null ? RenewalOutcome.Unknown : RenewalOutcome.FromSource,
+                term: null
+            );
+        }
+
+        var last = permit.Record.ListTerms()[^1];
+        var term = RenewalRules.Propose(last, Today);
+        var outcome = RenewalRules.Check(permit.Record, permit.WithdrawnAt is not null, term) switch
+        {
+            RenewalOutcome.Renewed when last.Starts > Today => RenewalOutcome.Upcoming,
+            RenewalOutcome.Renewed when ends <= last.Ends => RenewalOutcome.Overlaps,
+            var other => other,
+        };
+        return Describe(id, permit, outcome, term with { Ends = ends ?? term.Ends });
+    }
+
+    private async Task<PermitRenewal> RenewAsync(RequestedTerm item, Guid importId, int count)
+    {
+        var permit = await FindAsync(item.Id, CancellationToken.None);
+        var outcome = permit is null
+            ? RenewalOutcome.Unknown
+            : await grains.GetDossierGrain(permit.Record.Key).RenewAsync(item.Term, importId, count);
+        return Describe(item.Id, permit, outcome, item.Term);
+    }
+
+    private async Task<RegisteredPermit?> FindAsync(string? id, CancellationToken cancellationToken) =>
+        id is not null && DossierReader.IsValidKey(id) ? await register.FindAsync(id, cancellationToken) : null;
+}

@@ -1,0 +1,83 @@
+namespace Actors.Permits;
+
+/// <summary>The rules for the terms of one permit.</summary>
+/// <remarks>
+/// Terms are in order of time. They may overlap, but none contains another. They are kept as they were entered, so
+/// removing a term never shortens its neighbour.
+/// </remarks>
+public static class PermitTerms
+{
+    /// <summary>Bounds the stored record, which drops its oldest terms. A weekly permit takes 19 years.</summary>
+    private const int MaxCount = 1_000;
+
+    public static PermitTerm GetTerm(this PermitEntry entry) => new(entry.Starts, entry.Ends);
+
+    public static PermitEntry WithTerm(this PermitEntry entry, PermitTerm term) =>
+        entry with
+        {
+            Starts = term.Starts,
+            Ends = term.Ends,
+        };
+
+    /// <summary>Returns all terms, or none for a permit without dates.</summary>
+    public static ImmutableArray<PermitTerm> ListTerms(this Dossier dossier) =>
+        dossier is { Starts: { } starts, Ends: { } ends } ? dossier.EarlierTerms.Add(new(starts, ends)) : [];
+
+    /// <summary>Returns all terms, or none for a permit without dates.</summary>
+    public static ImmutableArray<PermitTerm> ListTerms(this Permit permit) =>
+        permit is { Starts: { } starts, Ends: { } ends } ? permit.EarlierTerms.Add(new(starts, ends)) : [];
+
+    /// <summary>Returns the latest term that covers a day, or else the next term, or else the last one.</summary>
+    public static PermitTerm? FindCurrent(this ImmutableArray<PermitTerm> terms, DateOnly day) =>
+        terms.LastOrDefault(term => term.Covers(day))
+        ?? terms.FirstOrDefault(term => term.Starts > day)
+        ?? terms.LastOrDefault();
+
+    public static PermitStatus GetStatus(this PermitTerm term, DateOnly today)
+    {
+        if (term.Ends < today)
+        {
+            return PermitStatus.Expired;
+        }
+
+        return term.Starts > today ? PermitStatus.Upcoming : PermitStatus.Valid;
+    }
+
+    /// <summary>Joins the terms that have no gap between them.</summary>
+    internal static ImmutableArray<PermitTerm> JoinAdjacent(this ImmutableArray<PermitTerm> terms)
+    {
+        var periods = new List<PermitTerm>();
+        foreach (var term in terms)
+        {
+            if (periods is [.., var last] && term.Starts <= last.Ends.AddDays(1))
+            {
+                periods[^1] = last with { Ends = term.Ends };
+            }
+            else
+            {
+                periods.Add(term);
+            }
+        }
+
+        return [.. periods];
+    }
+
+    /// <summary>Replaces the terms that a term lengthens or shortens. If there are none, adds it.</summary>
+    internal static ImmutableArray<PermitTerm> Put(this ImmutableArray<PermitTerm> terms, PermitTerm term) =>
+        [.. terms.RemoveAll(term.IsVersionOf).Add(term).OrderBy(other => other.Starts).TakeLast(MaxCount)];
+
+    internal static ImmutableArray<PermitTerm> Apply(this ImmutableArray<PermitTerm> terms, EnterPermit command)
+    {
+        var term = command.Entry.GetTerm();
+        var kept = command.CorrectedTerm is { } old && !terms.Any(term.IsVersionOf) ? terms.Remove(old) : terms;
+        return command.OtherTerms.Add(term).Aggregate(kept, Put);
+    }
+
+    internal static Dossier WithTerms(this Dossier dossier, ImmutableArray<PermitTerm> terms) =>
+        dossier with
+        {
+            Starts = terms[^1].Starts,
+            Ends = terms[^1].Ends,
+            EarlierTerms = terms[..^1],
+        };
+}
