@@ -107,7 +107,19 @@ public static class MailMessages
     }
 
     private static MailboxAddress ToMailbox(MailParty party) =>
-        new(party.Name is null ? null : ToSingleLine(party.Name), party.Address);
+        new(party.Name is null ? null : ToDisplayName(party.Name), party.Address);
+
+    /// <summary>
+    /// Replaces the characters with which a name resembles an address or a list of addresses. Large providers refuse
+    /// such a name even if it is quoted correctly.
+    /// </summary>
+    private static string ToDisplayName(string name)
+    {
+        var words = ToSingleLine(name)
+            .Replace('"', '\'')
+            .Split([' ', '@', ':', ',', ';', '<', '>', '\\'], StringSplitOptions.RemoveEmptyEntries);
+        return string.Join(' ', words);
+    }
 
     /// <summary>Replaces line breaks and other control characters with spaces, to prevent header injection.</summary>
     public static string ToSingleLine(string text) => new([.. text.Trim().Select(c => char.IsControl(c) ? ' ' : c)]);

@@ -15,10 +15,26 @@ public sealed class MailMessagesTests
         var text = WriteMimeText(s_mail, s_from);
 
         Assert.Contains("Date: Sun, 22 Nov 2026 08:05:01 +0000\r\n", text, StringComparison.Ordinal);
-        Assert.Contains("From: \"Le guichet, accueil\" <counter@example.org>\r\n", text, StringComparison.Ordinal);
+        Assert.Contains("From: Le guichet accueil <counter@example.org>\r\n", text, StringComparison.Ordinal);
         Assert.Contains("To: Ada <ada@example.org>\r\n", text, StringComparison.Ordinal);
         Assert.Contains("Auto-Submitted: auto-generated\r\n", text, StringComparison.Ordinal);
         Assert.Contains("@example.org>\r\n", text.Split("Message-Id: ")[1], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Jazz@Sète: \"Été\", 2027", "Jazz Sète 'Été' 2027")]
+    [InlineData("Bank <help@example.org>;", "Bank help example.org")]
+    [InlineData("St. Mary's (East)", "St. Mary's (East)")]
+    [InlineData("@", "")]
+    public void Create_NameWithAddressSyntax_ReplacesItInEveryHeader(string name, string expected)
+    {
+        var party = s_from with { Name = name };
+
+        using var message = MailMessages.Create(s_mail with { To = [party], ReplyTo = party }, party, s_date);
+
+        Assert.Equal(expected, message.From[0].Name);
+        Assert.Equal(expected, message.ReplyTo[0].Name);
+        Assert.Equal(expected, message.To[0].Name);
     }
 
     [Fact]
