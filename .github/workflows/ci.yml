@@ -63,6 +63,11 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
         if: github.event_name == 'push' || github.event_name == 'pull_request'
+      # It installs veraPDF, which Debian does not have.
+      - uses: mamba-org/setup-micromamba@v2
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        with:
+          init-shell: none
       - run: .ci/run --full
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
       - uses: actions/upload-artifact@v4

@@ -38,6 +38,9 @@ public sealed partial class Language
     /// <summary>The BCP 47 tag, which is the name of the catalog file.</summary>
     public string Code { get; }
 
+    /// <summary>Whether the language is written from right to left.</summary>
+    public bool IsRightToLeft => Code.Split('-')[0] is "ar" or "ckb" or "dv" or "fa" or "he" or "ps" or "ur" or "yi";
+
     /// <summary>The name of the language in that language, such as "Deutsch".</summary>
     public string Name => P("name of this language", "English");
 

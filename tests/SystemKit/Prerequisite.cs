@@ -31,6 +31,7 @@ public enum Prerequisite
     Tinyproxy,
     LemonLdap,
     Lintian,
+    VeraPdf,
     Actionlint,
     HaProxy,
     Prometheus,

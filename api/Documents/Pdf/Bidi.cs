@@ -2,12 +2,15 @@ namespace Actors.Api.Pdf;
 
 /// <summary>
 /// Orders text that mixes left-to-right and right-to-left scripts. It implements the Unicode Bidirectional Algorithm
-/// (UAX #9) for one line without explicit embeddings or isolates. The comments name the rules of that standard.
+/// (UAX #9) for one line without explicit embeddings or overrides. The comments name the rules of that standard.
 /// </summary>
 internal static class Bidi
 {
     private const string OpeningBrackets = "([{";
     private const string ClosingBrackets = ")]}";
+
+    /// <summary>Deeper isolates are ignored, which limits the work for hostile text.</summary>
+    private const int MaxLevel = 12;
 
     private static readonly uint s_arabic = HarfBuzz.ToTag("Arab");
 
@@ -26,28 +29,37 @@ internal static class Bidi
 
     /// <summary>Returns the embedding level of each character. Odd levels run from right to left.</summary>
     /// <param name="text">The first character of each grapheme cluster, so that marks follow their base (W1).</param>
-    public static int[] GetLevels(IReadOnlyList<Rune> text)
+    public static int[] GetLevels(Rune[] text, bool isDocumentRightToLeft = false)
     {
-        var kinds = text.Select(Classify).ToArray();
-        var firstStrong = kinds.FirstOrDefault(kind => kind is Kind.Left or Kind.Right or Kind.ArabicLetter, Kind.Left);
-        var line = firstStrong == Kind.Left ? Kind.Left : Kind.Right;
-        ResolveNumbers(kinds, line);
-        ResolveBrackets(text, kinds, line);
-        ResolveNeutrals(kinds, line);
-
-        // I1, I2
-        return Array.ConvertAll(kinds, kind => kind switch
-            {
-                Kind.Right => 1,
-                Kind.Left when line == Kind.Left => 0,
-                _ => 2,
-            });
+        var levels = new int[text.Length];
+        Resolve(text, levels, IsRightToLeft(text, isDocumentRightToLeft) ? 1 : 0);
+        return levels;
     }
+
+    /// <summary>
+    /// Returns the direction of a paragraph. In a right-to-left document, text with isolates is a translated sentence,
+    /// which may start with a Latin word or consist only of values. One that fell back to English runs from the left.
+    /// </summary>
+    public static bool IsRightToLeft(Rune[] text, bool isDocumentRightToLeft)
+    {
+        if (!isDocumentRightToLeft || !Array.Exists(text, BidiIsolates.IsStart))
+        {
+            return StartsRightToLeft(text);
+        }
+
+        var directions = ListLetterDirections(text);
+        return directions.Count == 0 || directions.Contains(Kind.Right);
+    }
+
+    /// <summary>Returns the direction of the first letter outside isolates (P2, P3).</summary>
+    public static bool StartsRightToLeft(ReadOnlySpan<Rune> text) => ListLetterDirections(text) is [Kind.Right, ..];
+
+    public static bool IsRightToLeftLetter(Rune character) => Classify(character) is Kind.Right or Kind.ArabicLetter;
 
     /// <summary>Rearranges runs of text from reading order to their order from left to right (L2).</summary>
     public static void Reorder<T>(List<T> runs, Func<T, int> getLevel)
     {
-        for (var level = 2; level > 0; level--)
+        for (var level = runs.Select(getLevel).DefaultIfEmpty().Max(); level > 0; level--)
         {
             var start = 0;
             for (var end = 0; end <= runs.Count; end++)
@@ -58,6 +70,64 @@ internal static class Bidi
                     start = end + 1;
                 }
             }
+        }
+    }
+
+    /// <summary>Lists the directions of the letters outside isolates.</summary>
+    private static List<Kind> ListLetterDirections(ReadOnlySpan<Rune> text)
+    {
+        var directions = new List<Kind>();
+        var index = 0;
+        while (index < text.Length)
+        {
+            var kind = Classify(text[index]);
+            if (kind is Kind.Left or Kind.Right or Kind.ArabicLetter)
+            {
+                directions.Add(ToDirection(kind));
+            }
+
+            index = BidiIsolates.IsStart(text[index]) ? BidiIsolates.FindEnd(text, index) : index + 1;
+        }
+
+        return directions;
+    }
+
+    /// <summary>Resolves each isolate separately. The text around it sees only its two neutral ends (X10).</summary>
+    private static void Resolve(Rune[] text, Span<int> levels, int level)
+    {
+        var outside = new List<int>();
+        var index = 0;
+        while (index < text.Length)
+        {
+            outside.Add(index);
+            var next = index + 1;
+            if (level < MaxLevel && BidiIsolates.IsStart(text[index]))
+            {
+                var end = BidiIsolates.FindEnd(text, index);
+                var keepsDirection = BidiIsolates.IsRightToLeft(text, index) == int.IsOddInteger(level);
+                Resolve(text[next..end], levels[next..end], level + (keepsDirection ? 2 : 1));
+                next = end;
+            }
+
+            index = next;
+        }
+
+        var characters = outside.ConvertAll(position => text[position]);
+        var kinds = characters.Select(Classify).ToArray();
+        var line = int.IsOddInteger(level) ? Kind.Right : Kind.Left;
+        ResolveNumbers(kinds, line);
+        ResolveBrackets(characters, kinds, line);
+        ResolveNeutrals(kinds, line);
+
+        // I1, I2
+        foreach (var (position, kind) in outside.Zip(kinds))
+        {
+            levels[position] = kind switch
+            {
+                _ when kind == line => level,
+                Kind.Number or Kind.ArabicNumber when line == Kind.Left => level + 2,
+                _ => level + 1,
+            };
         }
     }
 

@@ -70,7 +70,7 @@ public sealed class FontLibrary
                 or 0x61C
                 or (>= 0x180B and <= 0x180F)
                 or (>= 0x200B and <= 0x200F)
-                or (>= 0x2060 and <= 0x2064)
+                or (>= 0x2060 and <= 0x2069)
                 or (>= 0xFE00 and <= 0xFE0F)
                 or 0xFEFF
                 or (>= 0xE0000 and <= 0xE0FFF);

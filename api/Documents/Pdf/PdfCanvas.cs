@@ -6,6 +6,7 @@ namespace Actors.Api.Pdf;
 /// Draws on a PDF page whose size is already set. Distances are in points from the top left corner, and colours have
 /// the form <c>#rrggbb</c>. Disposing the canvas writes the drawing into the page.
 /// </summary>
+/// <remarks>It tags nothing, which suits only badges. Documents use <see cref="TaggedPdf"/>.</remarks>
 public sealed class PdfCanvas(PdfPage page) : IDisposable
 {
     /// <summary>The distance of the control points with which a Bézier curve approximates a quarter circle.</summary>
@@ -63,15 +64,6 @@ public sealed class PdfCanvas(PdfPage page) : IDisposable
     {
         var name = UseResource("/XObject", picture.Dictionary);
         Append($"q {width:F2} 0 0 {height:F2} {x:F2} {Height - y - height:F2} cm {name} Do Q");
-    }
-
-    /// <summary>Fits a picture into a box, at its left edge and centred vertically. Returns the drawn width.</summary>
-    public double FitImage(PdfPicture picture, double x, double y, double maxWidth, double maxHeight)
-    {
-        var scale = Math.Min(maxHeight / picture.Height, maxWidth / picture.Width);
-        var (width, height) = (picture.Width * scale, picture.Height * scale);
-        DrawImage(picture, x, y + ((maxHeight - height) / 2), width, height);
-        return width;
     }
 
     /// <summary>Appends PDF operators, whose origin is the bottom left corner.</summary>

@@ -4,7 +4,8 @@ namespace Actors.Api.Pdf;
 
 /// <summary>Turns text in any script into glyphs, and breaks it into lines. It is not thread-safe.</summary>
 /// <param name="language">The BCP 47 tag of the document.</param>
-public sealed class TextShaper(FontLibrary fonts, string language) : IDisposable
+/// <param name="isRightToLeft">The direction of the document.</param>
+public sealed class TextShaper(FontLibrary fonts, string language, bool isRightToLeft = false) : IDisposable
 {
     /// <summary>Longer text is cut. No page has room for it, and wrapping takes quadratic time.</summary>
     private const int MaxLength = 2_000;
@@ -62,7 +63,7 @@ public sealed class TextShaper(FontLibrary fonts, string language) : IDisposable
                     if (lines.Count + 1 >= maxLines)
                     {
                         lines.Add(EndWithEllipsis(line, style, width));
-                        return lines;
+                        return BidiIsolates.CarryAcross(lines, isRightToLeft);
                     }
 
                     lines.Add(line.TrimEnd());
@@ -78,7 +79,7 @@ public sealed class TextShaper(FontLibrary fonts, string language) : IDisposable
             lines.Add(line.TrimEnd());
         }
 
-        return lines;
+        return BidiIsolates.CarryAcross(lines, isRightToLeft);
 
         bool Fits(string candidate) => Measure(candidate.TrimEnd(), style) <= width;
     }
@@ -105,7 +106,7 @@ public sealed class TextShaper(FontLibrary fonts, string language) : IDisposable
             {
                 clean.Append(clean is [.., not ' '] ? " " : "");
             }
-            else if (character.Value is not ((>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069)))
+            else if (character.Value is not (>= 0x202A and <= 0x202E))
             {
                 clean.Append(character.ToString());
             }
@@ -127,10 +128,10 @@ public sealed class TextShaper(FontLibrary fonts, string language) : IDisposable
     }
 
     /// <summary>Groups clusters of the same font, direction and script, in order from left to right.</summary>
-    private static List<Run> SplitRuns(List<Cluster> clusters)
+    private List<Run> SplitRuns(List<Cluster> clusters)
     {
         var characters = clusters.ConvertAll(cluster => Rune.GetRuneAt(cluster.Text, 0));
-        var levels = Bidi.GetLevels(characters);
+        var levels = Bidi.GetLevels([.. characters], isRightToLeft);
         var scripts = characters.ConvertAll(HarfBuzz.GetScript);
         var script = scripts.FirstOrDefault(IsSpecificScript, s_commonScript);
         var runs = new List<Run>();
@@ -139,7 +140,7 @@ public sealed class TextShaper(FontLibrary fonts, string language) : IDisposable
         {
             // Spaces, digits and punctuation belong to the script before them.
             script = IsSpecificScript(scripts[index]) ? scripts[index] : script;
-            var end = start + cluster.Text.Length;
+            var end = start + cluster.Printed.Length;
             if (runs is [.., var last] && (last.Font, last.Level, last.Script) == (cluster.Font, levels[index], script))
             {
                 runs[^1] = last with { End = end };
@@ -191,15 +192,20 @@ public sealed class TextShaper(FontLibrary fonts, string language) : IDisposable
             clusters.Add(new Cluster(latin.Length > 0 ? latin : "?", latinFont));
         }
 
-        var printed = string.Concat(clusters.Select(cluster => cluster.Text));
+        var printed = string.Concat(clusters.Select(cluster => cluster.Printed));
         var glyphs = new List<ShapedGlyph>();
         var x = 0;
-        foreach (var run in SplitRuns(clusters))
+        var runs = SplitRuns(clusters).FindAll(run => run.End > run.Start);
+        foreach (var run in runs)
         {
             x = ShapeRun(printed, run, textLanguage, x, glyphs);
         }
 
-        return new ShapedLine(printed, glyphs, x, isTransliterated);
+        return new ShapedLine(printed, glyphs, x, isTransliterated)
+        {
+            Source = string.Concat(text.Where(character => !BidiIsolates.IsControl(character))),
+            HasRightToLeftText = printed.EnumerateRunes().Any(Bidi.IsRightToLeftLetter),
+        };
     }
 
     /// <summary>Appends the glyphs of a run that starts at <paramref name="x"/>, and returns where it ends.</summary>
@@ -207,26 +213,39 @@ public sealed class TextShaper(FontLibrary fonts, string language) : IDisposable
     {
         HarfBuzz.ClearBuffer(_buffer);
         HarfBuzz.AddText(_buffer, text, text.Length, run.Start, run.End - run.Start);
-        HarfBuzz.SetDirection(_buffer, int.IsOddInteger(run.Level) ? HarfBuzz.RightToLeft : HarfBuzz.LeftToRight);
+        HarfBuzz.SetDirection(_buffer, run.IsRightToLeft ? HarfBuzz.RightToLeft : HarfBuzz.LeftToRight);
         HarfBuzz.SetScript(_buffer, run.Script);
         HarfBuzz.SetLanguage(_buffer, HarfBuzz.GetLanguage(textLanguage, length: -1));
         HarfBuzz.Shape(run.Font.Handle, _buffer, features: 0, featureCount: 0);
 
         var shaped = HarfBuzz.GetGlyphs(_buffer).ToArray();
-        var positions = HarfBuzz.GetPositions(_buffer);
+        var positions = HarfBuzz.GetPositions(_buffer).ToArray();
         int[] boundaries = [.. shaped.Select(glyph => glyph.Cluster).Append(run.End).Distinct().Order()];
-        foreach (var (index, glyph) in shaped.Index())
+        foreach (var cluster in Enumerable.Range(0, shaped.Length).GroupBy(index => shaped[index].Cluster))
         {
-            var end = boundaries[Array.BinarySearch(boundaries, glyph.Cluster) + 1];
-            var position = positions[index];
-            glyphs.Add(new(run.Font, glyph.Id, x + position.XOffset, position.YOffset, text[glyph.Cluster..end]));
-            x += position.XAdvance;
+            var end = boundaries[Array.BinarySearch(boundaries, cluster.Key) + 1];
+            var logical = text[cluster.Key..end];
+            var visual = run.IsRightToLeft ? string.Concat(logical.EnumerateRunes().Reverse()) : logical;
+            var widest = cluster.MaxBy(index => positions[index].XAdvance);
+            foreach (var index in cluster)
+            {
+                var position = positions[index];
+                var characters = index == widest ? visual : "";
+                glyphs.Add(new(run.Font, shaped[index].Id, x + position.XOffset, position.YOffset, characters));
+                x += position.XAdvance;
+            }
         }
 
         return x;
     }
 
-    private sealed record Cluster(string Text, FontFace Font);
+    private sealed record Cluster(string Text, FontFace Font)
+    {
+        public string Printed => BidiIsolates.IsControl(Text[0]) ? "" : Text;
+    }
 
-    private sealed record Run(FontFace Font, int Level, uint Script, int Start, int End);
+    private sealed record Run(FontFace Font, int Level, uint Script, int Start, int End)
+    {
+        public bool IsRightToLeft => int.IsOddInteger(Level);
+    }
 }

@@ -4,12 +4,14 @@ using PdfSharp.Pdf;
 namespace Actors.Api.Pdf;
 
 /// <summary>
-/// A PDF font that consists of the outlines of up to 256 glyphs. Unlike an embedded font file, it works in the same way
+/// A PDF font that consists of the outlines of up to 128 glyphs. Unlike an embedded font file, it works in the same way
 /// for TrueType, CFF and variable fonts and for collections.
 /// </summary>
 internal sealed class Type3Font
 {
-    private const int Capacity = 256;
+    /// <summary>PDF allows 256, but veraPDF reads the higher codes as negative numbers.</summary>
+    private const int Capacity = 128;
+    private const string WordJoiner = "\u2060";
 
     /// <summary>The limit for one entry of a character map is 512 bytes.</summary>
     private const int MaxCharactersPerGlyph = 256;
@@ -97,7 +99,9 @@ internal sealed class Type3Font
         map.Append("1 begincodespacerange <00> <FF> endcodespacerange\n");
         foreach (var (code, glyph) in _glyphs.Index())
         {
-            var text = ColumnText.Truncate(glyph.Text, MaxCharactersPerGlyph);
+            // PDF/UA requires a character for every glyph, and forbids the byte order mark.
+            var characters = glyph.Text.Replace("\uFEFF", "", StringComparison.Ordinal);
+            var text = characters.Length == 0 ? WordJoiner : ColumnText.Truncate(characters, MaxCharactersPerGlyph);
             map.Append($"1 beginbfchar <{code:X2}> <{ToHex(text)}> endbfchar\n");
         }
 

@@ -1,6 +1,4 @@
 using Actors.Api.Pdf;
-using PdfSharp;
-using PdfSharp.Pdf;
 
 namespace Actors.Api.Permits;
 
@@ -8,27 +6,25 @@ namespace Actors.Api.Permits;
 /// <remarks>It never says that the permit is valid, because paper outlasts a withdrawal.</remarks>
 internal sealed class PermitHandoutPdf(FontLibrary fonts, OrganisationProvider organisations)
 {
+    private const double PageWidth = 595.28;
+    private const double PageHeight = 841.89;
     private const double Margin = 56;
     private const double QrSize = 140;
     private const double Gap = 12;
-    private const double LineSpacing = 1.3;
     private const int MaxLines = 4;
 
     public byte[] Write(PermitResponse permit, IReadOnlyList<DossierField> publicDetails, Language language)
     {
         var organisation = organisations.Current;
         var title = language.L("How to check this permit");
-        using var document = new PdfDocument { Info = { Title = title } };
-        using var writer = new PdfTextWriter(fonts, document, language.Code);
-        var page = document.AddPage();
-        page.Size = PageSize.A4;
-        using var canvas = new PdfCanvas(page);
+        using var document = new TaggedPdf(fonts, language, title);
+        var page = document.AddPage(PageWidth, PageHeight);
         var plain = new TextStyle(11);
         var strong = new TextStyle(14, Bold: true);
         var y = Margin;
 
         Draw(organisation.IsNamed ? organisation.Name : "", strong, Gap);
-        Draw(title, new TextStyle(24, Bold: true, organisation.Palette.Deep), Gap);
+        Draw(title, new TextStyle(24, Bold: true, organisation.Palette.Deep), Gap, PdfRole.H1);
         Draw(
             permit.IsSample ? language.L("This is a sample. The public check reports it as not valid.") : "",
             strong,
@@ -61,22 +57,15 @@ internal sealed class PermitHandoutPdf(FontLibrary fonts, OrganisationProvider o
             Gap
         );
         Draw(language.L("Only the online check shows whether the permit is valid today."), plain, Gap);
-        canvas.DrawQrCode(permit.CheckUrl, Margin, y, QrSize);
+        var description = language.L("QR code that opens the online check");
+        page.DrawQrCode(document.Root, description, permit.CheckUrl, Margin, y, QrSize);
 
-        writer.Finish();
-        using var file = new MemoryStream();
-        document.Save(file);
-        return file.ToArray();
+        return document.Save();
 
-        void Draw(string text, TextStyle style, double gap)
+        void Draw(string text, TextStyle style, double gap, PdfRole role = PdfRole.P)
         {
-            foreach (var line in writer.Wrap(text, style, page.Width.Point - (2 * Margin), MaxLines))
-            {
-                writer.Draw(canvas, line, style, Margin, y + style.Size);
-                y += style.Size * LineSpacing;
-            }
-
-            y += gap;
+            var lines = document.Shaper.Wrap(text, style, PageWidth - (2 * Margin), MaxLines);
+            y = page.DrawLines(document.Root, role, lines, style, Margin, y) + gap;
         }
     }
 }

@@ -46,6 +46,23 @@ public sealed class TextShaperTests : IDisposable
 
         Assert.True(line.IsTransliterated);
         Assert.Equal("Zoé Wang", line.Text);
+        Assert.Equal("Zoé 王", line.Source);
+    }
+
+    [Fact]
+    public void Shape_WithAnIsolate_KeepsItsOrderAndDrawsNoControls() =>
+        Assert.Equal("+33 12 בא", ReadFromLeft("אב \u2068+33 12\u2069"));
+
+    [Fact]
+    public void Wrap_InsideAnIsolate_KeepsBothDirectionsOnTheNextLine()
+    {
+        var lines = _shaper.Wrap(
+            "אבגדה \u2068abcdef 12 34\u2069!",
+            s_style,
+            _shaper.Measure("אבגדה abcdef", s_style) + 1
+        );
+
+        Assert.Equal(["abcdef הדגבא", "!12 34"], lines.Select(ReadFromLeft));
     }
 
     [Fact]
@@ -95,4 +112,7 @@ public sealed class TextShaperTests : IDisposable
         Assert.EndsWith("…", lines[1], StringComparison.Ordinal);
         Assert.InRange(_shaper.Measure(lines[1], s_style), 1, 40);
     }
+
+    private string ReadFromLeft(string text) =>
+        string.Concat(_shaper.Shape(text, s_style).Glyphs.Select(glyph => glyph.Text));
 }

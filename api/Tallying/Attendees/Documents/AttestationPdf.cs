@@ -1,7 +1,6 @@
 using Actors.Api.Branding;
 using Actors.Api.Pdf;
 using PdfSharp.Drawing;
-using PdfSharp.Pdf;
 
 namespace Actors.Api.Tallying.Attendees;
 
@@ -19,7 +18,6 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
     private const double LogoHeight = 40;
     private const double MaxLogoWidth = 180;
     private const double FooterTop = 496;
-    private const double LineSpacing = 1.3;
     private const double MinTextSize = 9;
 
     /// <summary>More periods do not fit, so only the number of days and their span are stated.</summary>
@@ -32,23 +30,15 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
         var organisation = current.IsNamed ? current : current with { Name = "" };
         var palette = organisation.Palette;
         var title = language.L("Certificate of attendance");
-        using var document = new PdfDocument
-        {
-            Info = { Title = $"{title} – {ticket.EventName}", Author = organisation.Name },
-        };
-        using var text = new PdfTextWriter(fonts, document, language.Code);
-        var page = document.AddPage();
-        page.Width = XUnit.FromPoint(PageWidth);
-        page.Height = XUnit.FromPoint(PageHeight);
-        using var canvas = new PdfCanvas(page);
-        var sheet = new Sheet(canvas, text, organisation);
+        using var document = new TaggedPdf(fonts, language, $"{title} – {ticket.EventName}", organisation.Name);
+        var sheet = new Sheet(document.AddPage(PageWidth, PageHeight), document.Root, document.Shaper, organisation);
         sheet.DrawFrame();
-        sheet.DrawHeader(organisations.Logo is null ? null : new PdfPicture(document, images.GetLogo(720, 160)));
+        sheet.DrawHeader(organisations.Logo is null ? null : document.AddPicture(images.GetLogo(720, 160)), language);
 
         var soft = new TextStyle(13, Bold: false, palette.Light.InkSoft);
         var strong = new TextStyle(20, Bold: true, palette.Light.Ink);
         sheet.DrawBody(
-            new Block(title, new TextStyle(34, Bold: true, palette.Deep), MaxHeight: 45, Gap: 28),
+            new Block(title, new TextStyle(34, Bold: true, palette.Deep), MaxHeight: 45, Gap: 28, PdfRole.H1),
             new Block(language.L("This is to certify that"), soft, MaxHeight: 18, Gap: 4),
             new Block(attestation.Name, strong with { Size = 30 }, MaxHeight: 66, Gap: 16),
             new Block(language.L("attended the event"), soft, MaxHeight: 18, Gap: 4),
@@ -74,10 +64,7 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
         var issuedOn = EventDateTexts.FormatDays(language, attestation.IssuedOn, attestation.IssuedOn);
         sheet.DrawFooter(language.L("Issued on {date}, from the check-ins recorded at the entrance.", issuedOn));
 
-        text.Finish();
-        using var file = new MemoryStream();
-        document.Save(file);
-        return file.ToArray();
+        return document.Save();
     }
 
     private static string DescribeDays(Attestation attestation, Language language)
@@ -94,14 +81,14 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
     }
 
     /// <param name="Gap">The space below the text.</param>
-    private sealed record Block(string Text, TextStyle Style, double MaxHeight, double Gap);
+    private sealed record Block(string Text, TextStyle Style, double MaxHeight, double Gap, PdfRole Role = PdfRole.P);
 
-    private sealed record Paragraph(IReadOnlyList<string> Lines, TextStyle Style, double Gap)
+    private sealed record Paragraph(IReadOnlyList<string> Lines, TextStyle Style, double Gap, PdfRole Role)
     {
-        public double Height => (Lines.Count * Style.Size * LineSpacing) + Gap;
+        public double Height => (Lines.Count * Style.Size * TaggedPage.LineSpacing) + Gap;
     }
 
-    private sealed class Sheet(PdfCanvas canvas, PdfTextWriter text, OrganisationProfile organisation)
+    private sealed class Sheet(TaggedPage page, PdfTag root, TextShaper shaper, OrganisationProfile organisation)
     {
         private readonly Palette _palette = organisation.Palette;
 
@@ -109,22 +96,23 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
         {
             const double Right = PageWidth - Margin;
             const double Bottom = PageHeight - Margin;
-            canvas.DrawLine(Margin, Margin, Right, Margin, _palette.Edge, 0.5);
-            canvas.DrawLine(Right, Margin, Right, Bottom, _palette.Edge, 0.5);
-            canvas.DrawLine(Margin, Bottom, Right, Bottom, _palette.Edge, 0.5);
-            canvas.FillRectangle(Margin, Margin, BandWidth, Bottom - Margin, _palette.Deep);
-            using (canvas.Clip(Margin, Margin, BandWidth, Bottom - Margin))
+            page.DrawLine(Margin, Margin, Right, Margin, _palette.Edge, 0.5);
+            page.DrawLine(Right, Margin, Right, Bottom, _palette.Edge, 0.5);
+            page.DrawLine(Margin, Bottom, Right, Bottom, _palette.Edge, 0.5);
+            page.FillRectangle(Margin, Margin, BandWidth, Bottom - Margin, _palette.Deep);
+            using (page.Clip(Margin, Margin, BandWidth, Bottom - Margin))
             {
                 for (var ring = _palette.Rings.Length - 1; ring >= 0; ring--)
                 {
-                    canvas.FillCircle(Margin, Bottom, 56 * (1 + (0.8 * ring)), _palette.Rings[ring]);
+                    page.FillCircle(Margin, Bottom, 56 * (1 + (0.8 * ring)), _palette.Rings[ring]);
                 }
             }
         }
 
-        public void DrawHeader(PdfPicture? logo)
+        public void DrawHeader(PdfPicture? logo, Language language)
         {
-            var indent = logo is null ? 0 : canvas.FitImage(logo, Left, HeaderTop, MaxLogoWidth, LogoHeight) + 12;
+            var room = new XRect(Left, HeaderTop, MaxLogoWidth, LogoHeight);
+            var indent = logo is null ? 0 : page.FitImage(root, language.L("Logo"), logo, room) + 12;
             var style = new TextStyle(15, Bold: true, _palette.Light.Ink);
             var name = Fit(new Block(organisation.Name, style, LogoHeight, Gap: 0), TextWidth - indent);
             Draw([name], Left + indent, HeaderTop, HeaderTop + LogoHeight);
@@ -135,7 +123,7 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
 
         public void DrawFooter(string note)
         {
-            canvas.DrawLine(Left, FooterTop, Left + TextWidth, FooterTop, _palette.Light.Line, 0.75);
+            page.DrawLine(Left, FooterTop, Left + TextWidth, FooterTop, _palette.Light.Line, 0.75);
             var style = new TextStyle(MinTextSize, Bold: false, _palette.Light.InkSoft);
             string[] lines = [note, MailLayout.FormatImprint(organisation)];
             var paragraphs = Array.ConvertAll(lines, line => Fit(new(line, style, MaxHeight: 24, Gap: 2), TextWidth));
@@ -147,11 +135,11 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
         {
             for (var style = block.Style; ; style = style with { Size = style.Size - 1 })
             {
-                var maxLines = (int)(block.MaxHeight / (style.Size * LineSpacing));
-                var lines = text.Wrap(block.Text, style, width, style.Size > MinTextSize ? maxLines + 1 : maxLines);
+                var maxLines = (int)(block.MaxHeight / (style.Size * TaggedPage.LineSpacing));
+                var lines = shaper.Wrap(block.Text, style, width, style.Size > MinTextSize ? maxLines + 1 : maxLines);
                 if (lines.Count <= maxLines)
                 {
-                    return new(lines, style, block.Gap);
+                    return new(lines, style, block.Gap, block.Role);
                 }
             }
         }
@@ -160,15 +148,9 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
         private void Draw(Paragraph[] paragraphs, double left, double top, double bottom)
         {
             var y = (top + bottom - paragraphs.Sum(paragraph => paragraph.Height)) / 2;
-            foreach (var (lines, style, gap) in paragraphs)
+            foreach (var (lines, style, gap, role) in paragraphs)
             {
-                foreach (var line in lines)
-                {
-                    text.Draw(canvas, line, style, left, y + style.Size);
-                    y += style.Size * LineSpacing;
-                }
-
-                y += gap;
+                y = page.DrawLines(root, role, lines, style, left, y) + gap;
             }
         }
     }

@@ -1,7 +1,6 @@
 using Actors.Api.Branding;
 using Actors.Api.Pdf;
 using PdfSharp.Drawing;
-using PdfSharp.Pdf;
 
 namespace Actors.Api.Tallying.Attendees;
 
@@ -16,7 +15,6 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
     private const double LogoHeight = 30;
     private const double MaxLogoWidth = 150;
     private const double RingUnit = 26;
-    private const double LineSpacing = 1.3;
 
     /// <summary>The side of the QR code, which is 78 mm.</summary>
     private const double QrSize = 220;
@@ -28,31 +26,26 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
     public byte[] Write(IReadOnlyList<IssuedTicket> tickets, Language language)
     {
         var organisation = organisations.Current;
-        using var document = new PdfDocument { Info = { Title = tickets[0].EventName, Author = organisation.Name } };
-        using var text = new PdfTextWriter(fonts, document, language.Code);
-        var logo = organisations.Logo is null ? null : new PdfPicture(document, images.GetLogo(450, 90));
+        var title = $"{language.L("Your ticket")} – {tickets[0].EventName}";
+        using var document = new TaggedPdf(fonts, language, title, organisation.Name);
+        var logo = organisations.Logo is null ? null : document.AddPicture(images.GetLogo(450, 90));
         foreach (var ticket in tickets)
         {
-            var page = document.AddPage();
-            page.Width = XUnit.FromPoint(PageWidth);
-            page.Height = XUnit.FromPoint(PageHeight);
-            using var canvas = new PdfCanvas(page);
-            var sheet = new Sheet(canvas, text, organisation, language);
+            var page = document.AddPage(PageWidth, PageHeight);
+            var sheet = new Sheet(page, document.Root.Add(PdfRole.Sect), document.Shaper, organisation, language);
             sheet.DrawOrganisation(logo);
             var coverBottom = sheet.DrawCover(ticket, top: Margin + LogoHeight + 18);
             var bottom = sheet.DrawBody(ticket, coverBottom);
             sheet.DrawNotes(ticket, bottom + 20);
         }
 
-        text.Finish();
-        using var file = new MemoryStream();
-        document.Save(file);
-        return file.ToArray();
+        return document.Save();
     }
 
     private sealed class Sheet(
-        PdfCanvas canvas,
-        PdfTextWriter text,
+        TaggedPage page,
+        PdfTag section,
+        TextShaper shaper,
         OrganisationProfile organisation,
         Language language
     )
@@ -64,7 +57,8 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
             var left = Margin;
             if (logo is not null)
             {
-                left += canvas.FitImage(logo, left, Margin, MaxLogoWidth, LogoHeight) + 10;
+                var room = new XRect(left, Margin, MaxLogoWidth, LogoHeight);
+                left += page.FitImage(section, language.L("Logo"), logo, room) + 10;
             }
 
             var style = new TextStyle(13, Bold: true, _palette.Light.Ink);
@@ -79,24 +73,24 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
             const int MaxTitleLines = 3;
             var title = new TextStyle(24, Bold: true, "#ffffff");
             var small = new TextStyle(11, Bold: false, "#ffffff");
-            var titleLines = text.Wrap(ticket.EventName, title, TextWidth, MaxTitleLines).Count;
-            var height = (2 * Padding) + ((small.Size + (titleLines * title.Size)) * LineSpacing);
-            canvas.FillRectangle(Margin, top, ContentWidth, height, _palette.Deep);
-            using (canvas.Clip(Margin, top, ContentWidth, height))
+            var titleLines = shaper.Wrap(ticket.EventName, title, TextWidth, MaxTitleLines);
+            var height = (2 * Padding) + ((small.Size + (titleLines.Count * title.Size)) * TaggedPage.LineSpacing);
+            page.FillRectangle(Margin, top, ContentWidth, height, _palette.Deep);
+            using (page.Clip(Margin, top, ContentWidth, height))
             {
                 for (var ring = _palette.Rings.Length - 1; ring >= 0; ring--)
                 {
-                    canvas.FillCircle(PageWidth - Margin, top, RingUnit * (1 + (0.8 * ring)), _palette.Rings[ring]);
+                    page.FillCircle(PageWidth - Margin, top, RingUnit * (1 + (0.8 * ring)), _palette.Rings[ring]);
                 }
             }
 
             var kind = ticket.IsSample ? IssuedTicket.GetSampleNotice(language) : language.L("Your ticket");
             var titleTop = DrawLines(kind, small, Left, top + Padding, TextWidth, maxLines: 1);
-            DrawLines(ticket.EventName, title, Left, titleTop, TextWidth, MaxTitleLines);
+            page.DrawLines(section, PdfRole.H1, titleLines, title, Left, titleTop);
             return top + height;
         }
 
-        /// <summary>Draws the QR code and the details beside it, and returns the bottom edge.</summary>
+        /// <summary>Draws the details and the QR code beside them, and returns the bottom edge.</summary>
         public double DrawBody(IssuedTicket ticket, double top)
         {
             const double QrLeft = Margin + 12;
@@ -104,10 +98,6 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
             const double Right = PageWidth - Margin;
             const double FactsWidth = Right - Padding - FactsLeft;
             var colours = _palette.Light;
-            canvas.DrawQrCode(ticket.QrText, QrLeft, top + 12, QrSize);
-            var codeStyle = new TextStyle(13, Bold: true, colours.Ink);
-            text.Draw(canvas, ticket.Code, codeStyle, QrLeft + (QrSize / 2), top + QrSize + 26, TextAlignment.Centre);
-
             var labelStyle = new TextStyle(9.5, Bold: false, colours.InkSoft);
             var valueStyle = new TextStyle(14, Bold: true, colours.Ink);
             var whenLabel = language.P("on a ticket", "When");
@@ -118,10 +108,15 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
                 y = DrawLines(value, valueStyle, FactsLeft, y, FactsWidth, maxLines: label == whenLabel ? 6 : 3) + 14;
             }
 
+            page.DrawQrCode(section, language.L("Ticket QR code"), ticket.QrText, QrLeft, top + 12, QrSize);
+            var codeStyle = new TextStyle(13, Bold: true, colours.Ink);
+            var codeLeft = QrLeft + ((QrSize - shaper.Measure(ticket.Code, codeStyle)) / 2);
+            page.DrawText(section.Add(PdfRole.P), ticket.Code, codeStyle, codeLeft, top + QrSize + 26);
+
             var bottom = Math.Max(y, top + QrSize + 46);
-            canvas.DrawLine(Margin, top, Margin, bottom, _palette.Edge, 0.5);
-            canvas.DrawLine(Right, top, Right, bottom, _palette.Edge, 0.5);
-            canvas.FillRectangle(Margin, bottom, ContentWidth, 6, ticket.TypeColour ?? _palette.Deep);
+            page.DrawLine(Margin, top, Margin, bottom, _palette.Edge, 0.5);
+            page.DrawLine(Right, top, Right, bottom, _palette.Edge, 0.5);
+            page.FillRectangle(Margin, bottom, ContentWidth, 6, ticket.TypeColour ?? _palette.Deep);
             return bottom + 6;
         }
 
@@ -147,10 +142,10 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
                     .Select(link => $"{link.Label} · {link.Url.Replace("mailto:", "", StringComparison.Ordinal)}"),
             ];
             var small = new TextStyle(8.5, Bold: false, _palette.Light.InkSoft);
-            var footerTop = PageHeight - Margin - (lines.Length * small.Size * LineSpacing);
+            var footerTop = PageHeight - Margin - (lines.Length * small.Size * TaggedPage.LineSpacing);
             foreach (var paragraph in ticket.Description.Split('\n', StringSplitOptions.RemoveEmptyEntries))
             {
-                var room = (int)((footerTop - y) / (style.Size * LineSpacing)) - 1;
+                var room = (int)((footerTop - y) / (style.Size * TaggedPage.LineSpacing)) - 1;
                 if (room > 0)
                 {
                     y = DrawLines(paragraph, style, Margin, y, ContentWidth, room);
@@ -165,16 +160,13 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
         }
 
         /// <summary>Draws wrapped text, and returns its bottom edge.</summary>
-        private double DrawLines(string content, TextStyle style, double left, double top, double width, int maxLines)
-        {
-            var y = top;
-            foreach (var line in text.Wrap(content, style, width, maxLines))
-            {
-                text.Draw(canvas, line, style, left, y + style.Size);
-                y += style.Size * LineSpacing;
-            }
-
-            return y;
-        }
+        private double DrawLines(
+            string content,
+            TextStyle style,
+            double left,
+            double top,
+            double width,
+            int maxLines
+        ) => page.DrawLines(section, PdfRole.P, shaper.Wrap(content, style, width, maxLines), style, left, top);
     }
 }

@@ -1,11 +1,13 @@
 using Actors.Api.Pdf;
 using PdfSharp.Drawing;
-using PdfSharp.Pdf;
 
 namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>Draws a roll as a table on A4 pages, in reading order. All measures are in points.</summary>
-/// <remarks>Each page repeats the heading, because the pages are shared out among doors or wardens.</remarks>
+/// <remarks>
+/// Each page repeats the heading, because the pages are shared out among doors or wardens. A screen reader gets the
+/// heading once, and one table without the empty rows.
+/// </remarks>
 internal sealed class RollPdf : IDisposable
 {
     private const double ShortEdge = 595.28;
@@ -29,8 +31,7 @@ internal sealed class RollPdf : IDisposable
     private static readonly TextStyle s_header = new(9, Bold: true);
     private static readonly TextStyle s_footer = new(8);
 
-    private readonly PdfDocument _document = new();
-    private readonly PdfTextWriter _text;
+    private readonly TaggedPdf _document;
     private readonly TextFitter _fitter;
     private readonly PrintedRoll _roll;
     private readonly List<RollColumn> _columns;
@@ -41,12 +42,10 @@ internal sealed class RollPdf : IDisposable
     {
         _roll = roll;
         _columns = roll.ListColumns();
-        _notes = [roll.Subtitle, roll.TypeSummary];
+        _notes = Array.FindAll([roll.Subtitle, roll.TypeSummary], note => note.Length > 0);
         _pageSize = _columns.Count > MaxPortraitColumns ? new(LongEdge, ShortEdge) : new(ShortEdge, LongEdge);
-        _text = new PdfTextWriter(fonts, _document, roll.Language.Code);
-        _fitter = new TextFitter(_text.Shaper);
-        _document.Info.Title = roll.Title;
-        _document.Language = roll.Language.Code;
+        _document = new TaggedPdf(fonts, roll.Language, roll.Title);
+        _fitter = new TextFitter(_document.Shaper);
     }
 
     private double TableWidth => _pageSize.Width - (2 * Margin);
@@ -55,59 +54,61 @@ internal sealed class RollPdf : IDisposable
 
     private int LinesPerPage => (int)((FooterTop - TableTop) / RowHeight) - 1;
 
-    public void Dispose()
-    {
-        _text.Dispose();
-        _document.Dispose();
-    }
+    public void Dispose() => _document.Dispose();
 
     public byte[] Write(CancellationToken cancellationToken)
     {
         var pages = _roll.Lines.Chunk(LinesPerPage).DefaultIfEmpty([]).ToList();
+        PdfTag? table = null;
         foreach (var (index, lines) in pages.Index())
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var page = _document.AddPage();
-            page.Width = XUnit.FromPoint(_pageSize.Width);
-            page.Height = XUnit.FromPoint(_pageSize.Height);
-            using var canvas = new PdfCanvas(page);
-            DrawHeading(canvas);
-            DrawTable(canvas, lines);
-            DrawFooter(canvas, _roll.Language.L("Page {number} of {total}", index + 1, pages.Count));
+            var page = _document.AddPage(_pageSize.Width, _pageSize.Height);
+            var isFirst = index == 0;
+            DrawHeading(page, isFirst ? _document.Root : null);
+            table ??= _document.Root.Add(PdfRole.Table);
+            DrawTable(page, table, lines, isFirst);
+            DrawFooter(page, index + 1, pages.Count);
         }
 
-        _text.Finish();
-        using var file = new MemoryStream();
-        _document.Save(file);
-        return file.ToArray();
+        return _document.Save();
     }
 
-    private void DrawHeading(PdfCanvas canvas)
+    private void DrawHeading(TaggedPage page, PdfTag? parent)
     {
-        DrawText(canvas, _roll.Title, s_title, new XRect(Margin, Margin, TableWidth, TitleHeight));
+        DrawText(
+            page,
+            parent?.Add(PdfRole.H1),
+            _roll.Title,
+            s_title,
+            new XRect(Margin, Margin, TableWidth, TitleHeight)
+        );
         foreach (var (index, note) in _notes.Index())
         {
             var top = Margin + TitleHeight + (index * NoteHeight);
-            DrawText(canvas, note, s_body, new XRect(Margin, top, TableWidth, NoteHeight));
+            DrawText(page, parent?.Add(PdfRole.P), note, s_body, new XRect(Margin, top, TableWidth, NoteHeight));
         }
     }
 
     /// <summary>Fills the last page with empty rows, for people who are not on the list.</summary>
-    private void DrawTable(PdfCanvas canvas, PrintedRollLine[] lines)
+    private void DrawTable(TaggedPage page, PdfTag table, PrintedRollLine[] lines, bool isFirstPage)
     {
-        canvas.FillRectangle(Margin, TableTop, TableWidth, RowHeight, HeaderColour);
-        DrawRow(canvas, TableTop, s_header, column => column.Header);
+        page.FillRectangle(Margin, TableTop, TableWidth, RowHeight, HeaderColour);
+        DrawRow(page, isFirstPage ? table : null, PdfRole.TH, TableTop, column => column.Header);
         for (var index = 0; index < LinesPerPage; index++)
         {
             var line = lines.ElementAtOrDefault(index);
-            DrawRow(canvas, TableTop + ((index + 1) * RowHeight), s_body, column =>
+            var top = TableTop + ((index + 1) * RowHeight);
+            DrawRow(page, line is null ? null : table, PdfRole.TD, top, column =>
                 line is null ? "" : column.GetText(line)
             );
         }
     }
 
-    private void DrawRow(PdfCanvas canvas, double top, TextStyle style, Func<RollColumn, string> getText)
+    private void DrawRow(TaggedPage page, PdfTag? table, PdfRole cellRole, double top, Func<RollColumn, string> getText)
     {
+        var row = table?.Add(PdfRole.TR);
+        var style = cellRole is PdfRole.TH ? s_header : s_body;
         var bottom = top + RowHeight;
         var unit = TableWidth / _columns.Sum(column => column.Weight);
         var left = Margin;
@@ -115,34 +116,44 @@ internal sealed class RollPdf : IDisposable
         {
             if (left > Margin)
             {
-                canvas.DrawLine(left, top, left, bottom, RuleColour, RuleWidth);
+                page.DrawLine(left, top, left, bottom, RuleColour, RuleWidth);
             }
 
             var width = column.Weight * unit;
             var cell = new XRect(left + CellPadding, top, width - (2 * CellPadding), RowHeight);
-            DrawText(canvas, ColumnText.Truncate(getText(column)), style, cell);
+            DrawText(page, row?.Add(cellRole), ColumnText.Truncate(getText(column)), style, cell);
             left += width;
         }
 
-        canvas.DrawLine(Margin, bottom, left, bottom, RuleColour, RuleWidth);
+        page.DrawLine(Margin, bottom, left, bottom, RuleColour, RuleWidth);
     }
 
-    private void DrawFooter(PdfCanvas canvas, string pageNumber)
+    private void DrawFooter(TaggedPage page, int number, int total)
     {
+        var pageNumber = _roll.Language.L("Page {number} of {total}", number, total);
         var note = new XRect(Margin, FooterTop, TableWidth - PageNumberWidth - CellPadding, NoteHeight);
-        DrawText(canvas, _roll.Footer, s_footer, note);
-        var left = Margin + TableWidth - _text.Shaper.Measure(pageNumber, s_footer);
-        DrawText(canvas, pageNumber, s_footer, new XRect(left, FooterTop, PageNumberWidth, NoteHeight));
+        DrawText(page, number == total ? _document.Root.Add(PdfRole.P) : null, _roll.Footer, s_footer, note);
+        var left = Margin + TableWidth - _document.Shaper.Measure(pageNumber, s_footer);
+        DrawText(page, tag: null, pageNumber, s_footer, new XRect(left, FooterTop, PageNumberWidth, NoteHeight));
     }
 
     /// <summary>Fits a text into a box, and centres it vertically.</summary>
-    private void DrawText(PdfCanvas canvas, string text, TextStyle style, XRect box)
+    /// <param name="tag">Null for a page number, or for a text that is tagged on another page.</param>
+    private void DrawText(TaggedPage page, PdfTag? tag, string text, TextStyle style, XRect box)
     {
         var (lines, _) = _fitter.Fit([(text, style)], box.Width, box.Height);
         var top = box.Y + ((box.Height - lines.Sum(line => line.Style.Size * TextFitter.LineHeight)) / 2);
         foreach (var line in lines)
         {
-            _text.Draw(canvas, line.Text, line.Style, box.X, top + line.Style.Size);
+            if (tag is null)
+            {
+                page.DrawRunningText(line.Text, line.Style, box.X, top + line.Style.Size);
+            }
+            else
+            {
+                page.DrawText(tag, line.Text, line.Style, box.X, top + line.Style.Size);
+            }
+
             top += line.Style.Size * TextFitter.LineHeight;
         }
     }
