@@ -10,7 +10,7 @@ internal sealed class NotificationStore : IDisposable
         FROM notification n JOIN push_message m ON m.id = n.message WHERE n.user_id = @user
         """;
     private const string SelectMarkSql = "SELECT mark FROM notification WHERE user_id = @user AND id = @id";
-    private const string IsNotExpiredSql = "(valid_to IS NULL OR valid_to > @now)";
+    private const string IsNotExpiredSql = "(n.valid_to IS NULL OR n.valid_to > @now)";
 
     /// <summary>Expires a replaced notification and its unsent deliveries. Staff still see it in the history.</summary>
     private static readonly string s_withdrawReplacedSql = $"""
@@ -115,7 +115,7 @@ internal sealed class NotificationStore : IDisposable
         _tables.FindAsync<int>(
             $"""
             SELECT count(*) FROM (
-              SELECT 1 FROM notification WHERE user_id = @user AND mark = 0 AND {IsNotExpiredSql} LIMIT @limit) AS new
+              SELECT 1 FROM notification n WHERE user_id = @user AND mark = 0 AND {IsNotExpiredSql} LIMIT @limit) AS new
             """,
             new
             {
