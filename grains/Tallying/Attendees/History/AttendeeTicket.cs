@@ -19,6 +19,8 @@ public sealed record AttendeeTicket : CertificateRow
     /// <summary>The <see cref="OutboxState"/> of the email, or null.</summary>
     public required int? MailStatus { get; init; }
 
+    public required string? MailLanguage { get; init; }
+
     public required string? MailError { get; init; }
 
     internal ImmutableArray<TextPair> ListOldValues() => TicketBeforeImport.ParseFields(BeforeImport);

@@ -151,6 +151,7 @@ internal static class AttendeeExport
         [
             new("certificate", Translatable("Ticket"), ticket.Certificate.ToString()),
             new("email", Translatable("Email"), ticket.MailAddress),
+            new("language", Translatable("Language"), ticket.MailLanguage),
             new("sent", Translatable("Email sent"), ticket.MailStatus == (int)MailState.Sent),
             new("error", Translatable("Delivery error"), ticket.MailError),
         ];

@@ -36,6 +36,18 @@ internal static class OutboxSql
           ORDER BY coalesce(sent.ticket_change, 0) DESC LIMIT 1))
         """;
 
+    /// <summary>
+    /// The language in which the attendee asked for this email or, failing that, for the newest ticket at the same
+    /// address. It thus follows a replacement, but not a transfer to another address.
+    /// </summary>
+    public const string OwnLanguage = """
+        coalesce(nullif(m.language, ''), (
+          SELECT asked.language FROM tally_outbox asked
+          WHERE asked.campaign = c.campaign AND asked.recipient = m.recipient
+            AND asked.message IS NULL AND asked.language <> ''
+          ORDER BY asked.id DESC LIMIT 1))
+        """;
+
     /// <summary>Records that ticket emails have changed, for their cached counts. Append the campaigns.</summary>
     public const string IncrementRevision =
         "UPDATE tally_letter SET revision = revision + 1, revised_at = @now WHERE campaign";

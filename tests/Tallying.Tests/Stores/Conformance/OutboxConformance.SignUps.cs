@@ -23,6 +23,29 @@ public abstract partial class OutboxConformance<THarness>
     }
 
     [Fact]
+    public async Task Language_OfAnAttendee_FollowsOnlyTheirAddressToLaterTicketsAndMessages()
+    {
+        await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
+        var lost = await SaveCertificateAsync("Zoé", "zoe@example.org");
+        await Store.RequestForNewTicketsAsync("expo", [lost], "de", Cancellation);
+        await QueueAllAsync();
+        await SaveCertificateAsync("Zoé", "zoe@example.org", lost, revoked: true);
+        await SaveCertificateAsync("Zoé", "Zoe@example.org");
+        await SaveCertificateAsync("Anne", "anne@example.org");
+
+        await RequestMailsAsync();
+        await AddMessageAsync();
+
+        var mails = await Outbox.ListRequestedAsync(100, Cancellation);
+        Assert.Equal(
+            ["Anne Message ", "Anne Ticket ", "Zoé Message de", "Zoé Ticket de"],
+            mails
+                .Select(mail => $"{mail.Tickets[0].Holder.Name} {mail.Kind} {mail.Language}")
+                .Order(StringComparer.Ordinal)
+        );
+    }
+
+    [Fact]
     public async Task ListByRecipient_ReturnsOnlyValidTicketsThatGoToTheAddress()
     {
         await SaveCertificateAsync("Own", "Zoe+x@example.org");
