@@ -32,5 +32,21 @@ export default defineConfig(
     plugins: { local: { rules: { 'no-import-cycles': noImportCycles } } },
     rules: { 'local/no-import-cycles': 'error' },
   },
+  {
+    files: ['src/**'],
+    ignores: ['src/i18n/**', 'src/shared/admission/days.ts'],
+    rules: {
+      'no-restricted-syntax': [
+        'error',
+        {
+          selector:
+            '[callee.property.name=/^toLocale(Date|Time)?String$/], ' +
+            '[callee.property.name=DateTimeFormat][arguments.length>0], ' +
+            'ImportSpecifier[imported.name=getDateFormatIn]',
+          message: 'Use getDateFormat from src/i18n, which applies the language and the region.',
+        },
+      ],
+    },
+  },
   { files: ['**/*.mjs'], ...tseslint.configs.disableTypeChecked },
 );

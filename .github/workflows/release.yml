@@ -27,6 +27,7 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
+      - run: npm --prefix web ci && npm --prefix web run translations:complete
       - run: deploy/release.sh
       - run: tests/smoke-test.sh artifacts/release/actors-*-linux-x64.tar.gz
       - uses: actions/upload-artifact@v4

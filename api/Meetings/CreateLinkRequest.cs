@@ -64,7 +64,7 @@ public sealed record CreateLinkRequest(
                 .ToValidationResult(nameof(Email));
         }
 
-        if (Locale is not null && Languages.Find(Locale, InvitationTexts.LanguageArea)?.Code != Locale)
+        if (Locale is not null && Languages.Find(Locale)?.Code != Locale)
         {
             yield return Translatable("locale must be the code of an available language, such as en.")
                 .ToValidationResult(nameof(Locale));

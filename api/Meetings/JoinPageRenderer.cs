@@ -14,7 +14,7 @@ internal sealed class JoinPageRenderer
     public JoinPageRenderer(HttpContext http)
     {
         _http = http;
-        _language = http.GetLanguage(InvitationTexts.LanguageArea);
+        _language = http.GetPublicLanguage();
     }
 
     /// <summary>Returns a renderer if the request accepts HTML, otherwise null.</summary>

@@ -26,7 +26,7 @@ internal sealed class MeetingLinkService(
         {
             ProblemException.ThrowIfInvalid(link);
             var defaultLanguage = organisations.Current.DefaultLanguage;
-            var content = link.ToDefinition(Languages.Choose([defaultLanguage.Code], InvitationTexts.LanguageArea));
+            var content = link.ToDefinition(defaultLanguage);
             var reachesPerson = content.Email is not null || content.User is not null;
             if (reachesPerson && SampleIds.IsSample((await meeting.GetAsync())?.Content.Slug))
             {

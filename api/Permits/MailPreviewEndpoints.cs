@@ -66,7 +66,7 @@ internal static class MailPreviewEndpoints
                 Problem.NotFound,
                 Translatable("There is no mail template '{template}'. Use one of: {names}.", template, TemplateNames)
             );
-        var language = http.GetDocumentLanguage(requestedLanguage, "permit");
+        var language = http.GetDocumentLanguage(requestedLanguage, area: null);
         var mapping = await source.ReadMappingAsync(http.RequestAborted);
         var values = kind.CreateExampleValues(language);
         var content = templates.Render(kind.Name, values, language, mapping.IsForWorkPermits());

@@ -12,7 +12,7 @@ internal static class PermitLanguage
     /// the default language. The browser's preferences are ignored, because macros refer to worksheets by name and a
     /// preview must show the email that is sent.
     /// </summary>
-    public static Language GetDocumentLanguage(this HttpContext http, string? requested, string area) =>
+    public static Language GetDocumentLanguage(this HttpContext http, string? requested, string? area) =>
         Languages.Find(requested, area)
         ?? http.RequestServices.GetRequiredService<OrganisationProvider>().Current.DefaultLanguage;
 

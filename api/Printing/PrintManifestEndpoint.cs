@@ -16,7 +16,7 @@ internal static class PrintManifestEndpoint
         string language
     )
     {
-        var code = Languages.Choose([language], "print").Code;
+        var code = Languages.Choose([language]).Code;
         var template = environment.WebRootFileProvider.GetFileInfo($"manifests/print.{code}.json");
         if (template is not { Exists: true, PhysicalPath: { } path })
         {

@@ -17,6 +17,9 @@ public sealed partial class Language
 
     private readonly PoFile _catalog;
     private readonly IPluralRule _pluralRule;
+    private readonly string _shortDayPattern;
+    private readonly string _dayWithYearPattern;
+    private readonly string[] _consoleAreas;
 
     /// <param name="code">The BCP 47 tag, such as <c>de</c> or <c>pt-BR</c>.</param>
     /// <param name="catalog">The content of a PO file.</param>
@@ -28,8 +31,10 @@ public sealed partial class Language
         _pluralRule = pluralRules.CreateRule(CultureInfo.InvariantCulture);
 
         Code = code;
-        Areas = [.. _catalog.FindHeader("X-Areas")?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? []];
+        _consoleAreas = _catalog.FindHeader("X-Console-Areas")?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? [];
         Culture = LanguageCulture.Create(this);
+        _shortDayPattern = LanguageCulture.GetPattern(this, TranslatableIn(".NET format of a day", "d MMM"));
+        _dayWithYearPattern = LanguageCulture.GetPattern(this, TranslatableIn(".NET format of a day", "d MMMM yyyy"));
     }
 
     /// <summary>The language of the source texts.</summary>
@@ -44,22 +49,16 @@ public sealed partial class Language
     /// <summary>The name of the language in that language, such as "Deutsch".</summary>
     public string Name => P("name of this language", "English");
 
-    /// <summary>
-    /// The parts of the product that are translated into this language, such as <c>console/print</c>. They come from
-    /// the catalog's <c>X-Areas</c> header. Empty means the whole product.
-    /// </summary>
-    public ImmutableArray<string> Areas { get; }
-
     /// <summary>The number and date formats of this language, for use in <c>ToString</c>.</summary>
     public CultureInfo Culture { get; }
 
     /// <summary>
-    /// Returns whether this language is available in a part of the product, such as <c>console/print</c>. With
-    /// <c>console/*</c>, any part of the console is enough.
+    /// Returns whether the <c>X-Console-Areas</c> header covers a part of the console, such as <c>console/print</c>.
+    /// With <c>console/*</c>, any part is enough. Every language covers the public texts.
     /// </summary>
     public bool IsOfferedIn(string area) =>
-        Areas.IsEmpty
-        || Areas.Any(listed =>
+        this == English
+        || _consoleAreas.Any(listed =>
             area == listed
             || area.StartsWith(listed + "/", StringComparison.Ordinal)
             || (
@@ -101,7 +100,13 @@ public sealed partial class Language
     public string FormatLongDate(DateOnly date) => WithOrdinalDay(date.ToString("D", Culture));
 
     /// <summary>Formats a day with the abbreviation of its month, such as "3 Mar".</summary>
-    public string FormatShortDay(DateOnly date) => WithOrdinalDay(date.ToString("d MMM", Culture));
+    public string FormatShortDay(DateOnly date) => WithOrdinalDay(date.ToString(_shortDayPattern, Culture));
+
+    /// <summary>Formats a day with the name of its month, such as "3 March".</summary>
+    public string FormatDay(DateOnly date) => WithOrdinalDay(date.ToString("M", Culture));
+
+    /// <summary>Formats a day with the name of its month and its year, such as "3 March 2027".</summary>
+    public string FormatDayWithYear(DateOnly date) => WithOrdinalDay(date.ToString(_dayWithYearPattern, Culture));
 
     /// <summary>Formats the day of the month. Some languages use an ordinal number, such as "16." in German.</summary>
     public string FormatDayOfMonth(DateOnly date) => WithOrdinalDay(P("day of the month", "{day}", date.Day));

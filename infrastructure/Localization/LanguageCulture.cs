@@ -15,6 +15,8 @@ internal static class LanguageCulture
         var dates = culture.DateTimeFormat;
         dates.ShortDatePattern = GetPattern(language, TranslatableIn(".NET format of a short date", "d MMM yyyy"));
         dates.LongDatePattern = GetPattern(language, TranslatableIn(".NET format of a long date", "dddd d MMMM yyyy"));
+        dates.MonthDayPattern = GetPattern(language, TranslatableIn(".NET format of a day", "d MMMM"));
+        dates.YearMonthPattern = GetPattern(language, TranslatableIn(".NET format of a month", "MMMM yyyy"));
         dates.ShortTimePattern = GetPattern(language, TranslatableIn(".NET format of a time", "HH:mm"));
 
         var days = language.P("day names", "Sunday,Monday,Tuesday,Wednesday,Thursday,Friday,Saturday").Split(',');
@@ -31,8 +33,19 @@ internal static class LanguageCulture
         );
         if (months is not null)
         {
-            dates.MonthNames = months;
             dates.MonthGenitiveNames = months;
+        }
+
+        // Some languages, such as Russian, decline a month's name after a day.
+        var monthsWithoutDay = SplitMonths(
+            language.P(
+                "month names without a day",
+                "January,February,March,April,May,June,July,August,September,October,November,December"
+            )
+        );
+        if (monthsWithoutDay is not null)
+        {
+            dates.MonthNames = monthsWithoutDay;
         }
 
         var shortMonths = SplitMonths(language.P("month names", "Jan,Feb,Mar,Apr,May,Jun,Jul,Aug,Sep,Oct,Nov,Dec"));
@@ -46,7 +59,7 @@ internal static class LanguageCulture
     }
 
     /// <summary>Translates a date or time pattern. Returns the English pattern if the translation is invalid.</summary>
-    private static string GetPattern(Language language, LocalizableText pattern)
+    public static string GetPattern(Language language, LocalizableText pattern)
     {
         var translated = language.Translate(pattern);
         try

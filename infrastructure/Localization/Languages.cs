@@ -9,24 +9,31 @@ public static class Languages
 
     /// <summary>Returns the language for a BCP 47 tag such as <c>fr-CA</c>, or null if there is none.</summary>
     /// <param name="area">
-    /// The part of the product that must be translated, such as <c>scanner</c>, or null for any.
+    /// The part of the console that must be translated, such as <c>console/print</c>, or null for none.
     /// </param>
-    public static Language? Find(string? tag, string? area = null)
+    public static Language? Find(string? tag, string? area = null) =>
+        FindAmong([.. All.Where(language => area is null || language.IsOfferedIn(area))], tag);
+
+    /// <summary>Returns the language for what a person typed, such as "de" or "Deutsch", or null.</summary>
+    public static Language? FindByTagOrName(string text) =>
+        Find(text.Trim()) ?? All.FirstOrDefault(language => AreEqual(language.Name, text.Trim()));
+
+    /// <summary>Returns the one of some languages that matches a BCP 47 tag, or null.</summary>
+    internal static Language? FindAmong(ImmutableArray<Language> offered, string? tag)
     {
         if (tag is null)
         {
             return null;
         }
 
-        var offered = All.Where(language => area is null || language.IsOfferedIn(area)).ToList();
-        return offered.Find(language => AreEqual(language.Code, tag))
-            ?? offered.Find(language => AreEqual(GetPrimaryTag(language.Code), GetPrimaryTag(tag)));
+        return offered.FirstOrDefault(language => AreEqual(language.Code, tag))
+            ?? offered.FirstOrDefault(language => AreEqual(GetPrimaryTag(language.Code), GetPrimaryTag(tag)));
     }
 
     /// <summary>Returns the first of a user's preferred languages that is available, or else English.</summary>
     /// <param name="preferred">BCP 47 tags, the most preferred first.</param>
     /// <param name="area">
-    /// The part of the product that must be translated, such as <c>scanner</c>, or null for any.
+    /// The part of the console that must be translated, such as <c>console/print</c>, or null for none.
     /// </param>
     public static Language Choose(IEnumerable<string?> preferred, string? area = null) =>
         preferred.Select(tag => Find(tag, area)).FirstOrDefault(language => language is not null) ?? Language.English;

@@ -13,6 +13,10 @@ namespace Actors.Organisations;
 /// The origins that may show public forms in a frame, separated by spaces. Saving null keeps them, and saving an empty
 /// string removes them.
 /// </param>
+/// <param name="OfferedLanguages">
+/// The codes of the languages that the public can use besides the default one, separated by spaces. Without any, all
+/// are offered. Saving null keeps them, and saving an empty string removes them.
+/// </param>
 public sealed record OrganisationDetails(
     string? Name = null,
     string? Colour = null,
@@ -26,7 +30,8 @@ public sealed record OrganisationDetails(
     string? MemberNumberLabel = null,
     string? Language = null,
     string? TimeZone = null,
-    string? EmbeddingSites = null
+    string? EmbeddingSites = null,
+    string? OfferedLanguages = null
 )
 {
     public const int MaxNameLength = 80;
@@ -50,7 +55,8 @@ public sealed record OrganisationDetails(
             Trim(MemberNumberLabel),
             Trim(Language),
             Trim(TimeZone),
-            Trim(EmbeddingSites)
+            Trim(EmbeddingSites),
+            Trim(OfferedLanguages)
         );
 
     /// <summary>Returns a copy that takes each field that is not set from <paramref name="fallback"/>.</summary>
@@ -68,7 +74,8 @@ public sealed record OrganisationDetails(
             MemberNumberLabel ?? fallback.MemberNumberLabel,
             Language ?? fallback.Language,
             TimeZone ?? fallback.TimeZone,
-            EmbeddingSites ?? fallback.EmbeddingSites
+            EmbeddingSites ?? fallback.EmbeddingSites,
+            OfferedLanguages ?? fallback.OfferedLanguages
         );
 
     /// <summary>Returns the property name and an error message for each invalid field.</summary>
@@ -82,6 +89,14 @@ public sealed record OrganisationDetails(
                 .Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)
                 .Select(site => site.TrimEnd('/')),
         ];
+
+    internal bool Offers(Language language) => OfferedLanguages is null || ParseOfferedLanguages().Contains(language);
+
+    /// <summary>Returns null for each unknown code.</summary>
+    private IEnumerable<Language?> ParseOfferedLanguages() =>
+        (OfferedLanguages ?? "")
+            .Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)
+            .Select(code => Languages.Find(code));
 
     private IEnumerable<(string Field, LocalizableText Error)> FindProfileErrors()
     {
@@ -145,10 +160,15 @@ public sealed record OrganisationDetails(
 
     private IEnumerable<(string Field, LocalizableText Error)> FindLocaleErrors()
     {
+        var codes = string.Join(", ", Languages.All);
         if (Language is not null && Languages.Find(Language) is null)
         {
-            var codes = string.Join(", ", Languages.All.Select(available => available.Code));
             yield return (nameof(Language), Translatable("Choose one of these languages: {codes}.", codes));
+        }
+
+        if (!IsLine(OfferedLanguages, MaxUrlLength) || ParseOfferedLanguages().Contains(null))
+        {
+            yield return (nameof(OfferedLanguages), Translatable("Choose among these languages: {codes}.", codes));
         }
 
         if (TimeZone is not null && !TimeZones.IsIanaId(TimeZone))

@@ -49,6 +49,10 @@ public sealed class OrganisationOptions : ISettings
     [NotSecret]
     public string? EmbeddingSites { get; set; }
 
+    /// <summary>The languages that the public can use, such as <c>en fr de</c>. Default: all.</summary>
+    [NotSecret]
+    public string? OfferedLanguages { get; set; }
+
     /// <summary>The modules that stay switched off, such as <c>permits</c>. Default: none.</summary>
     [NotSecret]
     public IReadOnlyList<string> DisabledModules { get; set; } = [];
@@ -83,6 +87,7 @@ public sealed class OrganisationOptions : ISettings
             Phone,
             Address,
             MemberNumberLabel,
-            EmbeddingSites: EmbeddingSites
+            EmbeddingSites: EmbeddingSites,
+            OfferedLanguages: OfferedLanguages
         ).Normalize();
 }

@@ -44,6 +44,12 @@ public sealed record OrganisationProfile
     /// <summary>The language of emails, documents and pages for which no language was requested.</summary>
     public Language DefaultLanguage { get; init; } = InitialLanguage;
 
+    /// <summary>The languages of public pages, emails and documents. They include the default language.</summary>
+    public ImmutableArray<Language> OfferedLanguages { get; init; } = Languages.All;
+
+    /// <summary>The language for a visitor who asks for none of the offered ones: English, if it is offered.</summary>
+    public Language FallbackLanguage => ChooseLanguage(Language.English.Code);
+
     /// <summary>The websites that may show public forms in a frame.</summary>
     public ImmutableArray<string> EmbeddingOrigins { get; init; } = [];
 
@@ -60,6 +66,13 @@ public sealed record OrganisationProfile
     /// <summary>The word for the member number, for texts that are translated later.</summary>
     public LocalizableText MemberNumberText =>
         MemberNumberLabel is null ? Translatable("Member number") : Translatable("{label}", MemberNumberLabel);
+
+    /// <summary>Returns the first offered language among some BCP 47 tags, or null.</summary>
+    public Language? FindLanguage(params IEnumerable<string?> preferred) =>
+        preferred.Select(tag => Languages.FindAmong(OfferedLanguages, tag)).OfType<Language>().FirstOrDefault();
+
+    /// <summary>Returns the first offered language among some BCP 47 tags, or else the default language.</summary>
+    public Language ChooseLanguage(params IEnumerable<string?> preferred) => FindLanguage(preferred) ?? DefaultLanguage;
 
     public bool IsEnabled(ProductModule productModule) => !DisabledModules.Contains(productModule);
 

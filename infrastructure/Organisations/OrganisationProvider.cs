@@ -78,6 +78,7 @@ public sealed class OrganisationProvider
     private Snapshot CreateSnapshot(StoredOrganisation stored)
     {
         var details = Configured.WithFallback(stored.Details);
+        var defaultLanguage = Languages.Find(details.Language) ?? OrganisationProfile.InitialLanguage;
         var profile = new OrganisationProfile
         {
             Name = details.Name ?? OrganisationProfile.DefaultName,
@@ -92,7 +93,11 @@ public sealed class OrganisationProvider
             Phone = details.Phone,
             Address = details.Address,
             MemberNumberLabel = details.MemberNumberLabel,
-            DefaultLanguage = Languages.Find(details.Language) ?? OrganisationProfile.InitialLanguage,
+            DefaultLanguage = defaultLanguage,
+            OfferedLanguages =
+            [
+                .. Languages.All.Where(language => language == defaultLanguage || details.Offers(language)),
+            ],
             EmbeddingOrigins = details.ListEmbeddingOrigins(),
             DisabledModules = [.. stored.DisabledModules.Union(ConfiguredDisabledModules)],
         };

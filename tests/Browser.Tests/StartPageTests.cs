@@ -29,11 +29,13 @@ public sealed class StartPageTests
         await Expect(page.Locator("h1")).ToHaveTextAsync("Page not found");
         await page.AssertAccessibleAndResponsiveAsync("not-found");
         await page.GetByText("Go to the home page").ClickAsync();
-        await Expect(page.Locator("#language option")).ToHaveTextAsync(["English", "Deutsch", "Français"]);
+        string[] languages = ["English", "العربية", "Deutsch", "Español", "Français", "Русский"];
+        await Expect(page.Locator("#language option")).ToHaveTextAsync(languages);
         await Assert.ThrowsAsync<PlaywrightException>(() => page.EvaluateAsync("localStorage.length"));
         await page.AssertAccessibleAndResponsiveAsync("start");
         await page.Locator("a[href='/print']").ClickAsync();
-        await Expect(page.Locator("#language option")).ToHaveTextAsync(["English", "Deutsch", "Français", "Русский"]);
+        await page.WaitForURLAsync("**/print");
+        await Expect(page.Locator("#language option")).ToHaveTextAsync(languages);
         await page.Locator("#language select").SelectOptionAsync("fr");
         await Expect(page.Locator("html")).ToHaveAttributeAsync("lang", "fr");
 
@@ -47,7 +49,7 @@ public sealed class StartPageTests
     [Theory]
     [InlineData("fr-FR", "fr", "Lien du lecteur", "fr")]
     [InlineData("de-DE", "de", "Scanner-Link", "en")]
-    [InlineData("es-ES", "en", "Scanner link", "en")]
+    [InlineData("ja-JP", "en", "Scanner link", "en")]
     public async Task EveryPage_UsesTheBrowserLanguageOrEnglish_AndLoadsOnlyItsOwnTranslations(
         string locale,
         string language,

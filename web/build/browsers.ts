@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
-import { isOfferedIn, readCatalogs } from './translations/catalog.mjs';
+import { readCatalogs } from './translations/catalog.mjs';
 
 /** The oldest supported browsers. The rule for `.old-browser` in src/ui/base.css must detect the same ones. */
 const oldest = { safari: '16.4', chrome: '109', firefox: '121' };
@@ -24,7 +24,7 @@ export const oldBrowserMessage = (): Plugin => ({
   transformIndexHtml(html, { path }) {
     if (!scannerPages.includes(path)) return html;
     const english = { language: 'en', translations: new Map<string, string[]>() };
-    const catalogs = readCatalogs(repositoryRoot).filter((catalog) => isOfferedIn(catalog, 'scanner'));
+    const catalogs = readCatalogs(repositoryRoot);
     const paragraphs = [english, ...catalogs].map(
       ({ language, translations }) => `<p lang="${language}">${escapeHtml(getMessage(translations))}</p>`,
     );

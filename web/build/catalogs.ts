@@ -1,8 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import type { Plugin } from 'vite';
+import { hashKey } from '../src/i18n/catalog.ts';
 import { listIncludes } from './layout.ts';
-import { areas, isOfferedIn, readCatalogs, type Catalog } from './translations/catalog.mjs';
+import { readCatalogs, type Catalog } from './translations/catalog.mjs';
 import { extract, getKey } from './translations/extract.mjs';
 
 const importPrefix = 'virtual:catalogs/';
@@ -12,7 +13,7 @@ const languageNameKey = getKey({ context: 'name of this language', english: 'Eng
 const relativeImport = /^(?:import|export)(?! type\b)[^;']*'(\.[^']+)'|\bimport\('(\.[^']+)'\)/gm;
 
 /**
- * Provides the module `virtual:catalogs/<area>`, which lists the languages that are offered in the area. Each
+ * Provides the module `virtual:catalogs/<name>`, which lists the languages. The name is that of their files. Each
  * language loads a separate file, with only the texts of the importing module, its imports and its HTML page.
  */
 export function pageCatalogs(): Plugin {
@@ -28,18 +29,21 @@ export function pageCatalogs(): Plugin {
     resolveId(id, importer) {
       if (modules.has(`\0${id}`)) return `\0${id}`;
       if (!id.startsWith(importPrefix) || importer === undefined) return null;
-      const area = id.slice(importPrefix.length);
-      if (!areas.includes(area)) this.error(`"${area}" is not listed in build/translations/catalog.mjs.`);
+      const fileName = id.slice(importPrefix.length);
 
       const entry = relative(webRoot, importer).replaceAll(sep, '/');
       const keys = findKeys(webRoot, entry);
+      if (new Set([...keys].map(hashKey)).size < keys.size)
+        this.error(`Two texts of ${entry} have the same hash. Reword the new one, or give it a context.`);
       const languages = [`{ code: 'en', name: 'English' }`];
-      for (const catalog of catalogs.filter((candidate) => isOfferedIn(candidate, area))) {
+      for (const catalog of catalogs) {
         const code = catalog.language;
         const name = catalog.translations.get(languageNameKey)?.[0] ?? code;
-        const catalogId = `catalog/${entry}/${area}.${code}.js`;
+        const catalogId = `catalog/${entry}/${fileName}.${code}.js`;
         modules.set(`\0${catalogId}`, generateCatalogModule(catalog, keys));
-        languages.push(`{ ...${JSON.stringify({ code, name })}, load: () => import('${catalogId}') }`);
+        languages.push(
+          `{ code: '${code}', name: ${JSON.stringify(name)}, load: () => import('${catalogId}') }`,
+        );
       }
       const listId = `\0catalog/${entry}/languages.js`;
       modules.set(listId, `export default [${languages.join(', ')}];`);
@@ -50,7 +54,9 @@ export function pageCatalogs(): Plugin {
 }
 
 function generateCatalogModule(catalog: Catalog, keys: ReadonlySet<string>): string {
-  const translations = Object.fromEntries([...catalog.translations].filter(([key]) => keys.has(key)));
+  const translations = Object.fromEntries(
+    [...catalog.translations].filter(([key]) => keys.has(key)).map(([key, forms]) => [hashKey(key), forms]),
+  );
   return `
     export const translations = ${JSON.stringify(translations)};
     export const selectPluralForm = (n) => Number(${catalog.plurals?.expression ?? 'n !== 1'});`;

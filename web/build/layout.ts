@@ -44,6 +44,7 @@ export function layout(): Plugin {
         html
           .replace('<head>', `$&${html.includes('"viewport"') ? head.replace(/.*"viewport".*\n/, '') : head}`)
           .replace('<html', '$& data-untranslated data-organisation="{{name}}"')
+          .replace('<html', '$& data-languages="{{languages}}" data-fallback-language="{{fallbackLanguage}}"')
           .replace(include, (_, name: string) => readFileSync(join(webRoot, getIncludePath(name)), 'utf8'))
           .replace(iconPlaceholder, (_, name: string) => renderIcon(name))
           // Indentation is a noticeable part of the small pages, even after compression.

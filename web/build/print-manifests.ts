@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
 import { getAcceptedTypes, allFormats } from '../src/print/formats.ts';
-import { isOfferedIn, readCatalogs } from './translations/catalog.mjs';
+import { readCatalogs } from './translations/catalog.mjs';
 import { getKey } from './translations/extract.mjs';
 
 const repositoryRoot = fileURLToPath(new URL('../..', import.meta.url));
@@ -16,7 +16,7 @@ export function printManifests(): Plugin {
     apply: 'build',
     generateBundle() {
       const english = { language: 'en', translations: new Map<string, string[]>() };
-      const catalogs = readCatalogs(repositoryRoot).filter((catalog) => isOfferedIn(catalog, 'print'));
+      const catalogs = readCatalogs(repositoryRoot);
       for (const { language, translations } of [english, ...catalogs]) {
         this.emitFile({
           type: 'asset',

@@ -6,7 +6,7 @@ const outDir = '../api/wwwroot';
 
 /**
  * The initial download budget of each page, in gzipped bytes. It covers the HTML, the linked assets, their static
- * imports and the page's French texts, but not other dynamic imports.
+ * imports and the page's texts in its largest language, but not other dynamic imports.
  */
 const budgets = new Map([
   ['index.html', 11_400],
@@ -74,10 +74,13 @@ function firstLoad(page) {
     const named = file.endsWith('.html')
       ? text.matchAll(/(?:src|href)="\/(assets\/[^"]+)"/g)
       : text.matchAll(/(?:from|import)\s*["'`](\.\/[^"'`]+)["'`]/g);
-    const catalogs = file.endsWith('.js') ? text.matchAll(/import\(["'`](\.\/\w+\.fr-[\w-]{8}\.js)/g) : [];
-    for (const [, name = ''] of [...named, ...catalogs]) {
+    for (const [, name = ''] of named) {
       found.add(name.startsWith('./') ? `assets/${basename(name)}` : name);
     }
+    const [largestCatalog] = [...text.matchAll(/import\(["'`]\.\/(\w+\.[\w-]+-[\w-]{8}\.js)/g)]
+      .map(([, name]) => `assets/${name}`)
+      .sort((a, b) => gzipSync(read(b)).length - gzipSync(read(a)).length);
+    if (largestCatalog) found.add(largestCatalog);
   }
   return found;
 }

@@ -117,7 +117,7 @@ internal sealed class HostService(
             throw CreateUnknownHost();
         }
 
-        var language = Languages.Choose([organisations.Current.DefaultLanguage.Code], InvitationTexts.LanguageArea);
+        var language = organisations.Current.DefaultLanguage;
         return new(account.Id, ReplacedLink: null, language.Code, caller.BaseUrl);
     }
 }

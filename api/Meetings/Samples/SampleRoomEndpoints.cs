@@ -44,7 +44,7 @@ internal static class SampleRoomEndpoints
         var slug = MeetingsSample.GetSlug(await store.GetAsync(http.RequestAborted));
         var room = await grains.GetSampleRoomGrain(slug).PollAsync(person);
         return room is { Self: not null }
-            ? SampleRoomPage.Create(http.GetLanguage(InvitationTexts.LanguageArea), room, RoomPath + person)
+            ? SampleRoomPage.Create(http.GetPublicLanguage(), room, RoomPath + person)
             : CreateFarewell(http, hasEnded: room is { HasEnded: true });
     }
 
@@ -80,7 +80,7 @@ internal static class SampleRoomEndpoints
 
     private static PageResult CreateFarewell(HttpContext http, bool hasEnded)
     {
-        var language = http.GetLanguage(InvitationTexts.LanguageArea);
+        var language = http.GetPublicLanguage();
         var title = hasEnded ? language.L("The meeting is over") : language.L("You have left the meeting");
         return AdvicePage.Create(language, title, language.L("To rejoin, open your link again."));
     }

@@ -201,7 +201,7 @@ internal static class DeviceEndpoints
         string id
     )
     {
-        var language = http.FindRequestedLanguage("notifications") ?? Language.English;
+        var language = http.GetPreferredLanguageTags().IsEmpty ? Language.English : http.GetPublicLanguage();
         var outcome = await grains
             .GetCurrentUserGrain(http)
             .SendTestNotificationAsync(

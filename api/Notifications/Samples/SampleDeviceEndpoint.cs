@@ -37,6 +37,6 @@ internal static class SampleDeviceEndpoint
             await user.MarkShownAsync(notification.Id, device.Id);
         }
 
-        return SampleDevicePage.Create(http.GetLanguage("notifications"), page.Items.Select(item => item.Content));
+        return SampleDevicePage.Create(http.GetPublicLanguage(), page.Items.Select(item => item.Content));
     }
 }

@@ -17,7 +17,7 @@ internal static class TrustEndpoints
             })
             .ExcludeFromDescription();
         app.MapGet("/ca", IResult (HttpContext http, LocalCertificate certificate) =>
-                TrustPage.Create(http.GetLanguage("scanner"), certificate.AuthorityFingerprint)
+                TrustPage.Create(http.GetPublicLanguage(), certificate.AuthorityFingerprint)
             )
             .ExcludeFromDescription();
     }

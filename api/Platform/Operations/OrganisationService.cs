@@ -45,6 +45,9 @@ internal sealed class OrganisationService(
             {
                 TimeZone = details.TimeZone ?? stored.TimeZone,
                 EmbeddingSites = keepsSites ? stored.EmbeddingSites : details.EmbeddingSites,
+                OfferedLanguages = entered.OfferedLanguages is null
+                    ? stored.OfferedLanguages
+                    : details.OfferedLanguages,
             };
             await store.SaveDetailsAsync(merged, CancellationToken.None);
             return await GetProfileAsync(caller, CancellationToken.None);

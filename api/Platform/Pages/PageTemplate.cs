@@ -21,6 +21,8 @@ internal sealed partial class PageTemplate
         _values = new(StringComparer.Ordinal)
         {
             ["name"] = organisation.Name,
+            ["languages"] = string.Join(' ', organisation.OfferedLanguages),
+            ["fallbackLanguage"] = organisation.FallbackLanguage.Code,
             ["themeColour"] = organisation.Palette.Deep,
             ["legalNotice"] = organisation.LegalNoticeUrl?.AbsoluteUri,
             ["accessibility"] = organisation.AccessibilityUrl?.AbsoluteUri,

@@ -9,5 +9,5 @@ internal static class PrivacyNotice
     internal static IResult Show(HttpContext http, OrganisationProvider provider) =>
         provider.Current.PrivacyUrl is { } url
             ? Results.Redirect(url.AbsoluteUri)
-            : PrivacyNoticePage.Create(http.GetLanguage(area: "home"));
+            : PrivacyNoticePage.Create(http.GetPublicLanguage());
 }

@@ -26,7 +26,7 @@ internal sealed partial class PublicStartPage(
             return Problem.NotFound.ToResult();
         }
 
-        var language = http.GetLanguage(area: "home");
+        var language = http.GetPublicLanguage();
         var enabled = sections.Where(section => organisation.Current.IsEnabled(section.Product));
         var withCards = HideCardsAsync(Encoding.UTF8.GetString(file.Content), http.RequestAborted);
         var parts = await Task.WhenAll(enabled.Select(section => RenderAsync(section, language, http.RequestAborted)));

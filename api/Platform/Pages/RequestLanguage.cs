@@ -17,9 +17,19 @@ public static class RequestLanguage
 
     private const int MaxPreferences = 20;
 
-    /// <summary>Returns the requested language, or the default language if the request states no preference.</summary>
+    /// <summary>Returns the language of a public page or document, which is one that the organisation offers.</summary>
+    public static Language GetPublicLanguage(this HttpContext http)
+    {
+        var organisation = http.RequestServices.GetRequiredService<OrganisationProvider>().Current;
+        var preferred = http.GetPreferredLanguageTags();
+        return preferred.IsEmpty
+            ? organisation.DefaultLanguage
+            : organisation.FindLanguage(preferred) ?? organisation.FallbackLanguage;
+    }
+
+    /// <summary>Returns the language that staff requested, or the default language if there is none.</summary>
     /// <param name="area">
-    /// The part of the product that must be translated, such as <c>scanner</c>, or null for any.
+    /// The part of the console that must be translated, such as <c>console/print</c>, or null for none.
     /// </param>
     public static Language GetLanguage(this HttpContext http, string? area)
     {
@@ -34,7 +44,7 @@ public static class RequestLanguage
 
     /// <summary>Returns the requested language, or null if the request states no preference.</summary>
     /// <param name="area">
-    /// The part of the product that must be translated, such as <c>scanner</c>, or null for any.
+    /// The part of the console that must be translated, such as <c>console/print</c>, or null for none.
     /// </param>
     public static Language? FindRequestedLanguage(this HttpContext http, string? area)
     {

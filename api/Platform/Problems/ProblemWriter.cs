@@ -37,7 +37,7 @@ internal sealed class ProblemWriter(
         {
             // A value can come from the URL. A link must not put its author's text on a page of the organisation.
             var text = texts.Detail is { Values.Count: 0 } fixedDetail ? fixedDetail : texts.Title;
-            await ErrorPage.Create(http.GetLanguage(area: "home"), http.Response.StatusCode, text).ExecuteAsync(http);
+            await ErrorPage.Create(http.GetPublicLanguage(), http.Response.StatusCode, text).ExecuteAsync(http);
             return;
         }
 

@@ -12,6 +12,7 @@ internal sealed partial class PrintMailProcessor(
     PrinterService printers,
     PrinterStore store,
     MailQueue mails,
+    OrganisationProvider organisation,
     IOptions<PrintingOptions> options,
     TimeProvider time,
     ILogger<PrintMailbox> logger
@@ -57,7 +58,7 @@ internal sealed partial class PrintMailProcessor(
             return PrintMailOutcome.Deferred;
         }
 
-        var language = PrinterTexts.GetLanguage(printer.Printer);
+        var language = organisation.Current.ChooseLanguage(printer.Printer.Language);
         var limits = options.Value;
         var idempotencyKey = $"{printer.Id} {inbox.UidValidity} {id.Id} {headers[HeaderId.MessageId]}";
         // An email may be up to twice the maximum file size. This leaves room for base64, which adds a third.
@@ -125,7 +126,7 @@ internal sealed partial class PrintMailProcessor(
             && await printers.FindByEmailAddressAsync(sender, cancellationToken) is { } printer
         )
         {
-            var language = PrinterTexts.GetLanguage(printer.Printer);
+            var language = organisation.Current.ChooseLanguage(printer.Printer.Language);
             var text = language.L(
                 "Your email could not be processed. Check on the print page which files arrived, and send the others "
                     + "again."
@@ -166,7 +167,7 @@ internal sealed partial class PrintMailProcessor(
         CancellationToken cancellationToken
     )
     {
-        var language = PrinterTexts.GetLanguage(printer.Printer);
+        var language = organisation.Current.ChooseLanguage(printer.Printer.Language);
         var reply = new OutgoingMail(
             PrintMailIds.Create(printer.Owner.Id, HashedUuid.Create(Encoding.UTF8.GetBytes(idempotencyKey))),
             [new(sender)],

@@ -11,6 +11,7 @@ internal sealed class PrinterMailService(
     MailCodeStore codes,
     MailQueue mails,
     MailboxOptions mailbox,
+    OrganisationProvider organisation,
     IOptions<PrintingOptions> options,
     TimeProvider time
 )
@@ -78,7 +79,7 @@ internal sealed class PrinterMailService(
             throw new ProblemException(PrintProblems.TooManyMailCodes);
         }
 
-        var language = PrinterTexts.GetLanguage(printer);
+        var language = organisation.Current.ChooseLanguage(printer.Language);
         await mails.EnqueueAsync(CreateCodeMail(printer.Member, recipient, code, language), CancellationToken.None);
     }
 

@@ -33,7 +33,7 @@ internal sealed class UnknownSenderReplies(
             return;
         }
 
-        var language = Languages.Choose([organisation.Current.DefaultLanguage.Code], PrinterTexts.LanguageArea);
+        var language = organisation.Current.DefaultLanguage;
         var reply = new OutgoingMail(
             $"{PrintingMailKinds.UnknownSender.IdPrefix}{id:N}",
             [new(sender)],

@@ -89,15 +89,12 @@ internal static class PrinterEndpoints
 
     private static Language ParseLanguage(string? tag)
     {
-        if (Languages.Find(tag, PrinterTexts.LanguageArea) is { } language)
+        if (Languages.Find(tag) is { } language)
         {
             return language;
         }
 
-        var codes = Languages
-            .All.Where(other => other.IsOfferedIn(PrinterTexts.LanguageArea))
-            .Select(other => other.Code);
-        var error = Translatable("'language' must be one of: {codes}.", string.Join(", ", codes));
+        var error = Translatable("'language' must be one of: {codes}.", string.Join(", ", Languages.All));
         throw ProblemException.ForField("language", error);
     }
 

@@ -17,6 +17,7 @@ internal sealed class PrinterService(
     UserTokens tokens,
     IGrainFactory grains,
     TimeProvider time,
+    OrganisationProvider organisation,
     IOptions<PrintingOptions> options,
     IOptions<PushOptions> push
 ) : IDisposable
@@ -247,7 +248,7 @@ internal sealed class PrinterService(
 
     private async Task NotifyAsync(PersonalPrinter printer, PrinterJob job, DateTimeOffset validTo)
     {
-        var language = PrinterTexts.GetLanguage(printer);
+        var language = organisation.Current.ChooseLanguage(printer.Language);
         var content = new NotificationContent(
             options.Value.PrinterName,
             PrinterTexts.GetNotificationTitle(job, language),

@@ -3,13 +3,8 @@ namespace Actors.Api.Printing;
 /// <summary>The texts about printer jobs, for notifications, emails and IPP status messages.</summary>
 internal static class PrinterTexts
 {
-    /// <summary>
-    /// The part of the user interface that these texts belong to. A language can be offered for only some parts.
-    /// </summary>
-    public const string LanguageArea = "print";
-
-    /// <summary>Returns the language that the printer's owner chose, or English if it is no longer offered.</summary>
-    public static Language GetLanguage(PersonalPrinter printer) => Languages.Choose([printer.Language], LanguageArea);
+    /// <summary>Returns the language that the printer was installed with, which its IPP responses keep.</summary>
+    public static Language GetLanguage(PersonalPrinter printer) => Languages.Choose([printer.Language]);
 
     public static string GetNotificationTitle(PrinterJob job, Language language) =>
         job.State is PrinterJobState.Completed

@@ -20,7 +20,10 @@ internal sealed class InvitationSender(
     /// <exception cref="ArgumentException">An email address is invalid.</exception>
     public ValueTask EnqueueAsync(Invitation invitation, CancellationToken cancellationToken)
     {
-        var texts = InvitationTexts.ForLocale(invitation.Link.Locale, options.Value.Zone);
+        var texts = new InvitationTexts(
+            organisations.Current.ChooseLanguage(invitation.Link.Locale),
+            options.Value.Zone
+        );
 
         // The mail queue ignores an email whose ID it already has. The ID includes the sequence number, which stays the
         // same for a retry but increases when an invitation is resent, updated or cancelled.

@@ -4,22 +4,12 @@ namespace Actors.Meetings;
 /// <param name="zone">The time zone in which times are shown, because the recipient's time zone is unknown.</param>
 public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
 {
-    /// <summary>
-    /// The part of the user interface that invitations and meeting pages belong to. A language can be offered for only
-    /// some parts.
-    /// </summary>
-    public const string LanguageArea = "meeting";
-
     private const int MaxReminderNameLength = 150;
 
     public TimeZoneInfo Zone => zone;
 
     /// <summary>Gets the location shown in the calendar event when the meeting has no physical place.</summary>
     public string DefaultLocation => language.L("Video conference");
-
-    /// <summary>Returns the texts for a link's locale, or the English texts if that language is not offered.</summary>
-    public static InvitationTexts ForLocale(string locale, TimeZoneInfo zone) =>
-        new(Languages.Choose([locale], LanguageArea), zone);
 
     /// <summary>Formats an instant as a long date, a time and the name of the time zone.</summary>
     public string FormatTime(DateTimeOffset time)

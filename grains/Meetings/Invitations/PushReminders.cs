@@ -105,7 +105,10 @@ internal sealed class PushReminders(
         var start = meeting.GetStartTime(organisation.Value.Zone, link)!.Value;
         var plan = MeetingPlan.Parse(meeting.Content.Metadata, organisation.Value.Zone);
         var end = start + TimeSpan.FromMinutes(plan.DurationMinutes ?? DefaultDurationMinutes);
-        var texts = InvitationTexts.ForLocale(link.Content.Locale, organisation.Value.Zone);
+        var texts = new InvitationTexts(
+            organisations.Current.ChooseLanguage(link.Content.Locale),
+            organisation.Value.Zone
+        );
         var (summary, body) = texts.GetPushReminder(meeting.Content.Name, start);
         var site = link.GetSite(meeting, organisations.Current);
         var url = $"{site}/meeting/{saved.Id:D}#link={await saved.Keys.DeriveLinkKeyAsync(link)}";

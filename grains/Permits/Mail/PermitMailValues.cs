@@ -25,7 +25,7 @@ internal static class PermitMailValues
         {
             ["department"] = report.Group.Id,
             ["department_name"] = report.Group.GetLabel(language),
-            ["month"] = report.Month.ToString("MMMM yyyy", language.Culture),
+            ["month"] = report.Month.ToString("Y", language.Culture),
             ["accepted"] = report.AcceptedLong.Keys.Length + report.AcceptedShort.Keys.Length,
             ["refused"] = report.Refused.Keys.Length,
             ["filed"] = report.Filed.Keys.Length,

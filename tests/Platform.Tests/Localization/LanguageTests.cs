@@ -10,7 +10,7 @@ public sealed class LanguageTests
             msgstr ""
             "Plural-Forms: nplurals=3; plural=(n==1 ? 0 : n%10>=2 && n%10<=4 && "
             "(n%100<10 || n%100>=20) ? 1 : 2);\n"
-            "X-Areas: print console/print\n"
+            "X-Console-Areas: console/print\n"
 
             #: api/Example.cs
             msgid ""
@@ -64,12 +64,10 @@ public sealed class LanguageTests
         );
 
     [Theory]
-    [InlineData("print", true)]
     [InlineData("console/print", true)]
     [InlineData("console/*", true)]
-    [InlineData("scanner/*", false)]
     [InlineData("console", false)]
-    [InlineData("printer", false)]
+    [InlineData("console/printer", false)]
     public void IsOfferedIn_IsTrueOnlyForAreasListedInThePoFileHeader(string area, bool expected) =>
         Assert.Equal(expected, s_polish.IsOfferedIn(area));
 
@@ -91,6 +89,8 @@ public sealed class LanguageTests
     [InlineData("en", "1,234,567 | 3 Mar 2027 | Wednesday 3 March 2027")]
     [InlineData("fr", "1\u202f234\u202f567 | 03/03/2027 | mercredi 3 mars 2027")]
     [InlineData("de", "1.234.567 | 03.03.2027 | Mittwoch, 3. März 2027")]
+    [InlineData("es", "1.234.567 | 3 mar 2027 | miércoles, 3 de marzo de 2027")]
+    [InlineData("ar", "1,234,567 | 3 مارس 2027 | الأربعاء، 3 مارس 2027")]
     public void NumberAndDateFormats_ComeFromTheLanguageCatalog(string code, string expected)
     {
         var language = Languages.Find(code)!;
@@ -113,6 +113,17 @@ public sealed class LanguageTests
         );
 
         Assert.Equal(expected, new Language("es", catalog).FormatDate(new DateOnly(2027, 3, 3)));
+    }
+
+    [Theory]
+    [InlineData("ru", "3 марта 2027 г.", "март 2027 г.")]
+    [InlineData("es", "3 de marzo de 2027", "marzo de 2027")]
+    public void Month_WithAndWithoutADay_FollowsTheLanguagesGrammar(string code, string day, string month)
+    {
+        var language = Languages.Find(code)!;
+        var date = new DateOnly(2027, 3, 3);
+
+        Assert.Equal((day, month), (language.FormatDayWithYear(date), date.ToString("Y", language.Culture)));
     }
 
     [Fact]

@@ -49,6 +49,34 @@ public sealed class OrganisationTests(ApiFactory api) : IClassFixture<ApiFactory
         Assert.Contains($"<html lang=\"{expected}\"", html, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task SaveProfile_OfferedLanguages_LimitPublicPagesUntilTheyAreRemoved()
+    {
+        using var admin = api.CreateClientWithToken();
+        using var visitor = api.CreateClient();
+
+        await SaveAsync("de");
+        await SaveAsync(offeredLanguages: null);
+
+        await AssertContainsAsync("/privacy?language=de", "<html lang=\"de\"");
+        await AssertContainsAsync("/privacy?language=es", "<html lang=\"fr\"");
+        await AssertContainsAsync("/", "data-languages=\"de fr\" data-fallback-language=\"fr\"");
+        await SaveAsync("");
+        await AssertContainsAsync("/privacy?language=es", "<html lang=\"es\"");
+
+        async Task SaveAsync(string? offeredLanguages)
+        {
+            using var saved = await admin.PutAsJsonAsync(s_profile, new { offeredLanguages }, Cancellation);
+            saved.EnsureSuccessStatusCode();
+        }
+
+        async Task AssertContainsAsync(string path, string expected)
+        {
+            using var page = await visitor.GetAsync(path.ToUri(), Cancellation);
+            Assert.Contains(expected, await page.Content.ReadAsStringAsync(Cancellation), StringComparison.Ordinal);
+        }
+    }
+
     [Theory]
     [InlineData("name", "Two\nlines")]
     [InlineData("colour", "red;}")]
@@ -57,6 +85,7 @@ public sealed class OrganisationTests(ApiFactory api) : IClassFixture<ApiFactory
     [InlineData("contactEmail", "Ada <ada@example.org>")]
     [InlineData("phone", "ask at the desk")]
     [InlineData("language", "tlh")]
+    [InlineData("offeredLanguages", "de tlh")]
     public async Task SaveProfile_InvalidField_NamesIt(string name, string value)
     {
         using var admin = api.CreateClientWithToken();

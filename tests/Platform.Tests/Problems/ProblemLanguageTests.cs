@@ -12,24 +12,24 @@ public sealed class ProblemLanguageTests(SharedApiFactory api)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("", "", null, "home", "fr")]
-    [InlineData("", "", "*", "home", "fr")]
-    [InlineData("", "", ";;;,,,", "home", "fr")]
-    [InlineData("", "", "en-GB,en;q=0.9,fr;q=0.8", "home", "en")]
-    [InlineData("", "", "ja, en;q=0.5, FR-ca;q=0.7", "home", "fr")]
-    [InlineData("", "", "en;q=0, fr;q=0.1", "home", "fr")]
-    [InlineData("", "", "ja", "home", "en")]
-    [InlineData("", "", "de-AT", "home", "de")]
+    [InlineData("", "", null, null, "fr")]
+    [InlineData("", "", "*", null, "fr")]
+    [InlineData("", "", ";;;,,,", null, "fr")]
+    [InlineData("", "", "en-GB,en;q=0.9,fr;q=0.8", null, "en")]
+    [InlineData("", "", "ja, en;q=0.5, FR-ca;q=0.7", null, "fr")]
+    [InlineData("", "", "en;q=0, fr;q=0.1", null, "fr")]
+    [InlineData("", "", "ja", null, "en")]
+    [InlineData("", "", "de-AT", null, "de")]
     [InlineData("", "", "de-AT", "console", "en")]
-    [InlineData("", "de", "fr", "home", "de")]
+    [InlineData("", "de", "fr", null, "de")]
     [InlineData("", "de", "fr", "console", "fr")]
-    [InlineData("en", "de", "fr", "home", "en")]
-    [InlineData("../x", "", "fr", "home", "fr")]
+    [InlineData("en", "de", "fr", null, "en")]
+    [InlineData("../x", "", "fr", null, "fr")]
     public void GetLanguage_UsesTheFirstRequestedLanguageThatIsSupported(
         string parameter,
         string cookie,
         string? header,
-        string area,
+        string? area,
         string expected
     )
     {
@@ -40,7 +40,9 @@ public sealed class ProblemLanguageTests(SharedApiFactory api)
         http.Request.Headers.Cookie = $"{RequestLanguage.CookieName}={cookie}";
         http.Request.Headers.AcceptLanguage = header;
 
-        Assert.Equal(expected, http.GetLanguage(area).Code);
+        var language = area is null ? http.GetPublicLanguage() : http.GetLanguage(area);
+
+        Assert.Equal(expected, language.Code);
     }
 
     [Theory]

@@ -9,7 +9,7 @@ import { findPlaceholders, getKey } from './extract.mjs';
  * @typedef {object} Catalog The content of a PO file.
  * @property {string} language The BCP 47 tag, which is the file's name.
  * @property {string} file The path, relative to the repository.
- * @property {string[]} areas The areas that the `X-Areas` header lists. Empty means the whole product.
+ * @property {string[]} consoleAreas The parts of the console that the `X-Console-Areas` header lists.
  * @property {{ count: number, expression: string } | null} plurals Null if `Plural-Forms` is invalid.
  * @property {Map<string, string[]>} translations The plural forms by key, without empty and fuzzy entries.
  * @property {import('gettext-parser').GetTextTranslations} content
@@ -18,20 +18,8 @@ import { findPlaceholders, getKey } from './extract.mjs';
 /** The language that must translate every text. The others fall back to English. */
 export const completeLanguage = 'fr';
 
-/** The names that `X-Areas` can list. docs/translating.md describes them. */
-export const areas = [
-  'home',
-  'scanner',
-  'print',
-  'terminal',
-  'meeting',
-  'notifications',
-  'permit',
-  'ticket',
-  'sign-up',
-  'console',
-  'console/print',
-];
+/** The names that `X-Console-Areas` can list. docs/translating.md describes them. */
+const consoleAreas = ['console', 'console/print'];
 
 /**
  * Reads all catalogs in `locales/`.
@@ -65,17 +53,27 @@ export function parseCatalog(language, source) {
   return {
     language,
     file,
-    areas: content.headers?.['X-Areas']?.split(' ').filter(Boolean) ?? [],
+    consoleAreas: content.headers?.['X-Console-Areas']?.split(' ').filter(Boolean) ?? [],
     plurals: pluralForms && { count: Number(pluralForms[1]), expression: pluralForms[2] ?? '' },
     translations,
     content,
   };
 }
 
-/** Returns whether people are offered the catalog's language in an area. */
-export const isOfferedIn = (/** @type {Catalog} */ catalog, /** @type {string} */ area) =>
-  catalog.areas.length === 0 ||
-  catalog.areas.some((listed) => area === listed || area.startsWith(`${listed}/`));
+/**
+ * Returns an error for each of the texts that a catalog lacks.
+ * @param {Catalog} catalog
+ * @param {Message[]} messages
+ * @returns {Problem[]}
+ */
+export const checkCompleteness = (catalog, messages) =>
+  [...new Map(messages.map((message) => [getKey(message), message]))]
+    .filter(([key]) => !catalog.translations.has(key))
+    .map(([, { file, line, english }]) => ({
+      file,
+      line,
+      text: `"${english}" is missing from ${catalog.file}.`,
+    }));
 
 /**
  * Returns the errors in a catalog.
@@ -124,9 +122,9 @@ function parsePo(/** @type {string} */ file, /** @type {string} */ source) {
 }
 
 function checkHeaders(/** @type {Catalog} */ catalog) {
-  const problems = catalog.areas
-    .filter((area) => !areas.includes(area))
-    .map((area) => `X-Areas lists "${area}". The areas are: ${areas.join(', ')}.`);
+  const problems = catalog.consoleAreas
+    .filter((area) => !consoleAreas.includes(area))
+    .map((area) => `X-Console-Areas lists "${area}". The areas are: ${consoleAreas.join(', ')}.`);
   if (!/^[a-z]{2,3}(-[A-Za-z0-9]{2,8})*$/.test(catalog.language) || catalog.language === 'en') {
     problems.push('The file name must be a language tag other than "en", such as de.po or pt-BR.po.');
   }

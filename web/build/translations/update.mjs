@@ -1,13 +1,14 @@
 // npm run translations [language …]
 //
 // Updates the catalogs in locales/ from the source code: adds the new texts to the French catalog, and removes unused
-// texts from all of them. A language that is named as an argument also gets an empty entry for each text that it
-// lacks, and its catalog is created if necessary.
+// texts from all of them. If languages are named, only their catalogs change. Each gets an empty entry for each
+// public text that it lacks, and is created if necessary.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { po } from 'gettext-parser';
 import { completeLanguage, parseCatalog, readCatalogs } from './catalog.mjs';
 import { extractAll, getKey } from './extract.mjs';
+import { findPublicTexts } from './public-texts.mjs';
 
 const root = join(import.meta.dirname, '../../..');
 const requested = process.argv.slice(2);
@@ -18,7 +19,13 @@ for (const language of requested) {
 }
 
 for (const catalog of catalogs) {
-  update(catalog, catalog.language === completeLanguage || requested.includes(catalog.language));
+  if (requested.length > 0 && !requested.includes(catalog.language)) continue;
+  update(catalog, new Set(listTextsToAdd(catalog.language).map(getKey)));
+}
+
+function listTextsToAdd(/** @type {string} */ language) {
+  if (language === completeLanguage) return messages;
+  return requested.includes(language) ? findPublicTexts(root, messages) : [];
 }
 
 function createCatalog(/** @type {string} */ language) {
@@ -32,16 +39,16 @@ function createCatalog(/** @type {string} */ language) {
 
 /**
  * @param {import('./catalog.mjs').Catalog} catalog
- * @param {boolean} addsMissingTexts
+ * @param {Set<string>} keysToAdd The texts that get an empty entry if they have no translation.
  */
-function update(catalog, addsMissingTexts) {
+function update(catalog, keysToAdd) {
   const { content } = catalog;
   /** @type {Map<string, import('gettext-parser').GetTextTranslation>} */
   const entries = new Map();
   for (const message of messages) {
     const key = getKey(message);
     const old = content.translations[message.context ?? '']?.[message.english];
-    if (entries.has(key) || (!old?.msgstr.some(Boolean) && !addsMissingTexts)) continue;
+    if (entries.has(key) || (!old?.msgstr.some(Boolean) && !keysToAdd.has(key))) continue;
 
     // The references have no line numbers, so that editing the code does not change the catalogs.
     const files = new Set(messages.filter((other) => getKey(other) === key).map((other) => other.file));

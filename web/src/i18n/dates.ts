@@ -1,4 +1,4 @@
-import { getDateFormat } from './formats';
+import { getDateFormatIn } from './formats';
 import { getLanguage } from './translate';
 
 /**
@@ -7,12 +7,16 @@ import { getLanguage } from './translate';
  *
  * `en-US` counts only if it is the browser's first language. Many browsers outside the US also list it.
  */
-export function getLocale(): string {
+function getLocale(): string {
   const language = getLanguage();
   const tags = (globalThis.navigator?.languages ?? []).filter((tag, index) => index === 0 || tag !== 'en-US');
   const regional = tags.find((tag) => /^[a-z]{2}-[A-Za-z]{2}$/.test(tag) && tag.startsWith(language));
   return regional ?? (language === 'en' ? 'en-GB' : language);
 }
+
+/** Returns a format for dates that people read. Pages have no other way to make one, so none misses the region. */
+export const getDateFormat = (options: Intl.DateTimeFormatOptions): Pick<Intl.DateTimeFormat, 'format'> =>
+  getDateFormatIn(getLocale(), options);
 
 export const formatDateTime = (time: string | Date): string =>
   format(time, { dateStyle: 'medium', timeStyle: 'short' });
@@ -22,7 +26,7 @@ export const formatCalendarDate = (iso: string): string =>
   withNonBreakingSpaces(format(iso, { dateStyle: 'long', timeZone: 'UTC' }));
 
 const format = (time: string | Date, options: Intl.DateTimeFormatOptions): string =>
-  getDateFormat(getLocale(), options).format(new Date(time));
+  getDateFormat(options).format(new Date(time));
 
 /** Replaces spaces with non-breaking ones, so that a date stays on one line. */
 const withNonBreakingSpaces = (date: string): string => date.replaceAll(' ', '\u00a0');

@@ -2,18 +2,25 @@
 
 type DateFormat = Pick<Intl.DateTimeFormat, 'format'>;
 
+/** Some regions default to another calendar or other digits, which would differ from tickets and emails. */
+const systems = { calendar: 'gregory', numberingSystem: 'latn' };
+
 const dateFormats = new Map<string, DateFormat>();
 const numberFormats = new Map<string, Intl.NumberFormat>();
 
-export const getDateFormat = (locale: string, options: Intl.DateTimeFormatOptions): DateFormat =>
+export const getDateFormatIn = (locale: string, options: Intl.DateTimeFormatOptions): DateFormat =>
   getOrCreate(dateFormats, [locale, options], () => createDateFormat(locale, options));
 
 export const getNumberFormat = (locale: string, options: Intl.NumberFormatOptions): Intl.NumberFormat =>
-  getOrCreate(numberFormats, [locale, options], () => new Intl.NumberFormat(locale, options));
+  getOrCreate(
+    numberFormats,
+    [locale, options],
+    () => new Intl.NumberFormat(locale, { ...systems, ...options }),
+  );
 
 /** French writes the first day of a month as "1er", which `Intl` does not. In Canada, "1 h" is a time. */
 function createDateFormat(locale: string, options: Intl.DateTimeFormatOptions): DateFormat {
-  const intl = new Intl.DateTimeFormat(locale, options);
+  const intl = new Intl.DateTimeFormat(locale, { ...systems, ...options });
   if (!locale.startsWith('fr')) return intl;
   return { format: (date) => intl.format(date).replace(/\b1(?=\s[adfjmnos])/, '1er') };
 }

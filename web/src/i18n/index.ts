@@ -1,4 +1,4 @@
-export { formatCalendarDate, formatDateTime, getLocale } from './dates';
+export { formatCalendarDate, formatDateTime, getDateFormat } from './dates';
 export { translateElements } from './elements';
-export { getDateFormat, getNumberFormat } from './formats';
+export { getNumberFormat } from './formats';
 export { formatNumber, getLanguage, L, N, P } from './translate';

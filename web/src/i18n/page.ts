@@ -13,17 +13,19 @@ let latestRequestId = 0;
 /**
  * Translates the page into the visitor's language. The page is invisible until then (see base.css). If the
  * page has a `#language` element, a language selector is added to it.
- * @param languages The default export of `virtual:catalogs/<area>`.
+ * @param languages The default export of `virtual:catalogs/<name>`.
  * @param onChange Called after each later language change. It should redraw the texts that scripts have set.
  */
 export async function setUpLanguage(
   languages: readonly OfferedLanguage[],
   onChange: () => void = () => {},
 ): Promise<void> {
-  offeredLanguages = languages;
+  // The API fills these in from the organisation's settings (see build/layout.ts).
+  const { languages: codes, fallbackLanguage = 'en' } = document.documentElement.dataset;
+  offeredLanguages = languages.filter(({ code }) => codes?.split(' ').includes(code) ?? true);
   selector = createSelector();
-  document.getElementById('language')?.replaceChildren(selector);
-  await loadLanguage(chooseLanguage(languages, getPreferredLanguages()));
+  if (offeredLanguages.length > 1) document.getElementById('language')?.replaceChildren(selector);
+  await loadLanguage(chooseLanguage(offeredLanguages, [...getPreferredLanguages(), fallbackLanguage]));
   translatePage();
   delete document.documentElement.dataset['untranslated'];
   onLanguageChange = onChange;
@@ -41,7 +43,7 @@ export async function preloadCatalogs(): Promise<string[]> {
 }
 
 /**
- * Switches the page to another language. If its catalog cannot be downloaded, the language does not change.
+ * Switches the page to another language. If its catalog cannot be downloaded, the selector says so.
  */
 export async function setLanguage(code: string, { save = true } = {}): Promise<void> {
   const language = chooseLanguage(offeredLanguages, [code]);
@@ -49,16 +51,20 @@ export async function setLanguage(code: string, { save = true } = {}): Promise<v
   await loadLanguage(language);
   translatePage();
   onLanguageChange();
+  selector?.reportValidity();
 }
 
 async function loadLanguage({ code, load }: OfferedLanguage): Promise<void> {
   const requestId = ++latestRequestId;
+  selector?.setCustomValidity('');
   try {
     const catalog = await load?.();
     // Ignore a slow download if the visitor has selected another language in the meantime.
     if (requestId === latestRequestId) activateLanguage(code, catalog);
   } catch (error) {
     console.warn(`The texts for "${code}" could not be downloaded.`, error);
+    // Browsers remember a failed import until the next page load.
+    selector?.setCustomValidity(L('This language could not be loaded. Reload the page when you are online.'));
   }
 }
 

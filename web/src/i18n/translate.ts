@@ -1,4 +1,4 @@
-import type { Catalog } from './catalog';
+import { hashKey, type Catalog } from './catalog';
 import { getNumberFormat } from './formats';
 
 /** The values to insert into a text. For example, `{ name: 'Ada' }` turns "Hello {name}" into "Hello Ada". */
@@ -40,7 +40,7 @@ export function formatNumber(value: number, digits = 0): string {
   return getNumberFormat(language, options).format(value);
 }
 
-const findTranslations = (key: string) => catalog?.translations[key];
+const findTranslations = (key: string) => catalog?.translations[hashKey(key)];
 
 const fillPlaceholders = (text: string, values: PlaceholderValues): string =>
   text.replace(/\{(\w+)\}/g, (placeholder, name: string) => String(values[name] ?? placeholder));

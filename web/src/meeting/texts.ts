@@ -1,4 +1,4 @@
-import { getDateFormat, getLocale, L, N } from '../i18n';
+import { getDateFormat, L, N } from '../i18n';
 import type { LobbyState } from './lobby';
 
 /** Why the visitor's join link cannot be used. */
@@ -67,8 +67,8 @@ export function describeState(state: PageState): { readonly heading: string; rea
 /** Formats the meeting time in the visitor's time zone, including the zone name. */
 export function formatMeetingTime(start: string, minutes: number | null): string {
   const date = new Date(start);
-  const day = getDateFormat(getLocale(), { dateStyle: 'full' }).format(date);
-  const time = new Intl.DateTimeFormat(getLocale(), {
+  const day = getDateFormat({ dateStyle: 'full' }).format(date);
+  const time = getDateFormat({
     hour: 'numeric',
     minute: '2-digit',
     timeZoneName: 'short',

@@ -1,7 +1,6 @@
 import languages from 'virtual:catalogs/notifications';
 import { getDateFormat, L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
-import { getLanguage } from '../i18n/translate';
 import { describePushState, describeSubscriptionError } from '../notifications/texts';
 import { toHttpUrl } from '../shared/push';
 import { byId, create, setPageTitle, setText } from '../ui/dom';
@@ -73,9 +72,7 @@ function show(): void {
 }
 
 function createMessage({ sentAt, topicName, origin, summary, body, url }: NewsMessage): HTMLElement {
-  const time = getDateFormat(getLanguage(), { dateStyle: 'long', timeStyle: 'short' }).format(
-    new Date(sentAt),
-  );
+  const time = getDateFormat({ dateStyle: 'long', timeStyle: 'short' }).format(new Date(sentAt));
   const href = toHttpUrl(url, location.origin);
   return create(
     'article',

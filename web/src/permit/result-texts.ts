@@ -1,4 +1,4 @@
-import { formatCalendarDate, getLocale, L, P } from '../i18n';
+import { formatCalendarDate, getDateFormat, L, P } from '../i18n';
 import { isCheckCode, type PermitQuery } from './input';
 import type { CheckResult, Permit } from './permit-check';
 
@@ -30,7 +30,7 @@ export function describeCheckResult(outcome: CheckResult, query: PermitQuery, at
     case 'invalid':
       return isSample(query) ? describeSample() : describeInvalidPermit(query);
     case 'limited': {
-      const format = new Intl.DateTimeFormat(getLocale(), { hour: '2-digit', minute: '2-digit' });
+      const format = getDateFormat({ hour: '2-digit', minute: '2-digit' });
       const time = format.format(addAndRoundUpToMinute(at, outcome.waitSeconds));
       return describeFailedCheck(L('Too many attempts'), [
         L(

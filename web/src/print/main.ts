@@ -1,5 +1,5 @@
 import catalogs from 'virtual:catalogs/print';
-import { getLanguage, getLocale, L, N } from '../i18n';
+import { getDateFormat, getLanguage, L, N } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import type { PrintConfiguration } from '../printing/jobs';
 import { takeShareTargetFiles } from '../shared/share-target';
@@ -93,7 +93,7 @@ function describeLimits(configuration: PrintConfiguration): string {
 }
 
 function describeClaim({ terminalName, expiresAt }: TerminalClaim): string {
-  const time = new Date(expiresAt).toLocaleTimeString(getLocale(), { timeStyle: 'short' });
+  const time = getDateFormat({ timeStyle: 'short' }).format(new Date(expiresAt));
   if (!terminalName)
     return L('Connected to the print terminal. Choose your files and select “Print now” by {time}.', {
       time,

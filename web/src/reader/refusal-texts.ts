@@ -1,4 +1,4 @@
-import { formatNumber, getDateFormat, getLanguage, getLocale, L, N } from '../i18n';
+import { formatNumber, getDateFormat, getLanguage, L, N } from '../i18n';
 import { findEntryPeriod, getLocalDay } from '../shared/admission/days';
 import {
   findTicketType,
@@ -181,9 +181,7 @@ const findSession = ({ rules, ticket }: RefusalContext): EventSession | undefine
 export function describeNextVisit({ rules, zone, ticket, now }: RefusalContext): string | null {
   const period = findEntryPeriod(now, rules.timeZone, getZoneFor(rules, zone, ticket));
   if (!period) return null;
-  const date = getDateFormat(getLocale(), { ...dayFields, timeZone: 'UTC' }).format(
-    period.nextDay * 86_400_000,
-  );
+  const date = getDateFormat({ ...dayFields, timeZone: 'UTC' }).format(period.nextDay * 86_400_000);
   return L('Next visit: from {date}.', { date });
 }
 
@@ -286,5 +284,5 @@ const formatClock = (time: number, context: RefusalContext): string =>
 const formatDay = (time: number, context: RefusalContext): string => format(time, context, dayFields);
 
 function format(time: number, { rules }: RefusalContext, fields: Intl.DateTimeFormatOptions): string {
-  return getDateFormat(getLocale(), { ...fields, timeZone: getDisplayTimeZone(rules) }).format(time * 1000);
+  return getDateFormat({ ...fields, timeZone: getDisplayTimeZone(rules) }).format(time * 1000);
 }

@@ -1,11 +1,11 @@
-import { getDateFormat, getLanguage, getLocale, L } from '../i18n';
+import { getDateFormat, getLanguage, L } from '../i18n';
 
 /** Formats how long ago something happened, such as "1 minute ago". */
 export function formatAgo(seconds: number): string {
   if (seconds < 5) return L('just now');
   const [value, unit] = toLargestUnit(seconds);
   const style = unit === 'second' ? 'short' : 'long';
-  const format = new Intl.RelativeTimeFormat(getLanguage(), { numeric: 'always', style });
+  const format = new Intl.RelativeTimeFormat(`${getLanguage()}-u-nu-latn`, { numeric: 'always', style });
   return format.format(-value, unit);
 }
 
@@ -15,17 +15,17 @@ export function formatAgo(seconds: number): string {
  */
 export function formatTime(seconds: number, now = new Date(), timeZone?: string): string {
   const date = new Date(seconds * 1000);
-  const dateFormat = getDateFormat('en', { timeZone });
+  const dateFormat = getDateFormat({ timeZone });
   const isToday = dateFormat.format(date) === dateFormat.format(now);
   const hour: Intl.DateTimeFormatOptions = { hour: '2-digit', minute: '2-digit' };
   const day: Intl.DateTimeFormatOptions = { day: 'numeric', month: 'long', year: 'numeric' };
   const options: Intl.DateTimeFormatOptions = isToday ? { ...hour, second: '2-digit' } : { ...day, ...hour };
-  return getDateFormat(getLocale(), { ...options, timeZone }).format(date);
+  return getDateFormat({ ...options, timeZone }).format(date);
 }
 
 /** Formats an exclusive end. For midnight, it is only the date of the day that ends. */
 export function formatEnd(seconds: number, now = new Date(), timeZone?: string): string {
-  const dateFormat = getDateFormat(getLocale(), { day: 'numeric', month: 'long', year: 'numeric', timeZone });
+  const dateFormat = getDateFormat({ day: 'numeric', month: 'long', year: 'numeric', timeZone });
   const lastDay = dateFormat.format(seconds * 1000 - 1);
   return lastDay === dateFormat.format(seconds * 1000) ? formatTime(seconds, now, timeZone) : lastDay;
 }

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { readCatalogs } from '../../build/translations/catalog.mjs';
+import { hashKey } from '../../src/i18n/catalog';
 import { activateLanguage } from '../../src/i18n/translate';
 
 const catalogs = readCatalogs(join(import.meta.dirname, '../../..'));
@@ -12,7 +13,7 @@ export function useLanguage(code: string): void {
   if (!catalog?.plurals) throw new Error(`There is no valid catalog for "${code}".`);
   const { expression } = catalog.plurals;
   activateLanguage(code, {
-    translations: Object.fromEntries(catalog.translations),
+    translations: Object.fromEntries([...catalog.translations].map(([key, forms]) => [hashKey(key), forms])),
     selectPluralForm: (n) => Number(runInNewContext(expression, { n })),
   });
 }

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { checkCatalog, checkPlurals, parseCatalog } from '../../build/translations/catalog.mjs';
+import {
+  checkCatalog,
+  checkCompleteness,
+  checkPlurals,
+  parseCatalog,
+} from '../../build/translations/catalog.mjs';
 import { extract } from '../../build/translations/extract.mjs';
+import { selectPublicTexts } from '../../build/translations/public-texts.mjs';
 
 describe('extracting texts', () => {
   it.each([
@@ -79,8 +85,42 @@ describe('checking a catalog', () => {
     expect(check('es', [oneFile])).toEqual([expect.stringContaining('needs 2')]);
   });
 
-  it.each(['Plural-Forms: nplurals=2; plural=alert(n);', `${pluralForms}\\nX-Areas: scaner`])(
+  it.each(['Plural-Forms: nplurals=2; plural=alert(n);', `${pluralForms}\\nX-Console-Areas: scanner`])(
     'rejects the header %j',
     (header) => expect(check('es', [], header)).toHaveLength(1),
   );
+});
+
+describe('public texts', () => {
+  const staffOnly = '# Comment\n\napi/*/{Console,Reports}/\napi/**/*Check.cs\n';
+  const select = (sources: Record<string, string>) => {
+    const messages = Object.entries(sources).flatMap(([file, source]) => extract(file, source).messages);
+    return selectPublicTexts(messages, staffOnly, (file) => sources[file]!).map(({ english }) => english);
+  };
+
+  it('are those of every file that is not listed', () => {
+    const sources = {
+      'api/Pets/Console/List.razor': 'L("Staff") L("Shared")',
+      'api/Pets/Health/DiskCheck.cs': 'L("Disk")',
+      'api/Pets/NewFolder/Page.razor': 'L("New") L("Shared")',
+    };
+    expect(select(sources)).toEqual(['New', 'Shared']);
+  });
+
+  it('include those of a listed class that a public page calls', () => {
+    const sources = {
+      'api/Pets/Reports/Labels.cs': 'L("Borrowed")',
+      'api/Pets/Page.razor': '@inherits PublicComponent\n@L("Own") @Labels.Describe(Language)',
+    };
+    expect(select(sources)).toEqual(['Borrowed', 'Own']);
+  });
+
+  it('must all be translated at a release', () => {
+    const { messages } = extract('a.cs', 'L("Done"); L("Empty"); L("Absent");');
+    const catalog = parseCatalog('es', 'msgid "Done"\nmsgstr "Hecho"\n\nmsgid "Empty"\nmsgstr ""\n');
+    expect(checkCompleteness(catalog, messages).map(({ text }) => text)).toEqual([
+      '"Empty" is missing from locales/es.po.',
+      '"Absent" is missing from locales/es.po.',
+    ]);
+  });
 });

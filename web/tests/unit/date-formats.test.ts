@@ -1,5 +1,8 @@
-import { expect, it } from 'vitest';
-import { getDateFormat } from '../../src/i18n/formats';
+import { afterEach, expect, it, vi } from 'vitest';
+import { getDateFormat } from '../../src/i18n';
+import { getDateFormatIn } from '../../src/i18n/formats';
+
+afterEach(() => vi.unstubAllGlobals());
 
 it.each<[string, number, Intl.DateTimeFormatOptions, string]>([
   ['fr', 1, { dateStyle: 'full' }, 'vendredi 1er janvier 2027'],
@@ -7,6 +10,16 @@ it.each<[string, number, Intl.DateTimeFormatOptions, string]>([
   ['fr', 21, { dateStyle: 'long' }, '21 janvier 2027'],
   ['fr', 1, { dateStyle: 'short' }, '01/01/2027'],
   ['en-GB', 1, { dateStyle: 'long' }, '1 January 2027'],
+  ['ar-SA', 1, { dateStyle: 'long' }, '1 يناير 2027'],
 ])('in %s, formats day %i with %o as %s', (locale, day, options, expected) => {
-  expect(getDateFormat(locale, options).format(new Date(2027, 0, day))).toBe(expected);
+  expect(getDateFormatIn(locale, options).format(new Date(2027, 0, day))).toBe(expected);
+});
+
+it.each([
+  [['en-GB', 'en-US'], '3 January 2027'],
+  [['en'], '3 January 2027'],
+  [['en-US'], 'January 3, 2027'],
+])('writes English dates for a browser with the languages %j as %s', (languages, expected) => {
+  vi.stubGlobal('navigator', { languages });
+  expect(getDateFormat({ dateStyle: 'long' }).format(new Date(2027, 0, 3))).toBe(expected);
 });

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { L, N, P } from '../../src/i18n';
+import { hashKey } from '../../src/i18n/catalog';
 import { chooseLanguage } from '../../src/i18n/negotiation';
 import { activateLanguage } from '../../src/i18n/translate';
 import { useLanguage } from '../kit/language';
@@ -14,15 +15,18 @@ describe('translating', () => {
     ['fr', 1000, '1\u202f000 nouvelles notifications'],
     ['de', 1, '1 neue Benachrichtigung'],
     ['de', 1000, '1.000 neue Benachrichtigungen'],
-    // The Russian catalog does not have this text.
-    ['ru', 21, '21 new notifications'],
   ])('applies the plural rule of %s to %d', (language, count, expected) => {
     useLanguage(language);
     expect(N('{count} new notification', '{count} new notifications', count)).toBe(expected);
   });
 
+  it('applies the English rule to a text that the catalog lacks', () => {
+    useLanguage('ru');
+    expect(N('{count} llama', '{count} llamas', 21)).toBe('21 llamas');
+  });
+
   it('distinguishes contexts', () => {
-    const translations = { Open: ['Ouvert'], 'verb\u0004Open': ['Ouvrir'] };
+    const translations = { [hashKey('Open')]: ['Ouvert'], [hashKey('verb\u0004Open')]: ['Ouvrir'] };
     activateLanguage('fr', { translations, selectPluralForm: () => 0 });
     expect([L('Open'), P('verb', 'Open'), P('other', 'Open')]).toEqual(['Ouvert', 'Ouvrir', 'Open']);
   });

@@ -47,6 +47,11 @@ internal static class SettingTexts
                     Translatable("Enter only websites that you trust, separated by spaces.")
                 ),
                 new(
+                    "Organisation:OfferedLanguages",
+                    Translatable("Languages for the public"),
+                    Translatable("Language codes, separated by spaces. The default language is always offered.")
+                ),
+                new(
                     "Organisation:DisabledModules",
                     Translatable("Modules that stay off"),
                     Translatable("They cannot be switched on in the console.")

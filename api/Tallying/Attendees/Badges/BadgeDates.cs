@@ -13,7 +13,7 @@ internal static class BadgeDates
         if (times.Periods is [{ Start: not null } only] && only.FirstDay == only.LastDay)
         {
             var hours = EventDateTexts.FormatHours(language, only, validity.Rules.Event);
-            return $"{EventDateTexts.FormatDayAndMonth(language, only.FirstDay)}, {hours}";
+            return $"{language.FormatDay(only.FirstDay)}, {hours}";
         }
 
         var periods = new List<(DateOnly First, DateOnly Last)>();
@@ -36,7 +36,7 @@ internal static class BadgeDates
 
     private static string Format(DateOnly first, DateOnly last, Language language)
     {
-        var end = EventDateTexts.FormatDayAndMonth(language, last);
+        var end = language.FormatDay(last);
         if (first == last)
         {
             return end;
@@ -49,6 +49,6 @@ internal static class BadgeDates
 
         return first.Month == last.Month
             ? $"{language.FormatDayOfMonth(first)}–{end}"
-            : $"{EventDateTexts.FormatDayAndMonth(language, first)} – {end}";
+            : $"{language.FormatDay(first)} – {end}";
     }
 }

@@ -16,9 +16,6 @@ public sealed record IssuedTicket(
     TicketLinks Links
 )
 {
-    /// <summary>The part of the product that a language must cover to be offered for tickets.</summary>
-    public const string LanguageArea = "ticket";
-
     public TicketStatus Status { get; init; }
 
     /// <summary>The balance of a card, or null. Only the page shows it, because a file would be out of date.</summary>

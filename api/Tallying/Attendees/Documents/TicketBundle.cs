@@ -35,6 +35,13 @@ internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTic
         };
     }
 
+    /// <summary>Makes the links open in a language, or in the browser's if it is null.</summary>
+    public TicketBundle WithLinksIn(Language? language) =>
+        this with
+        {
+            Tickets = [.. Tickets.Select(ticket => ticket with { Links = ticket.Links with { Language = language } })],
+        };
+
     /// <summary>Returns a ticket that stands for all of them in placeholders and headings.</summary>
     public IssuedTicket Summarise()
     {

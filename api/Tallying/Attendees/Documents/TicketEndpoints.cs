@@ -18,7 +18,7 @@ internal static class TicketEndpoints
         ticket.MapGet("{uuid}/ticket.pkpass", GetPassAsync);
     }
 
-    /// <summary>The key ends the link, so a cut shortens or removes it. Such a key is not counted as a guess.</summary>
+    /// <summary>A link that was cut has a short key, or none. Such a key is not counted as a guess.</summary>
     private static async ValueTask<object?> ExplainIncompleteLinkAsync(
         EndpointFilterInvocationContext context,
         EndpointFilterDelegate next
@@ -31,7 +31,7 @@ internal static class TicketEndpoints
             return await next(context);
         }
 
-        var language = http.GetLanguage(IssuedTicket.LanguageArea);
+        var language = http.GetPublicLanguage();
         var title = language.L("This link is incomplete");
         var advice = language.L("Your ticket is not affected. Open it from your email again, or copy the whole link.");
         return AdvicePage.Create(language, title, advice, StatusCodes.Status404NotFound);
@@ -168,7 +168,7 @@ internal static class TicketEndpoints
         string uuid
     )
     {
-        var language = http.GetLanguage(IssuedTicket.LanguageArea);
+        var language = http.GetPublicLanguage();
         var tickets = http.RequestServices.GetRequiredService<TicketLookup>();
         var key = http.Request.Query["key"].FirstOrDefault();
         var ticket = await tickets.FindByLinkAsync(campaign, uuid, key, language, http.RequestAborted);

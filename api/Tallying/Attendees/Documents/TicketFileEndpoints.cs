@@ -71,13 +71,12 @@ internal static class TicketFileEndpoints
         string? language
     )
     {
-        var ticketLanguage = language is null ? http.GetLanguage(IssuedTicket.LanguageArea) : ParseLanguage(language);
+        var ticketLanguage = language is null ? http.GetPublicLanguage() : ParseLanguage(language);
         var ticket = await files.GetValidTicketAsync(caller, slug, certificateId, http.RequestAborted);
         var pdf = await files.WritePdfAsync(caller, ticket, ticketLanguage, http.RequestAborted);
         return TypedResults.File(pdf, MediaTypeNames.Application.Pdf, ticket.GetFileName("pdf"));
     }
 
     private static Language ParseLanguage(string code) =>
-        Languages.Find(code, IssuedTicket.LanguageArea)
-        ?? throw ProblemException.ForField("language", TicketLanguages.Describe());
+        Languages.Find(code) ?? throw ProblemException.ForField("language", TicketLanguages.Describe());
 }

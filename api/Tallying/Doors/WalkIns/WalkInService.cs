@@ -107,7 +107,7 @@ internal sealed partial class WalkInService(
             return;
         }
 
-        var language = Languages.Choose([organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
+        var language = organisations.Current.DefaultLanguage;
 
         // Never take the link's address from the request. A reader could point it to another site with its Host header.
         var template = new AttendeeMailTemplate(

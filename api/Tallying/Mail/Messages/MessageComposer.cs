@@ -11,7 +11,7 @@ internal sealed class MessageComposer(EventMail eventMail, BundleReader bundles)
         CancellationToken cancellationToken
     )
     {
-        var template = requested.Template;
+        var template = eventMail.GetTemplate(requested);
         var bundle = await bundles.ReadAsync(requested, context, cancellationToken);
         var mail = eventMail.CreateMessage($"attendees-{Guid.NewGuid():N}", template, bundle);
         return mail with { Mailing = $"messages/{template.Campaign}" };

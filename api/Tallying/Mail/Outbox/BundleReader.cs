@@ -27,7 +27,9 @@ internal sealed class BundleReader(
             return new(recipient, [.. requested.Parties.Select(party => CreateStandIn(party, context, site))]);
         }
 
-        var bundle = TicketBundle.Create(context, requested.Tickets.Select(ticket => ticket.Holder), site);
+        var bundle = TicketBundle
+            .Create(context, requested.Tickets.Select(ticket => ticket.Holder), site)
+            .WithLinksIn(organisations.Current.FindLanguage(requested.Language));
         if (signUpPage is null || requested.Kind is AttendeeMailKind.Message)
         {
             return bundle;

@@ -46,7 +46,7 @@ internal sealed class OutboxSender(
     /// <summary>Gives the default wording to the campaigns that need one for an awaited ticket.</summary>
     private async Task AddMissingTemplatesAsync(CancellationToken cancellationToken)
     {
-        var language = Languages.Choose([organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
+        var language = organisations.Current.DefaultLanguage;
         foreach (var campaign in await ticketMails.ListWithoutTemplateAsync(cancellationToken))
         {
             var template = DefaultTicketMail.Create(campaign, site: "", language);

@@ -18,8 +18,8 @@ internal sealed class NoticeComposer(
         CancellationToken cancellationToken
     )
     {
-        var template = requested.Template;
-        var language = Languages.Find(requested.Language, IssuedTicket.LanguageArea) ?? eventMail.GetLanguage(template);
+        var template = eventMail.GetTemplate(requested);
+        var language = eventMail.GetLanguage(template);
         var bundle = await bundles.ReadAsync(requested, context, cancellationToken) with
         {
             Explanation = await ExplainAsync(requested, context, language, cancellationToken),

@@ -20,13 +20,14 @@ internal static class DefaultTicketMail
     /// <summary>Puts a template into an attendee's language, as far as staff have not reworded it.</summary>
     public static AttendeeMailTemplate Translate(AttendeeMailTemplate template, Language language)
     {
-        var hasDefaultSubject = TicketLanguages.Offered.Any(other => template.Subject == GetSubject(other));
-        var hasDefaultText = TicketLanguages.Offered.Any(other => template.Text == GetText(other));
+        var hasDefaultSubject = Languages.All.Any(other => template.Subject == GetSubject(other));
+        var hasDefaultText = Languages.All.Any(other => template.Text == GetText(other));
         return template with
         {
             Subject = hasDefaultSubject ? GetSubject(language) : template.Subject,
             Text = hasDefaultText ? GetText(language) : template.Text,
             Language = language.Code,
+            WordingLanguage = hasDefaultText ? null : template.WordingLanguage,
         };
     }
 

@@ -6,7 +6,17 @@ namespace Actors.Api.Tallying.Mail;
 internal sealed class EventMail(MailLayout layout, OrganisationProvider organisations, BrandImages images)
 {
     public Language GetLanguage(AttendeeMailTemplate template) =>
-        Languages.Choose([template.Language, organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
+        organisations.Current.ChooseLanguage(template.Language);
+
+    /// <summary>Returns the email's template, set to the recipient's language if that is known and offered.</summary>
+    public AttendeeMailTemplate GetTemplate(RequestedMail requested)
+    {
+        var template = requested.Template;
+        var organisation = organisations.Current;
+        var written = template.Language ?? organisation.DefaultLanguage.Code;
+        var chosen = organisation.ChooseLanguage(requested.Language, written).Code;
+        return chosen == written ? template : template with { Language = chosen, WordingLanguage = written };
+    }
 
     /// <summary>Returns an email with only the organiser's words. No ticket is attached.</summary>
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
@@ -28,7 +38,8 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
     public (string Subject, string Text) Fill(AttendeeMailTemplate template, TicketBundle bundle)
     {
-        var language = GetLanguage(template);
+        // A date inside the organiser's sentence is in the language of that sentence.
+        var language = Languages.Find(template.WordingLanguage) ?? GetLanguage(template);
         var organisation = organisations.Current;
         var ticket = bundle.Summarise();
         var address = bundle.Recipient.Address;

@@ -6,7 +6,7 @@ internal sealed class NewTicketMailer(
     TicketMailStore mails,
     EventSites sites,
     MailServerProvider mailServer,
-    PublicOptions organisation
+    OrganisationProvider organisations
 )
 {
     /// <summary>Queues the email once. Returns false if there is no mail server, valid ticket or address.</summary>
@@ -38,7 +38,7 @@ internal sealed class NewTicketMailer(
     {
         if (await mails.FindTemplateAsync(slug, CancellationToken.None) is null or { Site: "" })
         {
-            var language = Languages.Find(organisation.Language, IssuedTicket.LanguageArea) ?? Language.English;
+            var language = organisations.Current.DefaultLanguage;
             var template = DefaultTicketMail.Create(slug, await sites.ChooseAsync(caller, slug), language);
             await mails.AddTemplateAsync(template, CancellationToken.None);
         }

@@ -1,7 +1,8 @@
 namespace Actors.Api.Tallying.Mail;
 
 /// <summary>Chooses the language of a ticket email, which <see cref="TicketMail"/> words.</summary>
-internal sealed class TicketMailComposer(BundleReader bundles, TicketMail ticketMail) : IMailComposer
+internal sealed class TicketMailComposer(BundleReader bundles, EventMail eventMail, TicketMail ticketMail)
+    : IMailComposer
 {
     public AttendeeMailKind Kind => AttendeeMailKind.Ticket;
 
@@ -15,9 +16,8 @@ internal sealed class TicketMailComposer(BundleReader bundles, TicketMail ticket
         {
             HasNewTimes = requested.ChangesTimes(context.Rules),
         };
-        var template = Languages.Find(requested.Language, IssuedTicket.LanguageArea) is { } language
-            ? DefaultTicketMail.Translate(requested.Template, language)
-            : requested.Template;
+        var wording = eventMail.GetTemplate(requested);
+        var template = DefaultTicketMail.Translate(wording, eventMail.GetLanguage(wording));
         return ticketMail.Create($"code-{Guid.NewGuid():N}", template, bundle) with
         {
             Mailing = $"tickets/{template.Campaign}",

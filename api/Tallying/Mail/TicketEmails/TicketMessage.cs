@@ -44,7 +44,7 @@ public sealed record TicketMessage(
             errors[$"{fieldPrefix}text"] = [EventSites.NoPublicAddress.Title];
         }
 
-        var language = Languages.Find(Language, IssuedTicket.LanguageArea);
+        var language = Languages.Find(Language);
         if (Language is not null && language is null)
         {
             errors[$"{fieldPrefix}language"] = [TicketLanguages.Describe()];

@@ -12,12 +12,11 @@ internal static class MailboxQuotaEndpoints
         page.MapPost("emails", ResetAsync);
     }
 
-    private static PageResult Show(HttpContext http) =>
-        MailboxQuotaPage.Create(http.GetLanguage(IssuedTicket.LanguageArea));
+    private static PageResult Show(HttpContext http) => MailboxQuotaPage.Create(http.GetPublicLanguage());
 
     private static async Task<IResult> ResetAsync(HttpContext http, MailboxQuotaStore quota)
     {
-        var language = http.GetLanguage(IssuedTicket.LanguageArea);
+        var language = http.GetPublicLanguage();
         var isReset =
             Guid.TryParse(http.Request.Query["key"].ToString(), out var key)
             && await quota.ResetAsync(key, http.RequestAborted);

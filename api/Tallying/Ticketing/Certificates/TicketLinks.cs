@@ -8,6 +8,9 @@ public sealed record TicketLinks(string Site, string Campaign, Guid Certificate,
     /// <summary>The path segment that stands for the UUID in the URLs of a sample ticket.</summary>
     public const string SampleSegment = "sample";
 
+    /// <summary>The language in which the links open, or null to leave the choice to the browser.</summary>
+    public Language? Language { get; init; }
+
     public string Page => Create("");
 
     public string Pdf => Create("/ticket.pdf");
@@ -28,6 +31,7 @@ public sealed record TicketLinks(string Site, string Campaign, Guid Certificate,
     private string Create(string file)
     {
         var ticket = Certificate == Guid.Empty ? SampleSegment : Certificate.ToString();
-        return $"{Site}/ticket/{Campaign}/{ticket}{file}?key={Key}";
+        var url = $"{Site}/ticket/{Campaign}/{ticket}{file}?key={Key}";
+        return Language is null ? url : $"{url}&language={Language.Code}";
     }
 }

@@ -92,7 +92,7 @@ internal static class DayTypeNames
         foreach (var language in Languages.All)
         {
             string?[] weekdays = [day.ToString("dddd", language.Culture), abbreviations?[(int)day.DayOfWeek]];
-            var date = EventDateTexts.FormatDayAndMonth(language, day);
+            var date = language.FormatDay(day);
             yield return language.FormatLongDate(day);
             yield return language.FormatDate(day);
             foreach (var weekday in weekdays.OfType<string>())

@@ -46,7 +46,7 @@ public static class EventDateTexts
     /// <summary>Returns a range of days, such as "16–17 March 2027".</summary>
     public static string FormatDays(Language language, DateOnly first, DateOnly last)
     {
-        var end = $"{FormatDayAndMonth(language, last)} {last.Year}";
+        var end = language.FormatDayWithYear(last);
         if (first == last)
         {
             return end;
@@ -54,12 +54,12 @@ public static class EventDateTexts
 
         if (first.Year != last.Year)
         {
-            return $"{FormatDayAndMonth(language, first)} {first.Year} – {end}";
+            return $"{language.FormatDayWithYear(first)} – {end}";
         }
 
         return first.Month == last.Month
             ? $"{language.FormatDayOfMonth(first)}–{end}"
-            : $"{FormatDayAndMonth(language, first)} – {end}";
+            : $"{language.FormatDay(first)} – {end}";
     }
 
     /// <summary>Returns the dates and the place, or null if the event has neither.</summary>
@@ -69,9 +69,6 @@ public static class EventDateTexts
         var text = string.Join(" · ", parts.Where(part => !string.IsNullOrEmpty(part)));
         return text.Length == 0 ? null : text;
     }
-
-    public static string FormatDayAndMonth(Language language, DateOnly date) =>
-        $"{language.FormatDayOfMonth(date)} {date.ToString("MMMM", language.Culture)}";
 
     private static TimeOnly GetTimeOfDay(DateTimeOffset time, EventDetails details) =>
         TimeOnly.FromDateTime(TimeZones.Find(details.TimeZone).ToLocalTime(time));

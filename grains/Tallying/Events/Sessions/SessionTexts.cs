@@ -24,6 +24,5 @@ public static class SessionTexts
     public static string FormatCell(EventSession session, TimeZoneInfo timeZone) =>
         $"{timeZone.ToLocalTime(session.Start):yyyy-MM-dd HH:mm}–{timeZone.ToLocalTime(session.End):HH:mm}";
 
-    public static string FormatDay(Language language, DateOnly day) =>
-        $"{day.ToString("dddd", language.Culture)} {EventDateTexts.FormatDays(language, day, day)}";
+    public static string FormatDay(Language language, DateOnly day) => language.FormatLongDate(day);
 }

@@ -11,6 +11,9 @@ public sealed record AttendeeMailTemplate(
     string? Language = null
 )
 {
+    /// <summary>The language in which staff wrote the text, or null if it is that of the rest of the email.</summary>
+    public string? WordingLanguage { get; init; }
+
     /// <summary>Prefers the configured address, because the template's came from a request's Host header.</summary>
     public string GetSite(OrganisationProfile organisation) => organisation.PublicUrl ?? Site;
 }

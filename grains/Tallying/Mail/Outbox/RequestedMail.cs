@@ -39,11 +39,12 @@ public sealed record RequestedMail(
     /// <summary>Whether a person is waiting for the email, so that it overtakes mailings.</summary>
     public bool IsAwaited { get; init; }
 
-    /// <summary>The language that the recipient used, or null for that of the template.</summary>
+    /// <summary>The language that the recipient used, or else that staff entered. Null means the template's.</summary>
     public string? Language =>
         Tickets
             .Select(ticket => ticket.Language)
             .Concat(Parties.Select(party => party.Language))
+            .Concat(Tickets.Select(ticket => HolderLanguage.Find(ticket.Holder)))
             .FirstOrDefault(code => code is not null);
 
     /// <summary>Returns whether the recipient got any of the tickets with other times before.</summary>

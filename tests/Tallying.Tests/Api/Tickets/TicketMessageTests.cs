@@ -61,6 +61,36 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         Assert.Equal(0, await VerifyQrCodeAsync(mail));
     }
 
+    [Theory]
+    [InlineData("Preferred language", "deutsch", true)]
+    [InlineData("locale", "de_AT", true)]
+    [InlineData("Language", "de", false)]
+    public async Task Mailing_ToAnAttendeeWithALanguage_TranslatesAllButTheOrganisersWords(
+        string key,
+        string value,
+        bool isGerman
+    )
+    {
+        await _campaign.PutAsync(
+            "",
+            new
+            {
+                name = "The fair",
+                startDate = "2036-03-16",
+                endDate = "2036-03-16",
+            }
+        );
+        var metadata = new JsonObject { ["email"] = "ada@example.org", [key] = value };
+        await _campaign.PutAsync($"/certificates/{Guid.NewGuid()}", new { data = new { name = "Ada" }, metadata });
+
+        await PostAsync("mailing", new TicketMessage("Ticket", "See you on {date}", "en"));
+
+        var text = (string)(await _smtp.WaitForNextMailAsync())["text"]!;
+        Assert.Contains("See you on 16 March 2036", text, StringComparison.Ordinal);
+        Assert.Equal(isGerman, text.Contains("16. März 2036", StringComparison.Ordinal));
+        Assert.Equal(isGerman, text.Contains("&language=", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Mailing_SubjectThatIsEmptyForAnAttendee_IsTheEventName()
     {

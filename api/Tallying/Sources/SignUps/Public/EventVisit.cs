@@ -12,8 +12,6 @@ public sealed record EventVisit(
     string Path
 )
 {
-    public const string LanguageArea = "sign-up";
-
     public string EventPath => SignUpPageRules.GetPagePath(Event.Slug);
 
     public string LostTicketPath => $"{EventPath}/lost-ticket";

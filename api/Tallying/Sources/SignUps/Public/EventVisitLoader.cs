@@ -34,7 +34,7 @@ internal sealed class EventVisitLoader(
         }
 
         var context = await tickets.FindContextAsync(slug) ?? throw new ProblemException(Problem.NotFound);
-        var language = http.GetLanguage(EventVisit.LanguageArea);
+        var language = http.GetPublicLanguage();
         return new(found, context, language, time.GetUtcNow(), SignUpPageRules.GetPagePath(slug));
     }
 }

@@ -12,7 +12,7 @@ internal sealed class SignUpNoticeWriter(
     public OutgoingMail Write(SignUpNotice notice)
     {
         var recipient = notice.Recipient;
-        var language = Languages.Choose([recipient.Language, organisation.DefaultLanguage.Code], "ticket");
+        var language = organisation.ChooseLanguage(recipient.Language);
         var wording = GetWording(notice, language);
         string[] dates = notice.Sessions.IsEmpty
             ? [TicketTimes.For(rules, notice.Type, start: null, end: null).Describe(language)]
@@ -24,7 +24,7 @@ internal sealed class SignUpNoticeWriter(
             body.AddToPlainText(string.Join('\n', dates));
         }
 
-        body.AddText(wording.Text).AddButton(new(wording.Action, site + notice.Path));
+        body.AddText(wording.Text).AddButton(new(wording.Action, $"{site}{notice.Path}?language={language.Code}"));
         if (notice.Kind == SignUpNoticeKind.Confirmation)
         {
             body.AddRemark(language.L("Keep this email: the same link lets you see, add and cancel places later."));
