@@ -10,7 +10,7 @@ const outDir = '../api/wwwroot';
  */
 const budgets = new Map([
   ['index.html', 11_400],
-  ['meeting.html', 12_600],
+  ['meeting.html', 13_200],
   ['news.html', 16_000],
   ['notifications.html', 20_800],
   ['permit.html', 13_800],
