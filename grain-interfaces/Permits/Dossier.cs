@@ -109,6 +109,10 @@ public sealed record Dossier
     [Id(20)]
     public string? Email { get; init; }
 
+    /// <summary>The code of the language of the holder's sheet and reminders, or null for the default.</summary>
+    [Id(50)]
+    public string? Locale { get; init; }
+
     /// <summary>The email addresses of the current instructors, at most 50.</summary>
     [Id(21)]
     public ImmutableArray<string> Instructors { get; init; } = [];

@@ -23,6 +23,10 @@ public sealed record PermitEntry(
     [Id(20)]
     public string? Email { get; init; }
 
+    /// <summary>The code of the language of the holder's sheet and reminders, or null for the default.</summary>
+    [Id(21)]
+    public string? Locale { get; init; }
+
     /// <summary>The values of the office's own details, or null.</summary>
     [Id(30)]
     public PermitDetails? Details { get; init; }

@@ -66,7 +66,7 @@ internal static class PermitRegisterEndpoints
             .RequireScope(PermitScopes.Read)
             .ProducesFile(MediaTypeNames.Application.Pdf)
             .WithName("downloadPermitHandout")
-            .WithSummary("Returns a sheet for the holder, with a QR code that opens the public check.");
+            .WithSummary("Returns a sheet in the holder's language, with a QR code that opens the public check.");
     }
 
     private static Task<ListPage<PermitResponse>> SearchAsync(
@@ -179,6 +179,7 @@ internal static class PermitRegisterEndpoints
         Caller caller,
         PermitRegisterService permits,
         PermitHandoutPdf handout,
+        OrganisationProvider organisations,
         PublicDetails details,
         string id,
         string? language
@@ -186,7 +187,7 @@ internal static class PermitRegisterEndpoints
     {
         var permit = await permits.GetPermitAsync(caller, id, http.RequestAborted);
         var shown = await details.ListAsync(permit.Id, http.RequestAborted);
-        var file = handout.Write(permit, shown, http.GetDocumentLanguage(language, PermitLanguage.TranslationArea));
+        var file = handout.Write(permit, shown, organisations.Current.ChooseLanguage(language, permit.Locale));
         return TypedResults.File(file, MediaTypeNames.Application.Pdf, $"{permit.Number}.pdf");
     }
 }

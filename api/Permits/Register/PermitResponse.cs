@@ -40,6 +40,9 @@ internal sealed record PermitResponse(
     /// <summary>The holder's email address, if staff entered or imported one.</summary>
     public string? Email { get; init; }
 
+    /// <summary>The code of the language of the holder's sheet and reminders, or null for the default.</summary>
+    public string? Locale { get; init; }
+
     /// <summary>The email that announces the end of the last term, or null if none is planned or was sent.</summary>
     public PermitReminder? Reminder { get; init; }
 
@@ -76,6 +79,7 @@ internal sealed record PermitResponse(
         )
         {
             Email = isManual ? entry.Email : null,
+            Locale = entry.Locale,
         };
     }
 

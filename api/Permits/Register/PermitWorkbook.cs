@@ -41,6 +41,7 @@ internal sealed class PermitWorkbook(
             (ExportedPermitColumns.CheckUrl, permit => permit.CheckUrl),
             (ExportedPermitColumns.Source, permit => permit.IsManual ? null : permit.Id),
             (PermitColumns.Email, permit => permit.Email),
+            (PermitColumns.Locale, permit => permit.Locale),
             .. details.Select(ToColumn),
         ];
 

@@ -44,6 +44,12 @@ public static class PermitColumns
         "email, email address, holder email, courriel, adresse e-mail, adresse mail, adresse électronique, mail, mél"
     );
 
+    public static readonly ImportField Locale = new(
+        "locale",
+        Translatable("Preferred language"),
+        "locale, language, langue"
+    );
+
     public static readonly ImportField Starts = new(
         "starts",
         Translatable("First day of the permit"),
@@ -92,7 +98,7 @@ public static class PermitColumns
     private const int MaxYearsAhead = 50;
 
     public static IReadOnlyList<ImportField> All { get; } =
-    [LastName, FirstName, Organisation, BirthDate, Starts, Ends, Number, Purpose, Siret, Reference, Email];
+    [LastName, FirstName, Organisation, BirthDate, Starts, Ends, Number, Purpose, Siret, Reference, Email, Locale];
 
     /// <remarks>An office's own number, such as AT-26-042, becomes the reference.</remarks>
     public static PermitRequest Read(ImportTable table, SheetRow row, DateOnly today)
@@ -115,6 +121,7 @@ public static class PermitColumns
             LastName = table.GetCell(row, isPerson ? LastName : Organisation),
             BirthDate = birthText.Length == 0 ? null : birthDate,
             Email = PermitRequestRules.IsValidEmail(email) ? email : null,
+            Locale = Languages.FindByTagOrName(table.GetCell(row, Locale))?.Code,
             Starts = PermitDates.Parse(table.GetCell(row, Starts), table.Dates, latestStartYear),
             Ends = PermitDates.Parse(table.GetCell(row, Ends), table.Dates, today.Year + MaxYearsAhead),
             Purpose = table.GetCell(row, Purpose),
@@ -132,6 +139,7 @@ public static class PermitColumns
             new(FirstName.Label, old.FirstName, entry.FirstName),
             new(BirthDate.Label, $"{old.BirthDate:O}", $"{entry.BirthDate:O}"),
             new(Email.Label, old.Email ?? "", entry.Email ?? ""),
+            new(Locale.Label, old.Locale ?? "", entry.Locale ?? ""),
             new(Purpose.Label, old.Purpose ?? "", entry.Purpose ?? ""),
             new(Siret.Label, old.Siret ?? "", entry.Siret ?? ""),
             new(Reference.Label, old.Reference ?? "", entry.Reference ?? ""),

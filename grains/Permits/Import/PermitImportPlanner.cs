@@ -25,6 +25,13 @@ public sealed class PermitImportPlanner
         "needs_new_sheet",
         Translatable("The date of birth changes, so the holder needs a new sheet or link.")
     );
+    private static readonly ImportProblem s_localeIgnored = new(
+        "locale_ignored",
+        Translatable(
+            "The language is not recognised, so it is left out. Use one of these: {codes}.",
+            string.Join(", ", Languages.All)
+        )
+    );
     private static readonly ImportProblem s_emailIgnored = new(
         "email_ignored",
         Translatable("The email address is not valid, so it is left out.")
@@ -181,8 +188,11 @@ public sealed class PermitImportPlanner
             return new(row.RejectIfProblem(problem), number, entry);
         }
 
+        var isLocaleIgnored = entry.Locale is null && _table.GetCell(source, PermitColumns.Locale).Length > 0;
         var isEmailIgnored = entry.Email is null && _table.GetCell(source, PermitColumns.Email).Length > 0;
-        row = row.WarnIfProblem(screening.FindWarning(source)).WarnIfProblem(isEmailIgnored ? s_emailIgnored : null);
+        row = row.WarnIfProblem(screening.FindWarning(source))
+            .WarnIfProblem(isEmailIgnored ? s_emailIgnored : null)
+            .WarnIfProblem(isLocaleIgnored ? s_localeIgnored : null);
         if (known is not null)
         {
             return PlanUpdate(row, known, entry);

@@ -65,7 +65,7 @@ public sealed class PermitReminders(
     private OutgoingMail Compose(Dossier permit, string address, string? instructions)
     {
         var profile = organisation.Current;
-        var language = profile.DefaultLanguage;
+        var language = profile.ChooseLanguage(permit.Locale);
         var entry = ManualPermits.ToEntry(permit);
         var number = entry.Reference ?? $"{permit.Number}";
         var name = entry.Purpose is null ? number : $"{number} ({entry.Purpose})";

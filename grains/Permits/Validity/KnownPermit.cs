@@ -43,6 +43,7 @@ public sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdraw
             Purpose = entry.Purpose ?? old.Purpose,
             Details = PermitDetails.Merge(old.Details, entry.Details),
             Email = entry.Email ?? old.Email,
+            Locale = entry.Locale ?? old.Locale,
             Siret = entry.Siret ?? old.Siret,
             Reference = entry.Reference ?? old.Reference,
         };

@@ -49,6 +49,7 @@ public static class ManualPermits
         {
             Details = dossier.Details,
             Email = dossier.Email,
+            Locale = dossier.Locale,
         };
 
     /// <summary>Adds what corrections must not change: the time for the reports, and the check codes.</summary>
@@ -75,6 +76,7 @@ public static class ManualPermits
             Details = entry.Details,
             Reference = entry.Reference,
             Email = entry.Email,
+            Locale = entry.Locale,
             Fields = entry.Purpose is { } purpose ? [new DossierField(PurposeLabel, purpose)] : [],
             AllowsLongPermit = true,
         };

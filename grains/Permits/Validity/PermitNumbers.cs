@@ -26,9 +26,9 @@ public sealed class PermitNumbers(SecretStore secrets, PermitRegister register)
         );
 
         // Details count only where no reference tells a holder's permits apart. Otherwise, importing one more column
-        // would bring back an erased permit. For the same reason, the address never counts.
+        // would bring back an erased permit. For the same reason, the address and the language never count.
         var identity = entry.Reference is null ? entry : entry with { Details = null };
-        var hash = DossierCodec.Encode(identity with { Email = null });
+        var hash = DossierCodec.Encode(identity with { Email = null, Locale = null });
         while (true)
         {
             hash = HMACSHA256.HashData(_key, hash);

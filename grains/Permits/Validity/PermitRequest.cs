@@ -17,6 +17,9 @@ public sealed record PermitRequest
     /// <summary>The holder's email address, for a reminder before the permit expires. It is never public.</summary>
     public string? Email { get; set; }
 
+    /// <summary>The code of the language of the holder's sheet and reminders, or null for the default.</summary>
+    public string? Locale { get; set; }
+
     /// <summary>The first valid day. Required.</summary>
     public DateOnly? Starts { get; set; }
 

@@ -41,6 +41,10 @@ public static class PermitRequestRules
                 Translatable("The date of birth is invalid or in the future. Leave it empty if the holder has none.")
             ),
             _ when FindError(entry.GetTerm()) is { } error => error,
+            { Locale: { } locale } when Languages.Find(locale)?.Code != locale => (
+                "locale",
+                Translatable("Choose one of these languages: {codes}.", string.Join(", ", Languages.All))
+            ),
             { Email: { } email } when !IsValidEmail(email) => ("email", Translatable("Enter a valid email address.")),
             { Siret: { } siret } when siret.Length != SiretLength || !siret.All(char.IsAsciiDigit) => (
                 "siret",
@@ -89,6 +93,7 @@ public static class PermitRequestRules
         {
             Details = PermitDetails.From(request.Details?.Select(ToDetailValue) ?? []),
             Email = JoinWords(request.Email),
+            Locale = Languages.Find(request.Locale)?.Code ?? JoinWords(request.Locale),
         };
 
     /// <summary>Parses a number that the public check accepts. Returns null for any other text.</summary>

@@ -8,8 +8,8 @@ public sealed class PermitReminderConsoleTests(ConsoleHost host)
     {
         var ends = DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime).AddDays(10);
         var file = $"""
-            Permit no,Name,Email,Start date,Expiry date
-            740001,Quill,quill@example.org,2020-01-01,{ends:O}
+            Permit no,Name,Email,Start date,Expiry date,Language
+            740001,Quill,quill@example.org,2020-01-01,{ends:O},Deutsch
             740002,Rudge,none,2020-01-01,{ends:O}
             """;
         await using var import = await host.OpenPageAsync("/console/permits/import");
@@ -33,6 +33,7 @@ public sealed class PermitReminderConsoleTests(ConsoleHost host)
         );
         await page.ClickAsync("740001");
         page.ShouldShow("quill@example.org");
+        Assert.Equal("de", (string?)(await host.GetAsync("/api/permits/manual_740001"))["locale"]);
         page.ShouldShow("Waiting to be sent");
 
         var off = await host.PutAsync("/api/permits/reminders", new { isEnabled = false });

@@ -50,6 +50,18 @@ public abstract class PermitReminderConformance<THarness> : StorageConformance<T
     }
 
     [Fact]
+    public async Task Reminder_IsInTheHoldersLanguage()
+    {
+        await SaveAsync(Expiring with { Locale = "en" });
+        await SwitchOnAsync();
+
+        await RunAsync();
+
+        var mail = Encoding.UTF8.GetString(Assert.Single(await ClaimMailsAsync()).Payload);
+        Assert.Contains("Your permit expires", mail, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Reminder_IsSentOncePerTerm_EvenAfterACorrectionAndTheQueuesRetention()
     {
         await QueueAsync();
