@@ -13,6 +13,7 @@ internal sealed class NotificationService(
     TopicStore topics,
     UserTokens tokens,
     IOptions<PushOptions> options,
+    PublicOptions publicOptions,
     StaffActions actions,
     TimeProvider time,
     TokenService apiTokens,
@@ -80,8 +81,18 @@ internal sealed class NotificationService(
                 : await history.ListUpcomingAsync(series, new(Limit: 1), CancellationToken.None);
             EnsureCanSchedule(dates, existing?.Total ?? 0);
             var command = message.ToCommand() with { Author = author };
-            await schedule.AddDatesAsync(series, secret, command, dates.Times, CancellationToken.None);
-            return series;
+            await schedule.AddDatesAsync(
+                series,
+                secret,
+                command,
+                dates.Times,
+                publicOptions.Zone,
+                CancellationToken.None
+            );
+
+            // Nothing is added if the topic has just been removed.
+            var count = await schedule.CountDatesAsync(series, dates.Times[0].From, CancellationToken.None);
+            return count > 0 ? series : throw new ProblemException(PushProblems.TopicUnknown);
         });
 
     /// <summary>

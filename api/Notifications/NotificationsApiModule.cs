@@ -32,6 +32,7 @@ public sealed class NotificationsApiModule : IApiModule
         services.AddSingleton<PushHistoryService>();
         services.AddSingleton<MessageStopService>();
         services.AddSingleton<MessageScheduleService>();
+        services.AddHostedService<SeriesTimeZoneJob>();
         services.AddSingleton<TopicService>();
         services.AddSingleton<TopicSubscriptionService>();
         services.AddSingleton<IStartPageSection, NewsSection>();

@@ -9,7 +9,7 @@ namespace Actors.Organisations;
 public sealed class OrganisationStore(Tables tables, SecretCipher cipher)
 {
     /// <summary>Published when a setting changes.</summary>
-    internal const string SignalName = "organisation";
+    public const string SignalName = "organisation";
 
     private const string DetailsRow = "profile";
     private const string LogoRow = "logo";

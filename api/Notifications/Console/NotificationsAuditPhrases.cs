@@ -46,6 +46,7 @@ internal static class NotificationsAuditPhrases
         new(
             Translatable("Changed a notification group"),
             "ReplaceGroup",
+            "DeleteGroup",
             "AddToGroup",
             "RemoveFromGroup",
             "POST /api/groups/*/members",

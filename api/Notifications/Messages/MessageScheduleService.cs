@@ -21,6 +21,17 @@ internal sealed class MessageScheduleService(
         return schedule.ListTitlesAsync(topicId, group, cancellationToken);
     }
 
+    public ValueTask<int> CountDatesAsync(
+        Caller caller,
+        string series,
+        DateTimeOffset from,
+        CancellationToken cancellationToken
+    )
+    {
+        actions.Authorize(caller, PushScopes.Manage);
+        return schedule.CountDatesAsync(series, from, cancellationToken);
+    }
+
     public Task EditNotificationAsync(Caller caller, string reference, MessageEdit edit, bool includesFollowing) =>
         ChangeAsync(caller, reference, async message =>
         {

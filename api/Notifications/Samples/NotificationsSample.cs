@@ -64,6 +64,7 @@ internal sealed class NotificationsSample(
                 Content = reminder,
             },
             ListReminderDates(),
+            publicOptions.Zone,
             CancellationToken.None
         );
         await grains.GetMessageGrain(id).SendAsync(message);

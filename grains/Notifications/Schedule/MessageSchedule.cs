@@ -32,6 +32,7 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
         string key,
         SendMessage message,
         IReadOnlyList<TimeWindow> dates,
+        TimeZoneInfo zone,
         CancellationToken cancellationToken
     )
     {
@@ -51,10 +52,10 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
             $"""
             {LockSql}
             INSERT INTO push_message (id, reference, content, search_key, created, due, valid_to, fingerprint, series,
-              group_id, user_id, total, told, done, audience, topic_name, author_id, author_name)
+              group_id, user_id, total, told, done, audience, topic_name, author_id, author_name, time_zone)
             SELECT message, new_reference, new_content, new_key, new_due, new_due, new_valid_to, @fingerprint, @series,
               @Group, @User, @total, 0, false, @Audience, (SELECT t.name FROM push_topic t WHERE t.id = @Audience),
-              @authorId, {MessageStore.AuthorNameSql}
+              @authorId, {MessageStore.AuthorNameSql}, @zoneId
             FROM {tables.JsonRowsSql("@rows", DateColumns)}
             WHERE NOT EXISTS (SELECT 1 FROM push_message m WHERE m.series = @series AND m.due = item.new_due)
               AND (NOT @hasTopic OR EXISTS (SELECT 1 FROM push_topic t WHERE t.id = @Audience))
@@ -66,6 +67,7 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
             new
             {
                 series,
+                zoneId = zone.Id,
                 rows = ColumnTypes.ToJson(rows),
                 fingerprint = message.Fingerprint.ToArray(),
                 message.Group,
@@ -140,6 +142,53 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
         );
         return changed.IsEmpty ? MessageEditOutcome.NotScheduled : MessageEditOutcome.Saved;
     }
+
+    /// <summary>Moves a batch of future dates that were planned in another zone. They keep their local times.</summary>
+    /// <returns>False if there were none.</returns>
+    public async Task<bool> MoveToZoneAsync(TimeZoneInfo zone, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var stored = await tables.ListAsync<ZonedRow>(
+            $"""
+            SELECT id, content, time_zone FROM push_message
+            WHERE series IS NOT NULL AND due > @now AND NOT started AND time_zone <> @zoneId
+            ORDER BY due LIMIT {MaxDates}
+            """,
+            new { now, zoneId = zone.Id },
+            cancellationToken
+        );
+        if (stored.IsEmpty)
+        {
+            return false;
+        }
+
+        // A date that was edited since it was read is left for the next batch.
+        await tables.WriteAndSignalAsync(
+            [DeliveryStore.SignalName],
+            $"""
+            {LockSql}
+            UPDATE push_message
+            SET content = new_content, created = new_due, due = new_due, valid_to = new_valid_to, time_zone = @zoneId
+            FROM {tables.JsonRowsSql("@rows", $"{DateColumns}, old_content bytea")}
+            WHERE id = item.message AND content = old_content AND NOT started
+            """,
+            new
+            {
+                zoneId = zone.Id,
+                rows = ColumnTypes.ToJson(stored.Select(row => ToDateRow(row.Id, row.MoveTo(zone), row.Content))),
+            },
+            cancellationToken
+        );
+        return true;
+    }
+
+    /// <summary>Counts the dates that <see cref="EndSeriesAsync"/> would delete.</summary>
+    public ValueTask<int> CountDatesAsync(string series, DateTimeOffset from, CancellationToken cancellationToken) =>
+        tables.FindAsync<int>(
+            "SELECT count(*) FROM push_message WHERE series = @series AND due >= @from AND NOT started",
+            new { series, from },
+            cancellationToken
+        );
 
     /// <summary>Skips a date of a series, or schedules it again.</summary>
     /// <returns>False if the date has passed or does not exist.</returns>
@@ -217,10 +266,11 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
             WHERE {condition} AND NOT done AND NOT started AND due > created
             """;
 
-    private static object ToDateRow(string id, NotificationContent content) =>
+    private static object ToDateRow(string id, NotificationContent content, byte[]? oldContent = null) =>
         new
         {
             Message = id,
+            OldContent = ColumnTypes.ToByteaHex(oldContent.AsSpan()),
             NewReference = PushHistory.GetMessageReference(id),
             NewContent = ColumnTypes.ToByteaHex(NotificationContentCodec.Encode(content).Span),
             NewKey = PushHistory.GetSearchKey(content),
@@ -229,6 +279,19 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
         };
 
     private sealed record ContentRow(string Id, DateTimeOffset Due, byte[] Content);
+
+    private sealed record ZonedRow(string Id, byte[] Content, string TimeZone)
+    {
+        public NotificationContent MoveTo(TimeZoneInfo zone)
+        {
+            var former = TimeZones.TryFind(TimeZone, out var found) ? found : zone;
+            var content = NotificationContentCodec.Decode(Content);
+            return content with { ValidFrom = Move(content.ValidFrom), ValidTo = Move(content.ValidTo) };
+
+            DateTimeOffset? Move(DateTimeOffset? instant) =>
+                instant is { } value ? zone.ToInstant(former.ToLocalTime(value)) : null;
+        }
+    }
 
     private sealed record TitleRow(byte[] Content, DateTimeOffset Due, long Dates, long AllDates);
 }

@@ -66,9 +66,9 @@ public sealed class BinReminderTests
         await desk.ClickAsync("View the dates");
         await desk.ClickAsync("Grey bin tomorrow", desk.Row().Nth(3));
         await desk.ClickAsync("End the series");
+        await Expect(desk.Dialog).ToContainTextAsync("49 dates will be deleted.");
         await desk.SubmitDialogAsync();
         await Expect(desk.Row("Centre")).ToContainTextAsync(["Black", "Grey", "Grey"]);
-        await Expect(desk.StatusNotice).ToContainTextAsync("The dates are deleted.");
 
         await desk.ClickAsync("Public topics");
         await desk.ClickAsync("North");

@@ -1,3 +1,6 @@
+using Actors.Api.Notifications;
+using Actors.Organisations;
+
 namespace Actors.Notifications.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
@@ -134,8 +137,8 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
     [Fact]
     public async Task Series_ToAGroup_IsBoundedAndExtendedInItsRhythm_AndEndsWithTheGroup()
     {
-        await host.PutAsync("/api/groups/rowers/members", new { users = new[] { "ines" } });
-        await using var page = await host.OpenPageAsync("/console/notifications/write?group=rowers");
+        await host.PutAsync("/api/groups/scouts/members", new { users = new[] { "ines" } });
+        await using var page = await host.OpenPageAsync("/console/notifications/write?group=scouts");
         await page.FillAsync("Title", "Training");
         await page.SetCheckboxAsync("Repeat this message");
         await page.FillAsync("Send at", "18:00");
@@ -148,7 +151,7 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await SetDaysAsync("2099-01-05", "2099-03-02");
         await page.SubmitAsync();
 
-        var dates = await host.ListItemsAsync("/api/push/upcoming?search=rowers");
+        var dates = await host.ListItemsAsync("/api/push/upcoming?search=scouts");
         await using var date = await host.OpenPageAsync($"/console/notifications/messages/{dates[2]["reference"]}");
         await date.ClickAsync("Edit");
         await date.FillAsync("Scheduled time", "2099-02-03T18:00");
@@ -159,11 +162,11 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await date.SubmitAsync();
 
         await using var groups = await host.OpenPageAsync("/console/notifications/groups");
-        await groups.ClickAsync("rowers");
+        await groups.ClickAsync("scouts");
         await groups.ClickAsync("Delete");
         await groups.WaitUntilAsync(() => groups.ShowsText("7 scheduled messages will not be sent"));
         await groups.SubmitAsync();
-        Assert.Empty(await host.ListItemsAsync("/api/push/upcoming?search=rowers"));
+        Assert.Empty(await host.ListItemsAsync("/api/push/upcoming?search=scouts"));
 
         async Task SetDaysAsync(string first, string last)
         {
@@ -180,12 +183,13 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
             host.Factory.Services.GetRequiredService<Tables>(),
             new FakeTimeProvider(now.AddYears(-1))
         );
-        var message = new Actors.Api.Notifications.NewNotification("town", "Market day", Everyone: true).ToCommand();
+        var message = new NewNotification("town", "Market day", Everyone: true).ToCommand();
         await lastYear.AddDatesAsync(
             "market",
             "key",
             message,
             [new(now.AddDays(3), now.AddDays(4))],
+            TimeZoneInfo.Utc,
             TestContext.Current.CancellationToken
         );
         await using var page = await host.OpenPageAsync("/console");
@@ -197,6 +201,32 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await using var home = await host.OpenPageAsync("/console");
         Assert.False(home.ShowsText("Market day"));
         Assert.Single(await host.ListItemsAsync("/api/push/upcoming?seriesId=market"));
+    }
+
+    [Fact]
+    public async Task Series_PlannedInAFormerTimeZone_MovesWhenTheSettingsChange()
+    {
+        var services = host.Factory.Services;
+        var evening = new DateTimeOffset(2099, 1, 5, 18, 0, 0, TimeSpan.Zero);
+        var message = new NewNotification("town", "Ferry", Everyone: true).ToCommand();
+        await services
+            .GetRequiredService<MessageSchedule>()
+            .AddDatesAsync(
+                "ferry",
+                "ferry",
+                message,
+                [new(evening, evening.AddHours(1))],
+                TimeZones.Find("Europe/London"),
+                TestContext.Current.CancellationToken
+            );
+
+        services.GetRequiredService<Tables>().Signals.Publish([OrganisationStore.SignalName]);
+
+        await Eventually.TrueAsync(async () =>
+        {
+            var date = Assert.Single(await host.ListItemsAsync("/api/push/upcoming?seriesId=ferry"));
+            return (DateTimeOffset)date["due"]! == evening.AddHours(-1);
+        });
     }
 
     [Fact]

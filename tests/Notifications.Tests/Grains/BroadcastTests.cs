@@ -26,9 +26,17 @@ public sealed class BroadcastTests
             "a",
             new([1], content, User: null, [], Group: null, SendMessage.Everyone),
             dates,
+            TimeZoneInfo.Utc,
             Cancellation
         );
-        await schedule.AddDatesAsync("group", "b", new([1], content, User: null, [], "north"), dates, Cancellation);
+        await schedule.AddDatesAsync(
+            "group",
+            "b",
+            new([1], content, User: null, [], "north"),
+            dates,
+            TimeZoneInfo.Utc,
+            Cancellation
+        );
         world.Cluster.Clock.Advance(TimeSpan.FromSeconds(1));
         await world.SubscribeNewDeviceAsync("ada");
         await world.Cluster.Grains.GetGroupGrain("north").AddMembersAsync(["ada"]);

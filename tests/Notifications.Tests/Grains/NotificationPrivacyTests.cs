@@ -29,7 +29,7 @@ public sealed class NotificationPrivacyTests
                 .Range(1, 60)
                 .Select(day => new TimeWindow(world.Now.AddDays(day), world.Now.AddDays(day + 1))),
         ];
-        await schedule.AddDatesAsync("series", "named", repeated, dates[1..], Cancellation);
+        await schedule.AddDatesAsync("series", "named", repeated, dates[1..], TimeZoneInfo.Utc, Cancellation);
         await schedule.AddDatesAsync(
             "series",
             "other",
@@ -38,6 +38,7 @@ public sealed class NotificationPrivacyTests
                 Content = content with { Body = "" },
             },
             dates[..1],
+            TimeZoneInfo.Utc,
             Cancellation
         );
 

@@ -51,6 +51,21 @@ public abstract class MessageScheduleConformance<THarness> : StorageConformance<
         MessageVersion Move(MessageVersion version) => new(version.Text with { Body = "!" }, At(9, 19), At(10, 0));
     }
 
+    [Fact]
+    public async Task MoveToZone_WithoutSummerTime_KeepsTheLocalTimesOfAllDates()
+    {
+        var reunion = TimeZones.Find("Indian/Reunion");
+        var before = await AddAsync(weeks: 4);
+
+        Assert.True(await Schedule.MoveToZoneAsync(reunion, Cancellation));
+        Assert.False(await Schedule.MoveToZoneAsync(reunion, Cancellation));
+
+        Assert.Equal(ToLocal(before, _paris), ToLocal(await ListAsync(), reunion));
+
+        static IEnumerable<DateTime> ToLocal(IEnumerable<ListedMessage> dates, TimeZoneInfo zone) =>
+            dates.SelectMany(date => new[] { zone.ToLocalTime(date.Due), zone.ToLocalTime(date.ValidTo!.Value) });
+    }
+
     [Theory]
     [InlineData(-30)]
     [InlineData(1)]
@@ -100,6 +115,7 @@ public abstract class MessageScheduleConformance<THarness> : StorageConformance<
 
         await Schedule.EndSeriesAsync(Series, DateTimeOffset.MaxValue, Cancellation);
         Assert.Empty(await ListRunningOutAsync());
+        Assert.Equal(1, await Schedule.CountDatesAsync(Series, dates[^1].Due, Cancellation));
         await Schedule.EndSeriesAsync(Series, dates[^1].Due, Cancellation);
         Assert.Equal(dates[^2].Due, Assert.Single(await ListAsync()).Due);
 
@@ -143,7 +159,14 @@ public abstract class MessageScheduleConformance<THarness> : StorageConformance<
             Cancellation
         );
         var daily = Enumerable.Range(0, 25).Select(day => new TimeWindow(At(day, 18), At(day + 1, 0)));
-        await Schedule.AddDatesAsync(Series, "key", CreateCommand(SendMessage.Everyone), [.. daily], Cancellation);
+        await Schedule.AddDatesAsync(
+            Series,
+            "key",
+            CreateCommand(SendMessage.Everyone),
+            [.. daily],
+            _paris,
+            Cancellation
+        );
 
         var news = await Storage.GetService<PublicDeviceStore>().ListNewsAsync("device", At(23, 19), Cancellation);
 
@@ -174,7 +197,7 @@ public abstract class MessageScheduleConformance<THarness> : StorageConformance<
     )
     {
         var dates = Enumerable.Range(0, weeks).Select(week => new TimeWindow(At(7 * week, 18), At((7 * week) + 1, 0)));
-        await Schedule.AddDatesAsync(Series, key, CreateCommand(audience), [.. dates], Cancellation);
+        await Schedule.AddDatesAsync(Series, key, CreateCommand(audience), [.. dates], _paris, Cancellation);
         return await ListAsync();
     }
 
