@@ -9,9 +9,12 @@ public static class PermitIdentifiers
     /// <param name="details">The details that the warden may see. The others must not be found by guessing.</param>
     public static bool IsIdentifiedBy(this Dossier permit, string text, IEnumerable<OfficeDetail> details)
     {
+        var numbers = permit.Merged.Select(merged => $"{merged.Number}").Append($"{permit.Number}");
         var isNumber =
             PermitReferences.GetKey(text) is { } number
-            && (number == $"{permit.Number}" || number == PermitReferences.GetKey(permit.Reference));
+            && (
+                numbers.Contains(number, StringComparer.Ordinal) || number == PermitReferences.GetKey(permit.Reference)
+            );
 
         // Before there were details, offices entered the plate as the purpose.
         var keys = details

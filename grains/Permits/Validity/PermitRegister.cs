@@ -20,7 +20,7 @@ public sealed class PermitRegister(Tables tables)
 
     /// <summary>Limits the size of an index entry, which PostgreSQL restricts to about 2,700 bytes.</summary>
     private const int MaxSearchedLength = 100;
-    private const int MaxSearchedDetailLength = 50;
+    private const int MaxSearchedDetailsLength = 400;
     private const int MaxSearchedNumbers = 12;
 
     /// <summary>Searches by name, number, reference, purpose, SIRET or detail. The latest change comes first.</summary>
@@ -126,7 +126,7 @@ public sealed class PermitRegister(Tables tables)
     /// <summary>Returns whether any record comes from a source or the dossier API.</summary>
     public async Task<bool> HasDossiersAsync(CancellationToken cancellationToken) =>
         await tables.FindAsync<string>(
-            "SELECT key FROM permit_case WHERE key LIKE '%-%' LIMIT 1",
+            "SELECT key FROM permit_case WHERE key LIKE '%-%' ORDER BY key LIMIT 1",
             parameters: null,
             cancellationToken
         )
@@ -249,10 +249,13 @@ public sealed class PermitRegister(Tables tables)
             dossier.Siret,
         ];
         var keys = parts.Select(part => ColumnText.Truncate(NameKey.From(part ?? ""), MaxSearchedLength));
-        var details = (dossier.Details?.Items ?? []).Select(item =>
-            ColumnText.Truncate(string.Join(' ', OfficeDetails.GetKeys(item.Value)), MaxSearchedDetailLength)
-        );
-        return string.Join(' ', keys.Concat(details));
+
+        // The shortest come first, so that long notes cannot crowd out a plate.
+        var details = (dossier.Details?.Items ?? [])
+            .SelectMany(item => OfficeDetails.GetKeys(item.Value))
+            .OrderBy(key => key.Length);
+        var detailKeys = ColumnText.Truncate(string.Join(' ', details), MaxSearchedDetailsLength);
+        return string.Join(' ', detailKeys.Length > 0 ? keys.Append(detailKeys) : keys);
     }
 
     private static RegisteredPermit? Decode(byte[] record) =>

@@ -180,7 +180,11 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     {
         var register = Storage.GetService<PermitRegister>();
         var day = new DateOnly(2026, 3, 1);
-        var details = PermitDetails.From([new("plate", "TV48 CNH, AB-123-CD"), new("address", "75 Mill Lane")]);
+        var fleet = string.Join(", ", Enumerable.Range(10, 12).Select(number => $"FL{number} EET"));
+        var details = PermitDetails.From([
+            new("plate", $"TV48 CNH, {fleet}, AB-123-CD"),
+            new("address", "75 Mill Lane"),
+        ]);
         var entry = new PermitEntry("", "Kay", BirthDate: null, day, day, Reference: "RP-7 · box 2")
         {
             Details = details,
