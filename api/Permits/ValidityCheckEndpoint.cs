@@ -36,7 +36,10 @@ internal static class ValidityCheckEndpoint
         string date
     )
     {
-        if (ParseIdentifier(ds_id) is not var (number, key) || PermitSecret.Parse(date) is not { } secret)
+        if (
+            ParseIdentifier(TypedCode.Normalize(ds_id)) is not var (number, key)
+            || PermitSecret.Parse(TypedCode.Normalize(date)) is not { } secret
+        )
         {
             return Results.Ok(PermitCheckResponse.Invalid);
         }

@@ -46,6 +46,9 @@ public sealed partial class Language
     /// <summary>Whether the language is written from right to left.</summary>
     public bool IsRightToLeft => Code.Split('-')[0] is "ar" or "ckb" or "dv" or "fa" or "he" or "ps" or "ur" or "yi";
 
+    /// <summary>The value of HTML's <c>dir</c> attribute.</summary>
+    public string Direction => IsRightToLeft ? "rtl" : "ltr";
+
     /// <summary>The name of the language in that language, such as "Deutsch".</summary>
     public string Name => P("name of this language", "English");
 
@@ -89,6 +92,12 @@ public sealed partial class Language
         var values = BindValues(text);
         return PlaceholderRegex().Replace(template, match => values.GetValueOrDefault(match.Value, match.Value));
     }
+
+    /// <summary>Keeps a value in order inside a text. Placeholders get this without asking.</summary>
+    public string Isolate(string value) => BidiText.Isolate(value, IsRightToLeft);
+
+    /// <summary>Joins a formatted date and a formatted time or range of times.</summary>
+    public string JoinDateAndTime(string date, string time) => P("date with a time", "{date}, {time}", date, time);
 
     /// <summary>Formats a whole number with thousands separators.</summary>
     public string FormatNumber(long number) => number.ToString("N0", Culture);
@@ -155,9 +164,12 @@ public sealed partial class Language
             .ToList();
         foreach (var (placeholder, value) in placeholders.Zip(text.Values))
         {
-            bound[placeholder] = value is LocalizableText inner
+            var formatted = value is LocalizableText inner
                 ? Translate(inner)
                 : Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";
+
+            // The placeholder of an email template is isolated when it is filled.
+            bound[placeholder] = formatted is ['{', .., '}'] ? formatted : Isolate(formatted);
         }
 
         return bound;

@@ -21,6 +21,9 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
 
     private ColourScheme Colours => organisation.Palette.Light;
 
+    /// <summary>The side on which lines end. Mail clients lack logical properties.</summary>
+    private string EndSide => language.IsRightToLeft ? "left" : "right";
+
     /// <summary>Returns an email's HTML with its inline images as data URLs, so that a browser can show it.</summary>
     public static string GetStandaloneHtml(OutgoingMail mail)
     {
@@ -41,8 +44,9 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
     {
         _banner = $"""
             <div>{Encode(label)}</div>
-            <h1 style="margin:2px 0 6px;font-size:26px;line-height:1.15;color:#ffffff">{Encode(title)}</h1>
-            <div>{Encode(string.Join(" · ", facts.Where(fact => !string.IsNullOrEmpty(fact))))}</div>
+            <h1 lang="{organisation.DefaultLanguage.Code}"
+            style="margin:2px 0 6px;font-size:26px;line-height:1.15;color:#ffffff">{EncodeValue(title)}</h1>
+            <div>{Encode(BidiText.Join(" · ", facts))}</div>
             """;
         return this;
     }
@@ -51,7 +55,9 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
     /// Adds paragraphs that are separated by blank lines. A URL becomes a link only if it is alone on its line, so that
     /// a name or a file name inside a sentence cannot add one.
     /// </summary>
-    public MailBuilder AddText(string text) => Add(text.TrimEnd(), RenderParagraphs(text));
+    /// <param name="writtenIn">The language in which staff wrote the text, or null for that of the email.</param>
+    public MailBuilder AddText(string text, Language? writtenIn = null) =>
+        Add(text.TrimEnd(), RenderParagraphs(text, writtenIn ?? language));
 
     /// <summary>Adds a paragraph to the plain text only, for a fact that the HTML has in its banner.</summary>
     public MailBuilder AddToPlainText(string text) => Add(text, html: "");
@@ -87,7 +93,7 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
 
         var others = string.Join(" · ", links.Skip(1).Select(RenderLink));
         var html = $"""
-            <div><span style="display:inline-block;margin-right:16px">{RenderButton(links[0])}</span>
+            <div><span style="display:inline-block;margin-{EndSide}:16px">{RenderButton(links[0])}</span>
             <span style="display:inline-block;padding:10px 0">{others}</span></div>
             """;
         return Add(string.Join("\n\n", links.Select(FormatLink)), html);
@@ -112,7 +118,7 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
         var facts = card.Facts.Select(fact =>
             $"""
                 <p style="margin:10px 12px"><span style="font-size:13px;color:{Colours.InkSoft}">
-                {Encode(fact.Label)}</span><br><b>{Encode(fact.Value)}</b></p>
+                {Encode(fact.Label)}</span><br><b>{EncodeValue(fact.Value)}</b></p>
                 """
         );
         var caption = Encode(card.Caption);
@@ -124,7 +130,8 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
             <div style="display:inline-block;width:244px;max-width:100%;vertical-align:middle;text-align:center">
             <img src="cid:{image.ContentId}" alt="{Encode(card.Description)}" width="244" height="244"
             style="display:block;max-width:100%;height:auto;background:#ffffff">
-            <div style="padding-bottom:6px;font-family:Consolas,Menlo,monospace;letter-spacing:1px">{caption}</div>
+            <div dir="ltr"
+            style="padding-bottom:6px;font-family:Consolas,Menlo,monospace;letter-spacing:1px">{caption}</div>
             </div>
             <div style="display:inline-block;width:250px;max-width:100%;vertical-align:middle">
             {string.Concat(facts)}{note}
@@ -153,8 +160,10 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
         var attachments = logo is null
             ? mail.Attachments
             : mail.Attachments.Add(new MailAttachment("logo.png", "image/png", logo.Png) { ContentId = LogoId });
-        var footer = $"{Encode(imprint)}<br>{string.Join(" · ", links.Select(RenderLink))}";
+        var footer = $"{EncodeValue(imprint)}<br>{string.Join(" · ", links.Select(RenderLink))}";
         var bannerPadding = mail.Banner is null ? "4px" : "22px 24px";
+
+        // The table has the language and direction, because webmail drops the html element.
         var html = $"""
             <!doctype html>
             <html lang="{language.Code}">
@@ -167,14 +176,15 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
             <body style="margin:0;padding:0 8px;background:{Colours.Ground}">
             <!--[if mso]><table role="presentation" width="580" align="center"><tr><td><![endif]-->
             <table role="presentation" width="100%" cellpadding="0" cellspacing="0"
+            lang="{language.Code}" dir="{language.Direction}"
             style="max-width:580px;margin:0 auto;table-layout:fixed;font-family:{FontFamily};font-size:15px;
             line-height:1.45;color:{Colours.Ink};overflow-wrap:break-word">
             <tr><td style="padding:18px 24px 14px;font-weight:600">
-            {RenderLogo(logo)}{Encode(organisation.Name)}</td></tr>
+            {RenderLogo(logo)}{EncodeValue(organisation.Name)}</td></tr>
             <tr><td style="padding:{bannerPadding};border-radius:16px 16px 0 0;color:#ffffff;
             background:{organisation.Palette.Deep}">{mail.Banner}</td></tr>
             <tr><td style="padding:22px 24px 12px;border-radius:0 0 16px 16px;background:{Colours.Paper}">
-            {StyleLinks(mail.Html ?? RenderParagraphs(mail.Text))}
+            {StyleLinks(mail.Html ?? RenderParagraphs(mail.Text, language))}
             </td></tr>
             <tr><td style="padding:16px 24px;font-size:13px;color:{Colours.InkSoft}">
             {StyleLinks(footer)}
@@ -199,12 +209,18 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
     private static string RenderButton(MailLink link) =>
         $"{ButtonStart}href=\"{Encode(link.Url)}\">{Encode(link.Label)}</a>";
 
-    private static string RenderParagraphs(string text)
+    private static string RenderParagraphs(string text, Language writtenIn)
     {
         var paragraphs = text.ReplaceLineEndings("\n")
-            .Split("\n\n", StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Select(paragraph => string.Join("<br>", paragraph.Split('\n').Select(RenderLine)));
-        return string.Concat(paragraphs.Select(html => $"<p dir=\"auto\" style=\"margin:0 0 12px\">{html}</p>\n"));
+            .Split("\n\n", StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        return string.Concat(paragraphs.Select(paragraph => RenderParagraph(paragraph, writtenIn)));
+    }
+
+    private static string RenderParagraph(string paragraph, Language writtenIn)
+    {
+        var direction = BidiText.GetDirection(paragraph, writtenIn);
+        var lines = string.Join("<br>", paragraph.Split('\n').Select(RenderLine));
+        return $"<p lang=\"{writtenIn.Code}\" dir=\"{direction}\" style=\"margin:0 0 12px\">{lines}</p>\n";
     }
 
     private static string RenderLine(string line)
@@ -213,7 +229,7 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
             !line.Any(char.IsWhiteSpace)
             && Uri.TryCreate(line, UriKind.Absolute, out var url)
             && url.Scheme is "http" or "https";
-        return isUrl ? RenderLink(new(line, line)) : Encode(line);
+        return isUrl ? $"<span dir=\"ltr\">{RenderLink(new(line, line))}</span>" : Encode(line);
     }
 
     /// <summary>Links get their style in the frame, so that those of an operator's template get it too.</summary>
@@ -226,7 +242,7 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
             .Replace(ButtonStart, $"<a style=\"{button}\" ", StringComparison.Ordinal);
     }
 
-    private static string RenderLogo(OrganisationLogo? logo)
+    private string RenderLogo(OrganisationLogo? logo)
     {
         if (logo is null)
         {
@@ -236,7 +252,7 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
         // Outlook sizes an image by its attributes only.
         var scale = Math.Min((double)MailLayout.LogoHeight / logo.Height, (double)MailLayout.MaxLogoWidth / logo.Width);
         var size = $"width=\"{Math.Ceiling(logo.Width * scale)}\" height=\"{Math.Ceiling(logo.Height * scale)}\"";
-        return $"<img src=\"cid:{LogoId}\" alt=\"\" {size} style=\"margin-right:10px;vertical-align:middle\">";
+        return $"<img src=\"cid:{LogoId}\" alt=\"\" {size} style=\"margin-{EndSide}:10px;vertical-align:middle\">";
     }
 
     private string AddSignature(string text, string imprint, MailLink[] links)
@@ -249,6 +265,8 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
         var lines = links.Select(link => $"{link.Label} <{link.Url}>\n");
         return $"{text.TrimEnd()}\n\n-- \n{imprint}\n{string.Concat(lines)}";
     }
+
+    private string EncodeValue(string value) => Encode(language.Isolate(value));
 
     private MailBuilder Add(string text, string html)
     {

@@ -49,9 +49,6 @@ public sealed class MailLayout(OrganisationProvider organisations)
     }
 
     /// <summary>Returns the organisation's name, address and phone number on one line.</summary>
-    public static string FormatImprint(OrganisationProfile organisation)
-    {
-        string?[] parts = [organisation.Name, organisation.Address, organisation.Phone];
-        return string.Join(" · ", parts.Where(part => !string.IsNullOrEmpty(part)));
-    }
+    public static string FormatImprint(OrganisationProfile organisation) =>
+        BidiText.Join(" · ", organisation.Name, organisation.Address, organisation.Phone);
 }

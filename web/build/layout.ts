@@ -27,6 +27,7 @@ export const listIncludes = (html: string): string[] =>
  * Adds the markup that pages share:
  * - the start of the head, with the organisation's colours and icons;
  * - `src/ui/header.html` for `<!-- include header -->`, and likewise the footer;
+ * - the language and direction of what staff wrote, for the attribute `data-organiser-text`;
  * - the Lucide icon for `<svg data-icon="printer"></svg>`.
  *
  * It also marks the page as untranslated (see src/i18n/page.ts).
@@ -45,6 +46,8 @@ export function layout(): Plugin {
           .replace('<head>', `$&${html.includes('"viewport"') ? head.replace(/.*"viewport".*\n/, '') : head}`)
           .replace('<html', '$& data-untranslated data-organisation="{{name}}"')
           .replace('<html', '$& data-languages="{{languages}}" data-fallback-language="{{fallbackLanguage}}"')
+          .replace('<html', '$& data-organisation-language="{{organisationLanguage}}"')
+          .replaceAll('data-organiser-text', 'lang="{{organisationLanguage}}" dir="auto"')
           .replace(include, (_, name: string) => readFileSync(join(webRoot, getIncludePath(name)), 'utf8'))
           .replace(iconPlaceholder, (_, name: string) => renderIcon(name))
           // Indentation is a noticeable part of the small pages, even after compression.
@@ -62,5 +65,6 @@ function renderIcon(name: string): string {
   if (body === undefined) throw new Error(`Lucide has no icon "${name}". See https://lucide.dev/icons.`);
   // base.css sets these for all icons.
   const shapes = body.replace(/ (fill="none"|stroke(-[a-z]+)?="[^"]*")/g, '').replace(/^<g>(.*)<\/g>$/, '$1');
-  return `<svg class="icon" viewBox="0 0 24 24" aria-hidden="true">${shapes}</svg>`;
+  const className = /-(left|right)$/.test(name) ? 'icon directional' : 'icon';
+  return `<svg class="${className}" viewBox="0 0 24 24" aria-hidden="true">${shapes}</svg>`;
 }

@@ -27,9 +27,15 @@ public sealed class PdfTag
 
     internal PdfDictionary Dictionary { get; }
 
-    public PdfTag Add(PdfRole role)
+    /// <param name="writtenIn">The language of the element's text, or null for that of the document.</param>
+    public PdfTag Add(PdfRole role, Language? writtenIn = null)
     {
         var child = new PdfTag(Dictionary, role);
+        if (writtenIn is not null)
+        {
+            child.Dictionary.Elements.SetString("/Lang", writtenIn.Code);
+        }
+
         _children.Elements.Add(child.Dictionary.Reference!);
         return child;
     }

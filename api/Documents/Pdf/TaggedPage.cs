@@ -63,14 +63,15 @@ public sealed class TaggedPage
         IEnumerable<string> lines,
         TextStyle style,
         double x,
-        double top
+        double top,
+        Language? writtenIn = null
     )
     {
         PdfTag? tag = null;
         var y = top;
         foreach (var text in lines)
         {
-            tag ??= parent.Add(role);
+            tag ??= parent.Add(role, writtenIn);
             DrawText(tag, text, style, x, y + style.Size);
             y += style.Size * LineSpacing;
         }

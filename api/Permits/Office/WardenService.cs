@@ -36,8 +36,12 @@ internal sealed class WardenService(
         await access.RecordReadAsync();
 
         var details = await ListDetailsAsync(caller, cancellationToken);
-        var candidates = await register.ListByWholeValueAsync(text, cancellationToken);
-        var matches = candidates.Where(permit => permit.Record.IsIdentifiedBy(text, details)).ToList();
+        var matches = await FindAsync(text);
+        if (matches.Count == 0 && TypedCode.Normalize(text) != text)
+        {
+            matches = await FindAsync(TypedCode.Normalize(text));
+        }
+
         var today = calendar.GetLocalDate(time.GetUtcNow());
         var current = matches.FindAll(permit => permit.GetStatus(today) is PermitStatus.Valid);
 
@@ -52,6 +56,12 @@ internal sealed class WardenService(
         }
 
         return shown.ConvertAll(Describe);
+
+        async Task<List<RegisteredPermit>> FindAsync(string value)
+        {
+            var candidates = await register.ListByWholeValueAsync(value, cancellationToken);
+            return [.. candidates.Where(permit => permit.Record.IsIdentifiedBy(value, details))];
+        }
 
         FoundPermit Describe(RegisteredPermit found)
         {

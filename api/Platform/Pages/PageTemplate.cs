@@ -22,6 +22,7 @@ internal sealed partial class PageTemplate
         {
             ["name"] = organisation.Name,
             ["languages"] = string.Join(' ', organisation.OfferedLanguages),
+            ["organisationLanguage"] = organisation.DefaultLanguage.Code,
             ["fallbackLanguage"] = organisation.FallbackLanguage.Code,
             ["themeColour"] = organisation.Palette.Deep,
             ["legalNotice"] = organisation.LegalNoticeUrl?.AbsoluteUri,

@@ -89,7 +89,7 @@ internal sealed class PrinterMailService(
     /// </summary>
     public async Task ConfirmAsync(PersonalPrinter printer, string code, CancellationToken cancellationToken)
     {
-        var digits = string.Concat(code.Where(char.IsAsciiDigit));
+        var digits = string.Concat(TypedCode.Normalize(code).Where(char.IsAsciiDigit));
         if (await codes.RedeemAsync(printer.Id, digits, cancellationToken) is not { } address)
         {
             throw ProblemException.ForField("code", PrintProblems.MailCodeInvalid.Title, PrintProblems.MailCodeInvalid);

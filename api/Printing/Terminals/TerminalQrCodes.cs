@@ -95,6 +95,7 @@ internal sealed class TerminalQrCodes(
             options.Value.QrTokenPrefix is { Length: > 0 } prefix && text.StartsWith(prefix, StringComparison.Ordinal)
                 ? text[prefix.Length..]
                 : text.Split(PrintPagePathPrefix, 2)[^1];
+        token = TypedCode.Normalize(token);
         var hasValidLength = token.Length == options.Value.QrTokenLength || token.Length == ClaimLength;
         return hasValidLength && token.All(char.IsAsciiLetterOrDigit) ? token : null;
     }

@@ -47,7 +47,7 @@ internal sealed class TerminalService(
         actions.RunAsync(caller, PrintScopes.TerminalService, name, async () =>
         {
             ValidateTerminalName(name);
-            code = string.Concat(code.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
+            code = string.Concat(TypedCode.Normalize(code).Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
             var origin = await tokens.GetOriginAsync(caller, PrintScopes.TerminalService, CancellationToken.None);
             var createdBy = $"{origin.CreatedBy}, kiosk pairing";
             if (

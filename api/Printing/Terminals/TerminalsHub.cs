@@ -81,6 +81,7 @@ internal sealed class TerminalsHub(
     /// </summary>
     public async Task<QueuedJob> Print(string pin)
     {
+        pin = TypedCode.Normalize(pin);
         var result = await limiter.RunRateLimitedLookupAsync(
             limiter.GetTerminalRateLimitKey(Session.TerminalId),
             surname: null,

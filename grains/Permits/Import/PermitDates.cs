@@ -17,7 +17,7 @@ internal static partial class PermitDates
     /// <param name="latestYear">The latest year that two digits can mean.</param>
     public static DateOnly? Parse(string text, DateOrder order, int latestYear)
     {
-        var parts = DateRegex().Match(text).Groups;
+        var parts = DateRegex().Match(TypedCode.Normalize(text)).Groups;
         var first = parts["first"].Value;
         var second = parts["second"].Value;
         var third = parts["third"].Value;

@@ -73,7 +73,10 @@ public sealed class PermitReminders(
         var mail = new MailBuilder(profile, language)
             .AddText(language.L("Hello {name},", $"{entry.FirstName} {entry.LastName}".Trim()))
             .AddNotice(language.L("Your permit {number} is valid up to and including {date}.", name, lastDay))
-            .AddText(string.IsNullOrEmpty(instructions) ? language.L("To renew it, please contact us.") : instructions)
+            .AddText(
+                string.IsNullOrEmpty(instructions) ? language.L("To renew it, please contact us.") : instructions,
+                string.IsNullOrEmpty(instructions) ? language : profile.DefaultLanguage
+            )
             .AddRemark(language.L("If you have already asked to renew it, you can ignore this email."))
             .Build(
                 $"{GetMailIdPrefix(permit.Key)}{entry.Ends:O}",

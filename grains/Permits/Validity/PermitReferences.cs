@@ -15,7 +15,7 @@ public static class PermitReferences
     public static string? GetKey(string? reference)
     {
         var number = GetNumber(reference).Replace("n°", "", StringComparison.OrdinalIgnoreCase);
-        var key = NameKey.From(number).TrimStart('0');
+        var key = NameKey.From(TypedCode.Normalize(number)).TrimStart('0');
         return key.Length <= MaxKeyLength && key.Any(char.IsAsciiDigit) ? key : null;
     }
 }

@@ -87,7 +87,7 @@ public static class PermitRequestRules
             request.Starts.GetValueOrDefault(),
             request.Ends.GetValueOrDefault(),
             JoinWords(request.Purpose),
-            JoinWords(request.Siret, separator: ""),
+            JoinWords(TypedCode.Normalize(request.Siret ?? ""), separator: ""),
             JoinWords(request.Reference)
         )
         {
@@ -98,8 +98,12 @@ public static class PermitRequestRules
 
     /// <summary>Parses a number that the public check accepts. Returns null for any other text.</summary>
     public static long? ParseNumber(string text) =>
-        long.TryParse(JoinWords(text, separator: ""), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-        && number is >= ManualPermits.MinNumber and <= ManualPermits.MaxNumber
+        long.TryParse(
+            JoinWords(TypedCode.Normalize(text ?? ""), separator: ""),
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var number
+        ) && number is >= ManualPermits.MinNumber and <= ManualPermits.MaxNumber
             ? number
             : null;
 

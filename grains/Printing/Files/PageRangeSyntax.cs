@@ -16,9 +16,6 @@ internal static class PageRangeSyntax
     /// <summary>The Arabic, ideographic and full-width commas, and the semicolon.</summary>
     private const string Commas = "\u060c\u3001\uff0c;";
 
-    /// <summary>The zeros of the Arabic, Persian, Devanagari and full-width digits.</summary>
-    private const string Zeros = "\u0660\u06f0\u0966\uff10";
-
     /// <summary>Returns the ranges in their order, an empty list for all pages, or null for invalid text.</summary>
     public static List<(int First, int Last)>? Parse(string text)
     {
@@ -33,7 +30,7 @@ internal static class PageRangeSyntax
             return ranges;
         }
 
-        foreach (var item in string.Concat(text.Select(ToAscii)).Split(','))
+        foreach (var item in string.Concat(TypedCode.Normalize(text).Select(ToAscii)).Split(','))
         {
             var bounds = item.Split('-');
             if (
@@ -61,14 +58,6 @@ internal static class PageRangeSyntax
 
     private static char ToAscii(char character)
     {
-        foreach (var zero in Zeros)
-        {
-            if (character - zero is >= 0 and <= 9)
-            {
-                return (char)('0' + character - zero);
-            }
-        }
-
         if (Dashes.Contains(character, StringComparison.Ordinal))
         {
             return '-';

@@ -402,10 +402,12 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
             return null;
         }
 
-        var significant = number.Where(character =>
-            !char.IsWhiteSpace(character)
-            && char.GetUnicodeCategory(character) is not (UnicodeCategory.DashPunctuation or UnicodeCategory.Format)
-        );
+        var significant = TypedCode
+            .Normalize(number)
+            .Where(character =>
+                !char.IsWhiteSpace(character)
+                && char.GetUnicodeCategory(character) is not (UnicodeCategory.DashPunctuation or UnicodeCategory.Format)
+            );
         return string.Concat(significant).TrimStart('0');
     }
 

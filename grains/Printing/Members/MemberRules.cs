@@ -12,12 +12,12 @@ public static class MemberRules
     public static string? Normalize(string? text) =>
         text?.Replace("\0", "", StringComparison.Ordinal).Trim().ToUpperInvariant();
 
-    /// <summary>Trims and upper-cases a member number, and converts its Unicode spaces and dashes to ASCII.</summary>
+    /// <summary>Trims and upper-cases a member number, and converts its digits, spaces and dashes to ASCII.</summary>
     /// <remarks>
     /// Spreadsheets group digits with Unicode spaces, but the database lookup ignores only ASCII spaces and dashes.
     /// </remarks>
     public static string? NormalizeNumber(string? text) =>
-        text is null ? null : string.Concat(Normalize(text).Select(NormalizeSeparator));
+        text is null ? null : string.Concat(Normalize(TypedCode.Normalize(text)).Select(NormalizeSeparator));
 
     /// <summary>
     /// Returns whether the file's owner has this upper-case surname. A null surname matches any file.

@@ -26,7 +26,14 @@ public sealed class SearchWord
         Key = NameKey.From(text);
         var stem = RemoveOptionalLetters(Key);
         var isIdentifier = text.Contains('@', StringComparison.Ordinal) || Key.Any(char.IsAsciiDigit);
-        if (!isIdentifier && stem.Length >= MinStemLength && stem.Any(StartsPair))
+        var withAsciiDigits = TypedCode.Normalize(Key);
+        if (withAsciiDigits != Key && Key.Any(char.IsDigit))
+        {
+            // Stored keys keep their digits as they were written, so both forms are searched.
+            _outline = "%";
+            _spellings = $"{Key}|{withAsciiDigits}";
+        }
+        else if (!isIdentifier && stem.Length >= MinStemLength && stem.Any(StartsPair))
         {
             // A key with a letter has only letters and digits, so nothing needs escaping.
             _outline = $"%{string.Concat(stem.Select(letter => StartsPair(letter) ? $"{letter}%" : $"{letter}"))}%";

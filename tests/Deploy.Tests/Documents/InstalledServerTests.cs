@@ -200,7 +200,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             """curl -H "Authorization: Bearer $TOKEN" localhost:5080/api/print/terminals | jq -e '.items[0].abilities.twoSided' >/dev/null""";
         await machine.InstallPackagesAsync("avahi-daemon cups-ipp-utils dbus-user-session xvfb");
         await machine.InstallPackagesAsync(
-            "--download-only chromium chromium-sandbox cups curl python3-cups qpdf sudo"
+            "--download-only chromium chromium-sandbox cups curl python3-cups qpdf sudo fonts-dejavu-core"
         );
         await using var kiosk = machine.OpenGuide("deploy/kiosk/README.md");
         kiosk.Replacements["printer.example.org"] = "localhost:8631";

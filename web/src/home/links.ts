@@ -1,3 +1,4 @@
+import { removeDirectionMarks } from '../shared/typed-code';
 import { parseReaderPath } from '../shared/worker-bridge';
 
 /** Matches the path of a meeting's lobby page or of one of its join links. */
@@ -17,7 +18,7 @@ export function parseMeetingLink(pasted: string, origin: string): string | null 
 
 function parseOwnUrl(text: string, origin: string): URL | null {
   try {
-    const url = new URL(text.trim(), origin);
+    const url = new URL(removeDirectionMarks(text).trim(), origin);
     return url.origin === origin ? url : null;
   } catch {
     // The text is not a URL.

@@ -1,4 +1,4 @@
 export { formatCalendarDate, formatDateTime, getDateFormat } from './dates';
 export { translateElements } from './elements';
 export { getNumberFormat } from './formats';
-export { formatNumber, getLanguage, L, N, P } from './translate';
+export { formatNumber, getLanguage, isolate, joinFacts, L, N, P } from './translate';

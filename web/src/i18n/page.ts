@@ -1,4 +1,5 @@
 import { create } from '../ui/dom';
+import { isRightToLeft } from './bidi';
 import type { OfferedLanguage } from './catalog';
 import { translateElements } from './elements';
 import { chooseLanguage } from './negotiation';
@@ -70,6 +71,7 @@ async function loadLanguage({ code, load }: OfferedLanguage): Promise<void> {
 
 function translatePage(): void {
   document.documentElement.lang = getLanguage();
+  document.documentElement.dir = isRightToLeft(getLanguage()) ? 'rtl' : 'ltr';
   translateElements(document);
   if (selector) {
     selector.value = getLanguage();

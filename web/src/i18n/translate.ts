@@ -1,3 +1,4 @@
+import { isolateIn } from './bidi';
 import { hashKey, type Catalog } from './catalog';
 import { getNumberFormat } from './formats';
 
@@ -40,7 +41,13 @@ export function formatNumber(value: number, digits = 0): string {
   return getNumberFormat(language, options).format(value);
 }
 
+/** Keeps a value in order inside a text. Placeholders get this without asking. */
+export const isolate = (value: string): string => isolateIn(language, value);
+
+/** Joins the facts of one line, so that none can reorder its neighbour. */
+export const joinFacts = (...facts: readonly string[]): string => facts.map(isolate).join(' · ');
+
 const findTranslations = (key: string) => catalog?.translations[hashKey(key)];
 
 const fillPlaceholders = (text: string, values: PlaceholderValues): string =>
-  text.replace(/\{(\w+)\}/g, (placeholder, name: string) => String(values[name] ?? placeholder));
+  text.replace(/\{(\w+)\}/g, (placeholder, name: string) => isolate(String(values[name] ?? placeholder)));

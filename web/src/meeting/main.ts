@@ -3,7 +3,7 @@ import { L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import { ClockJumpDetector } from '../shared/clock';
 import { request, sleep } from '../ui/http';
-import { byId, create, setPageTitle, setText } from '../ui/dom';
+import { byId, create, markAsOrganiserText, setPageTitle, setText } from '../ui/dom';
 import { localData } from '../ui/site-data';
 import {
   applyLobbyChange,
@@ -82,7 +82,11 @@ async function refresh(url = lobbyUrl, method = 'GET'): Promise<void> {
   if (result.kind === 'ok') {
     clockOffsetMs = Date.parse(result.value.now) - Date.now();
     if (lobby?.revision !== result.value.revision)
-      byId('prepare-list').replaceChildren(...result.value.prepare.map((item) => create('li', '', item)));
+      byId('prepare-list').replaceChildren(
+        ...result.value.prepare.map((item) =>
+          create('li', '', markAsOrganiserText(create('span', '', item))),
+        ),
+      );
     lobby = result.value;
   } else if (result.kind === 'refused') {
     if (result.status === 404 && !lobby) linkError = 'unknown';

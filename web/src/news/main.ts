@@ -1,9 +1,9 @@
 import languages from 'virtual:catalogs/notifications';
-import { getDateFormat, L } from '../i18n';
+import { getDateFormat, joinFacts, L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import { describePushState, describeSubscriptionError } from '../notifications/texts';
 import { toHttpUrl } from '../shared/push';
-import { byId, create, setPageTitle, setText } from '../ui/dom';
+import { byId, create, markAsOrganiserText, setPageTitle, setText } from '../ui/dom';
 import { ApiError, getUntilSuccessful, requestOrThrow } from '../ui/http';
 import { getAdvice } from './advice';
 import { loadTopicIds, newsChannel } from './storage';
@@ -77,9 +77,9 @@ function createMessage({ sentAt, topicName, origin, summary, body, url }: NewsMe
   return create(
     'article',
     'card',
-    create('h2', '', href ? Object.assign(create('a', '', summary), { href }) : summary),
-    create('p', 'help', [time, topicName, origin].filter(Boolean).join(' · ')),
-    create('p', 'message-body', body),
+    markAsOrganiserText(create('h2', '', href ? Object.assign(create('a', '', summary), { href }) : summary)),
+    create('p', 'help', joinFacts(...[time, topicName ?? '', origin ?? ''].filter(Boolean))),
+    markAsOrganiserText(create('p', 'message-body', body)),
   );
 }
 
@@ -90,7 +90,7 @@ function offerTopics(offered: readonly Topic[], chosen: readonly string[]): void
 
 function createCheckbox({ id, name }: Topic, checked: boolean): HTMLElement {
   const input = Object.assign(create('input', ''), { type: 'checkbox', value: id, checked });
-  return create('label', 'check', input, create('bdi', '', name));
+  return create('label', 'check', input, markAsOrganiserText(create('span', '', name)));
 }
 
 /** The page has its own worker, and so a push subscription that is separate from any portal user's. */

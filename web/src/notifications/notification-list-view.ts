@@ -1,4 +1,4 @@
-import { formatDateTime, L, N, P } from '../i18n';
+import { formatDateTime, joinFacts, L, N, P } from '../i18n';
 import { toHttpUrl } from '../shared/push';
 import { createActionButton } from '../ui/action-button';
 import { byId, create, setPageTitle, setText } from '../ui/dom';
@@ -86,13 +86,13 @@ export class NotificationListView {
   }
 
   private createRow(notification: NotificationItem): HTMLElement {
-    const row = create('li', 'item', create('h3', '', notification.summary));
+    const row = create('li', 'item', create('h3', '', create('bdi', '', notification.summary)));
     row.dataset['new'] = String(!notification.acked);
     if (notification.locale) row.lang = notification.locale;
     const details = [notification.origin, formatDateTime(notification.created)];
     if (notification.acked) details.push(P('notification', 'read'));
-    row.append(create('p', 'meta', details.join(' · ')));
-    if (notification.body) row.append(create('p', '', notification.body));
+    row.append(create('p', 'meta', joinFacts(...details)));
+    if (notification.body) row.append(create('p', '', create('bdi', '', notification.body)));
     const buttons = create('div', 'buttons');
     const url = toHttpUrl(notification.url, location.origin);
     if (url) {

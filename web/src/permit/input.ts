@@ -1,3 +1,5 @@
+import { normaliseTypedCode } from '../shared/typed-code';
+
 /** The input of a check: the permit number, and the holder's date of birth (`yyyy-mm-dd`) or a check code. */
 export interface PermitQuery {
   readonly number: string;
@@ -11,7 +13,9 @@ export const isPlainNumber = (number: string): boolean => /^\d{6,18}$/.test(numb
 
 /** Parses a permit number, ignoring an `n°` prefix. Returns null if it is invalid. */
 export function parsePermitNumber(text: string): string | null {
-  const number = text.replace(/^\s*n\s*[°º]|^\s*n(?=\s+\d)/i, '').replace(/[\s.]/g, '');
+  const number = normaliseTypedCode(text)
+    .replace(/^\s*n\s*[°º]|^\s*n(?=\s+\d)/i, '')
+    .replace(/[\s.]/g, '');
   if (/^\d{19,}$/.test(number) || !/\d/.test(number)) return null;
   return number.replace(/[^\p{L}\d]+/gu, '-');
 }
@@ -21,7 +25,7 @@ export function parsePermitNumber(text: string): string | null {
  * is invalid or in the future.
  */
 export function parseBirthDate(text: string, today: Date): string | null {
-  const typed = text.trim();
+  const typed = normaliseTypedCode(text).trim();
   const dayFirst = /^(\d{1,2})[\s./-]+(\d{1,2})[\s./-]+(\d{4})$|^(\d{2})(\d{2})(\d{4})$/.exec(typed);
   const iso = /^(\d{4})-(\d{1,2})-(\d{1,2})$/.exec(typed);
   const [day, month, year] = dayFirst
@@ -37,7 +41,7 @@ export function parseBirthDate(text: string, today: Date): string | null {
 export const isCheckCode = (text: string): boolean => /^\d{10}$/.test(text);
 
 export function parseBirthDateOrCode(text: string, today: Date): string | null {
-  const code = text.replace(/\s/g, '');
+  const code = normaliseTypedCode(text).replace(/\s/g, '');
   return isCheckCode(code) ? code : parseBirthDate(text, today);
 }
 

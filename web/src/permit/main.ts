@@ -59,6 +59,7 @@ function showResult(outcome: CheckResult, answer: ResultTexts, at: Date): void {
   byId('facts').replaceChildren(
     ...answer.details.map(({ name, value, language, isVerbatim }) => {
       const definition = create('dd', '', value);
+      definition.dir = 'auto';
       definition.translate = !isVerbatim;
       if (language) definition.lang = language;
       return create('div', '', create('dt', '', name), definition);

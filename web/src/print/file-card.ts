@@ -1,5 +1,6 @@
 import { formatDateTime, getLanguage, getNumberFormat, L, N, translateElements } from '../i18n';
 import { canonicalisePageRanges } from '../printing/page-ranges';
+import { normaliseTypedCode } from '../shared/typed-code';
 import { byId, create, setText } from '../ui/dom';
 import { isPhoto } from './formats';
 import { describeJob } from './job-status';
@@ -78,7 +79,7 @@ export class FileCard {
     options.addEventListener('input', () =>
       file.setOptions({
         pages: canonicalisePageRanges(this.pagesField.value),
-        copies: this.copiesField.valueAsNumber,
+        copies: Number(normaliseTypedCode(this.copiesField.value)),
         twoSided: this.twoSidedCheckbox.checked,
         shortEdge: this.shortEdgeCheckbox.checked,
         colour: this.readColour(),
@@ -194,7 +195,7 @@ export class FileCard {
     this.copiesField.setAttribute('aria-invalid', String(optionsError?.key === 'copies-form'));
     // Do not overwrite a field while the user is typing in it.
     if (document.activeElement !== this.pagesField) this.pagesField.value = options.pages;
-    if (document.activeElement !== this.copiesField) this.copiesField.valueAsNumber = options.copies;
+    if (document.activeElement !== this.copiesField) this.copiesField.value = String(options.copies || '');
     this.showPrinterOptions();
     this.preview.show();
   }

@@ -1,11 +1,11 @@
-import { L, N } from '../i18n';
+import { joinFacts, L, N } from '../i18n';
 import type { PrintJob } from '../printing/jobs';
 import { describePrintFault } from '../printing/fault-messages';
 
 /** Describes a job, such as "Hall · Printing sheet 2 of 5". "Hall" is the terminal's name, if it has one. */
 export function describeJob(job: PrintJob): string {
   const status = describeState(job).join(' ');
-  return job.terminalName ? `${job.terminalName} · ${status}` : status;
+  return job.terminalName ? joinFacts(job.terminalName, status) : status;
 }
 
 function describeRefund({ printed, refunded }: PrintJob): string[] {

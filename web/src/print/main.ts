@@ -1,5 +1,5 @@
 import catalogs from 'virtual:catalogs/print';
-import { getDateFormat, getLanguage, L, N } from '../i18n';
+import { getDateFormat, getLanguage, joinFacts, L, N } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import type { PrintConfiguration } from '../printing/jobs';
 import { takeShareTargetFiles } from '../shared/share-target';
@@ -72,7 +72,7 @@ function showOwnerAndLimits(): void {
   byId('as-member').hidden = !isGuest();
   if (owner && owner.number === sampleNumber)
     setText(byId('owner-name'), L('Sample member · prints only at the sample terminal'));
-  else if (owner) setText(byId('owner-name'), `${owner.surname} · ${owner.number}`);
+  else if (owner) setText(byId('owner-name'), joinFacts(owner.surname, owner.number));
   else if (guestSheets !== null)
     setText(
       byId('owner-name'),

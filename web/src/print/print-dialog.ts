@@ -1,5 +1,6 @@
 import type { CameraErrorKind } from '../camera/camera';
 import { L } from '../i18n';
+import { normaliseTypedCode } from '../shared/typed-code';
 import { byId, setText } from '../ui/dom';
 import type { CodeScanner } from '../camera/code-scanner';
 import { describeProblem, type Problem } from './problem-messages';
@@ -105,7 +106,7 @@ export class PrintDialog {
  * which starts with `prefix`, is only trimmed.
  */
 export function normaliseTerminalCode(text: string, prefix: string): string {
-  const trimmed = text.trim();
+  const trimmed = normaliseTypedCode(text).trim();
   if (prefix !== '' && trimmed.startsWith(prefix)) return trimmed;
   const symbols = [...trimmed.replace(/[\s-]/g, '').toUpperCase()];
   // Map Cyrillic letters to the Latin letters they resemble.

@@ -1,6 +1,8 @@
 // The grammar of page selections. The API has the same one in grains/Printing/Files/PageRangeSyntax.cs, and
 // both implementations run the cases in tests/page-ranges/cases.json.
 
+import { removeDirectionMarks } from '../shared/typed-code';
+
 export interface PageRange {
   readonly first: number;
   readonly last: number;
@@ -24,7 +26,7 @@ export function parsePageRanges(text: string): readonly PageRange[] | null {
   if (text.length > maxTextLength) return null;
   if (trim(text) === '') return [];
   const ranges: PageRange[] = [];
-  for (const item of text.split(commas)) {
+  for (const item of removeDirectionMarks(text).split(commas)) {
     const bounds = item.split(dashes).map(parsePageNumber);
     const first = bounds[0];
     const last = bounds.at(-1);

@@ -36,7 +36,11 @@ export function createAttendeeRow(
   const session = describeSession(context);
   if (session && session !== text) values.add(session);
   const parts = [...createTicketTypeLabel(context.rules, certificate), ...values];
-  const details = create('p', 'row-detail', ...parts.flatMap((part) => [' · ', part]).slice(1));
+  const details = create(
+    'p',
+    'row-detail',
+    ...parts.flatMap((part) => [' · ', create('bdi', '', part)]).slice(1),
+  );
   const status = create('p', 'row-status', ...createIcon(icon), text);
   status.dataset.tone = tone;
   const action = createActionButton(getActionLabel(attendee, direction), name, onChosen);

@@ -1,4 +1,5 @@
 import { L, N } from '../i18n';
+import { normaliseTypedCode } from '../shared/typed-code';
 import { byId, setIcon, setText } from '../ui/dom';
 import { KioskModeLock, kioskStorageKey, minUnlockCodeLength } from './kiosk-mode-lock';
 import type { Sheets } from './sheets';
@@ -52,7 +53,7 @@ export class KioskMode {
   }
 
   private async submit(): Promise<void> {
-    const error = await this.toggle(this.field.value);
+    const error = await this.toggle(normaliseTypedCode(this.field.value));
     setText(byId('kiosk-error'), error);
     this.field.value = '';
     if (error) return;

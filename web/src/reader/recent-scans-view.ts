@@ -1,4 +1,4 @@
-import { L, P } from '../i18n';
+import { isolate, L, P } from '../i18n';
 import type { RecentScan } from '../shared/tally/recent-scans';
 import { readHolder } from '../shared/ticket-holder';
 import { button, byId, create } from '../ui/dom';
@@ -87,7 +87,7 @@ export class RecentScansView {
     const name = getName(scan);
     const [type] = tone === 'success' ? createTicketTypeLabel(context.rules, certificate) : [];
     const details = type ? [text, ' · ', type] : [text];
-    if (zone !== reader.zone) details.unshift(getZoneName(reader.rules, zone), ' · ');
+    if (zone !== reader.zone) details.unshift(isolate(getZoneName(reader.rules, zone)), ' · ');
     const hasBadge = reader.printsBadges && canReprintBadge(scan);
     const row = create(
       'li',

@@ -1,4 +1,4 @@
-import { L, N, P } from '../i18n';
+import { isolate, L, N, P } from '../i18n';
 import { getZoneFor } from '../shared/admission/rules';
 import type { StoredCertificate, StoredReader } from '../shared/database';
 import { readHolder } from '../shared/ticket-holder';
@@ -267,8 +267,8 @@ export class ScanResultView {
 
 const createDefinitionRows = (entries: readonly (readonly [string, string])[]): HTMLElement[] =>
   entries.flatMap(([key, value]) => [
-    create('dt', '', key === 'company' ? L('Company') : key),
-    create('dd', '', value),
+    create('dt', '', key === 'company' ? L('Company') : isolate(key)),
+    create('dd', '', isolate(value)),
   ]);
 
 /** @param isThisDeviceOnly True if this phone accepted the scan alone, with no API and no linked phone. */

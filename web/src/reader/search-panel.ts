@@ -1,6 +1,7 @@
 import { L, N } from '../i18n';
 import { parseShortCode } from '../shared/certificate';
 import type { StoredCertificate } from '../shared/database';
+import { normaliseTypedCode } from '../shared/typed-code';
 import { byId, setText } from '../ui/dom';
 import { createAttendeeRow } from './attendee-row';
 import type { OnlineSearchProblem, SearchResult } from './attendee-search';
@@ -58,7 +59,7 @@ export class SearchPanel {
     });
     byId('search-form').addEventListener('submit', (event) => {
       event.preventDefault();
-      if (parseShortCode(this.field.value) === null) void this.searchOnRequest();
+      if (parseShortCode(this.typedText) === null) void this.searchOnRequest();
       else void this.checkCode();
     });
     this.onlineButton.addEventListener('click', () => void this.searchOnRequest());
@@ -104,7 +105,7 @@ export class SearchPanel {
 
   /** Shows the results for the text in the field. Returns null if a newer search has replaced this one. */
   private async search(): Promise<SearchResult | null> {
-    const text = this.field.value;
+    const text = this.typedText;
     try {
       const results = await this.session.search.find(text);
       if (results) this.showResults(text, results);
@@ -196,21 +197,25 @@ export class SearchPanel {
   }
 
   private async searchOnRequest(): Promise<void> {
-    const text = this.field.value;
+    const text = this.typedText;
     await this.searchOnline();
-    if (this.field.value === text) await this.checkCode(null);
+    if (this.typedText === text) await this.checkCode(null);
   }
 
   /** Looks up the text as a short code, then as a barcode. The API limits failed lookups, so this is not automatic. */
-  private async checkCode(shortCode = parseShortCode(this.field.value)): Promise<void> {
-    const text = this.field.value;
+  private get typedText(): string {
+    return normaliseTypedCode(this.field.value);
+  }
+
+  private async checkCode(shortCode = parseShortCode(this.typedText)): Promise<void> {
+    const text = this.typedText;
     if ((shortCode === null && !this.mayBeBarcode(text)) || this.isCheckingCode) return;
     this.isCheckingCode = true;
     try {
       const results = await this.search();
-      if (this.field.value !== text || results?.attendees.length) return;
+      if (this.typedText !== text || results?.attendees.length) return;
       if (shortCode !== null) await this.scanShortCode(text, shortCode);
-      if (this.field.value === text && this.mayBeBarcode(text)) await this.listBarcode(text);
+      if (this.typedText === text && this.mayBeBarcode(text)) await this.listBarcode(text);
     } catch (error) {
       console.error(error);
       this.showProblem(describeSearchProblem('failed'));
@@ -222,7 +227,7 @@ export class SearchPanel {
   private async scanShortCode(text: string, code: string): Promise<void> {
     const found = await this.session.findByShortCode(code);
     // The operator has moved on to another attendee.
-    if (this.field.value !== text || this.root.hidden) return;
+    if (this.typedText !== text || this.root.hidden) return;
     if (typeof found === 'string') return this.showProblem(describeCodeProblem(found));
     this.clear();
     this.field.focus();
@@ -233,7 +238,7 @@ export class SearchPanel {
   private async listBarcode(text: string): Promise<void> {
     const { session } = this;
     const problem = await session.search.findBarcode(text, (...lookup) => session.findByBarcode(...lookup));
-    if (this.field.value !== text) return;
+    if (this.typedText !== text) return;
     if (problem === null) {
       this.showProblem(null);
       this.field.focus();
@@ -244,14 +249,14 @@ export class SearchPanel {
   }
 
   private async searchOnline(): Promise<void> {
-    const text = this.field.value;
+    const text = this.typedText;
     if (this.isSearchingOnline) return;
     this.isSearchingOnline = true;
     try {
       await this.search();
       if (this.onlineButton.hidden) return;
       const problem = await this.session.search.findOnline(text);
-      if (this.field.value !== text) return;
+      if (this.typedText !== text) return;
       this.showProblem(problem && describeSearchProblem(problem));
       // The button is about to be hidden.
       const isAnswered = this.session.search.hasSearchedOnline(text);

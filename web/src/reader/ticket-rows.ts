@@ -31,7 +31,7 @@ export function createIcon(name: string | null): SVGElement[] {
 
 /** Creates the name of a row, with the lines below it. */
 export const createRowText = (name: string, ...lines: readonly HTMLElement[]): HTMLElement =>
-  create('div', 'grow', create('p', 'row-name', name), ...lines);
+  create('div', 'grow', Object.assign(create('p', 'row-name', name), { dir: 'auto' }), ...lines);
 
 /**
  * Shows rows in a list. A row that has not changed stays in place, so that its button is not replaced while it

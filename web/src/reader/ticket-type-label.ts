@@ -1,3 +1,4 @@
+import { isolate } from '../i18n';
 import type { Rules, Ticket } from '../shared/admission/rules';
 import { create } from '../ui/dom';
 import { getTypeName } from './refusal-texts';
@@ -16,5 +17,5 @@ export function createTicketTypeLabel(rules: Rules, ticket: Pick<Ticket, 'type'>
   if (!ticket?.type) return [];
   const swatch = create('span', 'type-colour');
   swatch.style.backgroundColor = getTypeColour(rules, ticket.type);
-  return [create('span', 'type-label', swatch, getTypeName(rules, ticket.type))];
+  return [create('span', 'type-label', swatch, isolate(getTypeName(rules, ticket.type)))];
 }

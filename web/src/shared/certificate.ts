@@ -1,4 +1,5 @@
 import { CborTag, decodeCbor, type CborValue } from './cbor';
+import { normaliseTypedCode } from './typed-code';
 
 /** A public key that verifies a campaign's certificates. `kid` is its key ID. */
 export interface SigningKey extends JsonWebKey {
@@ -189,6 +190,10 @@ function parseDataClaim(value: CborValue | undefined): Record<string, string> | 
  * the letter O becomes 0. Returns null if the code is invalid.
  */
 export function parseShortCode(typed: string): string | null {
-  const code = typed.replace(/[-\s]/g, '').toUpperCase().replace(/[IL]/g, '1').replace(/O/g, '0');
+  const code = normaliseTypedCode(typed)
+    .replace(/[-\s]/g, '')
+    .toUpperCase()
+    .replace(/[IL]/g, '1')
+    .replace(/O/g, '0');
   return /^[0-9A-HJKMNP-TV-Z]{8}$/.test(code) ? code : null;
 }

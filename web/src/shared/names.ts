@@ -1,3 +1,5 @@
+import { normaliseTypedCode } from './typed-code';
+
 /** Replacements for letters, such as ß and ø, that Unicode normalisation does not reduce to a base letter. */
 const letterReplacements = new Map(
   'ß:ss æ:ae œ:oe ø:o ł:l đ:d ð:d þ:th ħ:h ı:i ς:σ'.split(' ').map((pair) => [pair[0], pair.slice(2)]),
@@ -5,7 +7,7 @@ const letterReplacements = new Map(
 
 /** Splits a name into lower-case words without accents. The rules match those of `NameKey` in the C# code. */
 export const splitNameIntoWords = (text: string): string[] =>
-  text
+  normaliseTypedCode(text)
     .normalize('NFKD')
     .toLowerCase()
     .replace(/[\p{M}\p{Cf}]/gu, '')

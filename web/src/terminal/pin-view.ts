@@ -1,6 +1,7 @@
 import { L } from '../i18n';
 import type { PrintConfiguration } from '../printing/jobs';
 import { describeDailyQuota, describeGuestQuota, describeQuota } from '../printing/quota-messages';
+import { normaliseTypedCode } from '../shared/typed-code';
 import { button, byId, create, setText } from '../ui/dom';
 import { IdleTimer } from './idle-timer';
 import { PinEntry, pinSymbolPattern } from './pin-entry';
@@ -79,7 +80,7 @@ export class PinView {
       if (event.ctrlKey || event.altKey || event.metaKey) return;
       // Let Enter activate a focused button.
       if (event.key === 'Enter' && event.target instanceof HTMLButtonElement) return;
-      if (!this.handleKey(getLatinKey(event))) return;
+      if (!this.handleKey(normaliseTypedCode(getLatinKey(event)))) return;
       event.preventDefault();
       // Remove the focus, so that the next Enter submits the PIN instead of pressing this button.
       if (event.target instanceof HTMLButtonElement) event.target.blur();

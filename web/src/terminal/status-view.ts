@@ -1,4 +1,4 @@
-import { N } from '../i18n';
+import { joinFacts, N } from '../i18n';
 import { byId, setText } from '../ui/dom';
 import { describeProgress } from './status-messages';
 import type { KioskJob, ProgressReport } from './terminal-hub';
@@ -39,6 +39,6 @@ export class StatusView {
     const files = job.files.map(({ name }) => name);
     if (waiting > 0)
       files.push(N('{count} more job in the queue', '{count} more jobs in the queue', waiting));
-    setText(byId('now-files'), files.join(' · '));
+    setText(byId('now-files'), joinFacts(...files));
   }
 }

@@ -16,6 +16,13 @@ export function create<K extends keyof HTMLElementTagNameMap>(
   return element;
 }
 
+/** Gives a text that staff wrote its own language and direction, which may differ from the page's. */
+export function markAsOrganiserText(element: HTMLElement): HTMLElement {
+  element.lang = document.documentElement.dataset['organisationLanguage'] ?? '';
+  element.dir = 'auto';
+  return element;
+}
+
 const lastTexts = new WeakMap<Element, string>();
 
 /** Sets the text only if it differs, so that screen readers do not announce it again. */

@@ -16,8 +16,10 @@ internal static class SmallPageStyle
         font-weight:600;line-height:1.2;text-decoration:none}
         header img{max-width:min(10rem,22vw);border-radius:.25rem;object-fit:contain}
         main{width:min(34rem,100%);margin:0 auto;padding:clamp(.25rem,4vw - .75rem,2rem) 1rem 2.5rem}
-        h1{margin:0 0 1.25rem;padding:3rem 3.5rem 1.25rem 1.25rem;border-radius:1.25rem;color:#fff;
+        h1{margin:0 0 1.25rem;padding-block:3rem 1.25rem;padding-inline:1.25rem 3.5rem;border-radius:1.25rem;color:#fff;
         background:var(--cover);font-size:1.625rem;line-height:1.15;letter-spacing:-.025em}
+        [dir=rtl]{--inline-end:0%}
+        [dir=rtl] h1{letter-spacing:normal}
         ul{padding:0;list-style:none}
         li{margin:.5rem 0;padding:.75rem 1rem;border:1px solid var(--line);border-radius:.75rem;white-space:pre-line}
         li.self{border-color:var(--ink);background:var(--accent-soft)}
@@ -37,8 +39,8 @@ internal static class SmallPageStyle
     {
         var rings = palette.Rings;
         var cover =
-            $"radial-gradient(circle at 100% 0,{rings[0]} 19px,{rings[1]} 20px 34px,{rings[2]} 35px 50px,"
-            + $"{rings[3]} 51px 65px,{rings[4]} 66px 80px,#0000 81px) {palette.Deep}";
+            $"radial-gradient(circle at var(--inline-end,100%) 0,{rings[0]} 19px,{rings[1]} 20px 34px,"
+            + $"{rings[2]} 35px 50px,{rings[3]} 51px 65px,{rings[4]} 66px 80px,#0000 81px) {palette.Deep}";
         var sheet = $$"""
             :root{color-scheme:light dark;--cover:{{cover}};{{FormatColours(palette.Light)}} }
             @media(prefers-color-scheme:dark){ :root{ {{FormatColours(palette.Dark)}} } }

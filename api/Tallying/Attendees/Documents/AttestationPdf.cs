@@ -42,7 +42,7 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
             new Block(language.L("This is to certify that"), soft, MaxHeight: 18, Gap: 4),
             new Block(attestation.Name, strong with { Size = 30 }, MaxHeight: 66, Gap: 16),
             new Block(language.L("attended the event"), soft, MaxHeight: 18, Gap: 4),
-            new Block(ticket.EventName, strong, MaxHeight: 53, Gap: 10),
+            new Block(ticket.EventName, strong, MaxHeight: 53, Gap: 10, WrittenIn: organisation.DefaultLanguage),
             new Block(
                 DescribeDays(attestation, language),
                 strong with
@@ -81,9 +81,22 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
     }
 
     /// <param name="Gap">The space below the text.</param>
-    private sealed record Block(string Text, TextStyle Style, double MaxHeight, double Gap, PdfRole Role = PdfRole.P);
+    private sealed record Block(
+        string Text,
+        TextStyle Style,
+        double MaxHeight,
+        double Gap,
+        PdfRole Role = PdfRole.P,
+        Language? WrittenIn = null
+    );
 
-    private sealed record Paragraph(IReadOnlyList<string> Lines, TextStyle Style, double Gap, PdfRole Role)
+    private sealed record Paragraph(
+        IReadOnlyList<string> Lines,
+        TextStyle Style,
+        double Gap,
+        PdfRole Role,
+        Language? WrittenIn
+    )
     {
         public double Height => (Lines.Count * Style.Size * TaggedPage.LineSpacing) + Gap;
     }
@@ -139,7 +152,7 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
                 var lines = shaper.Wrap(block.Text, style, width, style.Size > MinTextSize ? maxLines + 1 : maxLines);
                 if (lines.Count <= maxLines)
                 {
-                    return new(lines, style, block.Gap, block.Role);
+                    return new(lines, style, block.Gap, block.Role, block.WrittenIn);
                 }
             }
         }
@@ -148,9 +161,9 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
         private void Draw(Paragraph[] paragraphs, double left, double top, double bottom)
         {
             var y = (top + bottom - paragraphs.Sum(paragraph => paragraph.Height)) / 2;
-            foreach (var (lines, style, gap, role) in paragraphs)
+            foreach (var (lines, style, gap, role, writtenIn) in paragraphs)
             {
-                y = page.DrawLines(root, role, lines, style, left, y) + gap;
+                y = page.DrawLines(root, role, lines, style, left, y, writtenIn) + gap;
             }
         }
     }

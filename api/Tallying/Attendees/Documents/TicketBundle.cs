@@ -72,7 +72,7 @@ internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTic
 
     private static string GetLabel(IssuedTicket ticket, Language language)
     {
-        var label = $"{ticket.Code} {ticket.Name.Full}".Trim();
+        var label = $"{language.Isolate(ticket.Code)} {language.Isolate(ticket.Name.Full)}".Trim();
         return ticket.Validity.Session is { } session
             ? $"{label} · {SessionTexts.FormatName(language, session, ticket.Event)}"
             : label;

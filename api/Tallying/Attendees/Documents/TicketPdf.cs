@@ -62,7 +62,15 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
             }
 
             var style = new TextStyle(13, Bold: true, _palette.Light.Ink);
-            DrawLines(organisation.Name, style, left, Margin + 6, PageWidth - Margin - left, maxLines: 1);
+            DrawLines(
+                organisation.Name,
+                style,
+                left,
+                Margin + 6,
+                PageWidth - Margin - left,
+                maxLines: 1,
+                organisation.DefaultLanguage
+            );
         }
 
         /// <summary>Draws the event's name on the organisation's colour, and returns the bottom edge.</summary>
@@ -86,7 +94,7 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
 
             var kind = ticket.IsSample ? IssuedTicket.GetSampleNotice(language) : language.L("Your ticket");
             var titleTop = DrawLines(kind, small, Left, top + Padding, TextWidth, maxLines: 1);
-            page.DrawLines(section, PdfRole.H1, titleLines, title, Left, titleTop);
+            page.DrawLines(section, PdfRole.H1, titleLines, title, Left, titleTop, organisation.DefaultLanguage);
             return top + height;
         }
 
@@ -105,7 +113,9 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
             foreach (var (label, value) in ticket.ListFacts(language))
             {
                 y = DrawLines(label, labelStyle, FactsLeft, y, FactsWidth, maxLines: 1);
-                y = DrawLines(value, valueStyle, FactsLeft, y, FactsWidth, maxLines: label == whenLabel ? 6 : 3) + 14;
+                var writtenIn = value == ticket.Place || value == ticket.TypeName ? organisation.DefaultLanguage : null;
+                var maxLines = label == whenLabel ? 6 : 3;
+                y = DrawLines(value, valueStyle, FactsLeft, y, FactsWidth, maxLines, writtenIn) + 14;
             }
 
             page.DrawQrCode(section, language.L("Ticket QR code"), ticket.QrText, QrLeft, top + 12, QrSize);
@@ -139,7 +149,9 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
                 MailLayout.FormatImprint(organisation),
                 .. MailLayout
                     .ListLinks(organisation, language, ticket.Links.Privacy)
-                    .Select(link => $"{link.Label} · {link.Url.Replace("mailto:", "", StringComparison.Ordinal)}"),
+                    .Select(link =>
+                        BidiText.Join(" · ", link.Label, link.Url.Replace("mailto:", "", StringComparison.Ordinal))
+                    ),
             ];
             var small = new TextStyle(8.5, Bold: false, _palette.Light.InkSoft);
             var footerTop = PageHeight - Margin - (lines.Length * small.Size * TaggedPage.LineSpacing);
@@ -148,7 +160,7 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
                 var room = (int)((footerTop - y) / (style.Size * TaggedPage.LineSpacing)) - 1;
                 if (room > 0)
                 {
-                    y = DrawLines(paragraph, style, Margin, y, ContentWidth, room);
+                    y = DrawLines(paragraph, style, Margin, y, ContentWidth, room, organisation.DefaultLanguage);
                 }
             }
 
@@ -166,7 +178,17 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
             double left,
             double top,
             double width,
-            int maxLines
-        ) => page.DrawLines(section, PdfRole.P, shaper.Wrap(content, style, width, maxLines), style, left, top);
+            int maxLines,
+            Language? writtenIn = null
+        ) =>
+            page.DrawLines(
+                section,
+                PdfRole.P,
+                shaper.Wrap(content, style, width, maxLines),
+                style,
+                left,
+                top,
+                writtenIn
+            );
     }
 }

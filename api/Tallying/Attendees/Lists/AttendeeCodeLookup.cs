@@ -37,7 +37,7 @@ internal sealed class AttendeeCodeLookup(
         }
 
         return Barcodes.IsValid(search) && await secrets.FindAsync(slug) is { } secret
-            ? await barcodes.FindOwnerAsync(slug, secret.HashBarcode(search), cancellationToken)
+            ? await barcodes.FindOwnerAsync(slug, secret.HashBarcode(TypedCode.Normalize(search)), cancellationToken)
             : null;
     }
 

@@ -143,7 +143,7 @@ internal sealed class NoticeComposer(
     private OutgoingMail Finish(ScheduleNoticeKind kind, MailBuilder body, TicketBundle bundle, Language language)
     {
         var summary = bundle.Summarise();
-        var subject = $"{ScheduleNotice.GetTitle(kind, language)} – {summary.EventName}";
+        var subject = $"{ScheduleNotice.GetTitle(kind, language)} – {language.Isolate(summary.EventName)}";
         if (summary.Validity.Session is { } session)
         {
             subject += $", {SessionTexts.FormatName(language, session, summary.Event)}";

@@ -24,7 +24,7 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
     {
         var (subject, text) = Fill(template, bundle);
         var language = GetLanguage(template);
-        var body = CreateBuilder(label: "", bundle, language).AddText(text);
+        var body = CreateBuilder(label: "", bundle, language).AddText(text, Languages.Find(template.WordingLanguage));
         if (bundle.Summarise() is { SummarisedSessions.IsEmpty: false } summary)
         {
             // The plain text has no banner.

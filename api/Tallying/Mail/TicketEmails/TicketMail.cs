@@ -44,10 +44,10 @@ internal sealed class TicketMail(
             body.AddText(bundle.Explanation);
         }
 
-        body.AddText(text);
+        body.AddText(text, Languages.Find(wording.WordingLanguage));
         if (tickets[0].Description is { Length: > 0 } description)
         {
-            body.AddText(description);
+            body.AddText(description, organisations.Current.DefaultLanguage);
         }
 
         if (tickets.Count <= MaxShownTickets)
@@ -98,7 +98,7 @@ internal sealed class TicketMail(
         var first = tickets[0];
         var hasLinks = first.Links.Site.Length > 0;
         var items = tickets.ConvertAll(ticket => new MailLink(
-            $"{ticket.Code} {ticket.Name.Full}",
+            $"{language.Isolate(ticket.Code)} {language.Isolate(ticket.Name.Full)}",
             hasLinks ? ticket.Links.Page : ""
         ));
         if (hasLinks && !first.Times.Periods.IsEmpty)
@@ -107,7 +107,7 @@ internal sealed class TicketMail(
         }
 
         string[] facts = [first.EventName, first.FormatDates(language), first.Place];
-        body.AddList(string.Join(" · ", facts.Where(fact => fact.Length > 0)), items);
+        body.AddList(BidiText.Join(" · ", facts), items);
     }
 
     private void ShowTickets(MailBuilder body, IReadOnlyList<IssuedTicket> tickets, Language language)

@@ -97,21 +97,32 @@ internal static partial class TicketPlaceholders
     {
         var standIn = ticket.WasTypedAtDoor ? language.P("in place of a name", "visitor") : address;
         var name = ticket.Name.Full.Length > 0 ? ticket.Name.Full : standIn;
+        var isRightToLeft = BidiText.HasRightToLeftLetter(template);
+        var urls = UrlRegex().Matches(template);
         return BracesRegex()
-            .Replace(template, match => match.Value switch
-                {
-                    Name or FrenchName => name,
-                    FirstName => ticket.Name.Given.Length > 0 ? ticket.Name.Given : name,
-                    LastName => ticket.Name.Surname.Length > 0 ? ticket.Name.Surname : name,
-                    Company => ticket.Company,
-                    Type => ticket.TypeName,
-                    Event => ticket.EventName,
-                    Date => ticket.FormatDates(language),
-                    Place => ticket.Place,
-                    Organisation => organisation,
-                    Link => links,
-                    _ => throw new FormatException("The template has an unknown placeholder."),
-                });
+            .Replace(template, match =>
+            {
+                // Direction marks would break a link.
+                var isInUrl = urls.Any(url => match.Index > url.Index && match.Index < url.Index + url.Length);
+                var value = GetValue(match.Value);
+                return isInUrl || match.Value is Link ? value : BidiText.Isolate(value, isRightToLeft);
+            });
+
+        string GetValue(string placeholder) =>
+            placeholder switch
+            {
+                Name or FrenchName => name,
+                FirstName => ticket.Name.Given.Length > 0 ? ticket.Name.Given : name,
+                LastName => ticket.Name.Surname.Length > 0 ? ticket.Name.Surname : name,
+                Company => ticket.Company,
+                Type => ticket.TypeName,
+                Event => ticket.EventName,
+                Date => ticket.FormatDates(language),
+                Place => ticket.Place,
+                Organisation => organisation,
+                Link => links,
+                _ => throw new FormatException("The template has an unknown placeholder."),
+            };
     }
 
     private static bool IsKnown(string text) => text == FrenchName || All.Any(entry => entry.Placeholder == text);

@@ -21,26 +21,29 @@ public static class EventDateTexts
         var hours = FormatHours(language, period, details);
         if (period.HasDailyHours || period.End is not { } end)
         {
-            return $"{days}, {hours}";
+            return language.JoinDateAndTime(days, hours);
         }
 
         var first = FormatDays(language, period.FirstDay, period.FirstDay);
         if (end - start < TimeSpan.FromDays(1))
         {
-            return $"{first}, {hours}";
+            return language.JoinDateAndTime(first, hours);
         }
 
         var lastDate = EventDays.GetDate(end.AddTicks(-1), details);
         var startTime = language.FormatTime(GetTimeOfDay(start, details));
         var endTime = language.FormatEndTime(GetTimeOfDay(end, details));
-        return $"{first}, {startTime} – {FormatDays(language, lastDate, lastDate)}, {endTime}";
+        var last = FormatDays(language, lastDate, lastDate);
+        return $"{language.JoinDateAndTime(first, startTime)} – {language.JoinDateAndTime(last, endTime)}";
     }
 
     /// <summary>Returns the times of day of a period, such as "19:30–24:00", or an empty string.</summary>
     public static string FormatHours(Language language, TicketPeriod period, EventDetails details)
     {
         var from = period.Start is { } start ? language.FormatTime(GetTimeOfDay(start, details)) : "";
-        return period.End is { } end ? $"{from}–{language.FormatEndTime(GetTimeOfDay(end, details))}" : from;
+        return period.End is { } end
+            ? language.Isolate($"{from}–{language.FormatEndTime(GetTimeOfDay(end, details))}")
+            : from;
     }
 
     /// <summary>Returns a range of days, such as "16–17 March 2027".</summary>
@@ -65,8 +68,7 @@ public static class EventDateTexts
     /// <summary>Returns the dates and the place, or null if the event has neither.</summary>
     public static string? FormatRangeAndPlace(Language language, EventDetails details)
     {
-        string?[] parts = [FormatRange(language, details), details.Place];
-        var text = string.Join(" · ", parts.Where(part => !string.IsNullOrEmpty(part)));
+        var text = BidiText.Join(" · ", FormatRange(language, details), details.Place);
         return text.Length == 0 ? null : text;
     }
 

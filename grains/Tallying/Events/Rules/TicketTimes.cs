@@ -59,14 +59,14 @@ public sealed class TicketTimes
 
         var texts = Periods.Select(period => EventDateTexts.FormatPeriod(language, period, _rules.Event)).ToList();
         var text = Join(texts);
-        return HasTimes ? $"{text} ({_rules.Event.TimeZone})" : text;
+        return HasTimes ? $"{text} ({language.Isolate(_rules.Event.TimeZone)})" : text;
     }
 
     /// <summary>Names sessions, followed by their time zone.</summary>
     public static string DescribeSessions(Language language, IEnumerable<TimeWindow> sessions, EventDetails details)
     {
         var names = sessions.Select(session => SessionTexts.FormatName(language, session, details)).ToList();
-        return $"{Join(names)} ({details.TimeZone})";
+        return $"{Join(names)} ({language.Isolate(details.TimeZone)})";
     }
 
     private static string Join(List<string> texts) =>

@@ -8,16 +8,27 @@ public static class SessionTexts
         FormatName(language, new TimeWindow(session.Start, session.End), details);
 
     /// <inheritdoc cref="FormatName(Language, EventSession, EventDetails)"/>
-    public static string FormatName(Language language, TimeWindow times, EventDetails details)
+    /// <param name="knownDay">A first day to leave out, because the reader already sees it.</param>
+    public static string FormatName(
+        Language language,
+        TimeWindow times,
+        EventDetails details,
+        DateOnly? knownDay = null
+    )
     {
         var timeZone = TimeZones.Find(details.TimeZone);
         var start = language.FormatTime(TimeOnly.FromDateTime(timeZone.ToLocalTime(times.From)));
         var end = language.FormatEndTime(TimeOnly.FromDateTime(timeZone.ToLocalTime(times.Until)));
-        var firstDay = FormatDay(language, EventDays.GetDate(times.From, details));
-        var lastDay = FormatDay(language, EventDays.GetDate(times.Until.AddTicks(-1), details));
+        var firstDay = EventDays.GetDate(times.From, details);
+        var lastDay = EventDays.GetDate(times.Until.AddTicks(-1), details);
         return firstDay == lastDay || times.Until - times.From < TimeSpan.FromDays(1)
-            ? $"{firstDay}, {start}–{end}"
-            : $"{firstDay}, {start} – {lastDay}, {end}";
+            ? AddFirstDay($"{start}–{end}")
+            : $"{AddFirstDay(start)} – {language.JoinDateAndTime(FormatDay(language, lastDay), end)}";
+
+        string AddFirstDay(string time) =>
+            firstDay == knownDay
+                ? language.Isolate(time)
+                : language.JoinDateAndTime(FormatDay(language, firstDay), time);
     }
 
     /// <summary>Returns a name such as "2027-01-13 14:30–15:00", which sorts well and can be imported.</summary>

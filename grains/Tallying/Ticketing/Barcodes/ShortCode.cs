@@ -38,7 +38,7 @@ public static class ShortCode
     public static bool TryParse(string? typed, [NotNullWhen(true)] out string? code)
     {
         var characters = typed is { Length: <= MaxInputLength }
-            ? typed.Where(c => c is not '-' && !char.IsWhiteSpace(c))
+            ? TypedCode.Normalize(typed).Where(c => c is not '-' && !char.IsWhiteSpace(c))
             : [];
         code = string.Concat(
             characters.Select(c =>

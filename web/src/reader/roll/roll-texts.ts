@@ -1,4 +1,4 @@
-import { L } from '../../i18n';
+import { joinFacts, L } from '../../i18n';
 import type { Door } from '../../peers/doors';
 import { findCurrentSession } from '../../shared/admission/rules';
 import type { StoredReader } from '../../shared/database';
@@ -44,5 +44,5 @@ export function describePlace({ rules, zone }: StoredReader, now: number): strin
   const session = findCurrentSession(rules, now);
   if (session) parts.push(describeSessionStart(session.start, { rules, zone, now }));
   else if (rules.hasSessions) parts.push(L('No session is running'));
-  return parts.join(' · ');
+  return joinFacts(...parts);
 }

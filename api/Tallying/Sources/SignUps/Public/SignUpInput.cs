@@ -31,7 +31,7 @@ public sealed record SignUpInput(
         // Every named person needs a place, even if the visitor has overlooked their number.
         return new(
             Find("name") ?? "",
-            Find("email") ?? "",
+            BidiText.RemoveMarks(Find("email") ?? "").Trim(),
             settings.Types.IsEmpty ? null : Find("type"),
             otherNames.IsEmpty ? places : Math.Max(places, otherNames.Length + 1),
             [.. settings.Questions.Select((_, index) => Find(GetAnswerField(index)) ?? "")],

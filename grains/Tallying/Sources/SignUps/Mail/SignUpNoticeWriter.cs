@@ -41,7 +41,7 @@ internal sealed class SignUpNoticeWriter(
 
         // An address can include a display name, which would be a stranger's text.
         var to = new MailParty(Recipients.Parse(recipient.Address).Address);
-        return body.Build(notice.MailId, to, $"{wording.Title} – {eventName}") with
+        return body.Build(notice.MailId, to, $"{wording.Title} – {language.Isolate(eventName)}") with
         {
             DefaultPrivacyUrl = $"{site}/privacy",
             ExpiresAt = notice.Until,

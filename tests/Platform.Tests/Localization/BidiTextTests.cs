@@ -1,0 +1,45 @@
+namespace Actors.Platform.Tests.Localization;
+
+public sealed class BidiTextTests
+{
+    private const string Layla = "ليلى";
+
+    [Theory]
+    [InlineData("de", "Ada", "Ada")]
+    [InlineData("de", Layla, $"\u2068{Layla}\u2069")]
+    [InlineData("ar", "1234-ABCD", "\u20681234-ABCD\u2069")]
+    [InlineData("ar", "123456", "123456")]
+    [InlineData("ar", "", "")]
+    [InlineData("ar", "{name}", "{name}")]
+    [InlineData("ar", "a\nb", "\u2068a\u2069\n\u2068b\u2069")]
+    [InlineData("ar", "https://example.org/", "\u2068 https://example.org/ \u2069")]
+    [InlineData("ar", $"\u2068{Layla}\u2069, 3", $"\u2067\u2068{Layla}\u2069, 3\u2069")]
+    public void Placeholder_WhereDirectionsMix_IsIsolated(string language, string value, string expected) =>
+        Assert.Equal($"<{expected}>", Languages.Find(language)!.L("<{value}>", value));
+
+    [Theory]
+    [InlineData("de", $"\u2068{Layla}\u2069 kommt.", "ltr")]
+    [InlineData("de", $"{Layla} PDF", "rtl")]
+    [InlineData("ar", $"PDF {Layla}", "rtl")]
+    [InlineData("ar", $"Hello \u2068{Layla}\u2069,", "ltr")]
+    [InlineData("ar", "\u2068Ada\u2069: 3", "rtl")]
+    public void GetDirection_IgnoresIsolatedValues(string language, string paragraph, string expected) =>
+        Assert.Equal(expected, BidiText.GetDirection(paragraph, Languages.Find(language)!));
+
+    [Fact]
+    public void Join_WithANumberAfterAnArabicName_IsolatesBoth() =>
+        Assert.Equal($"\u2068{Layla}\u2069 · \u2068+33 1\u2069", BidiText.Join(" · ", Layla, null, "", "+33 1"));
+
+    [Theory]
+    [InlineData("١٢٣٤٥٦٧٨")]
+    [InlineData("۱۲۳۴۵۶۷۸")]
+    [InlineData("\u20681234\u200f5678\u2069")]
+    public void Codes_WithOtherDigitsOrDirectionMarks_AreReadInEveryModule(string typed)
+    {
+        Assert.True(ShortCode.TryParse(typed, out var ticketCode));
+        Assert.Equal("12345678", ticketCode);
+        Assert.Equal("12345678", PermitReferences.GetKey(typed));
+        Assert.Equal("12345678", MemberRules.NormalizeNumber(typed));
+        Assert.Equal("12345678", MemberDirectory.NormalizeNumber(typed));
+    }
+}
