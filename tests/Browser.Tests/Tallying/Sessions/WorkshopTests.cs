@@ -184,13 +184,7 @@ public sealed class WorkshopTests : IAsyncLifetime
 
         var mail = _unread.Single(IsWanted);
         _unread.Remove(mail);
-        var html = (string)mail["html"]!;
-        foreach (var (id, image) in mail["images"]!.AsObject())
-        {
-            html = html.Replace($"cid:{id.Trim('<', '>')}", $"data:image/png;base64,{image}", StringComparison.Ordinal);
-        }
-
-        await _parent.GotoAsync($"data:text/html;charset=utf-8,{Uri.EscapeDataString(html)}");
+        await _parent.ShowMailAsync(mail);
 
         bool IsWanted(JsonNode candidate) =>
             (string?)candidate["to"]![0] == address

@@ -4,7 +4,7 @@ using Actors.Api.Notifications;
 using Actors.Api.Pages;
 using Actors.Api.Problems;
 
-namespace Actors.Platform.Tests.Pages;
+namespace Actors.ApiKit;
 
 /// <summary>Creates every public page, with one text in all the places that people can fill.</summary>
 internal sealed class PublicPageSamples(string text, Language language)
