@@ -7,6 +7,7 @@ namespace Actors.Api.StaffConsole.Meetings;
 internal sealed class MeetingsHome(
     MeetingStaffService meetings,
     MeetingList meetingList,
+    AppointmentStore appointments,
     BbbServerService servers,
     BbbServerProvider serverProvider,
     PublicOptions publicOptions,
@@ -37,7 +38,17 @@ internal sealed class MeetingsHome(
         }
 
         var listed = await servers.ListAsync(caller, new(Limit: 1_000), cancellationToken);
-        return new MeetingsToday(await ListMeetingsAsync(caller, cancellationToken), listed.Items);
+        return new MeetingsToday(await ListMeetingsAsync(caller, cancellationToken), listed.Items)
+        {
+            WithoutHost = await CountWithoutHostAsync(cancellationToken),
+        };
+    }
+
+    private async Task<int> CountWithoutHostAsync(CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var coming = await appointments.ListOpenAsync(hostKeys: null, new(now, now.AddDays(7)), cancellationToken);
+        return coming.Count(row => row.NeedsHost(now) && !SampleIds.IsSample(row.Meeting.Slug));
     }
 
     private async Task<IReadOnlyList<Appointment>> ListMeetingsAsync(Caller caller, CancellationToken cancellationToken)

@@ -8,6 +8,9 @@ namespace Actors.Api.StaffConsole.Meetings;
 internal sealed record MeetingsToday(IReadOnlyList<Appointment> Meetings, IReadOnlyList<ListedServer> Servers)
     : IHomeSummary
 {
+    /// <summary>How many meetings in the next seven days have guests but no host.</summary>
+    public int WithoutHost { get; init; }
+
     public bool HasActivity => Meetings.Count > 0;
 
     public IEnumerable<AttentionItem> ListProblems(ConsoleState state, Func<DateTimeOffset?, string> formatTime) =>
@@ -22,7 +25,8 @@ internal sealed record MeetingsToday(IReadOnlyList<Appointment> Meetings, IReadO
                 ),
                 state.PageLanguage.L("View servers"),
                 "/console/meetings/servers"
-            ));
+            ))
+            .Concat(WithoutHost == 0 ? [] : [DescribeMissingHosts(state.PageLanguage)]);
 
     /// <summary>Lists the meetings around a time. Those that began over an hour ago give way to later ones.</summary>
     public IEnumerable<Appointment> ListAround(DateTimeOffset now) =>
@@ -30,4 +34,18 @@ internal sealed record MeetingsToday(IReadOnlyList<Appointment> Meetings, IReadO
             .OrderBy(row => row.Meeting.Participants == 0 && row.Meeting.Start < now.AddHours(-1))
             .Take(Today.MaxRows)
             .OrderBy(row => row.Meeting.Start);
+
+    private AttentionItem DescribeMissingHosts(Language language) =>
+        new(
+            Icons.Named("video"),
+            IsUrgent: false,
+            language.N(
+                "{count} meeting in the next seven days has no host",
+                "{count} meetings in the next seven days have no host",
+                WithoutHost
+            ),
+            language.L("No host was chosen, or the host has left the team."),
+            language.L("All meetings"),
+            "/console/meetings"
+        );
 }

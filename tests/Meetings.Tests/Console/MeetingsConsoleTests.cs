@@ -24,6 +24,21 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Meeting_WithAGuestButNoHost_IsReportedInTheFormAndOnHome()
+    {
+        await using var page = await host.OpenPageAsync("/console/meetings");
+        await page.ClickAsync("New meeting");
+        await page.FillAsync("Subject", "Unattended");
+        await page.FillAsync("Guest", "Noor Aziz");
+        page.ShouldShow("This meeting has guests but no host.");
+
+        await page.SubmitAsync();
+
+        await using var home = await host.OpenPageAsync("/console");
+        await home.RefreshUntilAsync(() => home.ShowsText("No host was chosen"));
+    }
+
+    [Fact]
     public async Task WaitingGuest_OnAnyPage_IsAnnouncedWithAJoinButtonUntilTheyLeave()
     {
         var cancellation = TestContext.Current.CancellationToken;
