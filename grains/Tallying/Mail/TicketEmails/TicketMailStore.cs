@@ -40,7 +40,10 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
 
     public ValueTask<AttendeeMailTemplate?> FindTemplateAsync(string campaign, CancellationToken cancellationToken) =>
         tables.FindAsync<AttendeeMailTemplate>(
-            "SELECT campaign, subject, body AS text, site, language FROM tally_letter WHERE campaign = @campaign",
+            """
+            SELECT campaign, subject, body AS text, site, language, CAST(NULL AS text) AS wording_language
+            FROM tally_letter WHERE campaign = @campaign
+            """,
             new { campaign },
             cancellationToken
         );
