@@ -103,7 +103,7 @@ internal static class DayTypeNames
                 yield return weekday;
             }
 
-            yield return $"{date} {day.Year}";
+            yield return language.FormatDayWithYear(day);
             yield return date;
             yield return shortDate;
             yield return number > 0 ? language.L("Day {number}", number) : "";
