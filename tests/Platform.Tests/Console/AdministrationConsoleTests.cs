@@ -167,6 +167,21 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Settings_UntickedLanguage_IsNotOfferedUntilItIsTickedAgain()
+    {
+        Assert.Equal("en ar de fr ru", await SaveAsync(offersSpanish: false));
+        Assert.Null(await SaveAsync(offersSpanish: true));
+
+        async Task<string?> SaveAsync(bool offersSpanish)
+        {
+            await using var page = await host.OpenPageAsync("/console/settings");
+            await page.SetCheckboxAsync("Español", offersSpanish);
+            await page.SubmitAsync();
+            return (string?)(await host.GetAsync("/api/organisation/profile"))["offeredLanguages"];
+        }
+    }
+
+    [Fact]
     public async Task EmailPage_WithAServerInTheConfiguration_SaysWhyItIsReadOnly()
     {
         await using var page = await host.OpenPageAsync("/console/settings/email");
