@@ -19,6 +19,7 @@ public sealed class AdvisersWeekTests
         await using var api = await TestApi.StartAsync(
             $"--Bbb:Servers:visio:Url={bbb.Address}",
             $"--Bbb:Servers:visio:Secret={bbb.Secret}",
+            "--Bbb:PollInterval=00:00:00.2",
             "--Mail:Host=127.0.0.1",
             $"--Mail:Port={smtp.Port}",
             "--Mail:Security=None",
@@ -32,7 +33,9 @@ public sealed class AdvisersWeekTests
 
         await BookAtTheDeskAsync(lea);
         var booked = await ReceiveAsync(smtp, count: 2);
-        Assert.Equal("Meeting: Housing advice – Marie Dupont", (string?)booked[GetEmail(Anna)]["subject"]);
+
+        // Hosts are invited in the organisation's language.
+        Assert.Equal("Rendez-vous\u00a0: Housing advice – Marie Dupont", (string?)booked[GetEmail(Anna)]["subject"]);
         await Expect(anna.Row("Housing advice")).ToHaveCountAsync(20);
         await anna.Page.AssertAccessibleAndResponsiveAsync("meetings-week", savesWholePage: true);
         await anna.ClickAsync("Mine");
