@@ -35,12 +35,12 @@ internal static class DossierExport
                 [.. lookups.Take(PersonalDataSection.MaxItems).Select(DescribeLookup)],
                 IsTruncated: lookups.Length > PersonalDataSection.MaxItems
             ),
+            new("reminders", Translatable("Email reminders"), [.. reminders.Select(DescribeReminder)]),
             new(
                 "replaced",
                 Translatable("Values that an import replaced"),
                 [.. replaced.Select(entry => DescribeEntry(entry, details))]
             ),
-            new("reminders", Translatable("Email reminders"), [.. reminders.Select(DescribeReminder)]),
             new("earlierTerms", Translatable("Earlier terms"), [.. dossier.EarlierTerms.Select(DescribeTerm)]),
             new("merged", Translatable("Issued as separate permits"), [.. dossier.Merged.Select(DescribeMerged)]),
         ];

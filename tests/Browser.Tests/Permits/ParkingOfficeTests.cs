@@ -87,6 +87,11 @@ public sealed partial class ParkingOfficeTests
         await desk.ClickAsync("View the permits");
         await Expect(desk.Row()).ToHaveCountAsync(13);
         await desk.Page.AssertAccessibleAndResponsiveAsync("parking-expiring");
+        await desk.ClickAsync("Set up reminders");
+        await desk.Field("Remind holders by email").CheckAsync();
+        await Expect(desk.Dialog).ToContainTextAsync("holders will be emailed");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("parking-reminders");
+        await desk.ClickAsync("Cancel");
         await desk.Field("Select all rows on this page").CheckAsync();
         await desk.ClickAsync("Renew");
         await Expect(desk.Dialog).ToContainTextAsync("Renew 13 permits");

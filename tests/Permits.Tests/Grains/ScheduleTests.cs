@@ -58,11 +58,15 @@ public sealed class ScheduleTests
     [Fact]
     public async Task Schedule_AfterTheTimeZoneChanges_NeitherRepeatsNorSkipsARun()
     {
-        await using var world = await PermitWorld.StartAsync(options => options.AlertsCron = "0 0 12 * * *");
+        await using var world = await PermitWorld.StartAsync(options =>
+        {
+            options.AlertsCron = "0 0 12 * * *";
+            options.CleaningCron = "0 0 * * * *";
+        });
         var organisation = world.Cluster.Services.GetRequiredService<IOptions<PublicOptions>>().Value;
         var morning = world.GetScheduleGrain(PermitJobs.MailAlertsJob);
         var noon = world.GetScheduleGrain(PermitJobs.EvaluateAlertsJob);
-        var hourly = world.GetScheduleGrain(PermitJobs.FetchDossiersJob);
+        var hourly = world.GetScheduleGrain(PermitJobs.CleanupJob);
         await Task.WhenAll(morning.WakeAsync(), noon.WakeAsync(), hourly.WakeAsync());
 
         // It is 3:00 in New York, but today's run of 6:30 is over.
