@@ -13,7 +13,7 @@ public sealed class HelpDeskTests(PrintApi api)
     public async Task Release_CoversOnlyWhatStaffSaw_AndReturnsWithARefund()
     {
         var (member, file, pin) = await NewMemberWithFileAsync("Released");
-        await SendExpectingStatusAsync(NoContent, "PUT", $"{member}/limit", new { dailySheets = 1 });
+        await SendExpectingStatusAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 9, dailySheets = 1 });
         await PrintAsync(Forbidden);
         var listed = await GetSingleItemAsync("desk/files?stage=over-limit&search=released");
         Assert.Equal(1, (int)listed["release"]!["excess"]!);

@@ -147,10 +147,10 @@ public sealed class TerminalOutcomeTests
         var file = (await world.File.GetAsync())!;
         await world.Quota.SetLimitAsync(monthlySheets: null, dailySheets: 1);
         Assert.True(await world.Quota.ReleaseJobAsync(file.Id, file.Sheets, total: 2, file.ExpiresAt));
-        await ConnectAsync(world, s_kiosk);
 
         foreach (var outcome in (PrintState[])[PrintState.Failed, PrintState.Done])
         {
+            await ConnectAsync(world, s_kiosk);
             var job = world.CreatePrintRequest();
             await SubmitAsync(world, job);
             Assert.True(await world.Terminal.AcknowledgeAsync(_connection, job.Id));
