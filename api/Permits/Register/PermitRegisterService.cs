@@ -59,6 +59,35 @@ internal sealed class PermitRegisterService(
         return permit with { Reminder = current.GetValueOrDefault(permit.Id) };
     }
 
+    /// <summary>Lists the holder's other permits under this reference that have not ended.</summary>
+    /// <remarks>They are replacements, or renewals that version 2.0 left to start after a withdrawal.</remarks>
+    public async Task<IReadOnlyList<long>> ListSuccessorsAsync(
+        Caller caller,
+        string id,
+        CancellationToken cancellationToken
+    )
+    {
+        actions.Authorize(caller, PermitScopes.Read);
+        if (await register.FindAsync(id, cancellationToken) is not { } permit)
+        {
+            return [];
+        }
+
+        var entry = ManualPermits.ToEntry(permit.Record);
+        var byReference = await ListByReferenceAsync(entry, cancellationToken);
+        var byNumber = await register.ListByReferenceAsync($"{permit.Number}", cancellationToken);
+        return
+        [
+            .. byReference
+                .Concat(byNumber)
+                .Where(other => other.Record.Key == ManualPermits.GetKey(other.Number))
+                .Where(other => other.WithdrawnAt is null && other.Record.Ends >= Today)
+                .Where(other => KnownPermit.From(other).IsHeldBy(entry))
+                .Select(other => other.Number)
+                .Except([permit.Number]),
+        ];
+    }
+
     /// <summary>Creates a permit, or renews the one with its reference and holder. It can be repeated.</summary>
     public Task<(PermitResponse Permit, bool IsNew)> EnterPermitAsync(
         Caller caller,

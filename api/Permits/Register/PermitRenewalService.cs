@@ -72,7 +72,7 @@ internal sealed class PermitRenewalService(
         var proposals = new List<PermitRenewal>();
         foreach (var id in request.Ids!.Distinct(StringComparer.Ordinal))
         {
-            proposals.Add(Propose(id, await FindAsync(id, cancellationToken), request.Ends));
+            proposals.Add(Propose(id, await FindAsync(id, cancellationToken), request));
         }
 
         await access.RecordReadAsync();
@@ -125,7 +125,7 @@ internal sealed class PermitRenewalService(
         return new(id, holder, outcome, outcome is RenewalOutcome.Renewed ? term : null);
     }
 
-    private PermitRenewal Propose(string id, RegisteredPermit? permit, DateOnly? ends)
+    private PermitRenewal Propose(string id, RegisteredPermit? permit, RenewalPreviewRequest request)
     {
         if (permit is null || !ManualPermits.IsKey(id))
         {
@@ -138,14 +138,14 @@ internal sealed class PermitRenewalService(
         }
 
         var last = permit.Record.ListTerms()[^1];
-        var term = RenewalRules.Propose(last, Today);
+        var term = RenewalRules.Propose(last, request.IsBackdated ? last.Ends : Today);
         var outcome = RenewalRules.Check(permit.Record, permit.WithdrawnAt is not null, term) switch
         {
             RenewalOutcome.Renewed when last.Starts > Today => RenewalOutcome.Upcoming,
-            RenewalOutcome.Renewed when ends <= last.Ends => RenewalOutcome.Overlaps,
+            RenewalOutcome.Renewed when request.Ends <= last.Ends => RenewalOutcome.Overlaps,
             var other => other,
         };
-        return Describe(id, permit, outcome, term with { Ends = ends ?? term.Ends });
+        return Describe(id, permit, outcome, term with { Ends = request.Ends ?? term.Ends });
     }
 
     private async Task<PermitRenewal> RenewAsync(RequestedTerm item, Guid importId, int count)

@@ -21,6 +21,12 @@ public sealed class PermitImportPlanner
         "ends_validity",
         Translatable("This permit is valid today. With these dates, it no longer is.")
     );
+    private static readonly ImportProblem s_termOverlaps = new(
+        "term_overlaps",
+        Translatable(
+            "This row adds a term that overlaps another. If it is a correction, remove the wrong term afterwards."
+        )
+    );
     private static readonly ImportProblem s_needsNewSheet = new(
         "needs_new_sheet",
         Translatable("The date of birth changes, so the holder needs a new sheet or link.")
@@ -123,6 +129,7 @@ public sealed class PermitImportPlanner
         var endsValidity = !known.IsWithdrawn && CoversToday(known.Terms) && !CoversToday(terms);
         var warned = compared
             .WarnIfProblem(known.IsWithdrawn ? s_staysWithdrawn : null)
+            .WarnIfProblem(!known.HasSameTerm(entry) && known.Overlaps(entry) ? s_termOverlaps : null)
             .WarnIfProblem(endsValidity ? s_endsValidity : null)
             .WarnIfProblem(old.BirthDate is not null && old.BirthDate != merged.BirthDate ? s_needsNewSheet : null)
             .WarnIfProblem(FindEndWarning(merged, known.Terms.FirstOrDefault(term.IsVersionOf)));

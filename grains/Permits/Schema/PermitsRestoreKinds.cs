@@ -3,7 +3,7 @@ namespace Actors.Permits;
 /// <summary>What a restore keeps and counts of permits and dossiers.</summary>
 internal static class PermitsRestoreKinds
 {
-    private static readonly ComparedTable s_dossiers = new("permit_case", "key", "withdrawn, ends");
+    private static readonly ComparedTable s_dossiers = new("permit_case", "key", "withdrawn, starts, ends");
     private static readonly ComparedTable s_permits = new("permit", "key");
 
     public static IReadOnlyList<RestoreKind> Withdrawals { get; } =
@@ -59,13 +59,22 @@ internal static class PermitsRestoreKinds
             s_dossiers,
             "key NOT IN (SELECT former_key FROM main.permit_merged)"
         ),
-        new("permit-renewals", Translatable("renewals of permits"), [s_dossiers], CountRenewalsAsync),
+        new(
+            "permit-terms",
+            Translatable("renewals and other changes to the dates of permits"),
+            [s_dossiers],
+            CountChangedTermsAsync
+        ),
     ];
 
-    private static async Task<int> CountRenewalsAsync(RestoreComparison comparison)
+    private static async Task<int> CountChangedTermsAsync(RestoreComparison comparison)
     {
         var counts = await comparison.ListAsync<int>(
-            "SELECT count(*) FROM main.permit_case c JOIN replaced.permit_case r ON r.key = c.key AND r.ends > c.ends"
+            """
+            SELECT count(*) FROM main.permit_case c JOIN replaced.permit_case r ON r.key = c.key
+            WHERE (r.starts <> c.starts OR r.ends <> c.ends) AND c.key NOT IN (
+              SELECT m.key FROM main.permit_merged m JOIN replaced.permit_case unmerged ON unmerged.key = m.former_key)
+            """
         );
         return counts[0];
     }

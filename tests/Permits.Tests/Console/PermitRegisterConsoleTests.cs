@@ -111,6 +111,27 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Withdraw_WhileTheHolderHasAnotherPermitWithTheReference_NamesIt()
+    {
+        var permit = new
+        {
+            number = 730_111,
+            lastName = "Dunmore",
+            reference = "RP-111",
+            starts = "2020-01-01",
+            ends = "2098-01-01",
+            allowsDuplicate = true,
+        };
+        await host.PostAsync("/api/permits", permit);
+        await host.PostAsync("/api/permits", permit with { number = 730_112 });
+        await using var page = await host.OpenPageAsync("/console/permits/manual_730111");
+
+        await page.ClickAndConfirmAsync("Withdraw the permit", "Dunmore");
+
+        page.ShouldShow("This holder also has permit 730112");
+    }
+
+    [Fact]
     public async Task Clerk_RetypesTheWithdrawnPermitOfAClub_AndMustConfirmIt()
     {
         var old = await host.PostAsync(
