@@ -184,7 +184,6 @@ internal sealed class PermitRegisterService(
 
     public async Task DeletePermitAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
-        actions.Authorize(caller, PermitScopes.Write);
         await ReadManualAsync(caller, id, cancellationToken);
         await dossiers.DeleteDossierAsync(caller, id);
     }
@@ -309,9 +308,10 @@ internal sealed class PermitRegisterService(
             : status is SaveDossierStatus.Saved;
     }
 
-    /// <summary>Reads an entered or imported permit for a caller that is already authorized.</summary>
+    /// <summary>Reads an entered or imported permit that the caller is about to change.</summary>
     internal async Task<PermitResponse> ReadManualAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
+        actions.Authorize(caller, PermitScopes.Write);
         var permit = await ReadAsync(caller, id, cancellationToken);
         return permit.IsManual ? permit : throw new ProblemException(PermitProblems.PermitFromSource);
     }

@@ -88,6 +88,7 @@ public sealed class GuardTests(CallGraph graph, TallyApi api) : IClassFixture<Ca
             "POST /api/campaigns/{slug}/move/preview",
             "POST /api/campaigns/{slug}/shop/preview",
             "POST /api/campaigns/{slug}/sign-up/preview",
+            "POST /api/permits/renew/preview",
             "POST /api/print/members/import/refused.xlsx",
             "POST /api/privacy/erasures/status",
             "POST /api/privacy/search",
