@@ -46,7 +46,7 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
             <div>{Encode(label)}</div>
             <h1 lang="{organisation.DefaultLanguage.Code}"
             style="margin:2px 0 6px;font-size:26px;line-height:1.15;color:#ffffff">{EncodeValue(title)}</h1>
-            <div>{Encode(BidiText.Join(" · ", facts))}</div>
+            <div>{EncodeValue(BidiText.Join(" · ", facts))}</div>
             """;
         return this;
     }

@@ -7,7 +7,7 @@ namespace Actors.Browser.Tests.Localization;
 public sealed partial class PublicLanguageTests
 {
     private const string ArabicName = "ليلى حداد";
-    private const string EventName = "20 ans de poésie !";
+    private const string EventName = "20 ans de poésie…";
     private const string Description = "4 poètes lisent leurs textes.";
     private const string Hours = "19:30–22:00";
 

@@ -79,7 +79,6 @@ public sealed partial class PublicLanguageTests(LanguageSite site) : IClassFixtu
         );
         (string Name, string Url, string Content)[] pages =
         [
-            ("home", "/", "h1"),
             ("meeting", site.Samples["guest"], "#name"),
             ("news", "/news", "#latest h2"),
             ("notifications", await site.Portal.GetPageUrlAsync("ada"), "#items h3"),
@@ -90,6 +89,14 @@ public sealed partial class PublicLanguageTests(LanguageSite site) : IClassFixtu
             ("scanner-check", "/scanner-check", "#run"),
         ];
         await using var phone = await OpenPhoneAsync();
+
+        // The start page reloads to switch its language.
+        foreach (var language in Languages.All)
+        {
+            await phone.Page.GotoAsync(site.GetUrl($"/?language={language.Code}"));
+            await ExpectLanguageAsync(phone.Page, language);
+            await InspectAsync(phone.Page, language, "home");
+        }
 
         foreach (var (name, url, content) in pages)
         {
@@ -119,7 +126,7 @@ public sealed partial class PublicLanguageTests(LanguageSite site) : IClassFixtu
         await InspectInEveryLanguageAsync(page, "print-dialog", "#code");
 
         await page.GotoAsync(site.Samples["terminal"]);
-        await InspectInEveryLanguageAsync(page, "terminal-narrow", "#keys");
+        await InspectInEveryLanguageAsync(page, "terminal-narrow", "#qr svg");
         await page.SetViewportSizeAsync(1024, 768);
         await InspectInEveryLanguageAsync(page, "terminal", "#keys");
         await SwitchLanguageAsync(page, Languages.Find("ar")!);

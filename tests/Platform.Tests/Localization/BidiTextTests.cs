@@ -27,6 +27,17 @@ public sealed class BidiTextTests
         Assert.Equal(expected, BidiText.GetDirection(paragraph, Languages.Find(language)!));
 
     [Fact]
+    public void EmailTemplate_WithAnArabicName_IsolatesItExceptInALink()
+    {
+        const string Template = "Hello {name}, see https://example.org/?for={name}";
+        var ticket = new PublicPageSamples(Layla, Language.English).Ticket;
+
+        var text = TicketPlaceholders.Fill(Template, ticket, address: "", organisation: "", Language.English);
+
+        Assert.Equal($"Hello \u2068{Layla}\u2069, see https://example.org/?for={Layla}", text);
+    }
+
+    [Fact]
     public void Join_WithANumberAfterAnArabicName_IsolatesBoth() =>
         Assert.Equal($"\u2068{Layla}\u2069 · \u2068+33 1\u2069", BidiText.Join(" · ", Layla, null, "", "+33 1"));
 

@@ -1,5 +1,6 @@
 import catalogs from 'virtual:catalogs/terminal';
 import { getLanguage, L } from '../i18n';
+import { isRightToLeft } from '../i18n/bidi';
 import { getOfferedLanguages, preloadCatalogs, setLanguage, setUpLanguage } from '../i18n/page';
 import type { PrintConfiguration } from '../printing/jobs';
 import { isDailyLimit, parseSheetsLeft } from '../printing/quota-messages';
@@ -72,7 +73,9 @@ function switchLanguage(code: string): void {
  */
 function setUpLanguageButtons(): void {
   for (const language of getOfferedLanguages()) {
-    const choice = button('', language.code.toUpperCase(), () => switchLanguage(language.code));
+    // A reader of Arabic may not know Latin letters.
+    const label = isRightToLeft(language.code) ? language.name : language.code.toUpperCase();
+    const choice = button('', label, () => switchLanguage(language.code));
     choice.lang = language.code;
     choice.title = language.name;
     byId('languages').append(choice);
