@@ -11,6 +11,10 @@ internal static class OfficeDetailEndpoints
             .RequireScope(PermitScopes.Read)
             .WithName("listPermitDetails")
             .WithSummary("Lists the office's own details. Their IDs are the keys of a permit's `details`.");
+        app.MapGet("/api/permits/details/{id}", GetAsync)
+            .RequireScope(PermitScopes.Read)
+            .WithName("getPermitDetail")
+            .WithSummary("Returns one of the office's own details.");
         app.MapPut("/api/permits/details/{id}", SaveAsync)
             .RequireScope(PermitScopes.Admin)
             .WithExample("""{"name":"Number plate","audience":"staff"}""")
@@ -28,6 +32,17 @@ internal static class OfficeDetailEndpoints
         [AsParameters] PageQuery query,
         CancellationToken cancellationToken
     ) => (await office.ListDetailsAsync(caller, cancellationToken)).Page(query);
+
+    private static async Task<OfficeDetail> GetAsync(
+        Caller caller,
+        PermitOfficeService office,
+        string id,
+        CancellationToken cancellationToken
+    )
+    {
+        var details = await office.ListDetailsAsync(caller, cancellationToken);
+        return details.FirstOrDefault(detail => detail.Id == id) ?? throw new ProblemException(Problem.NotFound);
+    }
 
     private static async Task<Results<Created<OfficeDetail>, Ok<OfficeDetail>>> SaveAsync(
         Caller caller,

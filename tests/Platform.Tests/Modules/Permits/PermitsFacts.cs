@@ -43,6 +43,7 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.write             POST   /api/permits/imports/{importId}/undo
             permits.read              GET    /api/permits/overview
             permits.read              GET    /api/permits/details
+            permits.read              GET    /api/permits/details/{id}
             permits.admin             PUT    /api/permits/details/{id}
             permits.admin             DELETE /api/permits/details/{id}
             permits.read              GET    /api/permits/reminders
