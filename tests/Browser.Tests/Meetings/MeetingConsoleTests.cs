@@ -49,7 +49,7 @@ public sealed class MeetingConsoleTests
         await desk.ClickAsync("End conference");
         await Expect(desk.Field("Also close the meeting")).Not.ToBeCheckedAsync();
         await desk.SubmitDialogAsync();
-        await Expect(desk.DetailValue("Status")).ToHaveTextAsync("No participants");
+        await Expect(desk.DetailValue("Status")).ToHaveTextAsync("Planned");
         Assert.Empty(bbb.Conferences);
         await desk.ClickAsync("Cancel meeting");
         await desk.SubmitDialogAsync();
