@@ -43,6 +43,7 @@ public sealed class TaggedPdfTests
         var children = root.Elements.GetArray("/K")!.Elements;
         var line = children.GetDictionary(0)!.Elements.GetArray("/K")!.Elements.GetDictionary(0)!;
         Assert.Equal("ar", pdf.Language);
+        Assert.Equal("en", children.GetDictionary(0)!.Elements.GetString("/Lang"));
         Assert.Equal("سلام 王 ", line.Elements.GetString("/ActualText"));
         Assert.Equal("A code", children.GetDictionary(1)!.Elements.GetString("/Alt"));
     }
@@ -62,7 +63,7 @@ public sealed class TaggedPdfTests
         var fonts = new FontLibrary(new FontOptions { UseSystemFonts = false });
         using var document = new TaggedPdf(fonts, new Language(language, TextReader.Null), Title + "\u0001");
         var page = document.AddPage(width: 200, height: 200);
-        page.DrawText(document.Root.Add(PdfRole.H1), heading, new TextStyle(10), x: 10, baseline: 20);
+        page.DrawText(document.Root.Add(PdfRole.H1, Language.English), heading, new TextStyle(10), x: 10, baseline: 20);
         page.DrawQrCode(document.Root, "A code", "content", x: 10, y: 30, size: 100);
         page.FillRectangle(x: 10, y: 150, width: 180, height: 1, "#000000");
         page.DrawRunningText("1", new TextStyle(10), x: 10, baseline: 190);
