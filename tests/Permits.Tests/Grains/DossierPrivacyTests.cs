@@ -103,7 +103,7 @@ public sealed class DossierPrivacyTests
 
         Assert.Equal(key, Assert.Single(await handler.FindAsync(new("zoe lefevre"), Cancellation)).Id);
         var export = await handler.ExportAsync(key, Cancellation);
-        Assert.Contains(export![^1].Items[0], item => item.Value is "Roux");
+        Assert.Contains(export!.Single(section => section.Name == "replaced").Items[0], item => item.Value is "Roux");
 
         await services.GetRequiredService<ErasureStore>().RequestAsync(Kind, key, Cancellation);
         await world.AdvanceUntilAsync(async () => await erased.GetAsync() is null);
