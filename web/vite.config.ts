@@ -45,6 +45,12 @@ export default defineConfig({
         event: 'src/event/event.css',
       },
       output: {
+        // Nearly every page needs these small modules, and they compress much better as one file.
+        codeSplitting: {
+          groups: [
+            { name: 'common', test: /preload-helper|src[\\/](i18n[\\/]|ui[\\/](dom|http|site-data)\.ts)/ },
+          ],
+        },
         // The API renders the pages that link to this style sheet, so it needs a fixed URL.
         assetFileNames: ({ names }) =>
           names.includes('event.css') ? '_ticket/event.css' : 'assets/[name]-[hash][extname]',

@@ -54,11 +54,13 @@ export function pageCatalogs(): Plugin {
 }
 
 function generateCatalogModule(catalog: Catalog, keys: ReadonlySet<string>): string {
-  const translations = Object.fromEntries(
-    [...catalog.translations].filter(([key]) => keys.has(key)).map(([key, forms]) => [hashKey(key), forms]),
-  );
+  // Texts compress better without hashes between them, and in the order of the source code.
+  const translated = [...keys].filter((key) => catalog.translations.has(key));
+  const texts = translated.map((key) => catalog.translations.get(key));
   return `
-    export const translations = ${JSON.stringify(translations)};
+    const hashes = ${JSON.stringify(translated.map(hashKey))};
+    export const translations = {};
+    ${JSON.stringify(texts)}.forEach((forms, index) => (translations[hashes[index]] = forms));
     export const selectPluralForm = (n) => Number(${catalog.plurals?.expression ?? 'n !== 1'});`;
 }
 

@@ -10,10 +10,10 @@ const outDir = '../api/wwwroot';
  */
 const budgets = new Map([
   ['index.html', 11_400],
-  ['meeting.html', 13_700],
+  ['meeting.html', 12_600],
   ['news.html', 16_000],
-  ['notifications.html', 21_300],
-  ['permit.html', 14_300],
+  ['notifications.html', 20_800],
+  ['permit.html', 13_800],
   ['print.html', 39_500],
   ['reader.html', 95_000],
   ['scanner-check.html', 34_000],
