@@ -7,7 +7,19 @@ public sealed class PermitImportPlanner
 {
     private static readonly ImportProblem s_numberAssigned = new(
         "number_assigned",
-        Translatable("A number is assigned, and yours is kept as a reference. The public check accepts both.")
+        Translatable(
+            "Your own numbers are kept as references, and new ones are assigned. The public check accepts both."
+        )
+    )
+    {
+        IsAboutFile = true,
+    };
+    private static readonly ImportProblem s_appliesEarly = new(
+        "applies_early",
+        Translatable(
+            "The new values apply at once, also to the current term. To avoid that, "
+                + "import this row when its term starts."
+        )
     );
     private static readonly ImportProblem s_staysWithdrawn = new(
         "stays_withdrawn",
@@ -127,9 +139,11 @@ public sealed class PermitImportPlanner
             ],
         };
         var endsValidity = !known.IsWithdrawn && CoversToday(known.Terms) && !CoversToday(terms);
+        var appliesEarly = term.Starts > _today && CoversToday(terms) && !RenewalMatcher.HasPurpose(known, merged);
         var warned = compared
             .WarnIfProblem(known.IsWithdrawn ? s_staysWithdrawn : null)
             .WarnIfProblem(!known.HasSameTerm(entry) && known.Overlaps(entry) ? s_termOverlaps : null)
+            .WarnIfProblem(appliesEarly ? s_appliesEarly : null)
             .WarnIfProblem(endsValidity ? s_endsValidity : null)
             .WarnIfProblem(old.BirthDate is not null && old.BirthDate != merged.BirthDate ? s_needsNewSheet : null)
             .WarnIfProblem(FindEndWarning(merged, known.Terms.FirstOrDefault(term.IsVersionOf)));
@@ -228,10 +242,17 @@ public sealed class PermitImportPlanner
     /// <summary>Reserves a permit's term for a line, unless it belongs to another person or an earlier line.</summary>
     private ImportProblem? Claim(int line, long? number, PermitEntry entry, KnownPermit? known)
     {
-        var isTaken = known is null
-            ? number is { } given && _sourceNumbers.Contains(given)
-            : !PermitMatcher.HasSameHolder(known.Entry, entry);
-        if (isTaken)
+        if (known is not null && !PermitMatcher.HasSameHolder(known.Entry, entry))
+        {
+            var text = Translatable(
+                "This number belongs to {name}. For the same holder, write the name that way. "
+                    + "Otherwise, use another number.",
+                $"{known.Entry.FirstName} {known.Entry.LastName}".Trim()
+            );
+            return PermitRefusals.NumberTaken with { Text = text };
+        }
+
+        if (known is null && number is { } given && _sourceNumbers.Contains(given))
         {
             return PermitRefusals.NumberTaken;
         }

@@ -59,7 +59,8 @@ public static class RenewalMatcher
         && PermitMatcher.AreCompatible(permit.Entry.Siret, entry.Siret)
         && (HasPurpose(permit, entry) || !permit.Overlaps(entry));
 
-    private static bool HasPurpose(KnownPermit permit, PermitEntry entry) =>
+    /// <summary>Returns whether an entry contradicts neither the purpose nor the details of a permit.</summary>
+    internal static bool HasPurpose(KnownPermit permit, PermitEntry entry) =>
         PermitMatcher.AreCompatible(permit.Entry.Purpose, entry.Purpose)
         && PermitMatcher.HaveCompatibleDetails(permit.Entry, entry);
 }

@@ -29,7 +29,9 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
 
     /// <summary>A correction changes the name or the date of birth. If both differ, it is another person.</summary>
     public static bool HasSameHolder(PermitEntry one, PermitEntry other) =>
-        (one.BirthDate is not null && one.BirthDate == other.BirthDate) || GetName(one) == GetName(other);
+        (one.BirthDate is not null && one.BirthDate == other.BirthDate)
+        || GetName(one) == GetName(other)
+        || RelatedPermits.GetNameKey(one) == RelatedPermits.GetNameKey(other);
 
     public KnownPermit? Find(long? number, PermitEntry entry)
     {

@@ -235,6 +235,21 @@ public sealed class PermitRegisterTests(PermitApi api)
         Assert.Equal("Van, expired, 2 terms", await SummarizeAsync(name));
     }
 
+    [Theory]
+    [InlineData("BEN SAID Ali,Pitch 1,2097-01-01", false)]
+    [InlineData("Ali Ben Saïd,Pitch 2,2097-01-01", true)]
+    [InlineData("Ali Ben Saïd,Pitch 2,2020-01-01", false)]
+    public async Task Preview_OfAHoldersNewDates_FindsThePermit_AndWarnsIfValuesApplyEarly(string row, bool warns)
+    {
+        const string Start = "Permit no,Name,Purpose,Start date,Expiry date\nMAR-903,";
+        await ImportAsync($"{Start}Ali Ben Saïd,Pitch 1,2020-01-01,2096-12-31");
+
+        var preview = await ImportAsync($"{Start}{row},2097-12-31", "&preview=true");
+
+        Assert.Equal("""{"updated":1}""", preview["counts"]!.ToJsonString());
+        Assert.Equal(warns, preview["warnings"]!.AsArray().Any(item => (string?)item!["code"] == "applies_early"));
+    }
+
     [Fact]
     public async Task Previews_WarnOfAnOverlap_AndCanBackdateALateRenewal()
     {

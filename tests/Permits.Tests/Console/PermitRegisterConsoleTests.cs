@@ -225,7 +225,8 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
             "autorisations.csv",
             "N°;Nom;Prénom;Né(e) le;Du;Au\n2026-042;Bérégovoy;Zoé;23/02/65;1er mars 2026;31/12/2098"u8.ToArray()
         );
-        page.ShouldHaveRow("Zoé Bérégovoy", "1965-02-23", "yours is kept as a reference");
+        page.ShouldHaveRow("Zoé Bérégovoy", "1965-02-23");
+        page.ShouldShow("Your own numbers are kept as references");
         await page.SubmitAsync();
         Assert.Single(await host.ListItemsAsync("/api/permits?search=beregovoy+2026-042"));
 
