@@ -8,7 +8,7 @@ internal sealed class DeletedDossierHandler(DossierCopies copies, DossierStore d
 {
     public string Kind => DossierErasureKinds.Deletion;
 
-    public LocalizableText Title { get; } = Translatable("Copies of a deleted dossier");
+    public LocalizableText Title { get; } = Translatable("Copies of a deleted permit or application");
 
     public bool HasPersonalIds => true;
 

@@ -24,7 +24,7 @@ internal static class DossierExport
         var replaced = stored.Imports.Select(step => step.Replaced).OfType<PermitEntry>();
         return
         [
-            new("dossier", Translatable("Dossier"), [DescribeDossier(stored)]),
+            new("dossier", Translatable("Details"), [DescribeDossier(stored)]),
             new("form", Translatable("Other fields of the form"), [form]),
             new("messages", Translatable("Messages"), [.. dossier.Messages.Select(DescribeMessages)]),
             new("faults", Translatable("Problems in the data"), [.. dossier.Faults.Select(DescribeFault)]),
@@ -63,11 +63,14 @@ internal static class DossierExport
     private static PersonalDataField[] DescribeDossier(StoredDossier stored)
     {
         var dossier = stored.Record;
+        var numberLabel = ManualPermits.IsKey(dossier.Key)
+            ? Translatable("Permit number")
+            : Translatable("Dossier number");
         var stateCode = JsonNamingPolicy.SnakeCaseLower.ConvertName($"{dossier.State}");
         return
         [
-            new("key", Translatable("Dossier"), dossier.Key),
-            new("number", Translatable("Dossier number"), dossier.Number),
+            new("key", Translatable("Identifier"), dossier.Key),
+            new("number", numberLabel, dossier.Number),
             new("firstName", Translatable("First name"), dossier.FirstName),
             new("lastName", Translatable("Last name"), dossier.LastName),
             new("birthDate", Translatable("Date of birth"), dossier.BirthDate),

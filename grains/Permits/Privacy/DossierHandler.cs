@@ -23,7 +23,7 @@ internal sealed class DossierHandler(
 {
     public string Kind => DossierErasureKinds.Dossier;
 
-    public LocalizableText Title { get; } = Translatable("Dossier");
+    public LocalizableText Title { get; } = Translatable("Permit or application");
 
     public bool HasPersonalIds => true;
 

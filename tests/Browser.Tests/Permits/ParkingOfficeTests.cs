@@ -48,6 +48,7 @@ public sealed partial class ParkingOfficeTests
         await ChooseFileAsync(desk, "parking-permits.csv", today);
         await Expect(desk.MainContent).ToContainTextAsync("will be left out: Address, Vehicle registration, Zone.");
         await Expect(desk.MainContent.GetByText("Your own numbers are kept")).ToHaveCountAsync(1);
+        await Expect(desk.Field("E – Zone")).Not.ToContainTextAsync("SIRET");
         await desk.Page.AssertAccessibleAndResponsiveAsync("parking-import", savesWholePage: true);
         foreach (var column in (string[])["C – Address", "D – Vehicle registration", "E – Zone"])
         {
