@@ -6,6 +6,6 @@ public sealed record OfficeDetailRequest
     /// <summary>The label in forms, and the header in files, of at most 60 characters. Required.</summary>
     public string? Name { get; set; }
 
-    /// <summary>Default: <c>staff</c>, which includes wardens. <c>office</c> excludes them.</summary>
+    /// <summary>Default: <c>office</c>, which excludes wardens. <c>staff</c> includes them.</summary>
     public DetailAudience Audience { get; set; }
 }

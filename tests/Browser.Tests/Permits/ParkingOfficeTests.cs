@@ -57,7 +57,9 @@ public sealed partial class ParkingOfficeTests
         }
 
         await desk.ClickAsync("Import");
-        await desk.ClickAsync("See the permits");
+        await desk.ClickAsync("Choose what wardens see");
+        await Expect(desk.MainContent.Locator("li", new() { HasText = "Only the office" })).ToHaveCountAsync(3);
+        await desk.ClickAsync("All permits");
         await Expect(desk.MainContent).ToContainTextAsync("of 300");
         await Expect(desk.MainContent.Locator(".tabs a")).ToHaveTextAsync(["All permits", "Options"]);
 
@@ -70,7 +72,7 @@ public sealed partial class ParkingOfficeTests
     private static async Task ChooseAudiencesAsync(ConsoleBrowser desk)
     {
         await desk.ClickAsync("Options");
-        await ChooseAsync("Address", "Only the office");
+        await ChooseAsync("Vehicle registration", "The office and wardens");
         await ChooseAsync("Zone", "Anyone who checks the permit");
         await desk.Page.AssertAccessibleAndResponsiveAsync("parking-options");
 
@@ -117,6 +119,8 @@ public sealed partial class ParkingOfficeTests
         await LookUpAsync("TV48 CNH", "Withdrawn");
         await warden.Page.AssertAccessibleAndResponsiveAsync("parking-warden-withdrawn");
         await LookUpAsync("ND51", "No permit found");
+        await LookUpAsync("75 Mill Lane", "No permit found for “75 Mill Lane”");
+        await Expect(warden.MainContent).ToContainTextAsync("Only these were searched: Permit number / ");
         await LookUpAsync("B", "Many permits have this value");
         Assert.Equal(
             403,

@@ -16,6 +16,7 @@ public sealed class OfficeDetailTests(PermitApi api)
     {
         const string Check = "/api/v1/apt_validity_check/760001/1965-02-03";
         await ImportAsync($"{Header},Berth\n760001,Quill,{Dates},Pontoon 4", "keep=6");
+        Assert.Equal("office", (string?)(await api.GetJsonAsync("/api/permits/details/berth"))["audience"]);
         Assert.Empty((await api.GetJsonAsync(Check))["data"]![0]!["champs"]!.AsArray());
 
         await PutAsync("details/berth", """{"name":"Mooring","audience":"public"}""");

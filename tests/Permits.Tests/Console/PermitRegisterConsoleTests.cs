@@ -70,6 +70,12 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
         await page.SubmitAsync();
         Assert.Single(await host.ListItemsAsync("/api/permits?search=south3"));
 
+        await using var warden = await host.OpenPageAsync("/console/permits/lookup");
+        await warden.FillAsync("Permit number", "South 3");
+        await warden.SubmitAsync();
+        warden.ShouldShow("No permit has the number “South 3”.");
+        warden.ShouldShow("a permit may still exist");
+
         await page.ClickAsync("All permits");
         await page.ClickAsync("Options");
         await page.ClickAndConfirmAsync("Delete", "its value in every permit");
