@@ -32,7 +32,10 @@ internal sealed record PermitCheckResponse(
                             new FormFieldLabelJson(field.Label)
                         )),
                     ]
-                ),
+                )
+                {
+                    RenewedUntil = permit.ListTerms().FindRenewedEnd(term?.Ends),
+                },
             ]
         );
 }
@@ -57,7 +60,13 @@ internal sealed record ValidPermitJson(
     [property: JsonPropertyName("date_de_debut_apt")] string Starts,
     [property: JsonPropertyName("date_de_fin_apt")] string Ends,
     [property: JsonPropertyName("champs")] IReadOnlyList<FormFieldJson> Fields
-);
+)
+{
+    /// <summary>The last day of the renewals that follow this term without a gap. Absent if there are none.</summary>
+    [JsonPropertyName("renewed_until")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? RenewedUntil { get; init; }
+}
 
 /// <summary>A field of the application form.</summary>
 internal sealed record FormFieldJson(

@@ -72,7 +72,7 @@ internal sealed class WardenService(
                 permit.Status,
                 permit.IsSample,
                 permit.Starts,
-                permit.Ends,
+                permit.GetEndOfValidity(),
                 permit.Purpose,
                 [.. details.Label(found.Record.Details)]
             );

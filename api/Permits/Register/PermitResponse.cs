@@ -85,21 +85,29 @@ internal sealed record PermitResponse(
 
     public DateOnly? GetLastDay() => Terms is [.., var last] ? last.Ends : Ends;
 
+    /// <summary>Returns the last day of the current term, or of the renewals that follow it without a gap.</summary>
+    public DateOnly? GetEndOfValidity() => Terms.FindRenewedEnd(Ends) ?? Ends;
+
     public string GetHolderName() => $"{FirstName} {LastName}".Trim();
 
     /// <summary>Returns the labelled values that both staff and the holder see.</summary>
-    public IEnumerable<DossierField> ListFacts(Language language)
+    public IEnumerable<DossierField> ListFacts(Language language, bool includesDates = true)
     {
-        var next = Terms.FirstOrDefault(term => term.Starts > Starts);
+        var lastDay = GetEndOfValidity();
+        var next = Terms.FirstOrDefault(term => term.Starts > lastDay);
+        DossierField[] dates =
+        [
+            new(language.L("First day of the permit"), Starts is { } starts ? language.FormatDate(starts) : ""),
+            new(language.L("Last day of the permit"), lastDay is { } ends ? language.FormatDate(ends) : ""),
+            new(language.L("Next term"), next is null ? "" : language.FormatTerm(next)),
+        ];
         DossierField[] facts =
         [
             new(language.L("Permit holder"), GetHolderName()),
             new(language.L("Permit number"), $"{Number:D6}"),
             new(language.L("Date of birth"), BirthDate is { } born ? language.FormatDate(born) : ""),
             new(language.P("permit", "Check code"), BirthDate is null ? $"{CheckCode}" : ""),
-            new(language.L("First day of the permit"), Starts is { } starts ? language.FormatDate(starts) : ""),
-            new(language.L("Last day of the permit"), Ends is { } ends ? language.FormatDate(ends) : ""),
-            new(language.L("Next term"), next is null ? "" : language.FormatTerm(next)),
+            .. includesDates ? dates : [],
             new(language.L("Purpose of the permit"), Purpose ?? ""),
             new(language.L("SIRET number"), Siret ?? ""),
         ];

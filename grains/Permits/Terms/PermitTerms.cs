@@ -33,6 +33,10 @@ public static class PermitTerms
         ?? terms.FirstOrDefault(term => term.Starts > day)
         ?? terms.LastOrDefault();
 
+    /// <summary>Returns the last day of the renewals that follow a term's last day without a gap, or null.</summary>
+    public static DateOnly? FindRenewedEnd(this IEnumerable<PermitTerm> terms, DateOnly? ends) =>
+        JoinAdjacent([.. terms]).FirstOrDefault(period => period.Starts <= ends && ends < period.Ends)?.Ends;
+
     public static PermitStatus GetStatus(this PermitTerm term, DateOnly today)
     {
         if (term.Ends < today)

@@ -35,6 +35,7 @@ public sealed partial class ParkingOfficeTests
         await ExpectCheckAsync(resident, expiredSheet, "valid");
 
         Assert.Equal(sheet, await OpenPermitAsync(desk, "TV 48 CNH", "Grace Okafor"));
+        await Expect(desk.MainContent.Locator(".facts")).Not.ToContainTextAsync("Last day");
         await desk.Page.AssertAccessibleAndResponsiveAsync("parking-permit", savesWholePage: true);
         await desk.ClickAsync("Withdraw the permit");
         await desk.SubmitDialogAsync();

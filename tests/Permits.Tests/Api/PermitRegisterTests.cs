@@ -250,6 +250,19 @@ public sealed class PermitRegisterTests(PermitApi api)
         Assert.Equal(warns, preview["warnings"]!.AsArray().Any(item => (string?)item!["code"] == "applies_early"));
     }
 
+    [Theory]
+    [InlineData(720_911, "2097-01-01", "2097-12-31")]
+    [InlineData(720_912, "2097-01-02", null)]
+    public async Task Check_OfARenewedPermit_NamesTheNewEnd_UnlessThereIsAGap(int number, string starts, string? end)
+    {
+        var holder = $"{number},Penhale {number},1965-02-03";
+        await ImportAsync($"{Header}{holder},2020-01-01,2096-12-31\n{holder},{starts},2097-12-31");
+
+        var check = await api.GetJsonAsync($"/api/v1/apt_validity_check/{number}/1965-02-03");
+
+        Assert.Equal(end, (string?)check["data"]![0]!["renewed_until"]);
+    }
+
     [Fact]
     public async Task Previews_WarnOfAnOverlap_AndCanBackdateALateRenewal()
     {

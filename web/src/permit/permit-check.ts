@@ -17,6 +17,8 @@ export interface Permit {
   readonly date_de_naissance: string;
   readonly date_de_debut_apt: string | null;
   readonly date_de_fin_apt: string | null;
+  /** The last day of the renewals that follow the current term without a gap. */
+  readonly renewed_until?: string;
   readonly champs: readonly {
     readonly value: string | null;
     readonly type_de_champ: { readonly libelle: string };

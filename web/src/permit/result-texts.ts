@@ -49,7 +49,8 @@ export function describeCheckResult(outcome: CheckResult, query: PermitQuery, at
 
 function describeValidPermit(permit: Permit): ResultTexts {
   const from = permit.date_de_debut_apt ? formatCalendarDate(permit.date_de_debut_apt) : '';
-  const to = permit.date_de_fin_apt ? formatCalendarDate(permit.date_de_fin_apt) : '';
+  const lastDay = permit.renewed_until ?? permit.date_de_fin_apt;
+  const to = lastDay ? formatCalendarDate(lastDay) : '';
   const steps = [
     L('Compare the details with an identity document. For privacy, asterisks may hide the name.'),
   ];
