@@ -97,10 +97,30 @@ public sealed record RepeatDraft(DateOnly? FirstDay = null, TimeOnly? Start = nu
         {
             2 * DaysPerWeek => RepeatKind.EveryTwoWeeks,
             null or < MinDaysPerMonth => RepeatKind.Weekly,
-            _ when days.Exists(day => day.DayOfWeek != days[0].DayOfWeek) => RepeatKind.MonthlyOnDate,
-            _ when days.Exists(day => day.Day > MinDaysPerMonth) => RepeatKind.MonthlyOnLastWeekday,
-            _ => RepeatKind.MonthlyOnWeekday,
+            _ => ReadMonthlyKind(days),
         };
+
+    /// <summary>Proposes no repetition unless a rule fits every date. None fits the eves of first Fridays.</summary>
+    private static RepeatKind ReadMonthlyKind(List<DateOnly> days)
+    {
+        var first = days[0];
+        var hasOneWeekday = days.TrueForAll(day => day.DayOfWeek == first.DayOfWeek);
+        if (hasOneWeekday && days.TrueForAll(day => GetWeekOfMonth(day) == GetWeekOfMonth(first)))
+        {
+            return RepeatKind.MonthlyOnWeekday;
+        }
+
+        if (hasOneWeekday && days.TrueForAll(day => day.AddDays(DaysPerWeek).Month != day.Month))
+        {
+            return RepeatKind.MonthlyOnLastWeekday;
+        }
+
+        var hasOneDate =
+            days.TrueForAll(day => day.Day == first.Day) || days.TrueForAll(day => day.AddDays(1).Day == 1);
+        return hasOneDate ? RepeatKind.MonthlyOnDate : RepeatKind.Once;
+    }
+
+    private static int GetWeekOfMonth(DateOnly day) => ((day.Day - 1) / DaysPerWeek) + 1;
 
     /// <summary>Returns the median number of days between dates, which one moved date does not change.</summary>
     private static int? FindUsualGap(List<DateOnly> days)
@@ -122,7 +142,7 @@ public sealed record RepeatDraft(DateOnly? FirstDay = null, TimeOnly? Start = nu
             RepeatKind.EveryTwoWeeks => $"WEEKLY;INTERVAL=2;BYDAY={weekdays}",
             RepeatKind.MonthlyOnDate => first.Day == MaxDaysPerMonth ? "MONTHLY;BYMONTHDAY=-1" : "MONTHLY",
             RepeatKind.MonthlyOnWeekday when first.Day <= MinDaysPerMonth =>
-                $"MONTHLY;BYDAY={((first.Day - 1) / DaysPerWeek) + 1}{weekday}",
+                $"MONTHLY;BYDAY={GetWeekOfMonth(first)}{weekday}",
             _ => $"MONTHLY;BYDAY=-1{weekday}",
         };
     }

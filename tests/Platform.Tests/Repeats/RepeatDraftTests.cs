@@ -30,6 +30,18 @@ public sealed class RepeatDraftTests
     }
 
     [Fact]
+    public void Continue_TheEvesOfFirstFridays_ProposesNoDates()
+    {
+        DateOnly[] eves = [new(2027, 8, 5), new(2027, 9, 2), new(2027, 9, 30), new(2027, 11, 4)];
+        var times = eves.SelectMany(day => Generate(new(day, new(18, 0), new(20, 0))));
+
+        var next = RepeatDraft.Continue([.. times], s_paris, today: eves[0]);
+
+        Assert.Equal(RepeatKind.Once, next.Kind);
+        Assert.Null(next.FirstDay);
+    }
+
+    [Fact]
     public void Continue_SlotsAndAnExtraEvening_KeepsTheUsualHoursAndStartsInTheFuture()
     {
         var usual = new RepeatDraft(new(2027, 3, 1), new(10, 0), new(18, 0))
