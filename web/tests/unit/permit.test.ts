@@ -184,6 +184,12 @@ describe('the displayed result', () => {
     expect(plain(answer.explanation)).toContain('du 1er janvier 2026 au 31 décembre');
   });
 
+  it('includes a renewal in the validity', () => {
+    const renewed: Permit = { ...permit, renewed_until: '2027-12-31' };
+    const answer = describeCheckResult({ kind: 'valid', permit: renewed }, question, today);
+    expect(answer.explanation).toMatch(/2026 to .*2027 inclusive/);
+  });
+
   it('omits missing dates', () => {
     const introduction: Permit = {
       ...permit,

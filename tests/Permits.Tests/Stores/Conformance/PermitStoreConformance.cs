@@ -207,6 +207,25 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     }
 
     [Fact]
+    public async Task Register_FindsAWardensPermit_ByEachNumberThatWasMergedIntoIt()
+    {
+        var day = new DateOnly(2026, 3, 1);
+        var first = new MergedPermit(100_001, CheckCode: null, new(day, day), Purpose: null, Reference: null);
+        var record = ManualPermits.ToDossier(ManualPermits.GetKey(first.Number), new("", "Kay", day, day, day)) with
+        {
+            Merged = [first, first with { Number = 100_002 }],
+        };
+        var stored = StoredDossier.From(old: null, record, PermitSample.Noon) with { Version = 1 };
+        await Storage.GetService<DossierStore>().WriteAsync(stored, Cancellation);
+
+        foreach (var number in (string[])["100001", "100 002"])
+        {
+            var found = await Storage.GetService<PermitRegister>().ListByWholeValueAsync(number, Cancellation);
+            Assert.True(Assert.Single(found).Record.IsIdentifiedBy(number, details: []));
+        }
+    }
+
+    [Fact]
     public async Task HasDossiers_IgnoresManualPermits()
     {
         var register = Storage.GetService<PermitRegister>();
