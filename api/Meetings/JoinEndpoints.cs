@@ -143,6 +143,8 @@ internal static class JoinEndpoints
             return page.RenderUnavailable();
         }
 
+        var language = FindGuestLanguage(http, result.Link?.Content);
+        page = page is null ? null : new JoinPageRenderer(http, language);
         var outcome = result.Outcome;
         switch (outcome.Status)
         {
@@ -162,7 +164,9 @@ internal static class JoinEndpoints
             case MeetingStatus.Cancelled:
                 return page?.RenderCancelled() ?? MeetingProblems.MeetingCancelled.ToResult();
             case MeetingStatus.WaitingForAgent or MeetingStatus.TooEarly when page is not null:
-                return Results.Redirect($"/meeting/{guid}{GetLobbyFragment(http, key)}");
+                return Results.Redirect(
+                    $"/meeting/{guid}{GuestLanguage.ToQuery(language)}{GetLobbyFragment(http, key)}"
+                );
             case MeetingStatus.WaitingForAgent:
                 return MeetingProblems.WaitingForAgent.ToResult();
             case MeetingStatus.Unavailable:
@@ -192,6 +196,11 @@ internal static class JoinEndpoints
                 return page?.RenderUnknownLink() ?? MeetingProblems.UnknownMeeting.ToResult();
         }
     }
+
+    private static Language? FindGuestLanguage(HttpContext http, LinkDefinition? link) =>
+        http.HasSelectedLanguage()
+            ? null
+            : GuestLanguage.Find(link, http.RequestServices.GetRequiredService<OrganisationProvider>().Current);
 
     /// <summary>Identifies the visitor to the lobby page. A URL's fragment stays out of access logs.</summary>
     private static string GetLobbyFragment(HttpContext http, string key) =>

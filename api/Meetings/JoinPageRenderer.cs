@@ -11,10 +11,10 @@ internal sealed class JoinPageRenderer
     private readonly HttpContext _http;
     private readonly Language _language;
 
-    public JoinPageRenderer(HttpContext http)
+    public JoinPageRenderer(HttpContext http, Language? language = null)
     {
         _http = http;
-        _language = http.GetPublicLanguage();
+        _language = language ?? http.GetPublicLanguage();
     }
 
     /// <summary>Returns a renderer if the request accepts HTML, otherwise null.</summary>

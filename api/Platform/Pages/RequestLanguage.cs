@@ -52,6 +52,10 @@ public static class RequestLanguage
         return preferred.IsEmpty ? null : Languages.Choose(preferred, area);
     }
 
+    /// <summary>Returns whether the visitor has selected a language, apart from the browser's settings.</summary>
+    public static bool HasSelectedLanguage(this HttpContext http) =>
+        http.Request.Query.ContainsKey("language") || http.Request.Cookies.ContainsKey(CookieName);
+
     /// <summary>Returns the request's preferred languages as BCP 47 tags, the most preferred first.</summary>
     public static ImmutableArray<string> GetPreferredLanguageTags(this HttpContext http)
     {

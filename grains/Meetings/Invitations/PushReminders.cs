@@ -111,7 +111,8 @@ internal sealed class PushReminders(
         );
         var (summary, body) = texts.GetPushReminder(meeting.Content.Name, start);
         var site = link.GetSite(meeting, organisations.Current);
-        var url = $"{site}/meeting/{saved.Id:D}#link={await saved.Keys.DeriveLinkKeyAsync(link)}";
+        var query = GuestLanguage.ToQuery(GuestLanguage.Find(link.Content, organisations.Current));
+        var url = $"{site}/meeting/{saved.Id:D}{query}#link={await saved.Keys.DeriveLinkKeyAsync(link)}";
         return new NotificationContent(
             "meetings",
             summary,

@@ -39,6 +39,43 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     }
 
     [Theory]
+    [InlineData("", "de")]
+    [InlineData("?language=es", "es")]
+    public async Task Link_OpensInTheInvitationsLanguage_UnlessTheGuestSelectsAnother(string query, string expected)
+    {
+        var guest = new
+        {
+            id = "m",
+            name = "Marie",
+            locale = "de",
+            use = "single",
+        };
+        var link = await AddLinkAsync(await api.CreateMeetingAsync(), guest);
+
+        using var page = await api.RequestJoinLinkAsync(link["url"]!, query: query);
+
+        var html = await page.Content.ReadAsStringAsync(Cancellation);
+        Assert.Contains($"<html lang=\"{expected}\"", html, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Link_OpenedEarly_LeadsToTheLobbyInTheInvitationsLanguage()
+    {
+        var guest = new
+        {
+            id = "m",
+            name = "Marie",
+            locale = "de",
+            not_before = FormatTimeHoursFromNow("2"),
+        };
+        var link = await AddLinkAsync(await api.CreateMeetingAsync(), guest);
+
+        using var redirect = await api.RequestJoinLinkAsync(link["url"]!);
+
+        Assert.Contains("?language=de#link=", $"{redirect.Headers.Location}", StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData(null, "fr")]
     [InlineData("de", "de")]
     public async Task AddLink_UsesTheGivenLocaleOrTheDefault(string? locale, string expected)
