@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { setLanguage, setUpLanguage } from '../../src/i18n/page';
 import { getPreferredLanguages } from '../../src/i18n/preference';
 import { CatalogRecovery } from '../../src/terminal/catalog-recovery';
 import { sessionData } from '../../src/ui/site-data';
@@ -22,6 +23,41 @@ it('prefers the language in the URL to the saved one, and that to those of the b
   vi.stubGlobal('document', { cookie: 'other=1; actors-language=en' });
   vi.stubGlobal('navigator', { languages: ['de'] });
   expect(getPreferredLanguages()).toEqual(['fr', 'en', 'de']);
+});
+
+it('keeps the language and says so if another cannot be downloaded, until the next choice', async () => {
+  const reported: string[] = [];
+  let validity = '';
+  const selector = {
+    value: '',
+    append: vi.fn(),
+    addEventListener: vi.fn(),
+    setAttribute: vi.fn(),
+    setCustomValidity: (message: string) => (validity = message),
+    reportValidity: () => reported.push(validity),
+  };
+  vi.stubGlobal('location', new URL('https://example.org/reader'));
+  vi.stubGlobal('navigator', { languages: ['en'] });
+  vi.stubGlobal('console', { warn: vi.fn() });
+  vi.stubGlobal('document', {
+    cookie: '',
+    documentElement: { dataset: {} },
+    createElement: (tag: string) => (tag === 'select' ? selector : { append: vi.fn() }),
+    getElementById: () => null,
+    querySelectorAll: () => [],
+  });
+  await setUpLanguage([
+    { code: 'en', name: 'English' },
+    { code: 'ar', name: 'العربية', load: () => Promise.reject(new Error('offline')) },
+  ]);
+
+  selector.value = 'ar';
+  await setLanguage('ar');
+  expect(selector.value).toBe('en');
+  expect(document.documentElement).toMatchObject({ lang: 'en', dir: 'ltr' });
+
+  await setLanguage('en');
+  expect(reported).toEqual([expect.stringContaining('could not be loaded'), '']);
 });
 
 describe('CatalogRecovery', () => {
