@@ -273,7 +273,7 @@ internal static class DossierEndpoints
                     refusedCount++;
                     if (refusedCount <= MaxReportedLines)
                     {
-                        refused.Add(new RejectedImportLine(line.Number, language.Translate(problem!)));
+                        refused.Add(new RejectedImportLine(line.Number, language.TranslatePlain(problem!)));
                     }
 
                     continue;

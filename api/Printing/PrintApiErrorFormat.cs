@@ -54,11 +54,11 @@ internal sealed class PrintApiErrorFormat : IErrorFormat
         var russian = Languages.Find("ru") ?? Language.English;
         problem.Extensions.TryGetValue(RussianSourceExtension, out var source);
         LocalizableText?[] candidates = [(source as RussianSource)?.Text, text, FindTitle(problem)];
-        return russian.Translate(Array.Find(candidates, IsTranslated) ?? Problem.Internal.Title);
+        return russian.TranslatePlain(Array.Find(candidates, IsTranslated) ?? Problem.Internal.Title);
 
         // A text without a translation comes back unchanged, in English.
         bool IsTranslated(LocalizableText? candidate) =>
-            candidate is not null && russian.Translate(candidate) != candidate.ToString();
+            candidate is not null && russian.TranslatePlain(candidate) != candidate.ToString();
     }
 
     /// <summary>

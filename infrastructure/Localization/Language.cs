@@ -80,18 +80,10 @@ public sealed partial class Language
     public string P(string context, string english, params object?[] values) =>
         Translate(new LocalizableText(english, values) { Context = context });
 
-    public string Translate(LocalizableText text)
-    {
-        var template = SelectTemplate(text);
-        if (text is { Values.Count: 0, EnglishPlural: null })
-        {
-            return template;
-        }
+    public string Translate(LocalizableText text) => Fill(text, isolatesValues: true);
 
-        // Replace all placeholders in one pass, so that braces inside a value are never treated as a placeholder.
-        var values = BindValues(text);
-        return PlaceholderRegex().Replace(template, match => values.GetValueOrDefault(match.Value, match.Value));
-    }
+    /// <summary>Translates a text that programs may compare or store, so its values get no direction marks.</summary>
+    public string TranslatePlain(LocalizableText text) => Fill(text, isolatesValues: false);
 
     /// <summary>Keeps a value in order inside a text. Placeholders get this without asking.</summary>
     public string Isolate(string value) => BidiText.Isolate(value, IsRightToLeft);
@@ -137,6 +129,19 @@ public sealed partial class Language
 
     public override string ToString() => Code;
 
+    private string Fill(LocalizableText text, bool isolatesValues)
+    {
+        var template = SelectTemplate(text);
+        if (text is { Values.Count: 0, EnglishPlural: null })
+        {
+            return template;
+        }
+
+        // Replace all placeholders in one pass, so that braces inside a value are never treated as a placeholder.
+        var values = BindValues(text, isolatesValues);
+        return PlaceholderRegex().Replace(template, match => values.GetValueOrDefault(match.Value, match.Value));
+    }
+
     private string SelectTemplate(LocalizableText text)
     {
         var forms = _catalog.FindTranslation(text.Context, text.English);
@@ -149,7 +154,7 @@ public sealed partial class Language
         return forms?.ElementAtOrDefault(_pluralRule.Evaluate(Math.Abs(text.Count))) ?? english;
     }
 
-    private Dictionary<string, string> BindValues(LocalizableText text)
+    private Dictionary<string, string> BindValues(LocalizableText text, bool isolatesValues)
     {
         var bound = new Dictionary<string, string>(StringComparer.Ordinal);
         if (text.EnglishPlural is not null)
@@ -165,11 +170,11 @@ public sealed partial class Language
         foreach (var (placeholder, value) in placeholders.Zip(text.Values))
         {
             var formatted = value is LocalizableText inner
-                ? Translate(inner)
+                ? Fill(inner, isolatesValues)
                 : Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";
 
             // The placeholder of an email template is isolated when it is filled.
-            bound[placeholder] = formatted is ['{', .., '}'] ? formatted : Isolate(formatted);
+            bound[placeholder] = !isolatesValues || formatted is ['{', .., '}'] ? formatted : Isolate(formatted);
         }
 
         return bound;

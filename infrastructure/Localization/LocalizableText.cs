@@ -28,5 +28,5 @@ public sealed class LocalizableText
     internal long Count { get; init; }
 
     /// <summary>Returns the text in English, with its placeholders filled in.</summary>
-    public override string ToString() => Language.English.Translate(this);
+    public override string ToString() => Language.English.TranslatePlain(this);
 }

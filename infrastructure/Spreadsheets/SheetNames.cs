@@ -14,7 +14,8 @@ public static class SheetNames
     public static string Create(string title, int number = 1)
     {
         var suffix = number == 1 ? "" : $" ({number})";
-        var characters = title
+        var characters = BidiText
+            .RemoveMarks(title)
             .Where(character => !ForbiddenCharacters.Contains(character, StringComparison.Ordinal))
             .Where(character => !char.IsControl(character))
             .Take(MaxLength - suffix.Length);

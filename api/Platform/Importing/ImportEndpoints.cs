@@ -139,18 +139,23 @@ public static class ImportEndpoints
             .ToDictionary(column => column.Key.Name, column => column.Value);
         var refused = result
             .RejectedRows.Take(MaxReportedRows)
-            .Select(row => new RefusedLine(row.Source.Line, row.Problem!.Code, language.Translate(row.Problem.Text)))
+            .Select(row => new RefusedLine(
+                row.Source.Line,
+                row.Problem!.Code,
+                language.TranslatePlain(row.Problem.Text)
+            ))
             .ToList();
         var warnings = result
             .RowsWithWarnings.SelectMany(
                 row => row.Warnings,
-                (row, warning) => new RefusedLine(row.Source.Line, warning.Code, language.Translate(warning.Text))
+                (row, warning) => new RefusedLine(row.Source.Line, warning.Code, language.TranslatePlain(warning.Text))
             )
             .Take(MaxReportedRows)
             .ToList();
         var changes = result.Rows.SelectMany(
             row => row.Changes,
-            (row, change) => new ChangedValue(row.Source.Line, language.Translate(change.Field), change.Old, change.New)
+            (row, change) =>
+                new ChangedValue(row.Source.Line, language.TranslatePlain(change.Field), change.Old, change.New)
         );
         return new ImportResponse(
             table.Sheet,

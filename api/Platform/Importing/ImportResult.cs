@@ -74,7 +74,8 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
                 var rows = RejectedRows
                     .DistinctBy(row => row.Source.Line)
                     .Select(row =>
-                        (string[])[$"{row.Source.Line}", language.Translate(row.Problem!.Text), .. GetCells(row.Source)]
+                        (string[])
+                            [$"{row.Source.Line}", language.TranslatePlain(row.Problem!.Text), .. GetCells(row.Source)]
                     );
                 string[] header = [language.L("Line"), language.L("Problem"), .. Table.Headers];
                 foreach (var row in rows.Prepend(header))

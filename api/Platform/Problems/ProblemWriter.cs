@@ -151,13 +151,14 @@ internal sealed class ProblemWriter(
 
     private static void Translate(ProblemDetails problem, ProblemTexts texts, Language language)
     {
-        problem.Title = language.Translate(texts.Title);
-        problem.Detail = texts.Detail is null ? null : language.Translate(texts.Detail);
+        problem.Title = language.TranslatePlain(texts.Title);
+        problem.Detail = texts.Detail is null ? null : language.TranslatePlain(texts.Detail);
         if (problem is HttpValidationProblemDetails validation)
         {
             validation.Errors = validation.Errors.ToDictionary(
                 error => ToJsonPath(error.Key),
-                error => error.Value.Select(ValidationMessages.ToLocalizableText).Select(language.Translate).ToArray(),
+                error =>
+                    error.Value.Select(ValidationMessages.ToLocalizableText).Select(language.TranslatePlain).ToArray(),
                 StringComparer.Ordinal
             );
         }
@@ -166,10 +167,10 @@ internal sealed class ProblemWriter(
         {
             problem.Extensions[name] = value switch
             {
-                LocalizableText text => language.Translate(text),
+                LocalizableText text => language.TranslatePlain(text),
                 Dictionary<string, LocalizableText[]> errors => errors.ToDictionary(
                     error => error.Key,
-                    error => Array.ConvertAll(error.Value, language.Translate),
+                    error => Array.ConvertAll(error.Value, language.TranslatePlain),
                     StringComparer.Ordinal
                 ),
                 _ => value,

@@ -27,6 +27,15 @@ public sealed class BidiTextTests
         Assert.Equal(expected, BidiText.GetDirection(paragraph, Languages.Find(language)!));
 
     [Fact]
+    public void TextForPrograms_HasNoMarks_EvenInANestedText()
+    {
+        var text = LocalizableTexts.Translatable("<{inner}>", LocalizableTexts.Translatable("[{name}]", Layla));
+
+        Assert.Equal($"<[{Layla}]>", text.ToString());
+        Assert.Equal($"<[{Layla}]>", Languages.Find("ar")!.TranslatePlain(text));
+    }
+
+    [Fact]
     public void EmailTemplate_WithAnArabicName_IsolatesItExceptInALink()
     {
         const string Template = "Hello {name}, see https://example.org/?for={name}";

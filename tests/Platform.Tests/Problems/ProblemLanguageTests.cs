@@ -67,6 +67,14 @@ public sealed class ProblemLanguageTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task Problem_ThatQuotesArabic_HasNoDirectionMarks()
+    {
+        var problem = await PostAndReadProblemAsync("/api/tokens", new { name = "a", scopes = new[] { "باب" } }, "*");
+
+        Assert.Equal("There is no scope 'باب'.", (string?)problem["detail"]);
+    }
+
+    [Fact]
     public async Task Problem_FromAValidationAttribute_IsTranslated()
     {
         var body = new

@@ -249,7 +249,7 @@ public sealed partial class FileRouteTests(PrintApi api)
         deleted.EnsureSuccessStatusCode();
         Assert.Equal("Удалить файл может только его владелец", (string?)(await stranger.ReadJsonAsync())["ru"]);
 
-        // This error's detail text has no Russian translation, so "ru" contains the translated title instead.
+        // The Russian catalog leaves this detail in English, so that "ru" keeps the title that clients know.
         var error = await gone.ReadJsonAsync();
         Assert.Equal(("1 file(s) not found", "Файл не найден"), ((string?)error["message"], (string?)error["ru"]));
     }

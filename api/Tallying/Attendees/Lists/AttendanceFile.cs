@@ -48,14 +48,14 @@ internal sealed class AttendanceFile(
                 language.L("Buyer’s name"),
                 language.L("Buyer’s email")
             ),
-            .. questions.Select(question => language.L("Answer: {question}", question)),
+            .. questions.Select(question => language.TranslatePlain(Translatable("Answer: {question}", question))),
             .. SelectSessionColumns(language.L("Session")),
         ];
 
     private string[] CommonHeader =>
         [
             AttendanceLabels.GetFieldLabel(HolderKeys.Name, language),
-            language.L("First entry ({timeZone})", _timeZone.Id),
+            language.TranslatePlain(Translatable("First entry ({timeZone})", _timeZone.Id)),
             language.P("export column", "Gate"),
             language.Translate(AttendanceHeaders.Status),
             .. _otherFields.Select(column => GetFieldHeader(column.Key)),

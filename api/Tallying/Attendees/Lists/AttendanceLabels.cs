@@ -25,7 +25,9 @@ internal static class AttendanceLabels
             return language.L("Erased attendee");
         }
 
-        return name == new MaskedUuid(certificate).ToString() ? language.L("No name ({id})", name) : name;
+        return name == new MaskedUuid(certificate).ToString()
+            ? language.TranslatePlain(Translatable("No name ({id})", name))
+            : name;
     }
 
     public static string GetStatusLabel(string status, Language language) =>

@@ -61,7 +61,7 @@ internal static class StatisticsEndpoints
         var delimiter = AttendanceFile.GetCsvDelimiter(language);
         string[] header =
         [
-            language.L("Start ({timeZone})", timeZone.Id),
+            language.TranslatePlain(Translatable("Start ({timeZone})", timeZone.Id)),
             language.L("Entry scans"),
             language.L("Check-ins"),
             language.L("Check-outs"),

@@ -91,7 +91,7 @@ internal sealed class BatchImport(
 
             if (row.Error is { } error)
             {
-                var refused = new RefusedLine(row.Line, row.ErrorCode, language.Translate(error));
+                var refused = new RefusedLine(row.Line, row.ErrorCode, language.TranslatePlain(error));
                 Reject(refused, isComplete: row.ErrorCode != BatchRow.MalformedErrorCode);
                 continue;
             }
@@ -107,7 +107,10 @@ internal sealed class BatchImport(
         {
             if (TallyProblems.FromOutcome(outcome) is { } problem)
             {
-                Reject(new RefusedLine(row.Line, problem.Code, language.Translate(problem.Title)), isComplete: true);
+                Reject(
+                    new RefusedLine(row.Line, problem.Code, language.TranslatePlain(problem.Title)),
+                    isComplete: true
+                );
                 continue;
             }
 
