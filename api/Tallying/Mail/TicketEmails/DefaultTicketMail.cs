@@ -27,7 +27,7 @@ internal static class DefaultTicketMail
             Subject = hasDefaultSubject ? GetSubject(language) : template.Subject,
             Text = hasDefaultText ? GetText(language) : template.Text,
             Language = language.Code,
-            WordingLanguage = hasDefaultText ? null : template.WordingLanguage,
+            WordingLanguage = hasDefaultSubject && hasDefaultText ? null : template.WordingLanguage,
         };
     }
 

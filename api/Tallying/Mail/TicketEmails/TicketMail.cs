@@ -44,7 +44,8 @@ internal sealed class TicketMail(
             body.AddText(bundle.Explanation);
         }
 
-        body.AddText(text, Languages.Find(wording.WordingLanguage));
+        var hasDefaultText = template.Text == DefaultTicketMail.GetText(language);
+        body.AddText(text, hasDefaultText ? language : Languages.Find(wording.WordingLanguage));
         if (tickets[0].Description is { Length: > 0 } description)
         {
             body.AddText(description, organisations.Current.DefaultLanguage);

@@ -2,6 +2,22 @@ namespace Actors.Tallying.Tests.Api;
 
 public sealed class TicketPlaceholdersTests
 {
+    [Fact]
+    public void Translate_WithOnlyTheSubjectReworded_KeepsTheLanguageForItsDate()
+    {
+        var german = Languages.Find("de")!;
+        var french = DefaultTicketMail.Create("expo", site: "", Languages.Find("fr")!) with
+        {
+            Subject = "Rendez-vous le {date}",
+            WordingLanguage = "fr",
+        };
+
+        var translated = DefaultTicketMail.Translate(french, german);
+
+        Assert.Equal((french.Subject, "fr"), (translated.Subject, translated.WordingLanguage));
+        Assert.Equal(DefaultTicketMail.GetText(german), translated.Text);
+    }
+
     [Theory]
     [InlineData("{firstname}")]
     [InlineData("{ name }")]
