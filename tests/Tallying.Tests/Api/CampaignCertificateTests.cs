@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Routing;
+using PdfSharp.Pdf.IO;
 
 namespace Actors.Tallying.Tests.Api;
 
@@ -139,6 +140,24 @@ public sealed class CampaignCertificateTests(SharedApiFactory api) : IAsyncLifet
         Assert.Contains(signature, Encoding.Latin1.GetString(content), StringComparison.Ordinal);
         await foreign.ShouldBeProblemAsync(HttpStatusCode.NotFound, "certificate_unknown");
         await revoked.ShouldBeProblemAsync(HttpStatusCode.Conflict, "certificate_revoked");
+    }
+
+    [Theory]
+    [InlineData("", "de")]
+    [InlineData("?language=es", "es")]
+    public async Task Pdf_IsInTheHoldersLanguage_UnlessAnotherIsRequested(string query, string expected)
+    {
+        var id = Guid.NewGuid();
+        await _campaign.PutAsync(
+            $"/certificates/{id}",
+            new { data = new { name = "Ada" }, metadata = new { locale = "de" } }
+        );
+
+        var content = await Staff.GetByteArrayAsync($"{Certificates}/{id}/ticket.pdf{query}", Cancellation);
+
+        using var file = new MemoryStream(content);
+        using var pdf = PdfReader.Open(file, PdfDocumentOpenMode.Import);
+        Assert.Equal(expected, pdf.Language);
     }
 
     [Fact]

@@ -31,7 +31,10 @@ internal static class TicketFileEndpoints
             .ProducesFile(MediaTypeNames.Application.Pdf)
             .WithName("getTicketPdf")
             .WithSummary("Returns a valid certificate as the PDF ticket that attendees receive.")
-            .WithDescription("`language` is a code such as `de`. Without it, the `Accept-Language` header applies.");
+            .WithDescription(
+                "`language` is a code such as `de`. "
+                    + "Without it, the holder's language applies, or else the `Accept-Language` header."
+            );
     }
 
     private static async Task<FileContentHttpResult> GetPngAsync(
@@ -71,8 +74,11 @@ internal static class TicketFileEndpoints
         string? language
     )
     {
-        var ticketLanguage = language is null ? http.GetPublicLanguage() : ParseLanguage(language);
+        var requested = language is null ? null : ParseLanguage(language);
         var ticket = await files.GetValidTicketAsync(caller, slug, certificateId, http.RequestAborted);
+        var ticketLanguage = requested
+            ?? await files.FindHolderLanguageAsync(caller, slug, ticket.Links.Certificate, http.RequestAborted)
+            ?? http.GetPublicLanguage();
         var pdf = await files.WritePdfAsync(caller, ticket, ticketLanguage, http.RequestAborted);
         return TypedResults.File(pdf, MediaTypeNames.Application.Pdf, ticket.GetFileName("pdf"));
     }

@@ -3,6 +3,8 @@ namespace Actors.Api.Tallying.Attendees;
 /// <summary>Gives staff the QR code and the PDF of a ticket.</summary>
 internal sealed class TicketFileService(
     TicketLookup tickets,
+    HolderStore holders,
+    OrganisationProvider organisations,
     TicketPdf pdf,
     TicketFileLimiter limiter,
     CampaignActions actions
@@ -28,6 +30,20 @@ internal sealed class TicketFileService(
 
         await access.RecordReadAsync($"{id}");
         return ticket;
+    }
+
+    /// <summary>Returns the language of a ticket's holder, or null if it is unknown or not offered.</summary>
+    public async Task<Language?> FindHolderLanguageAsync(
+        Caller caller,
+        string slug,
+        Guid certificate,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.AnyState);
+        return organisations.Current.FindLanguage(
+            await holders.FindLanguageAsync(slug, certificate, cancellationToken)
+        );
     }
 
     public Task<byte[]> WritePdfAsync(

@@ -70,7 +70,8 @@ public sealed class AttendeeRecordStore(Tables tables)
             $"""
             SELECT {CertificateRow.Columns}, change, before_import,
               coalesce((SELECT l.name FROM tally_campaign_list l WHERE l.slug = c.campaign), campaign) AS campaign_name,
-              (SELECT m.address {FromMail}) AS mail_address, (SELECT m.language {FromMail}) AS mail_language,
+              (SELECT m.address {FromMail}) AS mail_address,
+              (SELECT coalesce(m.confirmed_language, m.language) {FromMail}) AS mail_language,
               (SELECT CAST(m.state AS integer) {FromMail}) AS mail_status, (SELECT m.error {FromMail}) AS mail_error,
               EXISTS (SELECT 1 {FromOwnRow} AND last_held IS NOT NULL) AS is_transferred
             FROM tally_certificate c WHERE c.certificate IN (

@@ -340,7 +340,8 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
         tables.ListAsync(
             $"""
             SELECT m.id, {HolderStore.Columns}, {OutboxSql.KnownTimes} AS sent_times,
-              {OutboxSql.OwnLanguage} AS language
+              coalesce(nullif(m.language, ''),
+                ({OutboxSql.SelectConfirmedLanguage("c.campaign", "m.recipient")})) AS language
             FROM {OutboxConditions.Rows}
             WHERE {GetMailingSql(to.Message)} AND m.recipient = @Recipient AND {OutboxSql.IsRequested}
               AND NOT m.is_sign_up AND {OutboxConditions.Qualifies}

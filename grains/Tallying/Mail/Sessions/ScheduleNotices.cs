@@ -104,7 +104,8 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
             : "c.session_id = @SessionId AND c.campaign || '' = @campaign";
         return tables.ListAsync(
             $"""
-            SELECT c.certificate AS id, coalesce({CertificateRow.RecipientSql}, '') AS address, m.language
+            SELECT c.certificate AS id, coalesce({CertificateRow.RecipientSql}, '') AS address,
+              m.confirmed_language AS language
             FROM tally_certificate c LEFT JOIN tally_outbox m ON {OutboxSql.IsOwnTicketMail}
               LEFT JOIN tally_session e ON e.id = c.session_id
             WHERE {isConcerned} AND NOT c.revoked AND NOT c.erased AND (NOT c.blocked OR @isForBlocked)

@@ -73,7 +73,7 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
         IEnumerable<Holder> people,
         MailState[] statesToResend,
         CancellationToken cancellationToken
-    ) => RequestAsync(campaign, people, statesToResend, isAwaited: false, attendeeLanguage: null, cancellationToken);
+    ) => RequestAsync(campaign, people, statesToResend, new(IsAwaited: false), cancellationToken);
 
     /// <summary>
     /// Requests emails that a person is waiting for. They overtake mailings and need no template. A ticket that is
@@ -81,6 +81,7 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
     /// </summary>
     /// <param name="attendeeLanguage">
     /// The language of an attendee who asked for the email, or null if staff did. Staff can cancel only their own.
+    /// It applies only to this email, because a stranger may have entered the address.
     /// </param>
     public Task<MailingSize> RequestAwaitedAsync(
         string campaign,
@@ -88,10 +89,10 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
         MailState[] statesToResend,
         string? attendeeLanguage,
         CancellationToken cancellationToken
-    ) => RequestAsync(campaign, people, statesToResend, isAwaited: true, attendeeLanguage, cancellationToken);
+    ) => RequestAsync(campaign, people, statesToResend, new(IsAwaited: true, attendeeLanguage), cancellationToken);
 
     /// <summary>Requests the awaited email of tickets that were just issued. It is idempotent.</summary>
-    /// <param name="attendeeLanguage">See <see cref="RequestAwaitedAsync"/>.</param>
+    /// <param name="attendeeLanguage">The language of a confirmed sign-up, which later emails follow, or null.</param>
     public async Task RequestForNewTicketsAsync(
         string campaign,
         IEnumerable<Guid> certificates,
@@ -108,21 +109,21 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
             }
         }
 
-        await RequestAwaitedAsync(campaign, found, statesToResend: [], attendeeLanguage, cancellationToken);
+        var origin = new RequestOrigin(IsAwaited: true, attendeeLanguage, IsConfirmed: true);
+        await RequestAsync(campaign, found, statesToResend: [], origin, cancellationToken);
     }
 
     private async Task<MailingSize> RequestAsync(
         string campaign,
         IEnumerable<Holder> people,
         MailState[] statesToResend,
-        bool isAwaited,
-        string? attendeeLanguage,
+        RequestOrigin origin,
         CancellationToken cancellationToken
     )
     {
         const string Types =
             "certificate uuid, recipient text, name_key text, address text, state smallint, error text, "
-            + "language text, is_awaited boolean";
+            + "language text, confirmed_language text, is_awaited boolean";
         var rowSource = tables.JsonRowsSql("@rows", Types);
         var resendStates = string.Join(
             ", ",
@@ -138,7 +139,7 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
             Recipients.Batch(
                 people
                     .Where(holder => holder.CanBeIssued && holder.Recipient.Length > 0)
-                    .Select(holder => ToRow(holder, isAwaited, attendeeLanguage)),
+                    .Select(holder => ToRow(holder, origin)),
                 row => row.Recipient
             ),
             $"""
@@ -153,7 +154,8 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
               name_key = excluded.name_key, address = excluded.address, state = excluded.state,
               error = excluded.error, sent_times = CASE WHEN m.recipient = excluded.recipient THEN m.sent_times END,
               former_times = coalesce(m.sent_times, m.former_times),
-              language = coalesce(excluded.language, m.language), is_awaited = excluded.is_awaited
+              language = excluded.language, is_awaited = excluded.is_awaited,
+              confirmed_language = coalesce(excluded.confirmed_language, m.confirmed_language)
             WHERE m.address <> excluded.address OR m.state IN ({resendStates})
               OR (excluded.is_awaited AND NOT m.is_awaited AND {OutboxSql.IsRequested})
             """,
@@ -183,7 +185,7 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
             $"""
             {OutboxSql.Recall($"(SELECT item.mail FROM {rowSource})")}
             UPDATE tally_outbox AS m SET state = {(int)OutboxState.Requested}, mail = '', error = NULL,
-              is_awaited = FALSE
+              is_awaited = FALSE, language = NULL
             FROM {rowSource} WHERE m.certificate = item.certificate AND {OutboxSql.IsTicketMail} AND m.mail = item.mail
             """,
             cancellationToken
@@ -334,7 +336,7 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
             cancellationToken
         );
 
-    private static NewRow ToRow(Holder holder, bool isAwaited, string? attendeeLanguage)
+    private static NewRow ToRow(Holder holder, RequestOrigin origin)
     {
         var recipient = Recipients.GetKey(holder.Recipient);
         var isValid = recipient.Length > 0;
@@ -345,10 +347,13 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
             Address: holder.Recipient,
             State: isValid ? (int)OutboxState.Requested : (int)OutboxState.Failed,
             Error: isValid ? null : TicketMailStatus.InvalidAddressError,
-            attendeeLanguage,
-            isAwaited
+            origin.Language,
+            ConfirmedLanguage: origin.IsConfirmed ? origin.Language : null,
+            origin.IsAwaited
         );
     }
+
+    private sealed record RequestOrigin(bool IsAwaited, string? Language = null, bool IsConfirmed = false);
 
     private sealed record NewRow(
         Guid Certificate,
@@ -358,6 +363,7 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
         int State,
         string? Error,
         string? Language,
+        string? ConfirmedLanguage,
         bool IsAwaited
     );
 

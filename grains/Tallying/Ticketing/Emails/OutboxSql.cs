@@ -36,18 +36,6 @@ internal static class OutboxSql
           ORDER BY coalesce(sent.ticket_change, 0) DESC LIMIT 1))
         """;
 
-    /// <summary>
-    /// The language in which the attendee asked for this email or, failing that, for the newest ticket at the same
-    /// address. It thus follows a replacement, but not a transfer to another address.
-    /// </summary>
-    public const string OwnLanguage = """
-        coalesce(nullif(m.language, ''), (
-          SELECT asked.language FROM tally_outbox asked
-          WHERE asked.campaign = c.campaign AND asked.recipient = m.recipient
-            AND asked.message IS NULL AND asked.language <> ''
-          ORDER BY asked.id DESC LIMIT 1))
-        """;
-
     /// <summary>Records that ticket emails have changed, for their cached counts. Append the campaigns.</summary>
     public const string IncrementRevision =
         "UPDATE tally_letter SET revision = revision + 1, revised_at = @now WHERE campaign";
@@ -99,5 +87,16 @@ internal static class OutboxSql
         $"""
             UPDATE tally_outbox AS m SET state = {(int)OutboxState.Requested}, error = NULL
             WHERE {IsQueued} AND m.mail IN {mailIds} AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail);
+            """;
+
+    /// <summary>
+    /// Selects the language of an address's newest confirmed sign-up. It thus follows a replacement, but not a transfer
+    /// to another address.
+    /// </summary>
+    public static string SelectConfirmedLanguage(string campaignSql, string recipientSql) =>
+        $"""
+            SELECT asked.confirmed_language FROM tally_outbox asked
+            WHERE asked.campaign = {campaignSql} AND asked.recipient = {recipientSql} AND asked.confirmed_language <> ''
+            ORDER BY asked.id DESC LIMIT 1
             """;
 }

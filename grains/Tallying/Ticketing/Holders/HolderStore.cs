@@ -31,6 +31,22 @@ public sealed class HolderStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns the code of the language that a holder signed up in or that staff entered, or null.</summary>
+    public async Task<string?> FindLanguageAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
+    {
+        if (await FindAsync(campaign, certificate, cancellationToken) is not { } holder)
+        {
+            return null;
+        }
+
+        var confirmed = await tables.FindAsync<string>(
+            OutboxSql.SelectConfirmedLanguage("@campaign", "nullif(@recipient, '')"),
+            new { campaign, recipient = Recipients.GetKey(holder.Recipient) },
+            cancellationToken
+        );
+        return confirmed ?? HolderLanguage.Find(holder);
+    }
+
     /// <summary>Returns a campaign's certificates, including revoked ones.</summary>
     /// <param name="since">
     /// Restricts the result to certificates created or changed since this time, if not null.

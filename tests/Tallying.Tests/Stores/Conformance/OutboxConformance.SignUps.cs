@@ -45,6 +45,26 @@ public abstract partial class OutboxConformance<THarness>
         );
     }
 
+    [Theory]
+    [InlineData("de")]
+    [InlineData(null)]
+    public async Task Language_OfARequestForLostTickets_AppliesOnlyToThatEmail(string? confirmed)
+    {
+        await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
+        var ticket = await SaveCertificateAsync("Zoé", "Zoe@example.org");
+        await Store.RequestForNewTicketsAsync("expo", [ticket], confirmed, Cancellation);
+        await QueueAllAsync();
+        var own = await Holders.ListByRecipientAsync("expo", "zoe@example.org", Cancellation);
+
+        await Store.RequestAwaitedAsync("expo", own, [MailState.Queued], "ru", Cancellation);
+        await AddMessageAsync();
+
+        var mails = await Outbox.ListRequestedAsync(10, Cancellation);
+        Assert.Equal("ru", Assert.Single(mails, mail => mail.Message is null).Language);
+        Assert.Equal(confirmed, Assert.Single(mails, mail => mail.Message is not null).Language);
+        Assert.Equal(confirmed, await Holders.FindLanguageAsync("expo", ticket, Cancellation));
+    }
+
     [Fact]
     public async Task ListByRecipient_ReturnsOnlyValidTicketsThatGoToTheAddress()
     {
