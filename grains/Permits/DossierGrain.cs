@@ -105,7 +105,7 @@ internal sealed partial class DossierGrain(
             var terms = old.Record.ListTerms();
             outcome = RenewalRules.Check(old.Record, old.WithdrawnAt is not null, term);
             return outcome is RenewalOutcome.Renewed && !terms.Contains(term)
-                ? ReplaceTerms(old, terms.Put(term)).WithImport(importId, importSize, old.Record)
+                ? ReplaceTerms(old, terms.Put(term)).WithImport(importId, importSize, old.Record, isRenewal: true)
                 : old;
         });
         await SyncCertificateAsync();

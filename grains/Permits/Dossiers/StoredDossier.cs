@@ -56,7 +56,7 @@ internal sealed record StoredDossier(
         };
 
     /// <summary>Records the import that supplied the current values. Without one, no import can be undone.</summary>
-    public StoredDossier WithImport(Guid? importId, int size, Dossier? replaced)
+    public StoredDossier WithImport(Guid? importId, int size, Dossier? replaced, bool isRenewal = false)
     {
         if (importId is not { } id)
         {
@@ -71,6 +71,7 @@ internal sealed record StoredDossier(
         var step = new PermitImportStep(id, SavedAt, replaced is null ? null : ManualPermits.ToEntry(replaced), size)
         {
             EarlierTerms = replaced?.EarlierTerms ?? [],
+            IsRenewal = isRenewal,
         };
         return this with { Imports = [.. Imports.Add(step).TakeLast(MaxImportSteps)] };
     }

@@ -7,4 +7,7 @@ internal sealed record PermitImportStep(Guid ImportId, DateTimeOffset At, Permit
 {
     /// <summary>The terms that the permit had before that of <see cref="Replaced"/>.</summary>
     public ImmutableArray<PermitTerm> EarlierTerms { get; init; } = [];
+
+    /// <summary>Whether staff renewed permits from the list, which is undone like an import.</summary>
+    public bool IsRenewal { get; init; }
 }

@@ -269,8 +269,12 @@ public sealed class PermitRegister(Tables tables)
     {
         public UndoableImport ToSummary()
         {
-            var size = DossierCodec.DecodeOrNull<DossierStore.Document>(Record)?.Imports?[^1].Size ?? 0;
-            return new(Guid.Parse(ImportId), StartedAt, Amount, Math.Max(size - Amount, 0));
+            var step = DossierCodec.DecodeOrNull<DossierStore.Document>(Record)?.Imports?[^1];
+            var size = step?.Size ?? 0;
+            return new(Guid.Parse(ImportId), StartedAt, Amount, Math.Max(size - Amount, 0))
+            {
+                IsRenewal = step is { IsRenewal: true },
+            };
         }
     }
 }

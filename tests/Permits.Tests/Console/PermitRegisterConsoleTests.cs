@@ -104,6 +104,8 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
         Assert.Empty(await host.ListItemsAsync(Valid));
         await page.SubmitAsync();
         Assert.Single(await host.ListItemsAsync(Valid));
+        await using var imports = await host.OpenPageAsync("/console/permits/import");
+        imports.ShouldShow("Undo the renewal");
         await page.ClickAndConfirmAsync("Undo the renewal", "Remove the new terms?");
         Assert.Empty(await host.ListItemsAsync(Valid));
 
