@@ -26,7 +26,8 @@ internal sealed class MeetingsHome(
             Translatable("Your video meetings take place on it."),
             TranslatableIn("set-up step", "Connect"),
             "/console/meetings/servers",
-            IsDone: known.All.Count > 0
+            IsDone: known.All.Count > 0,
+            IsOptional: true
         );
     }
 

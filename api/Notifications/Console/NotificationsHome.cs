@@ -17,7 +17,8 @@ internal sealed class NotificationsHome(PushHistory history, TopicStore topics, 
             Translatable("People subscribe to it to get your notifications, such as bin reminders."),
             TranslatableIn("set-up step", "Create"),
             "/console/notifications/topics",
-            IsDone: !known.IsEmpty
+            IsDone: !known.IsEmpty,
+            IsOptional: true
         );
     }
 

@@ -17,7 +17,8 @@ internal sealed class PermitsHome(AlertStore alerts, PermitRegister register, Wo
             Translatable("Enter them, import a spreadsheet, or connect a source of dossiers."),
             TranslatableIn("set-up step", "Add"),
             "/console/permits",
-            IsDone: hasOwn
+            IsDone: hasOwn,
+            IsOptional: true
         );
     }
 

@@ -16,7 +16,8 @@ internal sealed class PrintingHome(TerminalService terminals, TerminalNames name
             Translatable("Pair a computer beside your printer, then choose who may print."),
             TranslatableIn("set-up step", "Add"),
             "/console/print/terminals",
-            IsDone: known.Keys.Any(id => !SampleIds.IsSample(id))
+            IsDone: known.Keys.Any(id => !SampleIds.IsSample(id)),
+            IsOptional: true
         );
     }
 

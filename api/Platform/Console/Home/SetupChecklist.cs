@@ -14,7 +14,7 @@ internal sealed class SetupChecklist(
     private const string HiddenSetting = "setup-checklist-hidden";
     private const string ModulesSeenSetting = "setup-modules-seen";
 
-    /// <summary>Returns the steps, or none if all are done or an administrator has hidden the checklist.</summary>
+    /// <summary>Returns the steps, or none if the checklist is complete or an administrator has hidden it.</summary>
     public async Task<IReadOnlyList<SetupStep>> ListAsync(
         Caller caller,
         bool hasBackup,
@@ -54,7 +54,7 @@ internal sealed class SetupChecklist(
                 hasBackup
             )
         );
-        return steps.TrueForAll(step => step.IsDone) ? [] : steps;
+        return SetupStep.AreComplete(steps) ? [] : steps;
     }
 
     /// <summary>Hides the checklist for all administrators.</summary>
