@@ -108,7 +108,7 @@ internal sealed class PermitRegisterService(
                 {
                     var key = ManualPermits.GetKey(renewed.Number);
                     var isAdded = await SaveAsync(key, new EnterPermit(renewed.Merge(entry), MayReplace: true));
-                    return (Permit: await ReadAsync(caller, key, cancellationToken), IsNew: isAdded);
+                    return (Permit: await ReadSavedAsync(caller, key, cancellationToken), IsNew: isAdded);
                 }
 
                 var number = request.Number ?? await FindOrCreateNumberAsync(entry, cancellationToken);
@@ -127,7 +127,7 @@ internal sealed class PermitRegisterService(
                 }
 
                 var isNew = await SaveAsync(id, new EnterPermit(entry));
-                return (Permit: await ReadAsync(caller, id, cancellationToken), IsNew: isNew);
+                return (Permit: await ReadSavedAsync(caller, id, cancellationToken), IsNew: isNew);
             },
             static result => result.Permit.Id
         );
@@ -148,12 +148,8 @@ internal sealed class PermitRegisterService(
                 );
             }
 
-            var entry = await ValidateAsync(request, cancellationToken);
-            if (request.Details is null)
-            {
-                // A client that knows no details must not delete them.
-                entry = (request with { Details = permit.Details }).ToEntry();
-            }
+            await ValidateAsync(request, cancellationToken);
+            var entry = request.KeepOmitted(permit.Email, permit.Locale, permit.Details).ToEntry();
 
             var current = permit.Terms.First(term => term.Starts == permit.Starts);
             if (
@@ -169,7 +165,7 @@ internal sealed class PermitRegisterService(
             }
 
             await SaveAsync(permit.Id, new EnterPermit(entry, MayReplace: true) { CorrectedTerm = current });
-            return await ReadAsync(caller, id, cancellationToken);
+            return await ReadSavedAsync(caller, id, cancellationToken);
         });
 
     public Task WithdrawPermitAsync(Caller caller, string id, CancellationToken cancellationToken) =>
@@ -314,6 +310,19 @@ internal sealed class PermitRegisterService(
         actions.Authorize(caller, PermitScopes.Write);
         var permit = await ReadAsync(caller, id, cancellationToken);
         return permit.IsManual ? permit : throw new ProblemException(PermitProblems.PermitFromSource);
+    }
+
+    /// <summary>A change keeps the private values that it omits, and must not become a way to read them.</summary>
+    private async Task<PermitResponse> ReadSavedAsync(Caller caller, string id, CancellationToken cancellationToken)
+    {
+        var permit = await ReadAsync(caller, id, cancellationToken);
+        return caller.HasScope(PermitScopes.Read)
+            ? permit
+            : permit with
+            {
+                Email = null,
+                Details = ImmutableDictionary<string, string>.Empty,
+            };
     }
 
     private async Task<PermitResponse> ReadAsync(Caller caller, string id, CancellationToken cancellationToken) =>

@@ -3,6 +3,9 @@ namespace Actors.Permits;
 /// <summary>The values of a permit that has no dossier source. A text can have 200 characters.</summary>
 public sealed record PermitRequest
 {
+    private bool _hasEmail;
+    private bool _hasLocale;
+
     /// <summary>The number for the public check, of 6 to 15 digits. Omit it to have one assigned.</summary>
     public long? Number { get; set; }
 
@@ -15,10 +18,28 @@ public sealed record PermitRequest
     public DateOnly? BirthDate { get; set; }
 
     /// <summary>The holder's email address, for a reminder before the permit expires. It is never public.</summary>
-    public string? Email { get; set; }
+    /// <remarks>A correction that omits it keeps the stored value.</remarks>
+    public string? Email
+    {
+        get;
+        set
+        {
+            field = value;
+            _hasEmail = true;
+        }
+    }
 
     /// <summary>The code of the language of the holder's sheet and reminders, or null for the default.</summary>
-    public string? Locale { get; set; }
+    /// <remarks>A correction that omits it keeps the stored value.</remarks>
+    public string? Locale
+    {
+        get;
+        set
+        {
+            field = value;
+            _hasLocale = true;
+        }
+    }
 
     /// <summary>The first valid day. Required.</summary>
     public DateOnly? Starts { get; set; }
@@ -40,4 +61,13 @@ public sealed record PermitRequest
 
     /// <summary>The values of the office's own details, by ID. A correction that omits this keeps them all.</summary>
     public IReadOnlyDictionary<string, string>? Details { get; set; }
+
+    /// <summary>Fills in the stored values that were omitted, so that a client that predates them keeps them.</summary>
+    public PermitRequest KeepOmitted(string? email, string? locale, IReadOnlyDictionary<string, string> details) =>
+        this with
+        {
+            Email = _hasEmail ? Email : email,
+            Locale = _hasLocale ? Locale : locale,
+            Details = Details ?? details,
+        };
 }

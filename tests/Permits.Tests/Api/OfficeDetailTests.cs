@@ -28,6 +28,28 @@ public sealed class OfficeDetailTests(PermitApi api)
     }
 
     [Fact]
+    public async Task Correction_WithAKeyThatMayOnlyWrite_KeepsThePrivateValuesAndDoesNotShowThem()
+    {
+        const string Address = "/api/permits/manual_760091";
+        await ImportAsync($"{Header},Plate,Email\n760091,Tapley,{Dates},P91,tapley@example.org", "keep=6");
+        using var writer = await api.CreateClientWithScopesAsync("permits.write");
+
+        var values = new
+        {
+            lastName = "Tapley",
+            starts = "2020-01-31",
+            ends = "2098-01-31",
+        };
+        using var corrected = await writer.PutAsJsonAsync(Address, values, Cancellation);
+
+        var answer = await corrected.ReadJsonAsync();
+        Assert.Empty(answer["details"]!.AsObject());
+        Assert.Null(answer["email"]);
+        var stored = await api.GetJsonAsync(Address);
+        Assert.Equal(("P91", "tapley@example.org"), ((string?)stored["details"]!["plate"], (string?)stored["email"]));
+    }
+
+    [Fact]
     public async Task Detail_ThatAFileOrAClientOmits_IsKept_AndIsExportedBesideRealDates()
     {
         const string Values = """ "lastName":"Rudge","starts":"2020-01-31","ends":"2098-01-31" """;
