@@ -27,6 +27,13 @@ public interface IPrintQuotaGrain : IGrainWithStringKey
     [Alias("get-allowance"), Idempotent, ReadOnly]
     Task<SheetAllowance?> GetAllowanceAsync(Guid file);
 
+    /// <summary>
+    /// Returns the allowance on which a release is based. It lacks the free sheets that the sender's other files rely
+    /// on, so that all files that were paid for can be printed.
+    /// </summary>
+    [Alias("get-release-allowance"), Idempotent, ReadOnly]
+    Task<SheetAllowance?> GetAllowanceForReleaseAsync(Guid file);
+
     /// <summary>Sets the member's monthly and daily limits. Null restores the general limit.</summary>
     [Alias("set-limit"), Idempotent]
     Task SetLimitAsync(int? monthlySheets, int? dailySheets = null);

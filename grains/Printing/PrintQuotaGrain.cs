@@ -66,6 +66,21 @@ internal sealed class PrintQuotaGrain(
         return allowance is null ? null : allowance with { Released = demand.Balance.GetUnused(file) };
     }
 
+    public async Task<SheetAllowance?> GetAllowanceForReleaseAsync(Guid file)
+    {
+        if (await GetAllowanceAsync(file) is not { } allowance)
+        {
+            return null;
+        }
+
+        // The allowance already lacks the sheets of a file that is being printed.
+        var held = GetActiveReservations(time.GetUtcNow());
+        var claims = await releases.ListPriorClaimsAsync(MemberId, file, CancellationToken.None);
+        var waiting = claims.RemoveAll(claim => held.Any(reservation => reservation.File == claim.File));
+        var demand = await DeductReleasedSheetsAsync(waiting);
+        return allowance with { Left = Math.Max(0, allowance.Left - demand.AddedSheets) };
+    }
+
     public Task SetLimitAsync(int? monthlySheets, int? dailySheets = null) =>
         store.SetLimitAsync(MemberId, new(monthlySheets, dailySheets), CancellationToken.None);
 
@@ -77,7 +92,7 @@ internal sealed class PrintQuotaGrain(
             return true;
         }
 
-        var excess = (await GetAllowanceAsync(file))?.CountExcess(sheets) ?? 0;
+        var excess = (await GetAllowanceForReleaseAsync(file))?.CountExcess(sheets) ?? 0;
         if (release.Sheets + excess != total)
         {
             return false;

@@ -229,7 +229,7 @@ internal sealed class HelpDeskService(
     private async Task<JobReleaseStatus> ReadReleaseStatusAsync(ListedFile file, int released)
     {
         var allowance = await FindAccountAsync(file) is { } account
-            ? await grains.GetPrintQuotaGrain(account).GetAllowanceAsync(file.Id)
+            ? await grains.GetPrintQuotaGrain(account).GetAllowanceForReleaseAsync(file.Id)
             : null;
         return new(file.Sheets, allowance?.CountExcess(file.Sheets) ?? 0, released, allowance?.Released ?? 0);
     }

@@ -4,14 +4,26 @@ namespace Actors.Api.Printing;
 /// <param name="MonthlySheets">
 /// The number of sheets per month. If null, a member has the general limit, and that is Print:MonthlySheets.
 /// </param>
-/// <param name="DailySheets">
-/// The number of sheets per day in Public:TimeZone. Both limits apply. If null, a member has the general daily limit.
-/// </param>
-public sealed record MemberLimit(
-    [property: Range(0, MemberService.MaxQuotaSheets)] int? MonthlySheets,
-    [property: Range(0, MemberService.MaxQuotaSheets)] int? DailySheets = null
-)
+public sealed record MemberLimit([property: Range(0, MemberService.MaxQuotaSheets)] int? MonthlySheets)
 {
+    /// <summary>
+    /// The number of sheets per day in Public:TimeZone. Both limits apply. If null, a member has the general daily
+    /// limit. A request that omits it keeps the stored value.
+    /// </summary>
+    [Range(0, MemberService.MaxQuotaSheets)]
+    public int? DailySheets
+    {
+        get;
+        set
+        {
+            field = value;
+            HasDailySheets = true;
+        }
+    }
+
+    /// <summary>False if the request omits the daily limit, as clients that predate it do.</summary>
+    internal bool HasDailySheets { get; private set; }
+
     /// <summary>Returns the limits as the audit log stores them, or null if neither is set.</summary>
     internal string? DescribeForAudit() =>
         (DailySheets, MonthlySheets) switch

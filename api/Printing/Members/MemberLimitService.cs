@@ -7,7 +7,7 @@ internal sealed class MemberLimitService(QuotaStore quotas, StaffActions actions
     {
         actions.Authorize(caller, PrintScopes.UserUpdate);
         var limits = await quotas.ReadGeneralLimitAsync(cancellationToken);
-        return new(limits.Monthly ?? options.Value.MonthlySheets, limits.Daily);
+        return new(limits.Monthly ?? options.Value.MonthlySheets) { DailySheets = limits.Daily };
     }
 
     public Task SetGeneralLimitAsync(Caller caller, MemberLimit body, CancellationToken cancellationToken)
@@ -16,7 +16,9 @@ internal sealed class MemberLimitService(QuotaStore quotas, StaffActions actions
         return actions.RunAsync(caller, PrintScopes.UserUpdate, about, async () =>
         {
             ProblemException.ThrowIfInvalid(body);
-            await quotas.SetGeneralLimitAsync(new(body.MonthlySheets, body.DailySheets), cancellationToken);
+            var stored = await quotas.ReadGeneralLimitAsync(cancellationToken);
+            var daily = body.HasDailySheets ? body.DailySheets : stored.Daily;
+            await quotas.SetGeneralLimitAsync(new(body.MonthlySheets, daily), cancellationToken);
             return true;
         });
     }

@@ -160,10 +160,12 @@ internal sealed class MemberService(
             PrintScopes.UserUpdate,
             id,
             $": {body.DescribeForAudit() ?? "the general limit"}",
-            _ =>
+            async _ =>
             {
                 ProblemException.ThrowIfInvalid(body);
-                return grains.GetPrintQuotaGrain(id).SetLimitAsync(body.MonthlySheets, body.DailySheets);
+                var stored = await quotas.ListUsageAsync([id], organisation.Zone, cancellationToken);
+                var daily = body.HasDailySheets ? body.DailySheets : stored[0].OwnDailyLimit;
+                await grains.GetPrintQuotaGrain(id).SetLimitAsync(body.MonthlySheets, daily);
             },
             cancellationToken
         );

@@ -47,8 +47,6 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
             INSERT INTO print_limit (member, sheets)
             SELECT member, new_limit FROM {ItemsSql} WHERE old_limit IS DISTINCT FROM new_limit AND {IsCheckedSql}
             ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets;
-            DELETE FROM print_limit
-            WHERE member IN (SELECT member FROM {ItemsSql} WHERE new_surname IS NULL) AND {IsCheckedSql};
             {nameCopies.GetUpdateSql(IsCheckedSql)}
             """;
 
@@ -61,10 +59,11 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
     )
     {
         var journalSql = $"""
-            INSERT INTO print_import_change (import_id, unit, member, {MemberChangeRow.ValueColumns})
+            INSERT INTO print_import_change (import_id, unit, member, old_daily_limit, {MemberChangeRow.ValueColumns})
             SELECT @importId, unit, coalesce(member,
                 (SELECT id FROM print_member WHERE union_number = item.new_union),
                 (SELECT id FROM print_member WHERE student_number = item.new_student)),
+              (SELECT daily_sheets FROM print_limit WHERE member = item.member AND item.new_surname IS NULL),
               {MemberChangeRow.ValueColumns}
             FROM {ItemsSql} WHERE {IsCheckedSql}
             """;
@@ -79,6 +78,11 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
     )
     {
         var journalSql = $"""
+            INSERT INTO print_limit (member, daily_sheets)
+            SELECT member, old_daily_limit FROM print_import_change
+            WHERE import_id = @importId AND unit IN (SELECT unit FROM {ItemsSql}) AND old_daily_limit IS NOT NULL
+              AND {IsCheckedSql}
+            ON CONFLICT (member) DO UPDATE SET daily_sheets = excluded.daily_sheets;
             DELETE FROM print_import_change
             WHERE import_id = @importId AND unit IN (SELECT unit FROM {ItemsSql}) AND {IsCheckedSql}
             """;
@@ -117,6 +121,8 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
             .Where(change => change is { Old: not null, New: not null } && change.Old != change.New)
             .ToDictionary(change => change.Member!.Value, change => (change.Old!.Surname, change.New!));
         var (files, printers) = await nameCopies.PrepareAsync(renamed, cancellationToken);
+
+        // The limits of removed members go last, because the journal copies the daily ones.
         var written = await tables.WriteAsync<int>(
             $"""
             {tables.AdvisoryLockSql(MemberDirectory.ReplaceLockId)}
@@ -124,6 +130,8 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
             WHERE id = @importId AND NOT ({HasConflictSql});
             {ApplySql};
             {journalSql};
+            DELETE FROM print_limit
+            WHERE member IN (SELECT member FROM {ItemsSql} WHERE new_surname IS NULL) AND {IsCheckedSql};
             SELECT 1 WHERE {IsCheckedSql}
             """,
             new

@@ -14,6 +14,7 @@ internal static class MemberImportSql
             GROUP BY import_id, unit
             HAVING min(CASE WHEN {IsStored("new")}
               AND (item.old_surname IS NOT NULL OR ({IsUnused("item.member")}
+                AND NOT EXISTS (SELECT 1 FROM print_limit WHERE member = item.member AND daily_sheets IS NOT NULL)
                 AND NOT EXISTS (SELECT 1 FROM print_grant WHERE member = item.member)))
               AND {IsOldNumberFree("union")} AND {IsOldNumberFree("student")} THEN 1 ELSE 0 END) = 1
             """;

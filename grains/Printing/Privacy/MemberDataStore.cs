@@ -9,9 +9,9 @@ internal sealed class MemberDataStore(Tables tables)
     /// <summary>The values before and after each change in the journal of imports.</summary>
     private const string ImportedValuesSql = """
         (SELECT import_id, member, old_surname AS surname, old_union AS union_number, old_student AS student_number,
-          old_limit AS sheets
+          old_limit AS sheets, old_daily_limit AS daily_sheets
         FROM print_import_change WHERE old_surname IS NOT NULL
-        UNION ALL SELECT import_id, member, new_surname, new_union, new_student, new_limit
+        UNION ALL SELECT import_id, member, new_surname, new_union, new_student, new_limit, NULL
         FROM print_import_change WHERE new_surname IS NOT NULL) AS imported
         """;
 
@@ -55,7 +55,7 @@ internal sealed class MemberDataStore(Tables tables)
     ) =>
         ListAsync<ImportedRow>(
             $"""
-            SELECT started_at, surname, union_number, student_number, sheets
+            SELECT started_at, surname, union_number, student_number, sheets, daily_sheets
             FROM {ImportedValuesSql} LEFT JOIN print_import ON print_import.id = import_id
             WHERE member = @member ORDER BY place DESC, surname
             """,
@@ -193,7 +193,8 @@ internal sealed class MemberDataStore(Tables tables)
         string Surname,
         string? UnionNumber,
         string? StudentNumber,
-        int? Sheets
+        int? Sheets,
+        int? DailySheets
     );
 
     public sealed record GrantRow(DateTimeOffset At, int Sheets);

@@ -68,6 +68,7 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
             new("unionNumber", organisation.Current.MemberNumberText, row.UnionNumber),
             new("studentNumber", Translatable("Student number"), row.StudentNumber),
             new("monthlySheets", Translatable("Sheets a month"), row.Sheets),
+            new("dailySheets", Translatable("Sheets a day"), row.DailySheets),
         ];
 
     private static PersonalDataField[] DescribeGrant(MemberDataStore.GrantRow grant) =>

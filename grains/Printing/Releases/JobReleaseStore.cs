@@ -30,6 +30,42 @@ public sealed class JobReleaseStore(Tables tables, TimeProvider time)
     public async Task<JobRelease> GetAsync(Guid file, CancellationToken cancellationToken) =>
         (await ListAsync([file], cancellationToken)).FirstOrDefault() ?? new(file, Sheets: 0, Unused: 0);
 
+    /// <summary>
+    /// Returns the sender's other files that get the free sheets before this one: those with an unused release, and
+    /// those that precede it in a job that was refused as a whole.
+    /// </summary>
+    internal ValueTask<ImmutableArray<SheetReservation>> ListPriorClaimsAsync(
+        long account,
+        Guid file,
+        CancellationToken cancellationToken
+    )
+    {
+        var isFromSender =
+            account == GuestAccount.Id
+                ? """
+                    (SELECT device FROM print_guest_file WHERE file = other.id)
+                      = (SELECT device FROM print_guest_file WHERE file = @file)
+                    """
+                : "EXISTS (SELECT 1 FROM print_file_expiry WHERE pin = other.pin AND member = @account)";
+        return tables.ListAsync(
+            $"""
+            SELECT id, sheets FROM print_file other
+            WHERE id <> @file AND expires_at > @now AND {isFromSender} AND id IN (
+              SELECT file FROM print_release WHERE sheets > {UsedSql}
+              UNION SELECT id FROM print_file
+              WHERE id < @file AND over_limit_at = (SELECT over_limit_at FROM print_file WHERE id = @file))
+            """,
+            new
+            {
+                account,
+                file,
+                now = time.GetUtcNow(),
+            },
+            (ClaimRow row) => new SheetReservation(Guid.Empty, row.Sheets, File: row.Id),
+            cancellationToken
+        );
+    }
+
     internal async Task SetAsync(
         Guid file,
         int sheets,
@@ -68,4 +104,6 @@ public sealed class JobReleaseStore(Tables tables, TimeProvider time)
                 cancellationToken
             )
         );
+
+    private sealed record ClaimRow(Guid Id, int Sheets);
 }

@@ -39,6 +39,20 @@ internal static class PrintingRestoreKinds
         {
             IsInferred = true,
         },
+        // A release never has fewer sheets than the restored prints have used.
+        RestoreKind.FromSql(
+            "withdrawn-releases",
+            Translatable("print releases that were taken back"),
+            new("print_release", "file", "sheets") { IsOptional = true },
+            $"""
+            UPDATE print_release SET sheets = max(other.sheets, {JobReleaseStore.UsedSql})
+            FROM replaced.print_release other
+            WHERE other.file = print_release.file AND other.sheets < print_release.sheets
+            """
+        ) with
+        {
+            IsInferred = true,
+        },
         // The row is the only link to the printer's notifications, so the hourly job must erase it, as an unused one.
         // Until then, the link is refused because its surname is not the member's.
         RestoreKind.FromSql(

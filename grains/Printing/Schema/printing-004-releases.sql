@@ -2,6 +2,9 @@
 ALTER TABLE print_limit ADD COLUMN daily_sheets integer;
 ALTER TABLE print_general_limit ADD COLUMN daily_sheets integer;
 
+-- The daily limit of a member whom the import removed. An import changes no other daily limit.
+ALTER TABLE print_import_change ADD COLUMN old_daily_limit integer;
+
 -- The sheets that staff released for a file beyond its sender's limit, including those that are already printed.
 -- A row outlives its file, because a terminal can report a print after the file was deleted. until: when it is deleted.
 CREATE TABLE print_release (

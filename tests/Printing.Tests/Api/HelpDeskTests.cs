@@ -47,6 +47,55 @@ public sealed class HelpDeskTests(PrintApi api)
     }
 
     [Fact]
+    public async Task Limit_WithoutDailySheets_KeepsThemUntilTheyAreNull()
+    {
+        var (member, _, _) = await NewMemberWithFileAsync("Scripted");
+        await SendExpectingStatusAsync(
+            NoContent,
+            "PUT",
+            $"{member}/limit",
+            new { monthlySheets = 50, dailySheets = 3 }
+        );
+
+        await SendExpectingStatusAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 20 });
+        Assert.Equal(3, (int?)(await SendExpectingStatusAsync(OK, "GET", member))["dailySheets"]);
+
+        await SendExpectingStatusAsync(
+            NoContent,
+            "PUT",
+            $"{member}/limit",
+            new { monthlySheets = 50, dailySheets = (int?)null }
+        );
+        Assert.Null((await SendExpectingStatusAsync(OK, "GET", member))["dailySheets"]);
+    }
+
+    [Fact]
+    public async Task Release_OfTwoFiles_CountsTheFreeSheetsOnce_AndBothPrint()
+    {
+        var (member, first, firstPin) = await NewMemberWithFileAsync("Twofold");
+        var secondPin = await api.RegisterFileAsync(surname: "Twofold", number: "Twofold-1");
+        using var uploaded = await api.UploadAsync(secondPin, PdfBuilder.WithPageCount(3));
+        var files = (await SendExpectingStatusAsync(OK, "GET", "desk/files?search=twofold"))["items"]!.AsArray();
+        var second = files.Select(file => $"desk/files/{file!["id"]}").Single(path => path != first);
+        await SendExpectingStatusAsync(
+            NoContent,
+            "PUT",
+            $"{member}/limit",
+            new { monthlySheets = 50, dailySheets = 1 }
+        );
+
+        await SendExpectingStatusAsync(NoContent, "PUT", $"{first}/release", new { released = 1 });
+        Assert.Equal(3, (int)(await SendExpectingStatusAsync(OK, "GET", $"{second}/release"))["excess"]!);
+        await SendExpectingStatusAsync(NoContent, "PUT", $"{second}/release", new { released = 3 });
+
+        foreach (var pin in (string[])[secondPin, firstPin])
+        {
+            using var printed = await api.EnterPinAtTerminalAsync((await api.NewTerminalAsync()).Token, pin);
+            Assert.Equal(OK, printed.StatusCode);
+        }
+    }
+
+    [Fact]
     public async Task Report_ShowsMemberNumbers_OnlyToThoseWhoManageMembers()
     {
         var (_, _, pin) = await NewMemberWithFileAsync("Reported");

@@ -287,6 +287,8 @@ public abstract class WithdrawalConformance : IDisposable
         var file = (await sample.ReadStateAsync<PrintFileState>("print-file", "print-file:PIN")).File!;
         Assert.True(file.ExpiresAt <= TimeProvider.System.GetUtcNow());
         Assert.Equal(["BLOCKED"], await sample.ListAsync("SELECT surname FROM print_member"));
+        Assert.Equal(["3"], await sample.ListAsync("SELECT CAST(daily_sheets AS text) FROM print_limit"));
+        Assert.Equal(["0"], await sample.ListAsync("SELECT CAST(sheets AS text) FROM print_release"));
         Assert.Equal(["stays"], await sample.ListAsync("SELECT id FROM print_printer WHERE surname = 'BLOCKED'"));
         Assert.Empty(await sample.ListAsync("SELECT id FROM print_printer WHERE mail IS NOT NULL"));
     }

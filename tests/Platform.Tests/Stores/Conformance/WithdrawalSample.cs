@@ -103,6 +103,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
               ('ended', @bytes, @bytes, 3, 3, 0, 0, FALSE, 's');
             INSERT INTO permit_source (name, address, procedure_number, token, mapping) VALUES ('s', 'a', 1, 't', '');
             INSERT INTO print_member (id, surname) VALUES (1, 'GONE'), (2, 'BLOCKED');
+            INSERT INTO print_release (file, sheets, until) VALUES (@id, 4, @future);
             INSERT INTO print_printer (id, member, surname, language, mail, created_at)
             VALUES ('gone', 2, 'BLOCKED', '', NULL, 0), ('stays', 2, 'BLOCKED', '', 'a@example.org', 0);
             INSERT INTO print_guest_setting (id, is_enabled, sheets_per_device, sheets_per_address, sheets_in_total)
@@ -186,7 +187,8 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             DELETE FROM permit WHERE key = '1-2';
             UPDATE permit_source SET address = NULL, procedure_number = NULL, token = NULL;
             DELETE FROM print_member WHERE id = 1;
-            INSERT INTO print_limit (member, sheets) VALUES (2, 0);
+            INSERT INTO print_limit (member, sheets, daily_sheets) VALUES (2, 0, 3);
+            UPDATE print_release SET sheets = 0;
             DELETE FROM print_printer WHERE id = 'gone';
             UPDATE print_printer SET mail = 'b@example.org';
             UPDATE print_guest_setting SET is_enabled = FALSE;

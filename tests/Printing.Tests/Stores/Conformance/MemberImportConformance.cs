@@ -50,6 +50,24 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
+    public async Task Undo_WithDailyLimits_RestoresThatOfARemovedMember_AndKeepsAnAddedMemberWhoGotOne()
+    {
+        await Imports.ImportAsync("AUBRY;1;11 BLANC;2;12");
+        var removed = (await Members.ListAllAsync(Cancellation))[0].Id;
+        await Quotas.SetLimitAsync(removed, new(Monthly: 5, Daily: 2), Cancellation);
+        var import = await Imports.ImportAsync("BLANC;2;12 CARON;3;", "unused:remove");
+        var added = (await Members.ListAllAsync(Cancellation))[1].Id;
+        await Quotas.SetLimitAsync(added, new(Monthly: null, Daily: 3), Cancellation);
+        Assert.Null(await Data.FindLimitAsync(removed, Cancellation));
+        Assert.Contains(await Data.ListImportedValuesAsync(removed, Cancellation), row => row.DailySheets == 2);
+
+        await UndoAsync(import);
+
+        Assert.Equal(new(Monthly: 5, Daily: 2), await Data.FindLimitAsync(removed, Cancellation));
+        Assert.Equal(new(Monthly: null, Daily: 3), await Data.FindLimitAsync(added, Cancellation));
+    }
+
+    [Fact]
     public async Task Undo_AfterLaterEditsAndUse_KeepsThoseMembersAndSaysSoFirst()
     {
         await Imports.ImportAsync("AUBRY;1;11 BLANC;2;12 CARON;3;");

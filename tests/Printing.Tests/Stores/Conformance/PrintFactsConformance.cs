@@ -144,6 +144,39 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
+    public async Task PriorClaims_AreTheSendersReleasedFiles_AndTheEarlierOnesOfARefusedJob()
+    {
+        var releases = Storage.GetService<JobReleaseStore>();
+        var list = Storage.GetService<PrintFileList>();
+        var now = Storage.Clock.GetUtcNow();
+        var expiry = now.AddDays(1);
+        var first = await AddFileAsync("FIRST", member: 1);
+        var second = await AddFileAsync("SECOND", member: 1);
+        await releases.SetAsync(await AddFileAsync("OTHER", member: 2), sheets: 1, expiry, Cancellation);
+
+        await releases.SetAsync(first, sheets: 1, expiry, Cancellation);
+        Assert.Equal(first, Assert.Single(await releases.ListPriorClaimsAsync(1, second, Cancellation)).File);
+        Assert.Empty(await releases.ListPriorClaimsAsync(GuestAccount.Id, second, Cancellation));
+
+        await releases.WithdrawUnusedAsync(first, Cancellation);
+        Assert.Empty(await releases.ListPriorClaimsAsync(1, second, Cancellation));
+
+        await list.MarkOverLimitAsync([new(first, 8, File: first), new(second, 8, File: second)], Cancellation);
+        var beforeFirst = await releases.ListPriorClaimsAsync(1, first, Cancellation);
+        var beforeSecond = await releases.ListPriorClaimsAsync(1, second, Cancellation);
+        Assert.Equal(8, Assert.Single(beforeFirst.AddRange(beforeSecond)).Sheets);
+
+        async Task<Guid> AddFileAsync(string pin, long member)
+        {
+            var id = Guid.NewGuid();
+            var file = new PrintFileInfo(id, pin, "a", null, PrintOptions.Default, "a", 8, 8, expiry, null, null, null);
+            await Storage.GetService<FileExpiryStore>().AddNewAsync(pin, expiry, member, Cancellation);
+            await list.UpsertAsync(file, now, Cancellation);
+            return id;
+        }
+    }
+
+    [Fact]
     public async Task File_OverTheLimit_IsListedWithTheRefusedSheetsUntilItIsPrinted()
     {
         var list = Storage.GetService<PrintFileList>();

@@ -1,3 +1,5 @@
+using Actors.Organisations;
+
 namespace Actors.Printing.Tests.Stores;
 
 /// <summary>Tests the queries that find, export, erase and expire the data of members.</summary>
@@ -11,6 +13,27 @@ public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THa
     private FileExpiryStore Expiries => Storage.GetService<FileExpiryStore>();
 
     private DateTimeOffset Now => Storage.Clock.GetUtcNow();
+
+    [Fact]
+    public async Task Export_HasTheDailyLimitAndTheReleasedSheets()
+    {
+        var releases = Storage.GetService<JobReleaseStore>();
+        var id = Guid.NewGuid();
+        var file = new PrintFileInfo(id, "PIN", "a", null, PrintOptions.Default, "a", 9, 9, Now, null, null, null);
+        await Storage.GetService<QuotaStore>().SetLimitAsync(1, new(Monthly: null, Daily: 4), Cancellation);
+        await releases.SetAsync(id, sheets: 5, Now, Cancellation);
+        await Storage.GetService<PrintLog>().AddAsync(new(Guid.NewGuid(), id, 1, "hall", Now, 3), Cancellation);
+        var exporter = new MemberExporter(Data, releases, OrganisationProvider.Fixed(new()));
+
+        var sections = await exporter.ExportAsync(member: 1, identity: null, [file], Cancellation);
+
+        Assert.Equal(4, GetValue("member", "dailySheets"));
+        Assert.Equal(5, GetValue("files", "releasedSheets"));
+        Assert.Equal(3, GetValue("prints", "releasedSheets"));
+
+        object? GetValue(string section, string name) =>
+            sections.Single(one => one.Name == section).Items[0].Single(one => one.Name == name).Value;
+    }
 
     [Fact]
     public async Task Erase_OneOfTwoMembers_RemovesItsRowsAndKeepsTheTotals()
