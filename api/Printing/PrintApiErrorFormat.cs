@@ -53,7 +53,11 @@ internal sealed class PrintApiErrorFormat : IErrorFormat
     {
         var russian = Languages.Find("ru") ?? Language.English;
         problem.Extensions.TryGetValue(RussianSourceExtension, out var source);
-        LocalizableText?[] candidates = [(source as RussianSource)?.Text, text, FindTitle(problem)];
+        var title = FindTitle(problem);
+
+        // Clients know these two errors by their Russian titles, without the PIN or the number of files.
+        var omitsDetail = title == PrintProblems.UnknownPin.Title || title == PrintProblems.FilesNotFound.Title;
+        LocalizableText?[] candidates = [(source as RussianSource)?.Text, omitsDetail ? null : text, title];
         return russian.TranslatePlain(Array.Find(candidates, IsTranslated) ?? Problem.Internal.Title);
 
         // A text without a translation comes back unchanged, in English.

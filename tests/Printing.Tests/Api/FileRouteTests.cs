@@ -249,7 +249,7 @@ public sealed partial class FileRouteTests(PrintApi api)
         deleted.EnsureSuccessStatusCode();
         Assert.Equal("Удалить файл может только его владелец", (string?)(await stranger.ReadJsonAsync())["ru"]);
 
-        // The Russian catalog leaves this detail in English, so that "ru" keeps the title that clients know.
+        // "ru" keeps the title that clients know, although the detail has a translation.
         var error = await gone.ReadJsonAsync();
         Assert.Equal(("1 file(s) not found", "Файл не найден"), ((string?)error["message"], (string?)error["ru"]));
     }

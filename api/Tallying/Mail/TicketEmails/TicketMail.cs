@@ -68,7 +68,7 @@ internal sealed class TicketMail(
         {
             [{ IsSample: true }] => IssuedTicket.GetSampleNotice(language),
             [_] => language.L("Your ticket"),
-            _ => language.L("Your {number} tickets", tickets.Count),
+            _ => language.N("Your {count} ticket", "Your {count} tickets", tickets.Count),
         };
 
     private static MailCodeCard CreateCard(IssuedTicket ticket, Language language)

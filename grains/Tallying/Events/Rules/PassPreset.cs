@@ -38,7 +38,7 @@ public sealed partial class PassPreset(EntryRules rules, int entries, Language l
             AddIfUnused(
                 new(
                     $"card-{entries}",
-                    language.L("{number}-entry card", entries),
+                    language.N("{count}-entry card", "{count}-entry card", entries),
                     Policy: EntryPolicy.Limited,
                     Max: entries
                 )
