@@ -7,7 +7,7 @@ namespace Actors.Importing;
 /// <param name="KeptCount">The number of its other records. They have changed since, so an undo leaves them.</param>
 public sealed record UndoableImport(Guid Id, DateTimeOffset ImportedAt, long Count, long KeptCount)
 {
-    /// <summary>Whether staff renewed the records without a file, so that the console must name it differently.</summary>
+    /// <summary>Whether staff renewed the records without a file. The console then calls it a renewal.</summary>
     [JsonIgnore]
     public bool IsRenewal { get; init; }
 }
