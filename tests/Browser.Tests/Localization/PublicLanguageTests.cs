@@ -64,14 +64,6 @@ public sealed partial class PublicLanguageTests(LanguageSite site) : IClassFixtu
         await site.Portal.SendNotificationAsync(
             new
             {
-                everyone = true,
-                origin = "Mairie",
-                summary = "Pont rouvert !",
-            }
-        );
-        await site.Portal.SendNotificationAsync(
-            new
-            {
                 user = "ada",
                 origin = "Mairie",
                 summary = "2 livres à rendre.",
@@ -80,7 +72,7 @@ public sealed partial class PublicLanguageTests(LanguageSite site) : IClassFixtu
         (string Name, string Url, string Content)[] pages =
         [
             ("meeting", site.Samples["guest"], "#name"),
-            ("news", "/news", "#latest h2"),
+            ("news", "/news", "#topics label"),
             ("notifications", await site.Portal.GetPageUrlAsync("ada"), "#items h3"),
             ("permit", "/permit", "#number"),
             ("print", "/print", "h1"),
