@@ -1,5 +1,7 @@
 - name: Tutorial
   href: tutorial.md
+- name: The five specifications
+  href: specifications.md
 - name: Events
   items:
     - name: Organise an event

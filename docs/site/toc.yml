@@ -1,5 +1,7 @@
 - name: Overview
   href: ../../README.md
+- name: Specifications
+  href: ../specifications.md
 - name: Documentation
   href: ../
   homepage: ../tutorial.md
