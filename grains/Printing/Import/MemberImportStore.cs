@@ -83,7 +83,7 @@ public sealed class MemberImportStore(
     public ValueTask<ImmutableArray<UndoableImport>> ListAsync(CancellationToken cancellationToken) =>
         tables.ListAsync<UndoableImport>(
             $"""
-            SELECT id, started_at AS imported_at, total AS count, saved - total AS kept_count
+            SELECT id, started_at AS imported_at, total AS count, saved - total AS kept_count, FALSE AS is_renewal
             FROM print_import JOIN (
               SELECT import_id, CAST(sum(amount) AS bigint) AS total
               FROM ({MemberImportSql.SelectUndoableUnits("TRUE")}) AS units GROUP BY import_id
