@@ -18,12 +18,12 @@ public static class MailMessages
             Subject = ToSingleLine(mail.Subject),
             Body = CreateBody(mail, idHash),
         };
-        message.From.Add(ToMailbox(from));
+        message.From.Add(ToSender(from));
         message.To.AddRange(mail.To.Select(ToMailbox));
         message.Cc.AddRange(mail.Cc.Select(ToMailbox));
         if (mail.ReplyTo is not null)
         {
-            message.ReplyTo.Add(ToMailbox(mail.ReplyTo));
+            message.ReplyTo.Add(ToSender(mail.ReplyTo));
         }
 
         // Derive the Message-ID from the email's id. If an email is sent twice because an SMTP response was lost, the
@@ -107,18 +107,18 @@ public static class MailMessages
     }
 
     private static MailboxAddress ToMailbox(MailParty party) =>
-        new(party.Name is null ? null : ToDisplayName(party.Name), party.Address);
+        new(party.Name is null ? null : ToSingleLine(party.Name), party.Address);
 
     /// <summary>
     /// Replaces the characters with which a name resembles an address or a list of addresses. Large providers refuse
-    /// such a name even if it is quoted correctly.
+    /// such a sender even if the name is quoted correctly.
     /// </summary>
-    private static string ToDisplayName(string name)
+    private static MailboxAddress ToSender(MailParty party)
     {
-        var words = ToSingleLine(name)
+        var words = ToSingleLine(party.Name ?? "")
             .Replace('"', '\'')
             .Split([' ', '@', ':', ',', ';', '<', '>', '\\'], StringSplitOptions.RemoveEmptyEntries);
-        return string.Join(' ', words);
+        return new(string.Join(' ', words), party.Address);
     }
 
     /// <summary>Replaces line breaks and other control characters with spaces, to prevent header injection.</summary>

@@ -26,7 +26,7 @@ public sealed class MailMessagesTests
     [InlineData("Bank <help@example.org>;", "Bank help example.org")]
     [InlineData("St. Mary's (East)", "St. Mary's (East)")]
     [InlineData("@", "")]
-    public void Create_NameWithAddressSyntax_ReplacesItInEveryHeader(string name, string expected)
+    public void Create_NameWithAddressSyntax_ReplacesItOnlyForTheSender(string name, string expected)
     {
         var party = s_from with { Name = name };
 
@@ -34,7 +34,7 @@ public sealed class MailMessagesTests
 
         Assert.Equal(expected, message.From[0].Name);
         Assert.Equal(expected, message.ReplyTo[0].Name);
-        Assert.Equal(expected, message.To[0].Name);
+        Assert.Equal(name, message.To[0].Name);
     }
 
     [Fact]
