@@ -22,7 +22,7 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
         var weeks = await AddWeeksAsync(2);
         var link = await _talk.SubmitAsync("Lea", "1", weeks[0], weeks[1], ("answer1", "Nuts"));
         var places = await _talk.ConfirmAsync(link);
-        Assert.Equal(["Lea", "Lea"], ListTexts(places, ".place bdi"));
+        Assert.Equal(["Lea", "Lea"], ListTexts(places, ".place p > bdi"));
         Assert.Contains("23 March 2090", ListTexts(places, ".place h3")[1], StringComparison.Ordinal);
 
         places = await (await places.FollowAsync("Change your answers")).PressAsync("Save", ("answer1", "Eggs"));
@@ -36,7 +36,7 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
             ("name2", "Tom"),
             ("email", "x@y.org")
         );
-        Assert.Equal(["Lea", "Lea", "Tom"], ListTexts(places, ".place bdi").Order(StringComparer.Ordinal));
+        Assert.Equal(["Lea", "Lea", "Tom"], ListTexts(places, ".place p > bdi").Order(StringComparer.Ordinal));
         Assert.All(await _talk.ListAsync(), row => Assert.Equal(_talk.GetEmail("Lea"), row.Email));
         Assert.Equal(["1 place left", "Waiting list only"], await ListFreeAsync());
 

@@ -53,10 +53,11 @@ public abstract partial class OutboxConformance<THarness>
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
         var ticket = await SaveCertificateAsync("Zoé", "Zoe@example.org");
         await Store.RequestForNewTicketsAsync("expo", [ticket], confirmed, Cancellation);
-        await QueueAllAsync();
+        await Queue.MarkSentAsync(GetQueueId(Assert.Single(await QueueAllAsync())), Cancellation);
+        await Outbox.SyncWithQueueAsync(Cancellation);
         var own = await Holders.ListByRecipientAsync("expo", "zoe@example.org", Cancellation);
 
-        await Store.RequestAwaitedAsync("expo", own, [MailState.Queued], "ru", Cancellation);
+        await Store.RequestAwaitedAsync("expo", own, [MailState.Sent], "ru", Cancellation);
         await AddMessageAsync();
 
         var mails = await Outbox.ListRequestedAsync(10, Cancellation);
