@@ -88,6 +88,13 @@ public sealed partial class Language
     /// <summary>Keeps a value in order inside a text. Placeholders get this without asking.</summary>
     public string Isolate(string value) => BidiText.Isolate(value, IsRightToLeft);
 
+    /// <summary>Joins two formatted times. The start comes first in reading order, as in a range of days.</summary>
+    public string JoinTimes(string start, string end)
+    {
+        // A right-to-left isolate, with a word joiner that keeps the range on one line.
+        return IsRightToLeft ? $"\u2067{start}–\u2060{end}\u2069" : $"{start}–{end}";
+    }
+
     /// <summary>Joins a formatted date and a formatted time or range of times.</summary>
     public string JoinDateAndTime(string date, string time) => P("date with a time", "{date}, {time}", date, time);
 

@@ -9,7 +9,6 @@ public sealed partial class PublicLanguageTests
     private const string ArabicName = "ليلى حداد";
     private const string EventName = "20 ans de poésie…";
     private const string Description = "4 poètes lisent leurs textes.";
-    private const string Hours = "19:30–22:00";
 
     [Theory]
     [InlineData("ar-EG", "ar")]
@@ -68,7 +67,9 @@ public sealed partial class PublicLanguageTests
         await Expect(page.Locator("html")).ToHaveAttributeAsync("lang", language.Code);
         await Expect(page.Locator("h1")).ToHaveCSSAsync("direction", language.Direction);
         await AssertRunsLeftToRightAsync(page.Locator("h1"), EventName);
-        await AssertRunsLeftToRightAsync(page.Locator("body"), Hours);
+        var start = await AssertRunsLeftToRightAsync(page.Locator("body"), "19:30");
+        var end = await AssertRunsLeftToRightAsync(page.Locator("body"), "22:00");
+        Assert.Equal(language.IsRightToLeft, start > end);
         await AssertRunsLeftToRightAsync(page.Locator("p[lang=fr]"), Description);
     }
 

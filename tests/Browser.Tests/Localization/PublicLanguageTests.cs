@@ -11,7 +11,7 @@ public sealed partial class PublicLanguageTests(LanguageSite site) : IClassFixtu
 {
     /// <summary>Dialogs and the scanner clip their content, so the page's own width does not tell enough.</summary>
     private const string FindOverflowsScript = """
-        () => [...document.querySelectorAll('html, dialog, h1, h2, h3, p, li, label, button, .button')]
+        () => [...document.querySelectorAll('html, dialog, h1, h2, h3, p, li, label, button, .button, .card')]
           .filter(element => element.clientWidth > 1 && getComputedStyle(element).textOverflow !== 'ellipsis')
           .filter(element => {
             const { left, right } = element.getBoundingClientRect();
@@ -114,8 +114,14 @@ public sealed partial class PublicLanguageTests(LanguageSite site) : IClassFixtu
         await page.Locator("[name=copies]").FillAsync("۲");
         await upload.ExpectTextAsync("#selection-words", "4 sheets");
         await InspectInEveryLanguageAsync(page, "print-file", ".pin");
-        await page.Locator("#print-now").ClickAsync();
-        await InspectInEveryLanguageAsync(page, "print-dialog", "#code");
+        foreach (var language in Languages.All)
+        {
+            await SwitchLanguageAsync(page, language);
+            await page.Locator("#print-now").ClickAsync();
+            await Expect(page.Locator("#camera-problem")).Not.ToBeEmptyAsync();
+            await InspectAsync(page, language, "print-dialog");
+            await page.Locator("#print-close").ClickAsync();
+        }
 
         await page.GotoAsync(site.Samples["terminal"]);
         await InspectInEveryLanguageAsync(page, "terminal-narrow", "#qr svg");
@@ -192,7 +198,8 @@ public sealed partial class PublicLanguageTests(LanguageSite site) : IClassFixtu
         Expect(page.Locator($"html[lang={language.Code}]")).ToHaveAttributeAsync("dir", language.Direction);
 
     /// <summary>Measures where the browser has drawn each character of a text inside an element.</summary>
-    private static async Task AssertRunsLeftToRightAsync(ILocator element, string text)
+    /// <returns>The position of the first character, which grows to the right and downwards.</returns>
+    private static async Task<double> AssertRunsLeftToRightAsync(ILocator element, string text)
     {
         const string ListPositions = """
             (element, text) => {
@@ -213,6 +220,7 @@ public sealed partial class PublicLanguageTests(LanguageSite site) : IClassFixtu
         await Expect(element).ToContainTextAsync(text);
         var positions = await element.EvaluateAsync<double[]>(ListPositions, text);
         Assert.Equal(positions.Order(), positions);
+        return positions[0];
     }
 
     private async Task<string> RenderAsync(IResult page)
@@ -240,6 +248,7 @@ public sealed partial class PublicLanguageTests(LanguageSite site) : IClassFixtu
     private async Task InspectAsync(IPage page, Language language, string name)
     {
         await page.WaitForLoadStateAsync();
+        await Expect(page.Locator("#roll-list[aria-busy]:visible")).ToHaveCountAsync(0);
         var elements = await page.EvaluateAsync<string[]>(FindOverflowsScript);
         _overflows.AddRange(elements.Select(element => $"{language.Code} {name}: {element}"));
         if (Environment.GetEnvironmentVariable("ACTORS_PICTURES") is { } folder)

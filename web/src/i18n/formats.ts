@@ -20,7 +20,9 @@ export const getNumberFormat = (locale: string, options: Intl.NumberFormatOption
 
 /** French writes the first day of a month as "1er", which `Intl` does not. In Canada, "1 h" is a time. */
 function createDateFormat(locale: string, options: Intl.DateTimeFormatOptions): DateFormat {
-  const intl = new Intl.DateTimeFormat(locale, { ...systems, ...options });
+  // Arabic defaults to 12 hours, but its tickets and emails have 24.
+  const clock: Intl.DateTimeFormatOptions = locale.startsWith('ar') ? { hourCycle: 'h23' } : {};
+  const intl = new Intl.DateTimeFormat(locale, { ...systems, ...clock, ...options });
   if (!locale.startsWith('fr')) return intl;
   return { format: (date) => intl.format(date).replace(/\b1(?=\s[adfjmnos])/, '1er') };
 }

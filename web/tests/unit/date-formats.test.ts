@@ -10,6 +10,7 @@ it.each<[string, number, Intl.DateTimeFormatOptions, string]>([
   ['fr', 21, { dateStyle: 'long' }, '21 janvier 2027'],
   ['fr', 1, { dateStyle: 'short' }, '01/01/2027'],
   ['en-GB', 1, { dateStyle: 'long' }, '1 January 2027'],
+  ['ar-EG', 1, { timeStyle: 'short' }, '00:00'],
   ['ar-SA', 1, { dateStyle: 'long' }, '1 يناير 2027'],
 ])('in %s, formats day %i with %o as %s', (locale, day, options, expected) => {
   expect(getDateFormatIn(locale, options).format(new Date(2027, 0, day))).toBe(expected);

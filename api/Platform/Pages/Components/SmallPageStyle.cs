@@ -17,7 +17,7 @@ internal static class SmallPageStyle
         header img{max-width:min(10rem,22vw);border-radius:.25rem;object-fit:contain}
         main{width:min(34rem,100%);margin:0 auto;padding:clamp(.25rem,4vw - .75rem,2rem) 1rem 2.5rem}
         h1{margin:0 0 1.25rem;padding-block:3rem 1.25rem;padding-inline:1.25rem 3.5rem;border-radius:1.25rem;color:#fff;
-        background:var(--cover);font-size:1.625rem;line-height:1.15;letter-spacing:-.025em}
+        background:var(--cover);font-size:1.625rem;line-height:1.15;letter-spacing:-.025em;hyphens:auto}
         [dir=rtl]{--inline-end:0%}
         [dir=rtl] h1{letter-spacing:normal}
         ul{padding:0;list-style:none}

@@ -42,7 +42,7 @@ public static class EventDateTexts
     {
         var from = period.Start is { } start ? language.FormatTime(GetTimeOfDay(start, details)) : "";
         return period.End is { } end
-            ? language.Isolate($"{from}–{language.FormatEndTime(GetTimeOfDay(end, details))}")
+            ? language.JoinTimes(from, language.FormatEndTime(GetTimeOfDay(end, details)))
             : from;
     }
 

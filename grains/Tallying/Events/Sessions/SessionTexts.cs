@@ -22,7 +22,7 @@ public static class SessionTexts
         var firstDay = EventDays.GetDate(times.From, details);
         var lastDay = EventDays.GetDate(times.Until.AddTicks(-1), details);
         return firstDay == lastDay || times.Until - times.From < TimeSpan.FromDays(1)
-            ? AddFirstDay($"{start}–{end}")
+            ? AddFirstDay(language.JoinTimes(start, end))
             : $"{AddFirstDay(start)} – {language.JoinDateAndTime(FormatDay(language, lastDay), end)}";
 
         string AddFirstDay(string time) =>

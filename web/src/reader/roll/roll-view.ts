@@ -1,4 +1,4 @@
-import { formatNumber, L } from '../../i18n';
+import { formatNumber, getLanguage, L } from '../../i18n';
 import type { RollState } from '../../shared/admission/roll';
 import { openDatabase, type Direction, type StoredCertificate } from '../../shared/database';
 import { processInSteps, yieldToScans } from '../../shared/scan-priority';
@@ -33,6 +33,7 @@ export class RollView {
   private query = defaultQuery;
   private roll: Roll | null = null;
   private zone = '';
+  private language = getLanguage();
   private hasAllData = false;
   private loading: AbortController | null = null;
   private isOutdated = false;
@@ -77,7 +78,7 @@ export class RollView {
     setText(byId('roll-age'), age.text);
     byId('roll-age').className = age.isWarning ? 'note' : 'row-detail';
     const isDue = performance.now() - this.loadedAt >= (this.isOutdated ? this.pauseMs : maxPauseMs);
-    if (reader.zone !== this.zone) this.reset();
+    if (reader.zone !== this.zone || getLanguage() !== this.language) this.reset();
     else if (isDue && !this.loading) this.reload();
   }
 
@@ -88,6 +89,7 @@ export class RollView {
   /** Removes the names from the page at once, and loads them again if the roll is open. */
   reset(): void {
     this.zone = this.session.reader.zone;
+    this.language = getLanguage();
     this.roll = null;
     this.select({});
   }
