@@ -1,5 +1,4 @@
 using Actors.Browser.Tests.Tallying;
-using Actors.Localization;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Localization;

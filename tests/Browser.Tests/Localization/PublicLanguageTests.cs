@@ -1,6 +1,6 @@
+using Actors.Api.Pages;
 using Actors.Browser.Tests.Printing;
 using Actors.Browser.Tests.Tallying;
-using Actors.Localization;
 using Microsoft.AspNetCore.Http;
 using static Microsoft.Playwright.Assertions;
 
@@ -223,7 +223,7 @@ public sealed partial class PublicLanguageTests(LanguageSite site) : IClassFixtu
         return positions[0];
     }
 
-    private async Task<string> RenderAsync(IResult page)
+    private async Task<string> RenderAsync(PageResult page)
     {
         using var body = new MemoryStream();
         await page.ExecuteAsync(
