@@ -14,6 +14,9 @@ public sealed class SearchWord
 
     private static readonly TimeSpan s_matchTimeout = TimeSpan.FromSeconds(10);
 
+    /// <summary>Arabic alef, waw and yeh, without and with a hamza or madda. People often omit these marks.</summary>
+    private static readonly string[] s_arabicForms = ["\u0627\u0622\u0623\u0625", "\u0648\u0624", "\u064a\u0626"];
+
     /// <summary>The regular expression for all spellings, or null if the word has only one.</summary>
     private readonly string? _spellings;
 
@@ -32,6 +35,11 @@ public sealed class SearchWord
             // Stored keys keep their digits as they were written, so both forms are searched.
             _outline = "%";
             _spellings = $"{Key}|{withAsciiDigits}";
+        }
+        else if (Key.Any(HasArabicForms))
+        {
+            _outline = $"%{string.Concat(Key.Select(letter => HasArabicForms(letter) ? '%' : letter))}%";
+            _spellings = string.Concat(Key.Select(ToArabicPattern));
         }
         else if (!isIdentifier && stem.Length >= MinStemLength && stem.Any(StartsPair))
         {
@@ -80,6 +88,14 @@ public sealed class SearchWord
     /// <summary>Returns the condition that a text that is not normalised contains the word, ignoring case.</summary>
     internal static string ToTextSql(string textSql, int index) =>
         $"lower({textSql}) LIKE lower(@word{index}) ESCAPE '!'";
+
+    private static string? FindArabicForms(char letter) =>
+        Array.Find(s_arabicForms, forms => forms.Contains(letter, StringComparison.Ordinal));
+
+    private static bool HasArabicForms(char letter) => FindArabicForms(letter) is not null;
+
+    private static string ToArabicPattern(char letter) =>
+        FindArabicForms(letter) is { } forms ? $"[{forms}]" : $"{letter}";
 
     private static string GetOptionalLetters(char previous) =>
         previous switch
