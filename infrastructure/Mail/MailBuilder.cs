@@ -219,8 +219,15 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
     private static string RenderParagraph(string paragraph, Language writtenIn)
     {
         var direction = BidiText.GetDirection(paragraph, writtenIn);
-        var lines = string.Join("<br>", paragraph.Split('\n').Select(RenderLine));
+        var lines = string.Join("<br>", paragraph.Split('\n').Select(RenderInOwnDirection));
         return $"<p lang=\"{writtenIn.Code}\" dir=\"{direction}\" style=\"margin:0 0 12px\">{lines}</p>\n";
+
+        // Staff often write a translation on the next line.
+        string RenderInOwnDirection(string line)
+        {
+            var own = BidiText.GetDirection(line, writtenIn);
+            return own == direction ? RenderLine(line) : $"<span dir=\"{own}\">{RenderLine(line)}</span>";
+        }
     }
 
     private static string RenderLine(string line)

@@ -7,6 +7,14 @@ public sealed class MailBuilderTests
     private readonly MailBuilder _body = new(new OrganisationProfile(), Language.English);
 
     [Fact]
+    public void AddText_LineInTheOtherScript_GetsItsOwnDirection()
+    {
+        _body.AddText("Welcome.\nمرحبا.");
+
+        Assert.Contains(">Welcome.<br><span dir=\"rtl\">", Build().Html, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Build_MarkupInEveryArgument_IsEncodedOnlyInTheHtml()
     {
         const string Attack = "\"><script>";
