@@ -347,7 +347,7 @@ internal sealed partial class DossierGrain(
         var findings = rules.Evaluate(stored.Record, now);
         var alerts = AlertLifecycle.Update(stored.Alerts, stored.Record, findings.Codes, now);
 
-        // A renewed permit becomes due when a gap begins.
+        // A gap between two terms has begun, so the certificate must be updated to cover the next term.
         if (
             stored is { Certificate: { IsStale: false } certificate, Record.EarlierTerms.IsEmpty: false }
             && stored.NextLook <= now
