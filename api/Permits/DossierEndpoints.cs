@@ -230,7 +230,7 @@ internal static class DossierEndpoints
         var mapping = await source.ReadMappingAsync(http.RequestAborted);
 
         // The reasons for rejecting lines are error messages. Like other API errors, they default to English.
-        var language = http.FindRequestedLanguage(PermitLanguage.TranslationArea) ?? Language.English;
+        var language = http.GetApiLanguage(PermitLanguage.TranslationArea);
         var counts = new ConcurrentDictionary<SaveDossierStatus, long>();
         var refused = new List<RejectedImportLine>();
         var refusedCount = 0L;

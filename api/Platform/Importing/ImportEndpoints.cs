@@ -125,13 +125,13 @@ public static class ImportEndpoints
     /// <summary>Returns the rejected rows as a workbook that can be corrected and imported.</summary>
     public static async Task<IResult> ExportRefusedAsync(HttpContext http, ImportResult result)
     {
-        var file = await result.ExportRejectedRowsAsync(GetLanguage(http), http.RequestAborted);
+        var file = await result.ExportRejectedRowsAsync(http.GetApiLanguage(area: null), http.RequestAborted);
         return Results.File(file, Workbook.ContentType, "refused.xlsx");
     }
 
     public static ImportResponse CreateResponse(HttpContext http, ImportResult result)
     {
-        var language = GetLanguage(http);
+        var language = http.GetApiLanguage(area: null);
         var table = result.Table;
         var columns = table
             .Columns.Where(column => column.Value > 0)
@@ -173,8 +173,6 @@ public static class ImportEndpoints
             result.Missing?.Page(new ListQuery(Limit: MaxReportedRows))
         );
     }
-
-    private static Language GetLanguage(HttpContext http) => http.FindRequestedLanguage(area: null) ?? Language.English;
 }
 
 /// <summary>The result of an import or of its preview.</summary>

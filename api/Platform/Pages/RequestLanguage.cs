@@ -42,11 +42,21 @@ public static class RequestLanguage
         return Languages.Choose([organisation.DefaultLanguage.Code], area);
     }
 
+    /// <summary>Returns the requested language, or English if there is none, as API clients expect.</summary>
+    /// <param name="area">
+    /// The part of the console that must be translated, such as <c>console/print</c>, or null for none.
+    /// </param>
+    public static Language GetApiLanguage(this HttpContext http, string? area) =>
+        http.FindRequestedLanguage(area) ?? Language.English;
+
+    /// <summary>Like <see cref="GetApiLanguage"/>, for a response with texts that the console also shows.</summary>
+    public static Language GetStaffApiLanguage(this HttpContext http) => http.GetApiLanguage(area: "console");
+
     /// <summary>Returns the requested language, or null if the request states no preference.</summary>
     /// <param name="area">
     /// The part of the console that must be translated, such as <c>console/print</c>, or null for none.
     /// </param>
-    public static Language? FindRequestedLanguage(this HttpContext http, string? area)
+    internal static Language? FindRequestedLanguage(this HttpContext http, string? area)
     {
         var preferred = http.GetPreferredLanguageTags();
         return preferred.IsEmpty ? null : Languages.Choose(preferred, area);

@@ -52,7 +52,7 @@ internal sealed class ProblemWriter(
 
         // Use English rather than the organisation's language. API clients rarely request one, and existing clients
         // expect English errors.
-        Translate(problem, texts, http.FindRequestedLanguage(area: null) ?? Language.English);
+        Translate(problem, texts, http.GetApiLanguage(area: null));
         http.Response.Headers.Append(HeaderNames.Vary, RequestLanguage.VaryHeaders);
         await http.Response.WriteAsJsonAsync(
             problem,

@@ -32,11 +32,11 @@ internal static class SampleDataEndpoints
     }
 
     private static Task<SampleDataInfo> GetAsync(HttpContext http, Caller caller, SampleDataService samples) =>
-        samples.GetAsync(caller, GetLanguage(http), http.RequestAborted);
+        samples.GetAsync(caller, http.GetStaffApiLanguage(), http.RequestAborted);
 
     private static async Task<SampleDataInfo> AddAsync(HttpContext http, Caller caller, SampleDataService samples)
     {
-        await samples.AddSampleDataAsync(caller, GetLanguage(http));
+        await samples.AddSampleDataAsync(caller, http.GetStaffApiLanguage());
         return await GetAsync(http, caller, samples);
     }
 
@@ -45,7 +45,4 @@ internal static class SampleDataEndpoints
         await samples.RemoveSampleDataAsync(caller);
         return TypedResults.NoContent();
     }
-
-    private static Language GetLanguage(HttpContext http) =>
-        http.FindRequestedLanguage(area: "console") ?? Language.English;
 }

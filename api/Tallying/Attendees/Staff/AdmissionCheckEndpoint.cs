@@ -22,14 +22,9 @@ internal static class AdmissionCheckEndpoint
         string certificateId,
         string? zone,
         string? at
-    ) =>
-        service.CheckAdmissionAsync(
-            caller,
-            slug,
-            certificateId,
-            zone,
-            at,
-            EntryRulesEndpoints.GetResponseLanguage(http),
-            http.RequestAborted
-        );
+    )
+    {
+        var language = http.GetStaffApiLanguage();
+        return service.CheckAdmissionAsync(caller, slug, certificateId, zone, at, language, http.RequestAborted);
+    }
 }

@@ -214,7 +214,7 @@ internal static class EntryRulesEndpoints
     )
     {
         var rules = await service.GetRulesAsync(caller, slug);
-        return new RulePresets(rules, entries, GetResponseLanguage(http), stops).Describe().Page(query);
+        return new RulePresets(rules, entries, http.GetStaffApiLanguage(), stops).Describe().Page(query);
     }
 
     private static async Task<EntryRulesResponse> ApplyPresetAsync(
@@ -232,7 +232,7 @@ internal static class EntryRulesEndpoints
             slug,
             presetId,
             entries,
-            GetResponseLanguage(http),
+            http.GetStaffApiLanguage(),
             stops ?? []
         );
         return new EntryRulesResponse(
@@ -240,9 +240,6 @@ internal static class EntryRulesEndpoints
             [.. rules.Types.Select(type => ToBody(http, rules, type))]
         );
     }
-
-    public static Language GetResponseLanguage(HttpContext http) =>
-        http.FindRequestedLanguage(area: "console") ?? Language.English;
 
     private static ZoneBody ToBody(HttpContext http, EntryRules rules, Zone zone) =>
         new(
@@ -256,7 +253,7 @@ internal static class EntryRulesEndpoints
             zone.Capacity,
             zone.RefuseWhenFull,
             zone.Id,
-            new RuleSentences(rules, GetResponseLanguage(http)).DescribeZone(zone),
+            new RuleSentences(rules, http.GetStaffApiLanguage()).DescribeZone(zone),
             WireNames.FormatWeekday(zone.WeekStarts)
         );
 
@@ -266,7 +263,7 @@ internal static class EntryRulesEndpoints
             type.Colour,
             ToPairs(type.Windows),
             type.Id,
-            new RuleSentences(rules, GetResponseLanguage(http)).DescribeTypeInFull(type),
+            new RuleSentences(rules, http.GetStaffApiLanguage()).DescribeTypeInFull(type),
             type.Policy is { } policy ? WireNames.Format(policy) : null,
             type.Max,
             type.ValidFor,

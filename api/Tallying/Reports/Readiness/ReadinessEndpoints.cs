@@ -59,7 +59,7 @@ internal static class ReadinessEndpoints
         [AsParameters] PageQuery query
     )
     {
-        var language = http.FindRequestedLanguage(area: "console") ?? Language.English;
+        var language = http.GetStaffApiLanguage();
         var report = await service.CheckAsync(caller, slug, language, http.RequestAborted);
         return report
             .Findings.Concat(report.Dismissed)

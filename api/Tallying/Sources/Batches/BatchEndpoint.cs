@@ -64,7 +64,7 @@ internal static class BatchEndpoint
                     Translatable("The content type must be application/json, application/x-ndjson or text/csv.")
                 ),
             };
-            var language = http.FindRequestedLanguage(area: null) ?? Language.English;
+            var language = http.GetApiLanguage(area: null);
             var report = await batches.ImportAsync(caller, slug, rows, idempotencyKey ?? "", language, linked.Token);
             if (report is { Saved: 0, Refused: [{ Code: BatchRow.MalformedErrorCode } malformed] })
             {

@@ -50,7 +50,7 @@ internal static class EventMoveEndpoints
         MoveEventRequest body
     )
     {
-        var language = http.FindRequestedLanguage(area: "console") ?? Language.English;
+        var language = http.GetStaffApiLanguage();
         return moves.PreviewAsync(caller, slug, body, language, http.RequestAborted);
     }
 

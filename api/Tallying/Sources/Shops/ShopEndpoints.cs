@@ -26,7 +26,7 @@ internal static class ShopEndpoints
     {
         campaign
             .MapGet("shop", (HttpContext http, Caller caller, ShopStatusService shops, string slug) =>
-                shops.GetAsync(caller, slug, GetLanguage(http), http.RequestAborted)
+                shops.GetAsync(caller, slug, http.GetStaffApiLanguage(), http.RequestAborted)
             )
             .WithName("getShop")
             .WithSummary("Returns the state of the connection to pretix, its backlog and its errors.");
@@ -78,7 +78,7 @@ internal static class ShopEndpoints
         ShopStatusService shops,
         string slug,
         [AsParameters] ListQuery query
-    ) => shops.ListOrderProblemsAsync(caller, slug, query, GetLanguage(http), http.RequestAborted);
+    ) => shops.ListOrderProblemsAsync(caller, slug, query, http.GetStaffApiLanguage(), http.RequestAborted);
 
     private static Task<ListPage<ShopScanNotice>> ListScanProblemsAsync(
         HttpContext http,
@@ -86,7 +86,7 @@ internal static class ShopEndpoints
         ShopStatusService shops,
         string slug,
         [AsParameters] ListQuery query
-    ) => shops.ListScanProblemsAsync(caller, slug, query, GetLanguage(http), http.RequestAborted);
+    ) => shops.ListScanProblemsAsync(caller, slug, query, http.GetStaffApiLanguage(), http.RequestAborted);
 
     private static async Task<NoContent> SetDeviceAsync(
         Caller caller,
@@ -120,7 +120,7 @@ internal static class ShopEndpoints
         ShopSetupService shops,
         string slug,
         ShopChoiceRequest body
-    ) => shops.PreviewAsync(caller, slug, body, GetLanguage(http));
+    ) => shops.PreviewAsync(caller, slug, body, http.GetStaffApiLanguage());
 
     private static async Task<Accepted> ConnectAsync(
         Caller caller,
@@ -157,7 +157,4 @@ internal static class ShopEndpoints
     }
 
     private static Accepted Accept(string slug) => TypedResults.Accepted($"/api/campaigns/{slug}/shop");
-
-    private static Language GetLanguage(HttpContext http) =>
-        http.FindRequestedLanguage(area: "console") ?? Language.English;
 }

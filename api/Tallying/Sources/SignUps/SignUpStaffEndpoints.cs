@@ -66,7 +66,7 @@ internal static class SignUpStaffEndpoints
         HttpContext http
     )
     {
-        var language = http.FindRequestedLanguage(area: "console") ?? Language.English;
+        var language = http.GetStaffApiLanguage();
         return settings.PreviewAsync(caller, slug, body, language, http.RequestAborted);
     }
 
