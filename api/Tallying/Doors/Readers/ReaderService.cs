@@ -147,9 +147,6 @@ public sealed class ReaderService(
     private static string FormatAuditSubject(ReaderInfo reader) =>
         $"reader {ReaderRules.GetPublicId(reader.Id)} {reader.Name}";
 
-    private static string ValidateSlug(string slug) =>
-        TextRules.IsSlug(slug) ? slug : throw new ProblemException(TallyProblems.CampaignUnknown);
-
     private static Guid ParseSecret(string secret) =>
         Uuids.TryParse(secret, out var uuid) && uuid != Guid.Empty
             ? uuid
@@ -157,7 +154,8 @@ public sealed class ReaderService(
 
     private async Task<ReaderInfo> CreateAsync(CampaignAccess access, CreateReaderRequest request)
     {
-        var slug = ValidateSlug(access.Slug);
+        var slug = access.Slug;
+        RouteValues.ThrowIfInvalidSlug(slug);
         ProblemException.ThrowIfInvalid(request);
         var id = request.Secret is null ? Guid.NewGuid() : ParseSecret(request.Secret);
         await access.RequireAsync(Needs.Editable);
@@ -259,7 +257,8 @@ public sealed class ReaderService(
             return null;
         }
 
-        var readers = await store.ListReadersAsync(ValidateSlug(slug), CancellationToken.None);
+        RouteValues.ThrowIfInvalidSlug(slug);
+        var readers = await store.ListReadersAsync(slug, CancellationToken.None);
         if (readers.FirstOrDefault(reader => ReaderRules.GetPublicId(reader.Id) == id) is { } listed)
         {
             return listed.Id;
@@ -277,7 +276,8 @@ public sealed class ReaderService(
 
     private async Task<List<ReaderLine>> LoadReaderListAsync(string slug, CancellationToken cancellationToken)
     {
-        var readers = await store.ListReadersAsync(ValidateSlug(slug), cancellationToken);
+        RouteValues.ThrowIfInvalidSlug(slug);
+        var readers = await store.ListReadersAsync(slug, cancellationToken);
         return await DescribeAllAsync(slug, readers, cancellationToken);
     }
 

@@ -20,7 +20,8 @@ internal sealed class CampaignLifecycleService(
     public async Task<CampaignLifecycleView> GetAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Read);
-        var lifecycle = await lifecycles.GetAsync(ValidateSlug(slug), cancellationToken);
+        RouteValues.ThrowIfInvalidSlug(slug);
+        var lifecycle = await lifecycles.GetAsync(slug, cancellationToken);
         if (lifecycle.Stage == CampaignStage.Open)
         {
             await access.RequireAsync(Needs.Exists);
@@ -83,7 +84,8 @@ internal sealed class CampaignLifecycleService(
                 ProblemException.ThrowIfInvalid(request);
                 var copy = TextRules.ToSlug(request.Name);
                 var startDate = EntryRulesParser.ParseDate("startDate", request.StartDate ?? "");
-                var command = new CopyCampaign(ValidateSlug(slug), request.Name, startDate, request.WithReaders);
+                RouteValues.ThrowIfInvalidSlug(slug);
+                var command = new CopyCampaign(slug, request.Name, startDate, request.WithReaders);
                 return await grains.GetCampaignCopyGrain(copy).CopyAsync(command) switch
                 {
                     CopyCampaignStatus.Copied => new CopiedCampaign(copy),
@@ -93,9 +95,6 @@ internal sealed class CampaignLifecycleService(
             },
             copied => $"{copied.Slug} from {slug}"
         );
-
-    private static string ValidateSlug(string slug) =>
-        TextRules.IsSlug(slug) ? slug : throw new ProblemException(TallyProblems.CampaignUnknown);
 
     private Task<CampaignLifecycleView> EraseAsync(
         Caller caller,
@@ -131,7 +130,8 @@ internal sealed class CampaignLifecycleService(
             about,
             async _ =>
             {
-                var lifecycle = await change(grains.GetCampaignGrain(ValidateSlug(slug)))
+                RouteValues.ThrowIfInvalidSlug(slug);
+                var lifecycle = await change(grains.GetCampaignGrain(slug))
                     ?? throw new ProblemException(TallyProblems.CampaignUnknown);
                 return await ToViewAsync(slug, lifecycle);
             },

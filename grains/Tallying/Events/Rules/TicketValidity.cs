@@ -17,7 +17,7 @@ public sealed record TicketValidity(EntryRules Rules, TicketType? Type, DateTime
     {
         var own = new TimeWindow(Start ?? DateTimeOffset.MinValue, End ?? DateTimeOffset.MaxValue);
         var windows = (Type?.Windows ?? [own])
-            .Select(window => Intersect(window, own))
+            .Select(window => Entitlements.GetOverlap(window, own))
             .Where(window => window.From < window.Until)
             .OrderBy(window => window.From);
         var joined = new List<TimeWindow>();
@@ -58,7 +58,4 @@ public sealed record TicketValidity(EntryRules Rules, TicketType? Type, DateTime
         };
         return Type?.Windows is null ? ownDates : $"{ownDates} {sentences.DescribeType(Type)}".TrimStart();
     }
-
-    private static TimeWindow Intersect(TimeWindow one, TimeWindow other) =>
-        new(one.From > other.From ? one.From : other.From, one.Until < other.Until ? one.Until : other.Until);
 }
