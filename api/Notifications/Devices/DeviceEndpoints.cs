@@ -202,26 +202,8 @@ internal static class DeviceEndpoints
     )
     {
         var language = http.GetPreferredLanguageTags().IsEmpty ? Language.English : http.GetPublicLanguage();
-        var outcome = await grains
-            .GetCurrentUserGrain(http)
-            .SendTestNotificationAsync(
-                id,
-                new NotificationContent(
-                    "test",
-                    language.L("Test notification"),
-                    language.L("Notifications work on this device."),
-                    Url: null,
-                    Icon: null,
-                    Image: null,
-                    language.Code,
-                    Actions: [],
-                    TestNotificationLifetimeSeconds,
-                    Urgency.High,
-                    Topic: null,
-                    ValidFrom: null,
-                    time.GetUtcNow().AddSeconds(TestNotificationLifetimeSeconds)
-                )
-            );
+        var content = TestNotification.Create(language, time.GetUtcNow(), TestNotificationLifetimeSeconds);
+        var outcome = await grains.GetCurrentUserGrain(http).SendTestNotificationAsync(id, content);
         return outcome.Notification is { } notification
             ? Results.Accepted(
                 $"/push/notifications/{notification}/deliveries",

@@ -85,24 +85,8 @@ internal sealed class PushTestService(
         var name = device.Name ?? device.Label;
         var language = organisation.Current.DefaultLanguage;
         var startedAt = time.GetUtcNow();
-        var outcome = await user.SendTestNotificationAsync(
-            device.Id,
-            new NotificationContent(
-                "test",
-                language.L("Test notification"),
-                language.L("Notifications work on this device."),
-                Url: null,
-                Icon: null,
-                Image: null,
-                language.Code,
-                Actions: [],
-                PushTtlSeconds,
-                Urgency.High,
-                Topic: null,
-                ValidFrom: null,
-                startedAt.AddSeconds(PushTtlSeconds)
-            )
-        );
+        var content = TestNotification.Create(language, startedAt, PushTtlSeconds);
+        var outcome = await user.SendTestNotificationAsync(device.Id, content);
         if (outcome.Notification is not { } notification)
         {
             return Findings.Create(
