@@ -10,8 +10,8 @@ internal sealed class GuessableBarcodeService(IGrainFactory grains, BarcodeStore
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var isOffline = await IsCheckedOfflineAsync(slug);
-        var counts = await barcodes.CountAsync(slug, cancellationToken);
-        return counts.Guessable == 0 ? null : new GuessableBarcodes(counts.Guessable, isOffline);
+        var count = await barcodes.CountGuessableAsync(slug, cancellationToken);
+        return count == 0 ? null : new GuessableBarcodes(count, isOffline);
     }
 
     /// <summary>Returns the current setting. The caller must have checked the scope.</summary>

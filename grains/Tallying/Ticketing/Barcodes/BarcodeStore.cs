@@ -40,18 +40,13 @@ public sealed class BarcodeStore : IDisposable
     public Task<BarcodeKinds> GetKindsAsync(string campaign, CancellationToken cancellationToken) =>
         _kindsBatcher.AddAsync(campaign).WaitAsync(cancellationToken);
 
-    public async Task<BarcodeCounts> CountAsync(string campaign, CancellationToken cancellationToken)
-    {
-        var rows = await _tables.ListAsync<BarcodeCounts>(
-            """
-            SELECT (SELECT count(*) FROM tally_barcode WHERE campaign = @campaign) AS total,
-              (SELECT count(*) FROM tally_barcode WHERE campaign = @campaign AND is_guessable) AS guessable
-            """,
+    /// <summary>Counts a campaign's guessable barcodes, including those of revoked certificates.</summary>
+    public ValueTask<int> CountGuessableAsync(string campaign, CancellationToken cancellationToken) =>
+        _tables.FindAsync<int>(
+            "SELECT count(*) FROM tally_barcode WHERE campaign = @campaign AND is_guessable",
             new { campaign },
             cancellationToken
         );
-        return rows[0];
-    }
 
     /// <summary>Finishes the pending reads.</summary>
     public void Dispose()

@@ -26,7 +26,7 @@ public abstract partial class CertificateStoreConformance<THarness>
         Assert.Equal(_certificateId, await FindOwnerAsync(_strong));
         Assert.Equal(other.Id, await BarcodeIndex.FindOwnerAsync("gala", _strong, Cancellation));
         Assert.Null(await BarcodeIndex.FindOwnerAsync("gala", _guessable, Cancellation));
-        Assert.Equal(new BarcodeCounts(2, 1), await BarcodeIndex.CountAsync("expo", Cancellation));
+        Assert.Equal(1, await BarcodeIndex.CountGuessableAsync("expo", Cancellation));
         Assert.Equal(new BarcodeKinds(true, true), await BarcodeIndex.GetKindsAsync("expo", Cancellation));
         Assert.Equal(new BarcodeKinds(true, false), await BarcodeIndex.GetKindsAsync("gala", Cancellation));
     }
@@ -75,7 +75,7 @@ public abstract partial class CertificateStoreConformance<THarness>
     [Fact]
     public async Task Save_ConcurrentlyWithSharedBarcodes_StoresOneCertificateForEach()
     {
-        var barcodes = Enumerable.Range(0, 12).Select(i => new BarcodeHash($"hash{i % 10}", IsGuessable: false));
+        var barcodes = Enumerable.Range(0, 12).Select(i => new BarcodeHash($"hash{i % 10}", IsGuessable: true));
 
         var errors = await Task.WhenAll(barcodes.Select(TrySaveAsync));
 
@@ -84,7 +84,7 @@ public abstract partial class CertificateStoreConformance<THarness>
             10,
             (await Store.ReadChangesAsync("expo", 0, 99, ShownDetails.None, Cancellation)).Certificates.Length
         );
-        Assert.Equal(new BarcodeCounts(10, 0), await BarcodeIndex.CountAsync("expo", Cancellation));
+        Assert.Equal(10, await BarcodeIndex.CountGuessableAsync("expo", Cancellation));
 
         async Task<Exception?> TrySaveAsync(BarcodeHash barcode) =>
             await Record.ExceptionAsync(() => SaveBarcodesAsync(Guid.NewGuid(), 1, [barcode]));
