@@ -7,10 +7,4 @@ namespace Actors.Permits;
 /// <param name="Next">When the next run is due, or null if none is scheduled.</param>
 /// <param name="LastSuccess">When the last successful run started, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.permits.schedule-info")]
-public sealed record ScheduleInfo(
-    string Name,
-    string Cron,
-    bool IsRunning,
-    DateTimeOffset? Next,
-    DateTimeOffset? LastSuccess
-);
+public sealed record ScheduleInfo(string Cron, bool IsRunning, DateTimeOffset? Next, DateTimeOffset? LastSuccess);

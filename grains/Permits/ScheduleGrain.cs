@@ -86,7 +86,6 @@ internal sealed partial class ScheduleGrain(
     {
         await LoadCronAsync();
         return new ScheduleInfo(
-            JobName,
             Cron,
             IsRunning: _currentRunId is not null,
             state.State.Cron == Cron ? DueTime : PlanNextRun(time.GetUtcNow()).Next,

@@ -400,7 +400,7 @@ public sealed class DossierStore(Tables tables)
     ) =>
         tables.ListAsync(
             """
-            SELECT key, group_id, group_label, initiated_at, received_at, processed_at, nationality
+            SELECT key, group_id, group_label, initiated_at, received_at, processed_at
             FROM permit_case WHERE processed_at >= @from AND processed_at < @until
             ORDER BY processed_at, key
             """,
@@ -512,11 +512,10 @@ public sealed class DossierStore(Tables tables)
         string GroupLabel,
         DateTimeOffset? InitiatedAt,
         DateTimeOffset? ReceivedAt,
-        DateTimeOffset ProcessedAt,
-        string? Nationality
+        DateTimeOffset ProcessedAt
     )
     {
         public DecidedDossier ToDossier() =>
-            new(Key, new DossierGroup(GroupId, GroupLabel), InitiatedAt, ReceivedAt, ProcessedAt, Nationality);
+            new(Key, new DossierGroup(GroupId, GroupLabel), InitiatedAt, ReceivedAt, ProcessedAt);
     }
 }

@@ -6,6 +6,5 @@ internal sealed record DecidedDossier(
     DossierGroup Group,
     DateTimeOffset? InitiatedAt,
     DateTimeOffset? ReceivedAt,
-    DateTimeOffset ProcessedAt,
-    string? Nationality
+    DateTimeOffset ProcessedAt
 );

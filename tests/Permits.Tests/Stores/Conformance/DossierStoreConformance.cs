@@ -297,14 +297,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         );
         var record = PermitSample.CreateFullDossier("full").Record;
         Assert.Equal(
-            new DecidedDossier(
-                "full",
-                record.Group,
-                record.InitiatedAt,
-                record.ReceivedAt,
-                record.ProcessedAt!.Value,
-                record.Nationality
-            ),
+            new DecidedDossier("full", record.Group, record.InitiatedAt, record.ReceivedAt, record.ProcessedAt!.Value),
             Assert.Single(
                 await Dossiers.ListDecidedDossiersAsync(
                     record.ProcessedAt.Value,
@@ -335,7 +328,10 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         var listed = Assert.Single(
             await Dossiers.ListDecidedDossiersAsync(PermitSample.Noon, PermitSample.Noon.AddDays(1), Cancellation)
         );
-        Assert.Equal(("0123" + text[..196], text[..199]), (listed.Nationality, listed.Group.Label));
+        var tables = Storage.GetService<Tables>();
+        var nationality = await tables.FindAsync<string>("SELECT nationality FROM permit_case", null, Cancellation);
+        Assert.Equal("0123" + text[..196], nationality);
+        Assert.Equal(text[..199], listed.Group.Label);
         Assert.Equal("a", await Dossiers.FindKeyBySourceIdAsync(long1, Cancellation));
         Assert.Equal(
             [text],
