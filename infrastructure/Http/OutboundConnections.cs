@@ -20,8 +20,7 @@ public sealed class OutboundConnections(
     private readonly OutboundProxy _proxy = new(options, getVariable ?? (_ => null));
 
     /// <summary>Creates connections that use no proxy, whatever the environment says.</summary>
-    public static OutboundConnections CreateDirect(string? authority = null) =>
-        new(new() { Authority = authority }, new SocketNetwork());
+    public static OutboundConnections CreateDirect() => new(new(), new SocketNetwork());
 
     /// <summary>Creates connections that follow the settings and the environment of this process.</summary>
     public static OutboundConnections Create(OutboundOptions options) =>

@@ -146,11 +146,11 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
             timestamp = at ?? UnixSecondsNow,
         };
 
-    public static object CreateBarcodeScan(string barcode, string? id = null) =>
+    public static object CreateBarcodeScan(string barcode) =>
         new
         {
             barcode,
-            @event = id ?? Guid.NewGuid().ToString(),
+            @event = Guid.NewGuid().ToString(),
             timestamp = UnixSecondsNow,
             answer = "ask",
         };
