@@ -17,7 +17,9 @@ export function icons(): Plugin {
     generateBundle() {
       for (const { name, source, pixels } of sizes) {
         const svg = readFileSync(`icons/${source}`, 'utf8');
-        const png = new Resvg(svg, { fitTo: { mode: 'width', value: pixels } }).render().asPng();
+        // The icons have no text, and loading the system's fonts takes longer than drawing them.
+        const font = { loadSystemFonts: false };
+        const png = new Resvg(svg, { fitTo: { mode: 'width', value: pixels }, font }).render().asPng();
         this.emitFile({ type: 'asset', fileName: `icons/${name}`, source: png });
       }
       this.emitFile({ type: 'asset', fileName: 'icons/icon.svg', source: readFileSync('icons/icon.svg') });

@@ -22,6 +22,12 @@ export const completeLanguage = 'fr';
 const consoleAreas = ['console', 'console/print'];
 
 /**
+ * The catalogs by path. A build asks for them a dozen times, and parsing them again took half of its time.
+ * @type {Map<string, Catalog>}
+ */
+const parsedCatalogs = new Map();
+
+/**
  * Reads all catalogs in `locales/`.
  * @param {string} root The repository's folder.
  */
@@ -29,7 +35,19 @@ export const readCatalogs = (root) =>
   readdirSync(join(root, 'locales'))
     .filter((name) => name.endsWith('.po'))
     .sort()
-    .map((name) => parseCatalog(basename(name, '.po'), readFileSync(join(root, 'locales', name), 'utf8')));
+    .map((name) => readCatalog(root, basename(name, '.po')));
+
+/**
+ * Reads the catalog of one language. Callers share the result, and must not change it.
+ * @param {string} root The repository's folder.
+ * @param {string} language
+ */
+export function readCatalog(root, language) {
+  const path = join(root, 'locales', `${language}.po`);
+  const catalog = parsedCatalogs.get(path) ?? parseCatalog(language, readFileSync(path, 'utf8'));
+  parsedCatalogs.set(path, catalog);
+  return catalog;
+}
 
 /**
  * @param {string} language

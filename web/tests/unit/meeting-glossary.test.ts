@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readCatalogs } from '../../build/translations/catalog.mjs';
+import { readCatalog } from '../../build/translations/catalog.mjs';
 
 const root = join(import.meta.dirname, '../../..');
-const catalog = readCatalogs(root).find(({ language }) => language === 'fr')!;
+const catalog = readCatalog(root, 'fr');
 const texts = [...catalog.translations].flatMap(([key, forms]) => forms.map((french) => ({ key, french })));
 
 describe('the French vocabulary of meetings', () => {
