@@ -7,7 +7,10 @@ using SpreadCheetah.Worksheets;
 namespace Actors.Api.Permits;
 
 /// <summary>Exports permits as an Excel workbook that can be imported again.</summary>
-/// <remarks>Numbers are text, so that they keep their leading zeros.</remarks>
+/// <remarks>
+/// Numbers are text, so that they keep their leading zeros. The dates are those of the last term, as in the list. Dates
+/// that span several terms would merge them in an import.
+/// </remarks>
 internal sealed class PermitWorkbook(
     IAsyncEnumerable<PermitResponse> permits,
     IReadOnlyList<OfficeDetail> details,
@@ -32,8 +35,8 @@ internal sealed class PermitWorkbook(
             (PermitColumns.LastName, permit => permit.LastName),
             (PermitColumns.FirstName, permit => permit.FirstName),
             (PermitColumns.BirthDate, permit => permit.BirthDate),
-            (PermitColumns.Starts, permit => permit.Starts),
-            (PermitColumns.Ends, permit => permit.Ends),
+            (PermitColumns.Starts, permit => permit.Terms is [.., var last] ? last.Starts : permit.Starts),
+            (PermitColumns.Ends, permit => permit.GetLastDay()),
             (PermitColumns.Purpose, permit => permit.Purpose),
             (PermitColumns.Siret, permit => permit.Siret),
             (ExportedPermitColumns.Status, permit => language.GetStatusName(permit.Status)),
@@ -43,7 +46,13 @@ internal sealed class PermitWorkbook(
             (PermitColumns.Email, permit => permit.Email),
             (PermitColumns.Locale, permit => permit.Locale),
             .. details.Select(ToColumn),
+            (ExportedPermitColumns.CurrentTerm, DescribeCurrentTerm),
         ];
+
+    private string? DescribeCurrentTerm(PermitResponse permit) =>
+        permit is { Status: PermitStatus.Valid, Starts: { } starts, Ends: { } ends }
+            ? language.FormatTerm(new(starts, ends))
+            : null;
 
     private static (ImportField, Func<PermitResponse, object?>) ToColumn(OfficeDetail detail) =>
         (DetailColumns.ToField(detail), permit => permit.Details.GetValueOrDefault(detail.Id));

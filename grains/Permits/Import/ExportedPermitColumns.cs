@@ -10,8 +10,9 @@ public sealed record ExportedPermitColumns(ImportTable Table)
     public static readonly ImportField CheckCode = new("checkCode", TranslatableIn("permit", "Check code"), "");
     public static readonly ImportField CheckUrl = new("checkUrl", Translatable("Link to the public check"), "");
     public static readonly ImportField Source = new("source", Translatable("Source dossier"), "");
+    public static readonly ImportField CurrentTerm = new("currentTerm", Translatable("Term in force"), "");
 
-    internal static readonly ImportField[] All = [Status, CheckCode, CheckUrl, Source];
+    internal static readonly ImportField[] All = [Status, CheckCode, CheckUrl, Source, CurrentTerm];
 
     private static readonly ILookup<string, PermitStatus> s_statuses = Enum.GetValues<PermitStatus>()
         .SelectMany(status => Languages.All.Select(language => (Name: language.GetStatusName(status), Status: status)))

@@ -424,6 +424,7 @@ public sealed class PermitRegisterTests(PermitApi api)
     {
         var cancellation = TestContext.Current.CancellationToken;
         await ImportAsync($"{Header}{number},Imbert{Term}{number + 1},Joubert{Term}");
+        await ImportAsync($"{Header}{number},Imbert,,2098-02-01,2099-01-31");
         await api.PutDossierAsync(new SampleDossier().WithNumber(number + 2).WithDates(api.Today, api.Today));
         var path = $"/api/permits/{ManualPermits.GetKey(number + 1)}";
         using var withdrawn = await api.SendAsync(HttpMethod.Post, $"{path}/withdraw");
@@ -436,6 +437,8 @@ public sealed class PermitRegisterTests(PermitApi api)
         using var stream = new MemoryStream(file);
         using var book = new XLWorkbook(stream);
         var row = book.Worksheet(1).RowsUsed().Single(used => used.Cell("A").GetString() == $"{number}");
+        Assert.Equal(2099, row.Cell("G").GetDateTime().Year);
+        Assert.Matches("2020.*2098", row.LastCellUsed().GetString());
         var code = row.Cell("K").GetString();
         Assert.True(await IsValidAsync(number, code));
         Assert.EndsWith($"#{number}/{code}", row.Cell("L").GetString(), StringComparison.Ordinal);
