@@ -22,9 +22,11 @@ internal static class DossierExport
             .. DescribeDetails(dossier.Details, details),
         ];
         var replaced = stored.Imports.Select(step => step.Replaced).OfType<PermitEntry>();
+        var terms = dossier.EarlierTerms.IsEmpty ? [] : dossier.ListTerms();
         return
         [
             new("dossier", Translatable("Details"), [DescribeDossier(stored)]),
+            new("terms", TranslatableIn("permit", "Terms"), [.. terms.Select(DescribeTerm)]),
             new("form", Translatable("Other fields of the form"), [form]),
             new("messages", Translatable("Messages"), [.. dossier.Messages.Select(DescribeMessages)]),
             new("faults", Translatable("Problems in the data"), [.. dossier.Faults.Select(DescribeFault)]),
@@ -41,7 +43,6 @@ internal static class DossierExport
                 Translatable("Values that an import replaced"),
                 [.. replaced.Select(entry => DescribeEntry(entry, details))]
             ),
-            new("earlierTerms", Translatable("Earlier terms"), [.. dossier.EarlierTerms.Select(DescribeTerm)]),
             new("merged", Translatable("Issued as separate permits"), [.. dossier.Merged.Select(DescribeMerged)]),
         ];
     }
@@ -63,35 +64,39 @@ internal static class DossierExport
     private static PersonalDataField[] DescribeDossier(StoredDossier stored)
     {
         var dossier = stored.Record;
-        var numberLabel = ManualPermits.IsKey(dossier.Key)
-            ? Translatable("Permit number")
-            : Translatable("Dossier number");
+        var isManual = ManualPermits.IsKey(dossier.Key);
+        var numberLabel = isManual ? Translatable("Permit number") : Translatable("Dossier number");
+        var starts = dossier.EarlierTerms is [var first, ..] ? first.Starts : dossier.Starts;
+        var department = $"{dossier.Group.Id} {dossier.Group.Label}".Trim();
         var stateCode = JsonNamingPolicy.SnakeCaseLower.ConvertName($"{dossier.State}");
         return
         [
-            new("key", Translatable("Identifier"), dossier.Key),
+            OfApplication(new("key", Translatable("Identifier"), dossier.Key)),
             new("number", numberLabel, dossier.Number),
             new("firstName", Translatable("First name"), dossier.FirstName),
             new("lastName", Translatable("Last name"), dossier.LastName),
             new("birthDate", Translatable("Date of birth"), dossier.BirthDate),
-            new("nationality", Translatable("Nationality"), dossier.Nationality),
+            OfApplication(new("nationality", Translatable("Nationality"), dossier.Nationality)),
             new("email", Translatable("Email"), dossier.Email),
             new("language", Translatable("Language"), dossier.Locale),
             new("siret", Translatable("SIRET number"), dossier.Siret),
-            new("department", Translatable("Department"), $"{dossier.Group.Id} {dossier.Group.Label}".Trim()),
-            new("state", Translatable("State"), stateCode, DescribeState(dossier.State)),
-            new("createdAt", Translatable("Created on"), dossier.CreatedAt),
-            new("initiatedAt", Translatable("Submitted on"), dossier.InitiatedAt),
-            new("receivedAt", Translatable("Under review since"), dossier.ReceivedAt),
+            OfApplication(new("department", Translatable("Department"), department)),
+            OfApplication(new("state", Translatable("State"), stateCode, DescribeState(dossier.State))),
+            OfApplication(new("createdAt", Translatable("Created on"), dossier.CreatedAt)),
+            OfApplication(new("initiatedAt", Translatable("Submitted on"), dossier.InitiatedAt)),
+            OfApplication(new("receivedAt", Translatable("Under review since"), dossier.ReceivedAt)),
             new("processedAt", Translatable("Decided on"), dossier.ProcessedAt),
-            new("updatedAt", Translatable("Last changed on"), dossier.UpdatedAt),
-            new("isIntroduction", Translatable("Introduction permit"), dossier.IsIntroduction),
-            new("starts", Translatable("First day of the permit"), dossier.Starts),
+            OfApplication(new("updatedAt", Translatable("Last changed on"), dossier.UpdatedAt)),
+            OfApplication(new("isIntroduction", Translatable("Introduction permit"), dossier.IsIntroduction)),
+            new("starts", Translatable("First day of the permit"), starts),
             new("ends", Translatable("Last day of the permit"), dossier.Ends),
             new("reference", Translatable("Internal reference"), dossier.Reference),
             new("withdrawnAt", Translatable("Withdrawn on"), stored.WithdrawnAt),
             new("hasCertificate", Translatable("Issued as a QR code"), stored.Certificate is not null),
         ];
+
+        // An entered or imported permit had no application, so these values are placeholders.
+        PersonalDataField OfApplication(PersonalDataField field) => field with { IsTechnical = isManual };
     }
 
     private static IEnumerable<PersonalDataField> DescribeDetails(

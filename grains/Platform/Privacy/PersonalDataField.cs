@@ -12,4 +12,8 @@ public sealed record PersonalDataField(
     object? Value,
     LocalizableText? ValueLabel = null,
     bool IsEnd = false
-);
+)
+{
+    /// <summary>Whether the value says nothing about the person, so that the readable export omits it.</summary>
+    public bool IsTechnical { get; init; }
+}

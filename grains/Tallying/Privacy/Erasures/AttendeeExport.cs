@@ -110,7 +110,20 @@ internal static class AttendeeExport
         ];
 
     private static PersonalDataField[] DescribeFields(ImmutableArray<TextPair> pairs) =>
-        [.. pairs.Select(pair => new PersonalDataField(pair.Key, Label: null, pair.Value))];
+        [.. pairs.Select(pair => new PersonalDataField(pair.Key, FindLabel(pair.Key), pair.Value))];
+
+    /// <summary>Labels the keys that Actors writes itself. Any other key is the organiser's own wording.</summary>
+    private static LocalizableText? FindLabel(string key) =>
+        key switch
+        {
+            HolderKeys.Name => Translatable("Name"),
+            HolderKeys.GivenName => Translatable("First name"),
+            HolderKeys.Surname => Translatable("Surname"),
+            HolderKeys.LatinName => Translatable("Name in Latin letters"),
+            HolderKeys.Company => Translatable("Company"),
+            HolderKeys.Email => Translatable("Email"),
+            _ => null,
+        };
 
     /// <remarks>The reader is identified by name, because its UUID is a credential.</remarks>
     private static PersonalDataField[] DescribeScan(TallyRow row) =>

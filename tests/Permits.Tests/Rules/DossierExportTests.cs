@@ -1,0 +1,24 @@
+namespace Actors.Permits.Tests.Rules;
+
+public sealed class DossierExportTests
+{
+    [Fact]
+    public void Create_ForARenewedManualPermit_ListsAllTerms_AndHidesPlaceholders()
+    {
+        var first = new PermitTerm(new(2026, 2, 1), new(2027, 1, 31));
+        var next = new PermitTerm(new(2027, 2, 1), new(2028, 1, 31));
+        var entry = new PermitEntry("", "Kay", BirthDate: null, first.Starts, first.Ends);
+        var record = ManualPermits.ToDossier(ManualPermits.GetKey(100_001), entry).WithTerms([first, next]);
+
+        var export = DossierExport.Create(StoredDossier.From(old: null, record, PermitExamples.SampleTime), [], [], []);
+
+        var shown = export[0]
+            .Items[0]
+            .Where(item => !item.IsTechnical)
+            .ToDictionary(item => item.Name, item => item.Value, StringComparer.Ordinal);
+        Assert.Equal(first.Starts, shown["starts"]);
+        Assert.Equal(next.Ends, shown["ends"]);
+        Assert.DoesNotContain(shown, item => item.Key is "key" or "department" or "isIntroduction");
+        Assert.Equal(2, export.Single(section => section.Name == "terms").Items.Count);
+    }
+}
