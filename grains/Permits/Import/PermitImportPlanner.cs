@@ -174,7 +174,7 @@ public sealed class PermitImportPlanner
         var read = PermitColumns.Read(_table, source, _today);
         var request = ResolveRenewal(read);
         var entry = request.ToEntry();
-        var known = _matcher.Find(request.Number, entry);
+        var known = _matcher.Find(request.Number, entry, permit => IsTakenByAnother(permit, entry));
         var number = known?.Number ?? request.Number;
         var period = request is { Starts: { } starts, Ends: { } ends } ? $"{starts:O} – {ends:O}" : null;
         var born = request.BirthDate > DateOnly.MinValue ? $"{request.BirthDate:O}" : null;
@@ -223,6 +223,13 @@ public sealed class PermitImportPlanner
         row = row.WarnIfProblem(FindEndWarning(entry, old: null)).WarnIfProblem(hasOwnNumber ? s_numberAssigned : null);
         return new(row, number, entry);
     }
+
+    /// <summary>Returns whether an earlier line gives a permit's term values that contradict an entry.</summary>
+    private bool IsTakenByAnother(KnownPermit permit, PermitEntry entry) =>
+        _lines.TryGetValue((permit.Number, null), out var claims)
+        && claims.Exists(claim =>
+            claim.Entry.GetTerm().IsVersionOf(entry.GetTerm()) && !PermitMatcher.MayBeSamePermit(claim.Entry, entry)
+        );
 
     private ImportProblem? Validate(SheetRow source, PermitRequest request)
     {

@@ -33,7 +33,15 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
         || GetName(one) == GetName(other)
         || RelatedPermits.GetNameKey(one) == RelatedPermits.GetNameKey(other);
 
-    public KnownPermit? Find(long? number, PermitEntry entry)
+    /// <summary>Returns whether no value that tells a holder's permits apart differs. An empty one fits any.</summary>
+    internal static bool MayBeSamePermit(PermitEntry one, PermitEntry other) =>
+        AreCompatible(one.Purpose, other.Purpose)
+        && AreCompatible(one.Siret, other.Siret)
+        && HaveCompatibleDetails(one, other)
+        && AreCompatible(one.Reference, other.Reference);
+
+    /// <param name="isTaken">Excludes permits from the match by holder, which is the least certain one.</param>
+    public KnownPermit? Find(long? number, PermitEntry entry, Func<KnownPermit, bool>? isTaken = null)
     {
         if (number is { } given)
         {
@@ -47,11 +55,7 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
                 .FirstOrDefault(permit => HasSameHolder(permit.Entry, entry))
             ?? ListWithHolder(entry)
                 .FirstOrDefault(permit =>
-                    HasStart(permit, entry)
-                    && AreCompatible(permit.Entry.Purpose, entry.Purpose)
-                    && AreCompatible(permit.Entry.Siret, entry.Siret)
-                    && HaveCompatibleDetails(permit.Entry, entry)
-                    && AreCompatible(permit.Entry.Reference, entry.Reference)
+                    HasStart(permit, entry) && MayBeSamePermit(permit.Entry, entry) && isTaken?.Invoke(permit) != true
                 )
             ?? FindForAnotherTerm(entry);
     }

@@ -354,6 +354,16 @@ public sealed class PermitRegisterTests(PermitApi api)
     }
 
     [Fact]
+    public async Task Import_OfTwoReferencesForAPermitWithoutOne_UpdatesItAndAddsAnother()
+    {
+        const string Both = $"{Header}TER-121,Nankervis{Term}TER-124,Nankervis{Term}";
+        await ImportAsync($"{Header},Nankervis{Term}");
+
+        Assert.Equal("""{"new":1,"updated":1}""", (await ImportAsync(Both))["counts"]!.ToJsonString());
+        Assert.Equal("""{"unchanged":2}""", (await ImportAsync(Both))["counts"]!.ToJsonString());
+    }
+
+    [Fact]
     public async Task Import_OfARowThatResemblesTwoPermits_CorrectsTheOneWithItsDates()
     {
         const string Columns = "Permit number,Last name,Purpose,Valid from,Expiry date\n";
