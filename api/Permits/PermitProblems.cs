@@ -82,9 +82,9 @@ internal static class PermitProblems
         Translatable("Another permit has this holder or reference on some of these days.")
     );
     public static readonly Problem NumberRetired = new(
-        "permit_number_retired",
+        PermitRefusals.NumberRetired.Code,
         409,
-        Translatable("The permit with this number was erased on request or at the end of its retention period.")
+        PermitRefusals.NumberRetired.Text
     );
     public static readonly Problem TermOverlaps = new(
         "term_overlaps",

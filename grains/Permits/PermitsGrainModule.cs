@@ -72,6 +72,7 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<PublicDetails>()
             .AddSingleton<PermitNumbers>()
             .AddSingleton(PermitNumbers.KeySetting)
+            .AddSingleton<RetiredPermits>()
             .AddSingleton<ReportStore>()
             .AddSingleton<PermitReminderStore>()
             .AddSingleton<ScheduleRunStore>()

@@ -8,6 +8,7 @@ internal sealed class PermitImportService(
     IGrainFactory grains,
     PermitRegister register,
     PermitNumbers permitNumbers,
+    RetiredPermits retiredPermits,
     WorkCalendar calendar,
     OfficeDetailStore officeDetails,
     ImportMemory memory,
@@ -162,7 +163,11 @@ internal sealed class PermitImportService(
         );
         var sourceNumbers = await register.FindSourceNumbersAsync(numbers.OfType<long>(), cancellationToken);
         var today = calendar.GetLocalDate(time.GetUtcNow());
-        return PermitImportPlanner.Plan(mapped, stored, sourceNumbers, today);
+        var plan = PermitImportPlanner.Plan(mapped, stored, sourceNumbers, ImmutableHashSet<int>.Empty, today);
+
+        // Only a plan says which rows are new. Refusing some of them changes the warnings of the others.
+        var retired = await retiredPermits.FindLinesAsync(plan, today, cancellationToken);
+        return retired.Count == 0 ? plan : PermitImportPlanner.Plan(mapped, stored, sourceNumbers, retired, today);
     }
 
     private async Task<ImportRow> SaveAsync(PlannedPermit permit, Guid importId, int importSize)

@@ -248,6 +248,27 @@ public sealed class DossierStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns those of the keys whose dossier retention has deleted at some time.</summary>
+    internal async Task<HashSet<string>> FindExpiredKeysAsync(
+        IEnumerable<string> keys,
+        CancellationToken cancellationToken
+    )
+    {
+        var expired = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var chunk in keys.Chunk(KeyPageSize))
+        {
+            var byFingerprint = chunk.ToLookup(GetFingerprint, StringComparer.Ordinal);
+            var found = await tables.ListAsync<string>(
+                $"SELECT fingerprint FROM permit_expired WHERE fingerprint IN {tables.JsonValuesSql("@fingerprints")}",
+                new { fingerprints = JsonSerializer.Serialize(byFingerprint.Select(group => group.Key)) },
+                cancellationToken
+            );
+            expired.UnionWith(found.SelectMany(fingerprint => byFingerprint[fingerprint]));
+        }
+
+        return expired;
+    }
+
     /// <summary>Returns the dossiers whose retention period has ended, in pages that can be empty.</summary>
     internal async IAsyncEnumerable<ImmutableArray<DossierVersion>> ReadExpiredPagesAsync(
         DossierCutoffs cutoffs,

@@ -82,19 +82,25 @@ public sealed class PermitImportPlanner
     }
 
     /// <param name="sourceNumbers">The numbers in the file that belong to permits from a source.</param>
+    /// <param name="retiredLines">The lines that <see cref="RetiredPermits"/> found in an earlier plan.</param>
     public static PermitImportPlan Plan(
         ImportTable table,
         IReadOnlyList<KnownPermit> stored,
         IReadOnlySet<long> sourceNumbers,
+        IReadOnlySet<int> retiredLines,
         DateOnly today
     )
     {
         var questions = new QuestionList(table);
         var planner = new PermitImportPlanner(table, new PermitMatcher(stored), sourceNumbers, today);
-        return new PermitImportPlan(planner.PlanRows(stored, questions), questions.Questions);
+        return new PermitImportPlan(planner.PlanRows(stored, retiredLines, questions), questions.Questions);
     }
 
-    private PlannedPermit[] PlanRows(IReadOnlyList<KnownPermit> stored, QuestionList questions)
+    private PlannedPermit[] PlanRows(
+        IReadOnlyList<KnownPermit> stored,
+        IReadOnlySet<int> retiredLines,
+        QuestionList questions
+    )
     {
         var screening = new RowScreening(
             _export?.Table ?? DetailColumns.Unmap(_table),
@@ -104,7 +110,19 @@ public sealed class PermitImportPlanner
         );
         var plan = _table.Rows.Select(row => PlanRow(row, screening)).ToArray();
         var corrections = PermitCorrections.Ask(plan, stored, questions);
-        return PermitDuplicateWarnings.Add(PermitTermRows.Combine(Array.ConvertAll(plan, Correct), stored), stored);
+        var combined = PermitTermRows.Combine(Array.ConvertAll(plan, Correct), stored);
+        return PermitDuplicateWarnings.Add(Array.ConvertAll(combined, RejectIfRetired), stored);
+
+        PlannedPermit RejectIfRetired(PlannedPermit planned)
+        {
+            if (!retiredLines.Contains(planned.SavedWithLine ?? planned.Row.Source.Line))
+            {
+                return planned;
+            }
+
+            var row = planned.Row with { Warnings = [] };
+            return planned with { Row = row.RejectIfProblem(PermitRefusals.NumberRetired) };
+        }
 
         PlannedPermit Correct(PlannedPermit planned)
         {

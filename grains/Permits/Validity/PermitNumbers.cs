@@ -19,20 +19,12 @@ public sealed class PermitNumbers(SecretStore secrets, PermitRegister register)
     /// <summary>Returns the number for these values, skipping those of withdrawn or different permits.</summary>
     public async Task<long> AssignAsync(PermitEntry entry, CancellationToken cancellationToken)
     {
-        _key ??= await secrets.GetOrCreateAsync(
-            KeySetting,
-            static () => RandomNumberGenerator.GetBytes(32),
-            cancellationToken
-        );
-
-        // Details count only where no reference tells a holder's permits apart. Otherwise, importing one more column
-        // would bring back an erased permit. For the same reason, the address and the language never count.
-        var identity = entry.Reference is null ? entry : entry with { Details = null };
-        var hash = DossierCodec.Encode(identity with { Email = null, Locale = null });
+        var key = await GetKeyAsync(cancellationToken);
+        var hash = EncodeIdentity(entry);
         while (true)
         {
-            hash = HMACSHA256.HashData(_key, hash);
-            var number = FirstNumber + (long)(BinaryPrimitives.ReadUInt64BigEndian(hash) % NumberCount);
+            hash = HMACSHA256.HashData(key, hash);
+            var number = ToNumber(hash);
             var stored = await register.FindAsync(ManualPermits.GetKey(number), cancellationToken);
             if (stored is null || (stored.WithdrawnAt is null && KnownPermit.From(stored).Has(entry)))
             {
@@ -40,4 +32,26 @@ public sealed class PermitNumbers(SecretStore secrets, PermitRegister register)
             }
         }
     }
+
+    /// <summary>Returns the number that <see cref="AssignAsync"/> gives these values if no permit has it.</summary>
+    internal async Task<long> DeriveAsync(PermitEntry entry, CancellationToken cancellationToken) =>
+        ToNumber(HMACSHA256.HashData(await GetKeyAsync(cancellationToken), EncodeIdentity(entry)));
+
+    private static byte[] EncodeIdentity(PermitEntry entry)
+    {
+        // Details count only where no reference tells a holder's permits apart. Otherwise, importing one more column
+        // would bring back an erased permit. For the same reason, the address and the language never count.
+        var identity = entry.Reference is null ? entry : entry with { Details = null };
+        return DossierCodec.Encode(identity with { Email = null, Locale = null });
+    }
+
+    private static long ToNumber(byte[] hash) =>
+        FirstNumber + (long)(BinaryPrimitives.ReadUInt64BigEndian(hash) % NumberCount);
+
+    private async Task<byte[]> GetKeyAsync(CancellationToken cancellationToken) =>
+        _key ??= await secrets.GetOrCreateAsync(
+            KeySetting,
+            static () => RandomNumberGenerator.GetBytes(32),
+            cancellationToken
+        );
 }

@@ -13,4 +13,8 @@ public static class PermitRefusals
         "permit_number_taken",
         Translatable("Another permit has this number. Use another number, or leave it empty.")
     );
+    public static readonly ImportProblem NumberRetired = new(
+        "permit_number_retired",
+        Translatable("The permit with this number was erased on request or at the end of its retention period.")
+    );
 }

@@ -131,8 +131,12 @@ public sealed class PermitRegisterTests(PermitApi api)
         await erasures.RequestAsync(DossierErasureKinds.Dossier, key, TestContext.Current.CancellationToken);
         await Grains.GetDossierGrain(key).EraseAsync();
 
-        var result = await ImportAsync(Header + ",Vasquez,1965-02-03,2020-01-01,2098-01-01");
+        const string Row = ",Vasquez,1965-02-03,2020-01-01,2098-01-01\n";
+        var preview = await ImportAsync($"{Header}{Row}{permit["number"]}{Row}", "&preview=true");
+        var result = await ImportAsync(Header + Row);
 
+        Assert.Equal("""{"refused":2}""", preview["counts"]!.ToJsonString());
+        Assert.Empty(preview["warnings"]!.AsArray());
         Assert.Equal("permit_number_retired", (string?)result["refused"]![0]!["code"]);
     }
 

@@ -70,6 +70,8 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
         Assert.Equal(PermitSample.ParisDepartment, Assert.Single(await Reports.ListDepartmentsAsync(Cancellation)));
         Assert.Equal(PermitSample.Noon, await Dossiers.FindExpiryTimeAsync("1-Expired", Cancellation));
         Assert.Null(await Dossiers.FindExpiryTimeAsync("1-Deleted", Cancellation));
+        var expiredKeys = await Dossiers.FindExpiredKeysAsync(["1-Expired", "1-Deleted"], Cancellation);
+        Assert.Equal("1-Expired", Assert.Single(expiredKeys));
         var missing = await Dossiers.FindMissingKeysAsync(["1-kept", "1-Erased"], Cancellation);
         Assert.Equal("1-Erased", Assert.Single(missing));
     }
