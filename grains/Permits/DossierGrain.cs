@@ -118,7 +118,9 @@ internal sealed partial class DossierGrain(
         {
             var terms = old.Record.ListTerms();
             var kept = terms.RemoveAll(term => term.Starts == starts);
-            return kept.IsEmpty || kept.Length == terms.Length ? old : ReplaceTerms(old, kept) with { Imports = [] };
+            return kept.IsEmpty || kept.Length == terms.Length
+                ? old
+                : ReplaceTerms(old, kept).WithImport(importId: null, size: 0, old.Record);
         });
         await SyncCertificateAsync();
         return _dossier?.Record.Starts != starts;

@@ -82,6 +82,18 @@ internal sealed class PermitImportService(
         return await register.ListImportsAsync(cancellationToken);
     }
 
+    /// <summary>Returns the permits that the undo of an import leaves, or has left, as they are.</summary>
+    public async Task<IReadOnlyList<RegisteredPermit>> PreviewUndoAsync(
+        Caller caller,
+        Guid id,
+        CancellationToken cancellationToken
+    )
+    {
+        actions.Authorize(caller, PermitScopes.Write);
+        await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync();
+        return await register.ListKeptAsync(id, cancellationToken);
+    }
+
     /// <summary>Undoes an import, and returns the number of permits that were deleted or restored.</summary>
     /// <remarks>The undo finishes even after a crash. A permit that staff correct meanwhile is counted too.</remarks>
     public async Task<int> UndoPermitImportAsync(Caller caller, Guid id, IProgress<WorkProgress>? progress = null)

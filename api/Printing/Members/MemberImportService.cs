@@ -71,6 +71,18 @@ internal sealed class MemberImportService(
         );
     }
 
+    /// <summary>Names the members that the undo of an import leaves, or has left, as they are.</summary>
+    public async Task<IReadOnlyList<string>> PreviewUndoAsync(
+        Caller caller,
+        Guid id,
+        CancellationToken cancellationToken
+    )
+    {
+        Authorize(caller);
+        await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync();
+        return await imports.ListKeptAsync(id, cancellationToken);
+    }
+
     /// <summary>Undoes an import, and returns the number of members that were removed or restored.</summary>
     /// <remarks>The undo finishes even after a crash. A member whom staff edit meanwhile is counted too.</remarks>
     public async Task<int> UndoMemberImportAsync(Caller caller, Guid id, IProgress<WorkProgress>? progress = null)

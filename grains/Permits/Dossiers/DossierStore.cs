@@ -73,6 +73,7 @@ public sealed class DossierStore(Tables tables)
         {
             WithdrawnAt = withdrawnAt,
             Imports = [.. imports ?? []],
+            FormerImports = document.FormerImports,
             MergedCertificates = document.MergedCertificates,
         };
     }
@@ -153,6 +154,7 @@ public sealed class DossierStore(Tables tables)
                 record = DossierCodec.Encode(
                     new Document(record, changed.Certificate, changed.WithdrawnAt, imports)
                     {
+                        FormerImports = changed.FormerImports,
                         MergedCertificates = changed.MergedCertificates,
                     }
                 ),
@@ -494,6 +496,8 @@ public sealed class DossierStore(Tables tables)
         PermitImportStep[]? Imports
     )
     {
+        public ImmutableArray<Guid> FormerImports { get; init; } = [];
+
         public ImmutableArray<DossierCertificate> MergedCertificates { get; init; } = [];
     }
 

@@ -17,12 +17,16 @@ internal sealed record StoredDossier(
 )
 {
     private const int MaxImportSteps = 5;
+    private const int MaxFormerImports = 20;
 
     /// <summary>When staff withdrew the permit, or null.</summary>
     public DateTimeOffset? WithdrawnAt { get; init; }
 
-    /// <summary>The latest imports since the last correction by hand, oldest first.</summary>
+    /// <summary>The latest imports that can be undone in turn, oldest first.</summary>
     public ImmutableArray<PermitImportStep> Imports { get; init; } = [];
+
+    /// <summary>The imports whose change can no longer be undone, so that their undo can name this permit.</summary>
+    public ImmutableArray<Guid> FormerImports { get; init; } = [];
 
     /// <summary>The certificates of merged permits. They change and end with <see cref="Certificate"/>.</summary>
     public ImmutableArray<DossierCertificate> MergedCertificates { get; init; } = [];
@@ -55,12 +59,13 @@ internal sealed record StoredDossier(
             MergedCertificates = certificate?.Id == Certificate?.Id ? MergedCertificates : [],
         };
 
-    /// <summary>Records the import that supplied the current values. Without one, no import can be undone.</summary>
+    /// <summary>Records the import that supplied the current values. Null stands for a change by hand.</summary>
     public StoredDossier WithImport(Guid? importId, int size, Dossier? replaced, bool isRenewal = false)
     {
         if (importId is not { } id)
         {
-            return this with { Imports = [] };
+            var hasSameTerms = replaced is not null && replaced.ListTerms().SequenceEqual(Record.ListTerms());
+            return hasSameTerms ? KeepLatestRenewals() : KeepLastImports(0);
         }
 
         if (Imports is [.., var last] && last.ImportId == id)
@@ -73,7 +78,7 @@ internal sealed record StoredDossier(
             EarlierTerms = replaced?.EarlierTerms ?? [],
             IsRenewal = isRenewal,
         };
-        return this with { Imports = [.. Imports.Add(step).TakeLast(MaxImportSteps)] };
+        return (this with { Imports = Imports.Add(step) }).KeepLastImports(MaxImportSteps);
     }
 
     public StoredDossier WithoutDetail(string id)
@@ -91,5 +96,24 @@ internal sealed record StoredDossier(
                     Replaced = entry with { Details = details.Without(id) },
                 }
                 : step;
+    }
+
+    /// <summary>A renewal changed only the terms, so its undo can keep a correction of the other values.</summary>
+    private StoredDossier KeepLatestRenewals()
+    {
+        var entry = ManualPermits.ToEntry(Record);
+        var kept = KeepLastImports(Imports.Reverse().TakeWhile(step => step.IsRenewal).Count());
+        var corrected = kept.Imports.Select(step => step with { Replaced = entry.WithTerm(step.Replaced!.GetTerm()) });
+        return kept with { Imports = [.. corrected] };
+    }
+
+    private StoredDossier KeepLastImports(int count)
+    {
+        var dropped = Imports.SkipLast(count).Select(step => step.ImportId);
+        return this with
+        {
+            Imports = [.. Imports.TakeLast(count)],
+            FormerImports = [.. FormerImports.Concat(dropped).TakeLast(MaxFormerImports)],
+        };
     }
 }

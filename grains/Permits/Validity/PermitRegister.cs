@@ -159,21 +159,7 @@ public sealed class PermitRegister(Tables tables)
 
     /// <summary>Reads the permits that staff have entered or imported, without samples.</summary>
     public IAsyncEnumerable<RegisteredPermit> ReadManualAsync(CancellationToken cancellationToken) =>
-        KeysetPaging
-            .ReadAsync<RecordRow>(last =>
-                tables.ListAsync<RecordRow>(
-                    "SELECT key, record FROM permit_case WHERE key > @after AND key < @until ORDER BY key LIMIT @PageSize",
-                    new
-                    {
-                        after = last?.Key ?? ManualPermits.KeyPrefix,
-                        until = ManualPermits.KeyPrefix + "A",
-                        PageSize,
-                    },
-                    cancellationToken
-                )
-            )
-            .SelectMany(page => page.Where(row => ManualPermits.IsKey(row.Key)).Select(row => Decode(row.Record)))
-            .OfType<RegisteredPermit>();
+        ReadManualDocumentsAsync(cancellationToken).Select(ToPermit);
 
     /// <summary>Returns whether there is a permit that is not sample data.</summary>
     public ValueTask<bool> HasOwnPermitAsync(CancellationToken cancellationToken) =>
@@ -234,6 +220,20 @@ public sealed class PermitRegister(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns the permits that the undo of an import leaves, because they have changed since.</summary>
+    /// <remarks>It reads every entered or imported permit, so it must not be polled.</remarks>
+    public async Task<IReadOnlyList<RegisteredPermit>> ListKeptAsync(
+        Guid importId,
+        CancellationToken cancellationToken
+    ) =>
+        await ReadManualDocumentsAsync(cancellationToken)
+            .Where(document =>
+                document.FormerImports.Contains(importId)
+                || (document.Imports ?? []).SkipLast(1).Any(step => step.ImportId == importId)
+            )
+            .Select(ToPermit)
+            .ToListAsync(cancellationToken);
+
     internal static string GetSearchText(Dossier dossier)
     {
         var identifier = ManualPermits.IsKey(dossier.Key) ? dossier.Reference : dossier.Key;
@@ -259,9 +259,28 @@ public sealed class PermitRegister(Tables tables)
     }
 
     private static RegisteredPermit? Decode(byte[] record) =>
-        DossierCodec.DecodeOrNull<DossierStore.Document>(record) is { } document
-            ? new RegisteredPermit(document.Case, document.WithdrawnAt, document.Certificate)
-            : null;
+        DossierCodec.DecodeOrNull<DossierStore.Document>(record) is { } document ? ToPermit(document) : null;
+
+    private static RegisteredPermit ToPermit(DossierStore.Document document) =>
+        new(document.Case, document.WithdrawnAt, document.Certificate);
+
+    private IAsyncEnumerable<DossierStore.Document> ReadManualDocumentsAsync(CancellationToken cancellationToken) =>
+        KeysetPaging
+            .ReadAsync<RecordRow>(last =>
+                tables.ListAsync<RecordRow>(
+                    "SELECT key, record FROM permit_case WHERE key > @after AND key < @until ORDER BY key LIMIT @PageSize",
+                    new
+                    {
+                        after = last?.Key ?? ManualPermits.KeyPrefix,
+                        until = ManualPermits.KeyPrefix + "A",
+                        PageSize,
+                    },
+                    cancellationToken
+                )
+            )
+            .SelectMany(page => page.Where(row => ManualPermits.IsKey(row.Key)))
+            .Select(row => DossierCodec.DecodeOrNull<DossierStore.Document>(row.Record))
+            .OfType<DossierStore.Document>();
 
     private sealed record RecordRow(string Key, byte[] Record);
 

@@ -105,6 +105,24 @@ public sealed class MemberImportStore(
         return [.. units.SelectMany(row => Enumerable.Repeat(row.Unit, (int)row.Amount))];
     }
 
+    /// <summary>Names the members that the undo of an import leaves, or has left, each with a number.</summary>
+    public ValueTask<ImmutableArray<string>> ListKeptAsync(Guid id, CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            $"""
+            SELECT coalesce(listed.surname, kept.new_surname, kept.old_surname) AS surname,
+              coalesce(listed.union_number, listed.student_number, kept.new_union, kept.new_student,
+                kept.old_union, kept.old_student) AS number
+            FROM print_import_change kept LEFT JOIN print_member listed ON listed.id = kept.member
+            WHERE kept.import_id = @id AND kept.unit IN (
+              SELECT unit FROM print_import_change WHERE import_id = @id
+              EXCEPT SELECT unit FROM ({MemberImportSql.SelectUndoableUnits("import_id = @id")}) AS units)
+            ORDER BY 1, 2
+            """,
+            new { id },
+            (NameRow row) => ImportRow.JoinDetails(row.Surname, row.Number),
+            cancellationToken
+        );
+
     /// <summary>Undoes what can be undone of a range of units. Returns false if their members keep changing.</summary>
     internal async Task<bool> UndoAsync(Guid id, int first, int last, CancellationToken cancellationToken)
     {
@@ -172,4 +190,6 @@ public sealed class MemberImportStore(
     }
 
     private sealed record UnitRow(int Unit, long Amount);
+
+    private sealed record NameRow(string Surname, string? Number);
 }

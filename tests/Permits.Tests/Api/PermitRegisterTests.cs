@@ -76,6 +76,9 @@ public sealed class PermitRegisterTests(PermitApi api)
         Assert.False(await IsValidAsync(720_011));
         var imports = (await api.GetJsonAsync("/api/permits/imports"))["items"]!.AsArray();
         Assert.Equal(1, (int)imports.Single(item => (Guid)item!["id"]! == (Guid)first["id"]!)!["keptCount"]!);
+        var register = api.Services.GetRequiredService<PermitRegister>();
+        var kept = await register.ListKeptAsync((Guid)first["id"]!, TestContext.Current.CancellationToken);
+        Assert.Equal(720_011, Assert.Single(kept).Number);
 
         await SendAsync($"/api/permits/imports/{second["id"]}/undo");
         Assert.True(await IsValidAsync(720_011));

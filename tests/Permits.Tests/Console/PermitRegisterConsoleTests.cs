@@ -119,6 +119,37 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task UndoOfARenewal_AfterCorrections_KeepsAndNamesOnlyThePermitWhoseTermsChanged()
+    {
+        var permit = new
+        {
+            number = 730_121,
+            lastName = "Goff",
+            starts = "2020-01-01",
+            ends = "2096-12-31",
+        };
+        var other = permit with { number = 730_122, lastName = "Rossi" };
+        await host.PostAsync("/api/permits", permit);
+        await host.PostAsync("/api/permits", other);
+        var term = new { starts = "2097-01-01", ends = "2097-12-31" };
+        object[] permits = [new { id = "manual_730121", term }, new { id = "manual_730122", term }];
+        await host.PostAsync("/api/permits/renew", new { permits });
+        await host.PutAsync("/api/permits/manual_730121", permit with { lastName = "Le Goff" });
+        await host.PutAsync("/api/permits/manual_730122", other with { ends = "2096-11-30" });
+        await using var page = await host.OpenPageAsync("/console/permits");
+
+        await page.ClickAsync("Undo the renewal");
+        await page.WaitUntilAsync(() => page.ShowsText("Rossi · 730122"));
+        await page.SubmitAsync();
+
+        await page.WaitUntilAsync(() => page.ShowsText("The renewal is undone only for 1 permit."));
+        page.ShouldShow("Rossi · 730122");
+        var undone = Assert.Single(await host.ListItemsAsync("/api/permits?search=730121"))!;
+        Assert.Equal("Le Goff", (string?)undone["lastName"]);
+        Assert.Single(undone["terms"]!.AsArray());
+    }
+
+    [Fact]
     public async Task Withdraw_WhileTheHolderHasAnotherPermitWithTheReference_NamesIt()
     {
         var permit = new

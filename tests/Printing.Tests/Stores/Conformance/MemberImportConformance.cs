@@ -79,8 +79,11 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
         await Quotas.SetLimitAsync(stored[3].Id, new(Monthly: 7), Cancellation);
 
         Assert.Equal(new(import, Now, Count: 1, KeptCount: 5), Assert.Single(await Imports.ListAsync(Cancellation)));
+        string[] kept = ["AUBREY · 1", "BLANC · 2", "CARON · 3", "DURAND · 4", "EVEN · 5"];
+        Assert.Equal(kept, await Imports.ListKeptAsync(import, Cancellation));
         await UndoAsync(import);
 
+        Assert.Equal(kept, await Imports.ListKeptAsync(import, Cancellation));
         Assert.Equal("AUBREY;1;12; BLANC;2;11; DURAND;4;; EVEN;5;;7 ZOLA;03;;", await DescribeAsync());
     }
 
