@@ -5,6 +5,12 @@ namespace Actors.Api.Permits;
 /// <param name="Term">The new term, or null if the permit gets none.</param>
 internal sealed record PermitRenewal(string Id, string? Holder, RenewalOutcome Outcome, PermitTerm? Term)
 {
+    /// <summary>The permit's number, or null if it does not exist.</summary>
+    public long? Number { get; init; }
+
+    /// <summary>The office's own identifier of the permit, or null.</summary>
+    public string? Reference { get; init; }
+
     public static LocalizableText Explain(RenewalOutcome refusal) =>
         refusal switch
         {

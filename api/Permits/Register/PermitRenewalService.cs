@@ -122,7 +122,11 @@ internal sealed class PermitRenewalService(
     private static PermitRenewal Describe(string id, RegisteredPermit? permit, RenewalOutcome outcome, PermitTerm? term)
     {
         var holder = permit is null ? null : $"{permit.Record.FirstName} {permit.Record.LastName}".Trim();
-        return new(id, holder, outcome, outcome is RenewalOutcome.Renewed ? term : null);
+        return new(id, holder, outcome, outcome is RenewalOutcome.Renewed ? term : null)
+        {
+            Number = permit?.Number,
+            Reference = permit?.Record.Reference,
+        };
     }
 
     private PermitRenewal Propose(string id, RegisteredPermit? permit, RenewalPreviewRequest request)

@@ -101,6 +101,7 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
         await page.TickRowAsync("Select Finch");
         await page.ClickAsync("Renew");
         page.ShouldShow("1 new term");
+        page.ShouldShow("Finch · 730101");
         Assert.Empty(await host.ListItemsAsync(Valid));
         await page.SubmitAsync();
         Assert.Single(await host.ListItemsAsync(Valid));
