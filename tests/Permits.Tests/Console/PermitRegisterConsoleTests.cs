@@ -51,10 +51,16 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
     [Fact]
     public async Task Clerk_NamesADetail_EntersAndCorrectsItsValue_AndDeletesIt()
     {
+        await using var import = await host.OpenPageAsync("/console/permits/import");
+        await import.ChooseFileAsync("stalls.csv", "Name,Start,End,Pitch\nVosper,2026-01-01,2030-01-01,N1"u8.ToArray());
+        await import.TickRowAsync("Keep D – Pitch");
+        await import.WaitUntilAsync(() => import.ShowsText("Only the office sees new details."));
+
         await using var page = await host.OpenPageAsync("/console/permits/options");
         await page.ClickAsync("Add a detail");
         await page.FillAsync("Name", "Pitch");
         await page.SubmitAsync();
+        await import.RefreshUntilAsync(() => !import.ShowsText("Only the office sees new details."));
         await page.ClickAsync("All permits");
         await page.ClickAsync("New permit");
         await page.FillAsync("Surname", "Vosper");
