@@ -386,6 +386,15 @@ public sealed class PermitStaffTests(PermitApi api)
         Assert.Contains(runId, cleaning["runs"]!.AsArray().Select(run => (string?)run!["id"]));
         using var elsewhere = await api.SendAsync(HttpMethod.Get, $"/api/schedules/alerts/runs/{runId}");
         await elsewhere.ShouldBeProblemAsync(HttpStatusCode.NotFound, "run_unknown");
+
+        using var synced = await api.SendAsync(HttpMethod.Post, "/api/20190501/monthly-reports/sync-all");
+        Assert.Equal(HttpStatusCode.OK, synced.StatusCode);
+        await api.StaffClient.GetUntilAsync("/api/schedules", HasRecomputedReports);
+
+        static bool HasRecomputedReports(JsonNode list) =>
+            list["items"]!
+                .AsArray()
+                .Any(job => (string?)job!["id"] == PermitJobs.RecomputeReportsJob && job["lastSuccess"] is not null);
     }
 
     [Theory]
