@@ -39,7 +39,7 @@ internal sealed partial class PrivacyService(
     )
     {
         var access = actions.Authorize(caller, Scopes.PrivacyManage);
-        var query = new PersonQuery(term.Trim());
+        var query = new PersonQuery(term.Trim()) { Language = language };
         if (query.Text.Length is 0 or > MaxTermLength || !TextRules.IsSingleLine(query.Text))
         {
             throw ProblemException.ForField(

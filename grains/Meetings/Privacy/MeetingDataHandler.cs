@@ -9,6 +9,7 @@ namespace Actors.Meetings;
 internal sealed class MeetingDataHandler(
     MeetingRecordIndex records,
     IGrainFactory grains,
+    TimeProvider time,
     MeetingRecordings? recordings = null
 ) : IPersonalDataHandler
 {
@@ -23,10 +24,16 @@ internal sealed class MeetingDataHandler(
         var found = new List<PersonalRecord>();
         foreach (var record in await records.SearchMeetingsAsync(query, cancellationToken))
         {
-            if (await ReadAsync(record) is { Content: var content })
+            if (await ReadAsync(record) is { Content: var content } meeting)
             {
                 string?[] details = [content.IdempotentId, content.UserFullName, content.AgentFullName];
-                found.Add(new($"{record.Id}", content.Name, [.. details.OfType<string>()], Identifiers: []));
+                var hasEnded = meeting.Closed is not null || content.NotAfter <= time.GetUtcNow();
+                found.Add(
+                    new($"{record.Id}", content.Name, [.. details.OfType<string>()], Identifiers: [])
+                    {
+                        Consequence = hasEnded ? null : query.Language.L("Erasing ends this meeting for everyone."),
+                    }
+                );
             }
         }
 

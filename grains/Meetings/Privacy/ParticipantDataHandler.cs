@@ -5,7 +5,8 @@ namespace Actors.Meetings;
 /// <summary>
 /// Finds, exports and erases the holders of personal links, and the people who attended through a shared link.
 /// </summary>
-internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainFactory grains) : IPersonalDataHandler
+internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainFactory grains, TimeProvider time)
+    : IPersonalDataHandler
 {
     public const string KindName = "meeting-participant";
 
@@ -23,7 +24,14 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
                 var link = participant.Link?.Content;
                 var identifiers = new[] { link?.Email, link?.User }.OfType<string>().ToList();
                 var name = link?.Name ?? participant.Attendance!.Name;
-                found.Add(new($"{record.Id}", name, [participant.Meeting.Name, .. identifiers], identifiers));
+                found.Add(
+                    new($"{record.Id}", name, [participant.Meeting.Name, .. identifiers], identifiers)
+                    {
+                        Consequence = participant.HasUsableLink(time.GetUtcNow())
+                            ? query.Language.L("Erasing revokes the link to {meeting}.", participant.Meeting.Name)
+                            : null,
+                    }
+                );
             }
         }
 
@@ -132,8 +140,20 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
         );
         var attendance = await grains.GetMeetingGrain(record.Meeting).GetAttendanceAsync();
         var entry = attendance.FirstOrDefault(candidate => candidate.Id == record.Id);
-        return link is null && entry is null ? null : new Participant(meeting.Content, link, entry);
+        return link is null && entry is null ? null : new Participant(meeting.Content, meeting.Closed, link, entry);
     }
 
-    private sealed record Participant(MeetingDefinition Meeting, LinkInfo? Link, AttendanceEntry? Attendance);
+    private sealed record Participant(
+        MeetingDefinition Meeting,
+        DateTimeOffset? Closed,
+        LinkInfo? Link,
+        AttendanceEntry? Attendance
+    )
+    {
+        public bool HasUsableLink(DateTimeOffset now)
+        {
+            var hasExpired = Meeting.NotAfter <= now || Link?.Content.NotAfter <= now;
+            return Link is { Revoked: null } && Closed is null && !hasExpired;
+        }
+    }
 }

@@ -18,7 +18,9 @@ internal sealed class DossierHandler(
     OfficeDetailStore officeDetails,
     AttendeeRecordStore attendees,
     AttendeeErasures attendeeErasures,
-    CertificateEraser certificates
+    CertificateEraser certificates,
+    WorkCalendar calendar,
+    TimeProvider time
 ) : IPersonalDataHandler
 {
     public string Kind => DossierErasureKinds.Dossier;
@@ -34,7 +36,7 @@ internal sealed class DossierHandler(
             .ReadAllAsync(cancellationToken)
             .Where(dossier => IsMatch(dossier, query.Text, match))
             .Take(IPersonalDataHandler.MaxResults + 1)
-            .Select(dossier => ToRecord(dossier))
+            .Select(dossier => ToRecord(dossier, query.Language))
             .ToListAsync(cancellationToken);
     }
 
@@ -121,15 +123,48 @@ internal sealed class DossierHandler(
 
     private static string GetName(PermitEntry entry) => $"{entry.FirstName} {entry.LastName}".Trim();
 
-    private static PersonalRecord ToRecord(DossierStore.Document stored)
+    /// <summary>Returns the status and the current term of a permit.</summary>
+    private static string[] DescribePermit(RegisteredPermit permit, DateOnly today, Language language)
+    {
+        var status = language.GetStatusName(permit.GetStatus(today));
+        return permit.Record.ListTerms().FindCurrent(today) is { } term
+            ? [status, $"{language.FormatDate(term.Starts)} – {language.FormatDate(term.Ends)}"]
+            : [status];
+    }
+
+    private static string? DescribeConsequence(RegisteredPermit permit, DateOnly today, Language language)
+    {
+        if (permit.GetStatus(today) is not (PermitStatus.Valid or PermitStatus.Upcoming))
+        {
+            return null;
+        }
+
+        return permit.Record.Ends is { } ends
+            ? language.L(
+                "Erasing ends permit {number}, which runs until {date}.",
+                permit.Number,
+                language.FormatDate(ends)
+            )
+            : language.L("Erasing ends permit {number}, which has no end date.", permit.Number);
+    }
+
+    private PersonalRecord ToRecord(DossierStore.Document stored, Language language)
     {
         var dossier = stored.Case;
         var name = GetName(dossier);
         var formerNames = ListReplaced(stored).Select(GetName).Except([name], StringComparer.Ordinal);
         string[] emails = string.IsNullOrWhiteSpace(dossier.Email) ? [] : [dossier.Email];
+        var today = calendar.GetLocalDate(time.GetUtcNow());
+        var permit = PermitRules.CreatePermit(dossier) is null
+            ? null
+            : new RegisteredPermit(dossier, stored.WithdrawnAt, stored.Certificate);
+        string[] validity = permit is null ? [] : DescribePermit(permit, today, language);
         string[] details =
         [
             dossier.Key,
+            dossier.Reference ?? "",
+            ManualPermits.ToEntry(dossier).Purpose ?? "",
+            .. validity,
             .. formerNames,
             $"{dossier.BirthDate:yyyy-MM-dd}",
             .. emails,
@@ -140,7 +175,10 @@ internal sealed class DossierHandler(
             name.Length > 0 ? name : dossier.Key,
             [.. details.Where(detail => detail.Length > 0)],
             emails
-        );
+        )
+        {
+            Consequence = permit is null ? null : DescribeConsequence(permit, today, language),
+        };
     }
 
     /// <summary>

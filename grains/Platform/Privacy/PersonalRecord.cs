@@ -12,4 +12,11 @@ public sealed record PersonalRecord(
     string Name,
     IReadOnlyList<string> Details,
     IReadOnlyList<string> Identifiers
-);
+)
+{
+    /// <summary>
+    /// What is still in force and would end with the erasure, such as a permit, as a sentence in the caller's language.
+    /// Null if there is no such thing, or if the record is only an account.
+    /// </summary>
+    public string? Consequence { get; init; }
+}

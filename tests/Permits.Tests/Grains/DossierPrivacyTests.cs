@@ -101,7 +101,13 @@ public sealed class DossierPrivacyTests
         var expiringKey = ManualPermits.GetKey(100_002);
         await world.Cluster.Grains.GetDossierGrain(expiringKey).EnterAsync(new(entry));
 
-        Assert.Equal(key, Assert.Single(await handler.FindAsync(new("zoe lefevre"), Cancellation)).Id);
+        var found = Assert.Single(await handler.FindAsync(new("zoe lefevre"), Cancellation));
+        Assert.Equal(key, found.Id);
+        Assert.Contains("Valid · 1 Dec 2025 – 1 Mar 2026", string.Join(" · ", found.Details), StringComparison.Ordinal);
+        Assert.Equal("Erasing ends permit 100001, which runs until 1 Mar 2026.", found.Consequence);
+        var lapsed = entry with { LastName = "Lapsed", Ends = s_december.AddDays(1) };
+        await world.Cluster.Grains.GetDossierGrain(ManualPermits.GetKey(100_003)).EnterAsync(new(lapsed));
+        Assert.Null(Assert.Single(await handler.FindAsync(new("lapsed"), Cancellation)).Consequence);
         var export = await handler.ExportAsync(key, Cancellation);
         Assert.Contains(export!.Single(section => section.Name == "replaced").Items[0], item => item.Value is "Roux");
 

@@ -29,6 +29,24 @@ public sealed class PrivacyConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task PersonalDataPage_WithAValidTicket_WarnsInTheListAndInTheDialog()
+    {
+        await SampleCampaign.CreateAsync(host, "warned");
+        var ticket = new { data = new { name = "Moussa Warned" }, note = "comes with Hélène Quillard" };
+        await host.PostAsync($"/qrcode/warned/save-certificate/{Guid.NewGuid()}", ticket);
+        await using var page = await host.OpenPageAsync("/console/personal-data");
+
+        await page.FillAsync("Name or identifier", "helene quillard");
+        await page.SubmitAsync();
+        var warnings = page.GetTexts("fieldset .note.warn");
+        await page.SetCheckboxAsync("Moussa Warned");
+        await page.ClickAsync("Erase these records");
+
+        Assert.StartsWith("Erasing revokes the ticket for", warnings[^1], StringComparison.Ordinal);
+        Assert.Equal(warnings.Select(warning => $"Moussa Warned · {warning}"), page.GetTexts("dialog .note.warn"));
+    }
+
+    [Fact]
     public async Task PeoplePage_OfAnArchivedEvent_OffersNeitherAddingNorImporting()
     {
         await SampleCampaign.CreateAsync(host, "archived-people");

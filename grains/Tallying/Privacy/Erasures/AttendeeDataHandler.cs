@@ -17,7 +17,8 @@ internal sealed class AttendeeDataHandler(
     SignUpDataHandler signUps,
     LostTicketStore lostTickets,
     CertificateSecrets secrets,
-    Tickets tickets
+    Tickets tickets,
+    TimeProvider time
 ) : IPersonalDataHandler
 {
     private const int MaxErasuresPerCall = 100;
@@ -47,7 +48,7 @@ internal sealed class AttendeeDataHandler(
             seen.UnionWith(chain.Select(ticket => ticket.Certificate));
             if (HasPersonalData(chain))
             {
-                found.Add(ToRecord(chain));
+                found.Add(ToRecord(chain, query.Language));
             }
 
             if (found.Count > IPersonalDataHandler.MaxResults)
@@ -138,7 +139,7 @@ internal sealed class AttendeeDataHandler(
 
     private static bool HasPersonalData(ImmutableArray<AttendeeTicket> chain) => chain.Any(ticket => !ticket.Erased);
 
-    private static PersonalRecord ToRecord(ImmutableArray<AttendeeTicket> chain)
+    private PersonalRecord ToRecord(ImmutableArray<AttendeeTicket> chain, Language language)
     {
         var newestFirst = chain.Where(ticket => !ticket.Erased).Reverse().ToList();
         var attendees = newestFirst.ConvertAll(ticket => new Attendee(ticket.ToCertificate(), []));
@@ -150,6 +151,7 @@ internal sealed class AttendeeDataHandler(
             .Where(identifier => !string.IsNullOrWhiteSpace(identifier))
             .Distinct()
             .ToList();
+        var hasEnded = chain[^1].Revoked || chain[^1].ValidityEnd <= time.GetUtcNow();
 
         // List the earlier names too, because the search may have matched one of them.
         return new PersonalRecord(
@@ -157,7 +159,10 @@ internal sealed class AttendeeDataHandler(
             names[0],
             [chain[0].CampaignName, .. names.Skip(1), .. identifiers],
             identifiers
-        );
+        )
+        {
+            Consequence = hasEnded ? null : language.L("Erasing revokes the ticket for {event}.", chain[0].CampaignName),
+        };
     }
 
     private async Task<ImmutableArray<AttendeeTicket>> ReadChainAsync(string id, CancellationToken cancellationToken) =>
