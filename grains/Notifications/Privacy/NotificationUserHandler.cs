@@ -52,9 +52,11 @@ internal sealed class NotificationUserHandler(IGrainFactory grains, UserDataStor
             }
 
             var isReferenced = message.Id == query.Text || PushHistory.GetMessageReference(message.Id) == query.Text;
-            if (isReferenced || match.IsMatch([content.Summary, ReservedUserIds.IsReserved(user) ? "" : content.Body]))
+            string[] texts = [content.Summary, ReservedUserIds.IsReserved(user) ? "" : content.Body];
+            if (isReferenced || match.IsMatch(texts))
             {
-                found.Add(user, new PersonalRecord(user, user, [content.Summary], [user]));
+                var mention = match.FindMention([user], texts);
+                found.Add(user, new PersonalRecord(user, user, [content.Summary], [user]) { Mention = mention });
             }
 
             if (found.Count > IPersonalDataHandler.MaxResults)

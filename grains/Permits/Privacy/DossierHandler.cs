@@ -36,7 +36,7 @@ internal sealed class DossierHandler(
             .ReadAllAsync(cancellationToken)
             .Where(dossier => IsMatch(dossier, query.Text, match))
             .Take(IPersonalDataHandler.MaxResults + 1)
-            .Select(dossier => ToRecord(dossier, query.Language))
+            .Select(dossier => ToRecord(dossier, match, query.Language))
             .ToListAsync(cancellationToken);
     }
 
@@ -100,12 +100,7 @@ internal sealed class DossierHandler(
     /// <summary>A whole value also matches with other spacing, as a number plate must.</summary>
     private static bool HasDetail(DossierStore.Document stored, string text, PersonMatch match)
     {
-        var values = ListReplaced(stored)
-            .Select(entry => entry.Details)
-            .Append(stored.Case.Details)
-            .SelectMany(details => details?.Items ?? [])
-            .Select(item => item.Value)
-            .ToList();
+        var values = ListDetailValues(stored).ToList();
         var keys = values
             .Where(value => !value.Contains('@', StringComparison.Ordinal))
             .SelectMany(OfficeDetails.GetKeys);
@@ -115,6 +110,13 @@ internal sealed class DossierHandler(
                 || keys.Contains(NameKey.From(text), StringComparer.Ordinal)
             );
     }
+
+    private static IEnumerable<string> ListDetailValues(DossierStore.Document stored) =>
+        ListReplaced(stored)
+            .Select(entry => entry.Details)
+            .Append(stored.Case.Details)
+            .SelectMany(details => details?.Items ?? [])
+            .Select(item => item.Value);
 
     private static IEnumerable<PermitEntry> ListReplaced(DossierStore.Document stored) =>
         (stored.Imports ?? []).Select(step => step.Replaced).OfType<PermitEntry>();
@@ -148,11 +150,11 @@ internal sealed class DossierHandler(
             : language.L("Erasing ends permit {number}, which has no end date.", permit.Number);
     }
 
-    private PersonalRecord ToRecord(DossierStore.Document stored, Language language)
+    private PersonalRecord ToRecord(DossierStore.Document stored, PersonMatch match, Language language)
     {
         var dossier = stored.Case;
         var name = GetName(dossier);
-        var formerNames = ListReplaced(stored).Select(GetName).Except([name], StringComparer.Ordinal);
+        var formerNames = ListReplaced(stored).Select(GetName).Except([name], StringComparer.Ordinal).ToList();
         string[] emails = string.IsNullOrWhiteSpace(dossier.Email) ? [] : [dossier.Email];
         var today = calendar.GetLocalDate(time.GetUtcNow());
         var permit = PermitRules.CreatePermit(dossier) is null
@@ -170,6 +172,7 @@ internal sealed class DossierHandler(
             .. emails,
             dossier.Group.Label,
         ];
+        string[] identity = [name, .. formerNames, $"{dossier.Number}", dossier.Reference ?? "", .. emails];
         return new PersonalRecord(
             dossier.Key,
             name.Length > 0 ? name : dossier.Key,
@@ -178,6 +181,7 @@ internal sealed class DossierHandler(
         )
         {
             Consequence = permit is null ? null : DescribeConsequence(permit, today, language),
+            Mention = match.FindMention(identity, ListDetailValues(stored)),
         };
     }
 

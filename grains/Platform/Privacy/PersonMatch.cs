@@ -8,14 +8,15 @@ public sealed class PersonMatch
 {
     private static readonly char[] s_separators = [' ', '\u00A0', '\t', '\r', '\n', ',', ';', '<', '>', '(', ')'];
 
+    private readonly string[] _words;
     private readonly string[] _identifiers;
     private readonly SearchWord[] _nameWords;
 
     public PersonMatch(string text)
     {
-        var words = SplitWords(text);
-        _identifiers = Array.FindAll(words, IsIdentifier);
-        _nameWords = [.. words.Where(word => !IsIdentifier(word)).Select(word => new SearchWord(word))];
+        _words = SplitWords(text);
+        _identifiers = Array.FindAll(_words, IsIdentifier);
+        _nameWords = [.. _words.Where(word => !IsIdentifier(word)).Select(word => new SearchWord(word))];
     }
 
     public static bool IsIdentifier(string word) => IsEmail(word) || word.Any(char.IsDigit);
@@ -35,6 +36,16 @@ public sealed class PersonMatch
 
         var names = string.Join(' ', values.Select(GetNameKey));
         return Array.TrueForAll(_nameWords, word => word.OccursIn(names));
+    }
+
+    /// <summary>Returns the values that supply the words which a record's identity lacks, or null.</summary>
+    /// <param name="identity">The names and identifiers of the person whose record it is.</param>
+    /// <param name="values">The other values that were searched.</param>
+    public string? FindMention(IReadOnlyList<string> identity, IEnumerable<string> values)
+    {
+        var missing = _words.Select(word => new PersonMatch(word)).Where(word => !word.IsMatch(identity)).ToList();
+        var mentions = values.Where(value => missing.Exists(word => word.IsMatch([value]))).Distinct().ToList();
+        return mentions.Count > 0 ? ColumnText.Truncate(string.Join(" · ", mentions)) : null;
     }
 
     private static string[] SplitWords(string text) => text.Split(s_separators, StringSplitOptions.RemoveEmptyEntries);

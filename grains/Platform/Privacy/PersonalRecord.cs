@@ -19,4 +19,10 @@ public sealed record PersonalRecord(
     /// Null if there is no such thing, or if the record is only an account.
     /// </summary>
     public string? Consequence { get; init; }
+
+    /// <summary>
+    /// The text that matched, if that is not the person's own name or identifier but, for example, a remark. The
+    /// record may then be someone else's. Otherwise null.
+    /// </summary>
+    public string? Mention { get; init; }
 }

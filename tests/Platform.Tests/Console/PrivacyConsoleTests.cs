@@ -42,6 +42,7 @@ public sealed class PrivacyConsoleTests(ConsoleHost host)
         await page.SetCheckboxAsync("Moussa Warned");
         await page.ClickAsync("Erase these records");
 
+        Assert.EndsWith("it contains “comes with Hélène Quillard”.", warnings[0], StringComparison.Ordinal);
         Assert.StartsWith("Erasing revokes the ticket for", warnings[^1], StringComparison.Ordinal);
         Assert.Equal(warnings.Select(warning => $"Moussa Warned · {warning}"), page.GetTexts("dialog .note.warn"));
     }

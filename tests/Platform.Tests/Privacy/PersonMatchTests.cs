@@ -19,4 +19,14 @@ public sealed class PersonMatchTests
             expected,
             new PersonMatch(text).IsMatch(["Zoé", "Müller", "zoe.m@example.org", "AB-1234", "with Jean-Pierre"])
         );
+
+    [Theory]
+    [InlineData("lefevre lucas", null)]
+    [InlineData("lucas@example.org", null)]
+    [InlineData("Hélène Lefèvre", "son of Hélène")]
+    public void FindMention_Text_QuotesOnlyWhatTheIdentityLacks(string text, string? expected) =>
+        Assert.Equal(
+            expected,
+            new PersonMatch(text).FindMention(["Lucas Lefèvre", "lucas@example.org"], ["Lefèvre", "son of Hélène"])
+        );
 }

@@ -29,7 +29,8 @@ internal sealed class AttendeeDataHandler(
 
     public async Task<IReadOnlyList<PersonalRecord>> FindAsync(PersonQuery query, CancellationToken cancellationToken)
     {
-        var matches = records.SearchAsync(new PersonMatch(query.Text), cancellationToken);
+        var match = new PersonMatch(query.Text);
+        var matches = records.SearchAsync(match, cancellationToken);
         if (Guid.TryParse(query.Text, out var uuid))
         {
             matches = matches.Prepend(uuid);
@@ -48,7 +49,7 @@ internal sealed class AttendeeDataHandler(
             seen.UnionWith(chain.Select(ticket => ticket.Certificate));
             if (HasPersonalData(chain))
             {
-                found.Add(ToRecord(chain, query.Language));
+                found.Add(ToRecord(chain, match, query.Language));
             }
 
             if (found.Count > IPersonalDataHandler.MaxResults)
@@ -139,7 +140,14 @@ internal sealed class AttendeeDataHandler(
 
     private static bool HasPersonalData(ImmutableArray<AttendeeTicket> chain) => chain.Any(ticket => !ticket.Erased);
 
-    private PersonalRecord ToRecord(ImmutableArray<AttendeeTicket> chain, Language language)
+    private static IEnumerable<string> ListValues(AttendeeTicket ticket)
+    {
+        var certificate = ticket.ToCertificate();
+        var fields = certificate.Data.Concat(certificate.Metadata).Concat(ticket.ListOldValues());
+        return fields.Select(pair => pair.Value).Append(ticket.Note ?? "");
+    }
+
+    private PersonalRecord ToRecord(ImmutableArray<AttendeeTicket> chain, PersonMatch match, Language language)
     {
         var newestFirst = chain.Where(ticket => !ticket.Erased).Reverse().ToList();
         var attendees = newestFirst.ConvertAll(ticket => new Attendee(ticket.ToCertificate(), []));
@@ -162,6 +170,7 @@ internal sealed class AttendeeDataHandler(
         )
         {
             Consequence = hasEnded ? null : language.L("Erasing revokes the ticket for {event}.", chain[0].CampaignName),
+            Mention = match.FindMention([.. names, .. identifiers], newestFirst.SelectMany(ListValues)),
         };
     }
 
