@@ -209,7 +209,7 @@ internal sealed class DossierHandler(
             var other in await dossiers.FindMissingKeysAsync(others.Select(ManualPermits.GetKey), cancellationToken)
         )
         {
-            await erasures.RequestAsync(Kind, other, cancellationToken);
+            await erasures.RequestAsync(Kind, other, cancellationToken, ErasureFingerprint.Compute(Kind, key));
         }
     }
 
@@ -229,7 +229,8 @@ internal sealed class DossierHandler(
             if (certificate is not null && certificate.Metadata.Contains(reference))
             {
                 // The attendee's own erasure removes the certificate's copies, such as its webhook deliveries.
-                await attendeeErasures.RequestAsync(certificate.Campaign, id, cancellationToken);
+                var partOf = ErasureFingerprint.Compute(Kind, key);
+                await attendeeErasures.RequestAsync(certificate.Campaign, id, cancellationToken, partOf);
                 await certificates.EraseAsync(certificate.Campaign, id, revoke: true, cancellationToken);
             }
         }

@@ -20,6 +20,7 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
 
     private static readonly ListSql s_list = new(Columns, "erasure", "requested_at DESC, kind, fingerprint")
     {
+        Where = "part_of IS NULL",
         TextSearchSql = "kind",
     };
 
@@ -27,15 +28,25 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
     /// Requests an erasure, durably. If it is pending, it checks the record again before it completes. If it has
     /// completed, it becomes pending again. It gets a new time only if the record had already been erased.
     /// </summary>
-    public async Task RequestAsync(string kind, string id, CancellationToken cancellationToken) =>
+    /// <param name="partOf">
+    /// The fingerprint of the erasure that needs this one, or null. That one is listed for both, and waits for this one.
+    /// </param>
+    public async Task RequestAsync(
+        string kind,
+        string id,
+        CancellationToken cancellationToken,
+        string? partOf = null
+    ) =>
         await tables.WriteAndSignalAsync(
             [SignalName],
             """
-            INSERT INTO erasure (kind, fingerprint, record_id, requested_at) VALUES (@kind, @fingerprint, @id, @now)
+            INSERT INTO erasure (kind, fingerprint, record_id, requested_at, part_of)
+            VALUES (@kind, @fingerprint, @id, @now, @partOf)
             ON CONFLICT (kind, fingerprint) DO UPDATE
             SET record_id = excluded.record_id,
               requested_at = CASE WHEN erasure.erased_at IS NULL AND erasure.completed_at IS NULL
                 THEN erasure.requested_at ELSE excluded.requested_at END,
+              part_of = CASE WHEN erasure.part_of IS NOT NULL THEN excluded.part_of END,
               erased_at = NULL, completed_at = NULL, retry_at = NULL, version = erasure.version + 1
             """,
             new
@@ -43,6 +54,7 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
                 kind,
                 fingerprint = ErasureFingerprint.Compute(kind, id),
                 id,
+                partOf,
                 now = time.GetUtcNow(),
             },
             cancellationToken
@@ -75,7 +87,7 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
         return found.ToHashSet(StringComparer.Ordinal);
     }
 
-    /// <summary>Lists the erasures, newest first.</summary>
+    /// <summary>Lists the erasures that are not part of another, newest first.</summary>
     public Task<ListPage<Erasure>> ListAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync<Erasure>(s_list, query, parameters: null, cancellationToken);
 
@@ -187,7 +199,7 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Lists the erasures that wait only for the scrub.</summary>
+    /// <summary>Lists the erasures that wait only for the scrub, and not for one of their parts.</summary>
     internal ValueTask<ImmutableArray<ErasureVersion>> ListErasedAsync(
         int limit,
         CancellationToken cancellationToken
@@ -195,7 +207,9 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
         tables.ListAsync<ErasureVersion>(
             """
             SELECT kind, fingerprint, version FROM erasure
-            WHERE completed_at IS NULL AND erased_at IS NOT NULL ORDER BY requested_at DESC LIMIT @limit
+            WHERE completed_at IS NULL AND erased_at IS NOT NULL AND fingerprint NOT IN (
+              SELECT part_of FROM erasure WHERE completed_at IS NULL AND erased_at IS NULL AND part_of IS NOT NULL)
+            ORDER BY requested_at DESC LIMIT @limit
             """,
             new { limit },
             cancellationToken

@@ -115,8 +115,9 @@ internal sealed class AttendeeDataHandler(
         }
 
         await lostTickets.EraseAsync(chain.Select(ticket => ticket.Certificate), cancellationToken);
-        await signUps.EraseForAttendeeAsync(chain, cancellationToken);
-        if (!await buyers.EraseIfAttendeeAsync(chain[^1].ToCertificate(), cancellationToken))
+        var partOf = ErasureFingerprint.Compute(Kind, id);
+        await signUps.EraseForAttendeeAsync(chain, partOf, cancellationToken);
+        if (!await buyers.EraseIfAttendeeAsync(chain[^1].ToCertificate(), partOf, cancellationToken))
         {
             return false;
         }

@@ -11,15 +11,21 @@ public sealed class AttendeeErasures(Tables tables, ErasureStore erasures)
 {
     private readonly AttendeeRecordStore _records = new(tables);
 
+    /// <param name="partOf">See <see cref="ErasureStore.RequestAsync"/>.</param>
     /// <returns>The erasure, or null if the campaign has no such certificate.</returns>
-    public async Task<Erasure?> RequestAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
+    public async Task<Erasure?> RequestAsync(
+        string campaign,
+        Guid certificate,
+        CancellationToken cancellationToken,
+        string? partOf = null
+    )
     {
         if (await FindRecordIdAsync(campaign, certificate, cancellationToken) is not { } id)
         {
             return null;
         }
 
-        await erasures.RequestAsync(ErasureKeys.AttendeeKind, id, cancellationToken);
+        await erasures.RequestAsync(ErasureKeys.AttendeeKind, id, cancellationToken, partOf);
         return await erasures.FindAsync(ErasureKeys.AttendeeKind, id, cancellationToken);
     }
 

@@ -72,7 +72,7 @@ internal sealed class BuyerDataHandler(
     {
         if (id.Split(':') is [var slug, var uuid, _] && Guid.TryParse(uuid, out var booking))
         {
-            await signUps.EraseForBookingAsync(slug, booking, cancellationToken);
+            await signUps.EraseForBookingAsync(slug, booking, ErasureFingerprint.Compute(Kind, id), cancellationToken);
         }
 
         await EraseFromOldValuesAsync(id, cancellationToken);
@@ -83,7 +83,11 @@ internal sealed class BuyerDataHandler(
 
     /// <summary>If a ticket's attendee is also its buyer, erases that buyer from the whole booking.</summary>
     /// <returns>False if it must be called again.</returns>
-    public async Task<bool> EraseIfAttendeeAsync(CertificateInfo ticket, CancellationToken cancellationToken)
+    public async Task<bool> EraseIfAttendeeAsync(
+        CertificateInfo ticket,
+        string partOf,
+        CancellationToken cancellationToken
+    )
     {
         var holder = ticket.ReadHolder();
         var owner = new TicketOwner(holder.Name.Full, holder.Email, ticket.Booking);
@@ -93,7 +97,7 @@ internal sealed class BuyerDataHandler(
         }
 
         var id = ErasureKeys.GetBuyerId(ticket.Campaign, ticket.Booking!, secret);
-        await signUps.EraseForBookingAsync(ticket.Campaign, ticket.Booking!.Id, cancellationToken);
+        await signUps.EraseForBookingAsync(ticket.Campaign, ticket.Booking!.Id, partOf, cancellationToken);
         await EraseFromOldValuesAsync(id, cancellationToken);
 
         // The ticket keeps its own copy, by which a retry finds the others, until it is erased as a whole.

@@ -77,7 +77,11 @@ internal sealed class SignUpDataHandler(
             : [];
 
     /// <summary>Erases the sign-up that an attendee filled in, or whose last ticket the attendee has.</summary>
-    public async Task EraseForAttendeeAsync(ImmutableArray<AttendeeTicket> chain, CancellationToken cancellationToken)
+    public async Task EraseForAttendeeAsync(
+        ImmutableArray<AttendeeTicket> chain,
+        string partOf,
+        CancellationToken cancellationToken
+    )
     {
         if (await FindSourceAsync(chain, cancellationToken) is not { } signUp)
         {
@@ -87,17 +91,22 @@ internal sealed class SignUpDataHandler(
         var ownCount = chain.Count(ticket => ticket.Booking == signUp.Booking);
         if (IsAuthor(chain, signUp) || await records.CountCertificatesAsync(signUp, cancellationToken) == ownCount)
         {
-            await EraseForBookingAsync(signUp.Campaign, signUp.Booking, cancellationToken);
+            await EraseForBookingAsync(signUp.Campaign, signUp.Booking, partOf, cancellationToken);
         }
     }
 
     /// <summary>Erases the sign-up that a booking comes from, if there is one.</summary>
     /// <remarks>It gets an erasure of its own, because a backup can have it without its tickets.</remarks>
-    public async Task EraseForBookingAsync(string campaign, Guid booking, CancellationToken cancellationToken)
+    public async Task EraseForBookingAsync(
+        string campaign,
+        Guid booking,
+        string partOf,
+        CancellationToken cancellationToken
+    )
     {
         if (await signUps.FindByBookingAsync(campaign, booking, cancellationToken) is { } signUp)
         {
-            await erasures.RequestAsync(Kind, GetId(signUp), cancellationToken);
+            await erasures.RequestAsync(Kind, GetId(signUp), cancellationToken, partOf);
             var prefix = SignUpNotice.GetIdPrefix(campaign, signUp.Id);
             await mails.EraseAsync(ids: [], [prefix], time.GetUtcNow(), cancellationToken);
             await EraseAsync(GetId(signUp), cancellationToken);

@@ -36,6 +36,26 @@ public abstract class ErasureConformance<THarness> : StorageConformance<THarness
     }
 
     [Fact]
+    public async Task Run_WithAPart_ListsOneErasureThatWaitsForThePart()
+    {
+        await Store.RequestAsync(Kind, "ada", Cancellation);
+        await Store.RequestAsync(Kind, "bob", Cancellation, ErasureFingerprint.Compute(Kind, "ada"));
+        _people.Unfinished.Add("bob");
+        await RunAsync();
+        Assert.Null(Assert.Single((await Store.ListAsync(new ListQuery(), Cancellation)).Items).CompletedAt);
+
+        _people.Unfinished.Clear();
+        await RunAsync();
+        Assert.True(await IsCompletedAsync("ada"));
+        Assert.True(await IsCompletedAsync("bob"));
+
+        // An erasure that staff have requested stays in the list.
+        await Store.RequestAsync(Kind, "bob", Cancellation);
+        await Store.RequestAsync(Kind, "bob", Cancellation, ErasureFingerprint.Compute(Kind, "ada"));
+        Assert.Equal(2, (await Store.ListAsync(new ListQuery(), Cancellation)).Total);
+    }
+
+    [Fact]
     public async Task Run_AfterAnInterruptionAndARepeatedRequest_StillKnowsTheTraces()
     {
         await Store.RequestAsync(Kind, "ada", Cancellation);
