@@ -27,6 +27,9 @@ public sealed record Caller(
     /// </summary>
     public string Route { get; init; } = "";
 
+    /// <summary>The open console page that makes the call, or null.</summary>
+    internal PageVisit? Visit { get; init; }
+
     /// <summary>
     /// Returns a copy whose audit events show the route template instead of the request path. Use it if the path
     /// contains a user id, which may be personal data.

@@ -182,7 +182,7 @@ public sealed partial class ConsoleState(
     }
 
     /// <summary>Reloads all live components of the page.</summary>
-    public Task RefreshAsync() => Task.WhenAll(LiveComponents.ToList().Select(component => component.RefreshAsync()));
+    public Task RefreshAsync() => ReloadAsync([.. LiveComponents]);
 
     /// <summary>
     /// Refreshes the page about every two seconds. If refreshes are slow or many consoles are open, the interval grows
@@ -209,7 +209,7 @@ public sealed partial class ConsoleState(
                 if (_isConnected)
                 {
                     var due = LiveComponents.FindAll(live => OpenDialogCount == 0 || live.RefreshesBehindDialogs);
-                    await Task.WhenAll(due.Select(component => component.RefreshAsync()));
+                    await ReloadAsync(due);
                 }
 
                 previousSeconds = lastSeconds;
@@ -256,6 +256,9 @@ public sealed partial class ConsoleState(
         }
     }
 
+    private static Task ReloadAsync(List<LiveComponent> components) =>
+        Task.WhenAll(components.Select(component => PageVisit.RefreshAsync(component.RefreshAsync)));
+
     /// <summary>Every text and number of a render needs these values, so they are computed once per page.</summary>
     private PageContext GetPage()
     {
@@ -272,6 +275,7 @@ public sealed partial class ConsoleState(
             BaseUrl = _user.FindFirstValue(SessionService.BaseUrlClaim) ?? "",
             MethodAndPath = masker.MaskSecrets(path),
             IsConsole = true,
+            Visit = new PageVisit(),
         };
         _page = new PageContext(address, _user, path, GetArea(path), caller);
         return _page;

@@ -61,6 +61,27 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
     }
 
     [Fact]
+    public async Task Audit_OfAConsolePage_CountsItsUsersReadsButNotItsRefreshes()
+    {
+        using var admin = api.CreateClientWithToken();
+        var trail = api.Services.GetRequiredService<AuditTrail>();
+        var caller = new Caller("1", "watcher", []) { IsConsole = true, Visit = new PageVisit() };
+
+        await trail.AddAccessAsync(caller, "members");
+        await PageVisit.RefreshAsync(() => trail.AddAccessAsync(caller, "members"));
+        await PageVisit.RefreshAsync(() => trail.AddAccessAsync(caller, "files"));
+        await PageVisit.RefreshAsync(() => trail.AddAccessAsync(caller, "files"));
+        await trail.AddAccessAsync(caller, "members");
+        await trail.FlushSummariesAsync();
+
+        var log = JsonNode.Parse(await admin.GetStringAsync("/api/audit?search=watcher".ToUri(), Cancellation))!;
+        Assert.Equal(
+            ["members", "files", "1 more"],
+            log["items"]!.AsArray().Select(entry => ((string)entry!["about"]!).Split(" from ")[0])
+        );
+    }
+
+    [Fact]
     public async Task Audit_WithFilters_IsPagedInBothDirections()
     {
         using var admin = api.CreateClientWithToken();

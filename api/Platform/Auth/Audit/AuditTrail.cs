@@ -60,6 +60,11 @@ public sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvid
         [CallerMemberName] string action = ""
     )
     {
+        if (caller.Visit is { } visit && !visit.ShouldRecord(action, collection, subject))
+        {
+            return Task.CompletedTask;
+        }
+
         caller = WithConsoleAction(caller, action);
         var auditEvent = CreateEvent(caller, StatusCodes.Status200OK, subject.Length > 0 ? subject : collection);
         return AddOrCountAsync(
