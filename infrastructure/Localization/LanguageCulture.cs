@@ -25,6 +25,13 @@ internal static class LanguageCulture
             dates.DayNames = days;
         }
 
+        var shortDays = language.P("day names", "Sun,Mon,Tue,Wed,Thu,Fri,Sat").Split(',');
+        if (shortDays.Length == 7)
+        {
+            dates.AbbreviatedDayNames = shortDays;
+            dates.ShortestDayNames = shortDays;
+        }
+
         var months = SplitMonths(
             language.P(
                 "month names",

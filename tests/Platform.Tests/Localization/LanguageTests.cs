@@ -127,6 +127,20 @@ public sealed class LanguageTests
     }
 
     [Fact]
+    public void EveryCulture_TranslatesEveryListOfDayAndMonthNames()
+    {
+        var untranslated =
+            from language in Languages.All
+            where language != Language.English
+            from property in typeof(DateTimeFormatInfo).GetProperties()
+            where property.GetValue(DateTimeFormatInfo.InvariantInfo) is string[] english
+                && english.SequenceEqual((string[])property.GetValue(language.Culture.DateTimeFormat)!)
+            select $"{language.Code}: {property.Name}";
+
+        Assert.Empty(untranslated);
+    }
+
+    [Fact]
     public void EveryCatalog_HasItsOwnNameAndValidDateFormats()
     {
         Assert.Distinct(Languages.All.Select(language => language.Name));

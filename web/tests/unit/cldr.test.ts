@@ -54,6 +54,11 @@ describe.each(readCatalogs(join(import.meta.dirname, '../../..')))('$file agrees
     ]).toContainEqual(formatWithPattern(read('.NET format of a short date', 'd MMM yyyy')));
   });
 
+  it('on the abbreviations of weekdays', () => {
+    const names = read('day names', 'Sun,Mon,Tue,Wed,Thu,Fri,Sat').split(',');
+    expect(dates.map((date) => names[date.getDay()])).toEqual(formatWithIntl({ weekday: 'short' }));
+  });
+
   it('on numbers', () => {
     const formatted = `12${read('thousands separator', ',')}345${read('decimal separator', '.')}6`;
     expect(withPlainSpaces(formatted)).toBe(withPlainSpaces((12_345.6).toLocaleString(language, systems)));
