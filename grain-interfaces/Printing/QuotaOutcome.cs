@@ -3,7 +3,8 @@ namespace Actors.Printing;
 /// <summary>The result of reserving sheets.</summary>
 /// <param name="IsReserved">Whether the prints fit within the quota and were reserved.</param>
 /// <param name="Left">
-/// The sheets remaining after the call, or <see cref="long.MaxValue"/> if the member has no limit.
+/// The sheets remaining after the call, or <see cref="long.MaxValue"/> if the member has no limit. In a refusal, they
+/// include the released sheets that these prints could use.
 /// </param>
 /// <param name="Limit">The member's limit that leaves the fewest sheets, or null if there is none.</param>
 /// <param name="IsGuest">Whether the daily limits for guests applied.</param>

@@ -39,7 +39,9 @@ internal sealed class PrintQuotaGrain(
 
         if (!fits || held.Length + added.Length > MaxReservations)
         {
-            return new(IsReserved: false, allowance.Left, allowance.Limit, IsGuestAccount, allowance.IsDaily);
+            // The sender is asked to choose fewer pages, and needs to know how many would fit.
+            var released = added.Sum(print => (long)print.Sheets) - demand.AddedSheets;
+            return new(IsReserved: false, allowance.Left + released, allowance.Limit, IsGuestAccount, allowance.IsDaily);
         }
 
         await AddReservationsAsync(held, added);

@@ -24,6 +24,9 @@ public sealed class HelpDeskTests(PrintApi api)
         await SendExpectingStatusAsync(NoContent, "PUT", $"{file}/release", new { released = 1 });
         await SetCopiesAsync(2);
         await PrintAsync(Forbidden);
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        var refused = await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
+        Assert.EndsWith("2 are left", refused.Message, StringComparison.Ordinal);
         await SetCopiesAsync(1);
         await PrintAsync(OK);
         await PrintAsync(Forbidden);

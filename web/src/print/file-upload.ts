@@ -173,6 +173,8 @@ export class FileUpload {
     const { sheetsLeft, job } = this;
     const isToBePrinted = this.isSelected || !job || job.state === 'cancelled' || job.state === 'failed';
     if (!isToBePrinted || sheetsLeft === null || this.countedSheets <= sheetsLeft) return null;
+    if (this.releasedSheets > 0)
+      return createProblem('released-quota', { sheets: Math.max(0, sheetsLeft) + this.releasedSheets });
     if (!this.isGuestFile) return createProblem(this.isLimitDaily ? 'daily-quota' : 'quota', { sheetsLeft });
     return createProblem(this.context.getOwner() ? 'sent-as-guest' : 'guest-quota', { sheetsLeft });
   }

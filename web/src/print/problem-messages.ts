@@ -107,6 +107,11 @@ const messages = {
   quota: ({ sheetsLeft = null }) => describeQuota(sheetsLeft),
   'daily-quota': ({ sheetsLeft = 0 }) => describeDailyQuota(sheetsLeft),
   'guest-quota': ({ sheetsLeft = 0 }) => describeGuestQuota(sheetsLeft),
+  'released-quota': ({ sheets = 0 }) =>
+    L(
+      'Sheets you can print, including the released ones: {sheets}. Choose fewer pages or ask a member of staff.',
+      { sheets },
+    ),
   'guest-file-too-long': ({ sheets = 0 }) =>
     N(
       'Guests can print {count} sheet a day. Choose fewer pages or ask a member of staff.',

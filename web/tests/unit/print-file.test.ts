@@ -27,7 +27,7 @@ class FakeServer {
   private stored: string | null = null;
 
   acceptsGuests = false;
-  allowance: { limit: number; left: number } | null = null;
+  allowance: { limit: number; left: number; released?: number } | null = null;
 
   createFile = (owner: FileOwner | null, name: string) => {
     this.asked.push(`register ${name}`);
@@ -381,6 +381,9 @@ describe('a guest’s file', () => {
     file.setOptions({ ...file.options, pages: '1-4' });
     expect(file.quotaWarning).toEqual({ key: 'guest-quota', values: { sheetsLeft: 3 } });
     file.setOptions({ ...file.options, pages: '1-11' });
+    server.allowance = { limit: 10, left: 2, released: 7 };
+    await file.refresh();
+    expect(file.quotaWarning).toEqual({ key: 'released-quota', values: { sheets: 9 } });
     server.allowance = { limit: 30, left: 23 };
     await file.refresh();
     expect(file.quotaWarning).toBeNull();
