@@ -38,7 +38,10 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
 
         Assert.Equal("https://www.example.org/bridge", message.GetDefinitionValue("Link"));
         Assert.NotEmpty(message.GetDefinitionValue("Written by"));
+        message.ShouldShow("There were no recipients.");
+        message.ShouldShow("They can read it on the subscription page until");
         await message.ClickAndConfirmAsync("Withdraw the message", "Withdraw this message");
+        Assert.False(message.ShowsText("They can read it"));
         message.ShouldShow("Withdrawn from the subscription page");
 
         await using var draft = await host.OpenPageAsync("/console/notifications/write");
