@@ -44,8 +44,10 @@ export function describeSubscriptionError(error: unknown): string {
     case 'unsupported':
       return L('Your browser blocks site data. Allow it for this site to get notifications.');
     default: {
-      const reason = error instanceof Error ? error.message : String(error);
-      return L('Notification settings could not be changed ({reason}). Try again in a moment.', { reason });
+      const reason = (error instanceof Error ? error.message : String(error)).replace(/\.$/, '');
+      return error instanceof ApiError && error.isPermanent
+        ? L('Notification settings could not be changed ({reason}).', { reason })
+        : L('Notification settings could not be changed ({reason}). Try again in a moment.', { reason });
     }
   }
 }

@@ -84,6 +84,8 @@ export class ApiError extends Error {
   constructor(
     readonly code: string,
     message: string,
+    /** Whether the API refused the request for a reason that does not pass by itself. */
+    readonly isPermanent = false,
   ) {
     super(message);
   }
@@ -94,7 +96,9 @@ export async function requestOrThrow<T>(url: string, options?: RequestOptions<T>
   const result = await request(url, options);
   if (result.kind === 'ok') return result.value;
   if (result.kind === 'offline') throw new ApiError('offline', 'The server does not answer.');
-  throw new ApiError(result.code || String(result.status), result.message || String(result.status));
+  const { status, code, message } = result;
+  const isPermanent = status < 500 && ![408, 425, 429].includes(status);
+  throw new ApiError(code || String(status), message || String(status), isPermanent);
 }
 
 /**

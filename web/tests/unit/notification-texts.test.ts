@@ -1,9 +1,10 @@
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { describeSubscriptionError } from '../../src/notifications/texts';
-import { ApiError } from '../../src/ui/http';
+import { ApiError, requestOrThrow } from '../../src/ui/http';
 import { useLanguage } from '../kit/language';
 
 afterEach(() => useLanguage('en'));
+afterEach(() => vi.unstubAllGlobals());
 
 describe('describeSubscriptionError', () => {
   it.each([
@@ -14,5 +15,14 @@ describe('describeSubscriptionError', () => {
   ])('describes the code %s in the page’s language', (code, expected) => {
     useLanguage('de');
     expect(describeSubscriptionError(new ApiError(code, 'Zu viele Geräte'))).toMatch(expected);
+  });
+
+  it.each([
+    [400, 'Notification settings could not be changed (No).'],
+    [429, 'Notification settings could not be changed (No). Try again in a moment.'],
+    [503, 'Notification settings could not be changed (No). Try again in a moment.'],
+  ])('suggests another try after the status %i only if it can help', async (status, expected) => {
+    vi.stubGlobal('fetch', () => Promise.resolve(new Response('{"detail":"No."}', { status })));
+    expect(await requestOrThrow<string>('/subscribe').catch(describeSubscriptionError)).toBe(expected);
   });
 });
