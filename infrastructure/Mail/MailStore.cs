@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace Actors.Mail;
 
 /// <summary>Stores the rows of the mail outbox. A row whose id already exists is not added again.</summary>
-public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
+public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds, TimeProvider time)
 {
     private const string Columns = "id, payload, tries, next_attempt_at, state, last_error, mailing, faults";
     private const int EraseBatchSize = 500;
@@ -162,16 +162,21 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
         );
 
     /// <summary>
-    /// Marks an email as sent and drops its content. If an earlier attempt reports a failure afterwards, that failure
-    /// is ignored.
+    /// Marks an email as sent now, and drops its content. If an earlier attempt reports a failure afterwards, that
+    /// failure is ignored.
     /// </summary>
     public async ValueTask MarkSentAsync(string id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
-            UPDATE mail SET state = {(int)MailState.Sent}, last_error = NULL, payload = @empty
+            UPDATE mail SET state = {(int)MailState.Sent}, last_error = NULL, payload = @empty, next_attempt_at = @now
             WHERE id = @id AND state <> {(int)MailState.Sent}
             """,
-            new { id, empty = Array.Empty<byte>() },
+            new
+            {
+                id,
+                empty = Array.Empty<byte>(),
+                now = time.GetUtcNow(),
+            },
             cancellationToken
         );
 
@@ -185,7 +190,7 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     )
     {
         var outcome = retryAt is null
-            ? $"state = {(int)MailState.Failed}, payload = @empty"
+            ? $"state = {(int)MailState.Failed}, payload = @empty, next_attempt_at = @now"
             : "next_attempt_at = @retryAt";
         await tables.WriteAsync(
             $"UPDATE mail SET last_error = @reason, {outcome} WHERE id = @id AND state = {(int)MailState.Queued}",
@@ -195,6 +200,7 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
                 reason,
                 retryAt,
                 empty = Array.Empty<byte>(),
+                now = time.GetUtcNow(),
             },
             cancellationToken
         );
@@ -232,7 +238,7 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
         );
 
     /// <summary>
-    /// Deletes up to <paramref name="limit"/> sent or failed emails whose last attempt was scheduled earlier than
+    /// Deletes up to <paramref name="limit"/> sent or failed emails whose last attempt ended earlier than
     /// <paramref name="before"/>.
     /// </summary>
     /// <returns>The number of rows deleted.</returns>

@@ -58,7 +58,7 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
             new("studentNumber", Translatable("Student number"), member?.StudentNumber),
             new("monthlySheets", Translatable("Sheets a month"), limit?.Monthly),
             new("dailySheets", Translatable("Sheets a day"), limit?.Daily),
-            new("usedAt", Translatable("Last used"), lastUse),
+            new("usedAt", Translatable("Last added, imported or sent a file"), lastUse),
         ];
 
     private PersonalDataField[] DescribeImported(MemberDataStore.ImportedRow row) =>

@@ -11,9 +11,14 @@ internal sealed class MailQueueFaults
 
     /// <summary>Replaces the mail store with the fault-injecting one.</summary>
     public void Install(IServiceCollection services) =>
-        services.AddSingleton<MailStore>(provider => new Store(provider.GetRequiredService<Tables>(), this));
+        services.AddSingleton<MailStore>(provider => new Store(
+            provider.GetRequiredService<Tables>(),
+            this,
+            provider.GetRequiredService<TimeProvider>()
+        ));
 
-    private sealed class Store(Tables tables, MailQueueFaults faults) : MailStore(tables, unownedKinds: [])
+    private sealed class Store(Tables tables, MailQueueFaults faults, TimeProvider time)
+        : MailStore(tables, unownedKinds: [], time)
     {
         public override async ValueTask<bool> EnqueueAsync(
             PreparedMail mail,

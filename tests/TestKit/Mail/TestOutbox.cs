@@ -11,7 +11,7 @@ public sealed class TestOutbox(TimeProvider time)
 {
     private readonly Tables _tables = TestStorage.CreateStore<Tables>();
 
-    public MailStore Store => new(_tables, unownedKinds: []);
+    public MailStore Store => new(_tables, unownedKinds: [], time);
 
     public MailQueue Queue => new(Store, _tables.Signals, time);
 

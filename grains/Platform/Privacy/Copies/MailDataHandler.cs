@@ -58,7 +58,12 @@ internal sealed class MailDataHandler(MailStore queue, IEnumerable<IMailHistory>
         [
             new("address", Translatable("Email"), mail.Address),
             new("name", Translatable("Name"), mail.Name),
-            new("subject", Translatable("Subject"), mail.Subject),
+            new(
+                "subject",
+                Translatable("Subject"),
+                mail.Subject,
+                ValueLabel: mail.QueuedId is null ? Translatable("Not kept after sending") : null
+            ),
             new("at", Translatable("Date"), mail.At),
             new("isQueued", Translatable("Waiting to be sent"), mail.QueuedId is not null),
             new("error", Translatable("Problem"), mail.Error),

@@ -115,7 +115,8 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
         await Store.MarkFailedAsync("a", "late", Now, Cancellation);
 
         Storage.Restart();
-        Assert.Equal(MailState.Sent, (await Store.ReadAsync("a", Cancellation))!.State);
+        var sent = (await Store.ReadAsync("a", Cancellation))!;
+        Assert.Equal((MailState.Sent, Now), (sent.State, sent.NextAttemptAt));
         Assert.Empty(await Store.ClaimDueAsync(Now.AddDays(1), Now.AddDays(2), 10, Cancellation));
         Assert.False(await Store.EnqueueAsync("a", [1], Now, Cancellation));
         Assert.Null(await Store.GetNextDueTimeAsync(Cancellation));

@@ -13,6 +13,10 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
             Storage.GetService<MailStore>(),
             Storage.Clock.GetUtcNow()
         );
+        await mails.EnqueueAsync("refused long ago", [1], now, Cancellation);
+        await mails.MarkFailedAsync("refused long ago", "550", retryAt: null, Cancellation);
+        Storage.Clock.Advance(TimeSpan.FromHours(25));
+        now = Storage.Clock.GetUtcNow();
         foreach (
             var (id, hours) in new[]
             {
@@ -20,7 +24,6 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
                 ("late", 1),
                 ("again", 1),
                 ("refused", 1),
-                ("refused long ago", 25),
                 ("sent", 1),
             }
         )
@@ -30,7 +33,6 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
 
         await mails.MarkFailedAsync("again", "451", now.AddMinutes(1), Cancellation);
         await mails.MarkFailedAsync("refused", "550", retryAt: null, Cancellation);
-        await mails.MarkFailedAsync("refused long ago", "550", retryAt: null, Cancellation);
         await mails.MarkSentAsync("sent", Cancellation);
         await store.RecordBackupAsync("ada", Cancellation);
         await store.RecordBackupAsync("grace", Cancellation);
