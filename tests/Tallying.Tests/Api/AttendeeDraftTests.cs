@@ -74,14 +74,15 @@ public sealed class AttendeeDraftTests
     }
 
     [Fact]
-    public void ForTransfer_HolderUnderOtherKeys_KeepsNothingOfThem()
+    public void ForTransfer_WithImportedColumns_KeepsOnlyTheTicketNumber()
     {
-        var ticket = CreateTicket("name=Ada", "Email=ada@example.org|Société=ACME|Prénom=Ada|seat=1");
+        var ticket = CreateTicket("name=Ada", "Email=ada@example.org|Société=ACME|Prénom=Ada|born=1938|reference=7");
         var draft = AttendeeDraft.ForTransfer(ticket);
 
         draft.GivenName = "Bo";
 
-        Assert.Equal(("name=Bo", "seat=1|given_name=Bo"), Build(draft));
+        Assert.Equal(("name=Bo", "reference=7|given_name=Bo"), Build(draft));
+        Assert.Equal(["company", "email", "reference", "latin_name", "born"], draft.Fields.Select(entry => entry.Key));
     }
 
     [Theory]

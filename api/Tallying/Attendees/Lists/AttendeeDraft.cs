@@ -86,16 +86,17 @@ public sealed class AttendeeDraft
     }
 
     /// <summary>
-    /// Starts the draft of a ticket's next holder. The event's own fields are filled in for staff to review, because
-    /// they can describe the ticket, such as a seat, or the person.
+    /// Starts the draft of a ticket's next holder. It keeps what <see cref="Holder.WithoutPerson"/> keeps, and offers
+    /// the event's own fields without their values, which could describe the former holder.
     /// </summary>
     public static AttendeeDraft ForTransfer(CertificateInfo ticket) =>
         new(
             ticket with
             {
                 Data = ticket.Data.RemoveAll(pair => pair.Key != Holder.CategoryField),
-                Metadata = TicketHolder.RemoveFrom(ticket.Metadata),
-            }
+                Metadata = ticket.Metadata.RemoveAll(pair => pair.Key != Holder.ReferenceField),
+            },
+            TicketHolder.RemoveFrom(ticket.Metadata).Select(pair => pair.Key)
         );
 
     /// <summary>Suggests a given name and a surname for a name that was never split.</summary>
