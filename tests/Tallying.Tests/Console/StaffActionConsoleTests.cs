@@ -60,6 +60,13 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
         Assert.Empty(old.GetTexts(".attendee-buttons, code"));
         await old.ClickAsync("Open the current ticket");
         Assert.Equal("Checked in", old.GetDefinitionValue("Status"));
+
+        await old.ClickAndConfirmAsync("Replace ticket", "Give Bo Kern a new ticket?");
+        await old.RefreshUntilAsync(() => old.ShowsText("Check-in moved to the new ticket"));
+        var history = old.GetTexts(".history li");
+        Assert.Single(history, line => line.Contains("Checked in", StringComparison.Ordinal));
+        Assert.Single(history, line => line.Contains("Transferred to another person", StringComparison.Ordinal));
+        Assert.Single(history, line => line.Contains("Replaced by a new ticket", StringComparison.Ordinal));
     }
 
     [Fact]

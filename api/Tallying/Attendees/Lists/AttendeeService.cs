@@ -73,11 +73,12 @@ internal sealed class AttendeeService(
     {
         var person = await GetAttendeeAsync(caller, slug, uuid, cancellationToken);
         var period = await retention.GetScanLogPeriodAsync(cancellationToken);
+        var transferred = await store.ListTransferredAsync(person.Certificate.Id, cancellationToken);
         return person
             .Rows.Where(row => row.Scan.Campaign == slug && !IsBookkeeping(row, person.History))
             .Reverse()
             .Page(query, row => $"{row.Scan.ReaderName} {row.Scan.Gate}")
-            .Select(row => ToScanLine(row, person.History, period));
+            .Select(row => ToScanLine(row, person.History, period, transferred));
     }
 
     /// <summary>
@@ -119,7 +120,12 @@ internal sealed class AttendeeService(
             _ => false,
         };
 
-    private ScanLine ToScanLine(TallyRow row, AttendeeHistory history, TimeSpan retentionPeriod)
+    private ScanLine ToScanLine(
+        TallyRow row,
+        AttendeeHistory history,
+        TimeSpan retentionPeriod,
+        ImmutableArray<Guid> transferred
+    )
     {
         var scan = row.Scan;
         var isCopy = AttendeeHistory.IsCopy(scan);
@@ -137,7 +143,8 @@ internal sealed class AttendeeService(
             CanUndo(scan, history, retentionPeriod),
             scan.ZoneId,
             scan.Answer is { } answer ? WireNames.Format(answer) : null,
-            scan.Override?.Select(refusal => WireNames.Format(refusal)).ToList()
+            scan.Override?.Select(refusal => WireNames.Format(refusal)).ToList(),
+            row.IsRevocation && transferred.Contains(row.Certificate)
         );
     }
 

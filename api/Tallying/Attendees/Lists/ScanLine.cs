@@ -14,6 +14,7 @@ namespace Actors.Api.Tallying.Attendees;
 /// What the door said, such as <c>admitted</c> or <c>wrong-type</c>. Null unless it is a scan.
 /// </param>
 /// <param name="Override">The refusals that were waived for this entry, or null.</param>
+/// <param name="Transferred">Whether the event is the revocation by which the ticket went to another person.</param>
 public sealed record ScanLine(
     Guid EventId,
     Guid CertificateId,
@@ -28,5 +29,6 @@ public sealed record ScanLine(
     bool CanUndo,
     string Zone,
     string? Answer,
-    IReadOnlyList<string>? Override
+    IReadOnlyList<string>? Override,
+    bool Transferred = false
 );

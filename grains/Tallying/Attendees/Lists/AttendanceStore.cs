@@ -123,6 +123,14 @@ public sealed class AttendanceStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns those of a ticket's earlier certificates that a transfer revoked.</summary>
+    public ValueTask<ImmutableArray<Guid>> ListTransferredAsync(Guid current, CancellationToken cancellationToken) =>
+        tables.ListAsync<Guid>(
+            "SELECT certificate FROM tally_replacement WHERE replacement = @current AND last_held = certificate",
+            new { current },
+            cancellationToken
+        );
+
     /// <summary>
     /// Returns the current certificates of the attendees who have a whole email address, ticket number, booking
     /// reference or buyer's address. Leading zeros of a ticket number are ignored, because spreadsheets drop them.
