@@ -72,7 +72,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         Assert.Equal("Not arrived", page.GetDefinitionValue("Status"));
         Assert.Equal("first", await campaign.ScanAsync());
 
-        await page.ClickAndConfirmAsync("Revoke ticket", "Revoke the ticket of Ada Lovelace?");
+        await page.ClickAndConfirmAsync("Revoke ticket", "Ada Lovelace? Its code stops working for good, but you can");
         page.ShouldShow("This ticket is revoked.");
         Assert.Equal("revoked", await campaign.ScanAsync());
     }
