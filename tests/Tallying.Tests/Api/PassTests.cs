@@ -39,6 +39,15 @@ public sealed class PassTests(SharedApiFactory api)
         var undone = await PostAsync(campaign, $"{extension}/undo");
         Assert.Equal(1, (int?)undone["entriesLeft"]);
         Assert.Equal((DateTimeOffset)issued["validityEnd"]!, (DateTimeOffset)undone["validityEnd"]!);
+
+        await PostAsync(campaign, $"/certificates/{replacement["id"]}/check-out");
+        await PostAsync(campaign, $"/certificates/{replacement["id"]}/check-in");
+        var usedUp = await campaign.AnonymousClient.GetStringAsync(
+            $"{view["ticketUrl"]}&language=en".ToUri(),
+            Cancellation
+        );
+        Assert.Contains("Show this at the entrance", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("Show this at the entrance", usedUp, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -23,7 +23,9 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
 
         await page.ClickAsync("Check out");
         Assert.Equal("Checked out Blocked", page.GetDefinitionValue("Status"));
+        Assert.Empty(page.GetTexts(".attendee-buttons .primary"));
         await page.ClickAsync("Unblock");
+        Assert.Equal(["Check in"], page.GetTexts(".attendee-buttons .primary"));
         Assert.Equal("first", await campaign.ScanAsync());
     }
 
