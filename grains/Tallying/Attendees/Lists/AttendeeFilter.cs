@@ -46,20 +46,13 @@ public sealed record AttendeeFilter(
     internal TimeWindow GetElapsedPeriod(Zone zone)
     {
         // Another zone's day can begin at midnight, while the main zone is still on the day before.
-        if (Day > ZoneDays.GetDay(Rules, Rules.Zones[0], Now))
+        var isFutureDay = Day > ZoneDays.GetDay(Rules, Rules.Zones[0], Now);
+        if (isFutureDay || Day < Rules.Event.StartDate)
         {
             return new TimeWindow(Now, Now);
         }
 
-        var details = Rules.Event;
-        var start = Entitlements.Always.From;
-        if ((details.StartDate ?? details.EndDate) is { } first)
-        {
-            start = details.StartTime is { } startTime
-                ? DayEnds.ToInstant(first, startTime, TimeZones.Find(details.TimeZone))
-                : ZoneDays.GetPeriod(Rules, zone, first).From;
-        }
-
+        var start = EventHours.GetEventWindow(Rules)?.From ?? Entitlements.Always.From;
         return Entitlements.GetOverlap(GetPeriod(zone), new TimeWindow(start, Now));
     }
 }

@@ -93,6 +93,22 @@ public abstract partial class AttendanceConformance<THarness>
         Assert.Equal((2, noShows), (attendance.NotArrived, attendance.NoShows));
     }
 
+    [Fact]
+    public async Task NoShows_OfAnAllDayEvent_CountFromMidnightButNotForTheDayBefore()
+    {
+        await SaveCertificatesAsync(2);
+        await UpdateIndexAsync(Index);
+        var rules = Scans.Rules with
+        {
+            Event = new EventDetails("Europe/Paris", Saturday),
+            Zones = [new Zone(Zone.MainId, DayEnds: new(4, 0))],
+        };
+        var filter = new AttendeeFilter(rules, AtParis(Saturday, 2), AttendeeStatuses.NoShow);
+
+        Assert.Equal(2, await CountExportedAsync(filter));
+        Assert.Equal(0, await CountExportedAsync(filter with { Day = Friday }));
+    }
+
     [Theory]
     [InlineData(EntryPolicy.Once, null, null, 1)]
     [InlineData(EntryPolicy.Once, null, EntryPolicy.Daily, 2)]
