@@ -339,6 +339,21 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
         Assert.Equal(["Valid"], Describe(await _campaign.GetAsync("/certificates?status=expected"), "name"));
         Assert.Equal(["Valid"], Describe(await _campaign.GetAsync("/certificates?status=no-show"), "name"));
         Assert.Equal(["Blocked"], Describe(await _campaign.GetAsync("/certificates?status=blocked"), "name"));
+
+        await _campaign.NewCertificateAsync(new { data = new { name = "Old" }, validity_end = "2020-03-16T17:00:00Z" });
+        using var export = await GetAsync("attendance.csv?status=all&language=en");
+        var csv = await export.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+        var rows = csv.Trim().Split("\r\n").Select(row => row.Replace("\"", "", StringComparison.Ordinal).Split(','));
+        Assert.Equal(
+            [
+                "Status: Ticket problem",
+                "Blocked: Ticket blocked",
+                "Expected: Ticket expired",
+                "Inside: Ticket blocked",
+                "Expected: ",
+            ],
+            rows.Select(cells => $"{cells[3]}: {cells[^1]}")
+        );
     }
 
     private static string[] Describe(JsonNode list, params string[] properties) =>

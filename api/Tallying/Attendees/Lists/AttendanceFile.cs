@@ -31,6 +31,8 @@ internal sealed class AttendanceFile(
 
     private readonly bool _hasWalkInColumn = attendees.HasWalkIns;
 
+    private readonly bool _hasProblemColumn = attendees.HasHiddenProblems;
+
     /// <summary>The parts of the name follow the older columns, so that those keep their positions.</summary>
     private readonly string[] _nameKeys = Array.FindAll(s_nameKeys, key => fields.Contains((false, key)));
 
@@ -50,6 +52,7 @@ internal sealed class AttendanceFile(
             ),
             .. questions.Select(question => language.TranslatePlain(Translatable("Answer: {question}", question))),
             .. SelectSessionColumns(language.L("Session")),
+            .. SelectProblemColumns(language.P("export column", "Ticket problem")),
         ];
 
     private string[] CommonHeader =>
@@ -245,6 +248,9 @@ internal sealed class AttendanceFile(
                 .. SelectSessionColumns(
                     line.Session is { } session ? SessionTexts.FormatCell(session, _timeZone) : null
                 ),
+                .. SelectProblemColumns(
+                    line.Problem is { } problem ? AdmissionTexts.GetAnswerLabel(language, problem) : null
+                ),
             ];
         }
     }
@@ -256,6 +262,8 @@ internal sealed class AttendanceFile(
             : key;
 
     private T[] SelectSessionColumns<T>(T column) => rules.Event.HasSessions ? [column] : [];
+
+    private T[] SelectProblemColumns<T>(T column) => _hasProblemColumn ? [column] : [];
 
     private T[] SelectBookingColumns<T>(params T[] columns) => attendees.HasBookings ? columns : [];
 

@@ -19,6 +19,7 @@ public sealed class AttendeeSnapshot : IDisposable
     private readonly ImmutableArray<Line> _lines;
     private readonly Dictionary<Guid, FieldsLocation> _locations;
     private readonly Dictionary<Guid, Booking> _bookings = [];
+    private readonly HashSet<Guid> _expired = [];
     private readonly FileStream _file;
 
     private AttendeeSnapshot(
@@ -43,6 +44,12 @@ public sealed class AttendeeSnapshot : IDisposable
     public IReadOnlyDictionary<Guid, EventSession> Sessions { get; }
 
     public bool HasBookings => _bookings.Count > 0;
+
+    /// <summary>Whether any ticket has a problem that its attendee's status does not show.</summary>
+    public bool HasHiddenProblems =>
+        _lines.Any(line =>
+            line.Status is not (AttendeeStatuses.Revoked or AttendeeStatuses.Blocked) && FindProblem(line) is not null
+        );
 
     /// <summary>Streams the attendees. It can be called more than once.</summary>
     /// <remarks>The reads are synchronous, because each is small and the file has just been written.</remarks>
@@ -72,7 +79,8 @@ public sealed class AttendeeSnapshot : IDisposable
                 line.WalkInReaderName,
                 _bookings.GetValueOrDefault(line.Certificate),
                 answers,
-                line.SessionId is { } id ? Sessions.GetValueOrDefault(id) : null
+                line.SessionId is { } id ? Sessions.GetValueOrDefault(id) : null,
+                FindProblem(line)
             );
         }
     }
@@ -108,7 +116,7 @@ public sealed class AttendeeSnapshot : IDisposable
         var snapshot = new AttendeeSnapshot(lines, sessions, createFile);
         try
         {
-            await snapshot.CopyFieldsAsync(tables, campaign, cancellationToken);
+            await snapshot.CopyFieldsAsync(tables, campaign, filter.Now, cancellationToken);
             return snapshot;
         }
         catch
@@ -122,15 +130,30 @@ public sealed class AttendeeSnapshot : IDisposable
         $"""
             SELECT a.certificate, {sql.Status} AS status, {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate,
               a.ticket_type, {TicketOriginStore.WalkInReaderNameSql} AS walk_in_reader_name,
-              {sql.SessionId} AS session_id
+              {sql.SessionId} AS session_id, a.revoked, a.blocked
             FROM tally_attendee a WHERE {sql.ExportWhere} ORDER BY a.surname_key, a.certificate
             """;
+
+    /// <remarks>As in the list, a ticket whose session is over is not marked as expired.</remarks>
+    private ScanAnswer? FindProblem(Line line) =>
+        line switch
+        {
+            { Revoked: true } => ScanAnswer.Revoked,
+            { Blocked: true } => ScanAnswer.Blocked,
+            { SessionId: null } when _expired.Contains(line.Certificate) => ScanAnswer.Expired,
+            _ => null,
+        };
 
     /// <summary>
     /// Copies the attendees' data and metadata to the temporary file. Certificates are paged in order of change. One
     /// that is edited during the copy moves to the last page, so it is not missed.
     /// </summary>
-    private async Task CopyFieldsAsync(Tables tables, string campaign, CancellationToken cancellationToken)
+    private async Task CopyFieldsAsync(
+        Tables tables,
+        string campaign,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
     {
         var buffer = new ArrayBufferWriter<byte>();
         var after = 0L;
@@ -141,7 +164,8 @@ public sealed class AttendeeSnapshot : IDisposable
                 $"""
                 SELECT certificate, change, data, metadata, booking, booking_reference, buyer_name, buyer_email,
                   (SELECT s.answers FROM tally_sign_up s
-                    WHERE s.campaign = c.campaign AND s.booking = c.booking LIMIT 1) AS answers
+                    WHERE s.campaign = c.campaign AND s.booking = c.booking LIMIT 1) AS answers,
+                  validity_end
                 FROM tally_certificate c
                 WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {PageSize}
                 """,
@@ -155,6 +179,11 @@ public sealed class AttendeeSnapshot : IDisposable
                 var metadataLength = (int)Encoding.UTF8.GetBytes(fields.Metadata, buffer);
                 var answersLength = (int)Encoding.UTF8.GetBytes(fields.Answers ?? "[]", buffer);
                 _locations[fields.Certificate] = new FieldsLocation(offset, dataLength, metadataLength, answersLength);
+                if (fields.ValidityEnd <= now)
+                {
+                    _expired.Add(fields.Certificate);
+                }
+
                 if (fields.Booking is { } id)
                 {
                     _bookings[fields.Certificate] = new(
@@ -180,7 +209,9 @@ public sealed class AttendeeSnapshot : IDisposable
         string? Gate,
         string? TicketType,
         string? WalkInReaderName,
-        Guid? SessionId
+        Guid? SessionId,
+        bool Revoked,
+        bool Blocked
     );
 
     private sealed record CertificateFields(
@@ -192,7 +223,8 @@ public sealed class AttendeeSnapshot : IDisposable
         string? BookingReference,
         string? BuyerName,
         string? BuyerEmail,
-        string? Answers
+        string? Answers,
+        DateTimeOffset? ValidityEnd
     );
 
     [StructLayout(LayoutKind.Auto)]
