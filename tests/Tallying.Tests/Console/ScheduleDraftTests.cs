@@ -28,4 +28,11 @@ public sealed class ScheduleDraftTests
     [InlineData(16, "16:30", false)]
     public void EndsNextDay_ForAnAfternoonStart_DependsOnTheEnd(int last, string end, bool expected) =>
         Assert.Equal(expected, ScheduleDraft.From(Days(16, last, "14:00", end)).EndsNextDay);
+
+    [Theory]
+    [InlineData(18, "09:00", true)]
+    [InlineData(18, "08:00", false)]
+    [InlineData(16, "09:00", false)]
+    public void IsContinuous_ForAnEveningStart_NeedsSeveralDaysAndALateEnd(int last, string end, bool expected) =>
+        Assert.Equal(expected, ScheduleDraft.From(Days(16, last, "19:00", end)).IsContinuous);
 }

@@ -129,6 +129,18 @@ public sealed class ReadinessCheckTests
         Assert.Equal(Remedy.SettingsPage, Run()[0].Remedy.Page);
     }
 
+    [Theory]
+    [InlineData(4, true, true)]
+    [InlineData(10, true, false)]
+    [InlineData(4, false, false)]
+    public void Run_EventThroughTheNights_WarnsOfACheckOutBeforeMorning(int dayEnds, bool checksOut, bool warns)
+    {
+        _event = s_dates with { StartTime = new(19, 0), EndTime = new(9, 0) };
+        _main = _main with { DayEnds = new(dayEnds, 0), CheckOut = checksOut };
+
+        Assert.Equal(warns, Run().Any(finding => finding.Id == "check_out_during_night.main"));
+    }
+
     [Fact]
     public void Run_MainZoneThatDoesNotSuitTheTickets_CountsThoseConcerned()
     {

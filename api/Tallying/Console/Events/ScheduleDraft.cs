@@ -20,6 +20,10 @@ public sealed record ScheduleDraft(
     internal bool EndsNextDay =>
         EndsNextMorning || (EndTime <= StartTime && EndTime > TimeOnly.MinValue && !HasSeveralDays);
 
+    /// <inheritdoc cref="EventHours.IsContinuous"/>
+    internal bool IsContinuous =>
+        new EventHours(new("UTC", StartDate, EndDate, StartTime: StartTime, EndTime: EndTime), DayEnd).IsContinuous;
+
     internal TimeOnly DayEnd => EventHours.SuggestDayEnd(new(TimeZone ?? "", StartTime: StartTime, EndTime: EndTime));
 
     private bool EndsNextMorning =>

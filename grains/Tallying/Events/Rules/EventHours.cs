@@ -23,15 +23,17 @@ public sealed class EventHours(EventDetails details, TimeOnly dayEnds)
 
     private bool HasSeveralDates => details.EndDate > details.StartDate;
 
-    private bool IsContinuous => HasSeveralDates && EndsAfterMidnight && details.EndTime > NightEnds;
+    /// <summary>Whether the times are the start and end of the whole event, instead of daily hours.</summary>
+    public bool IsContinuous => HasSeveralDates && EndsAfterMidnight && details.EndTime > NightEnds;
 
     /// <summary>Whether the day ends during the daily hours of an event of several days.</summary>
-    public bool IsCutByDayEnd =>
-        HasSeveralDates
-        && !IsContinuous
-        && details is { StartTime: { } start, EndTime: { } end }
-        && dayEnds != start
-        && dayEnds.IsBetween(start, end);
+    public bool IsCutByDayEnd => HasSeveralDates && !IsContinuous && IsDayEndBetweenTimes;
+
+    /// <summary>Whether the day ends between the start and end time of an event that runs without a break.</summary>
+    public bool IsNightCutByDayEnd => IsContinuous && IsDayEndBetweenTimes;
+
+    private bool IsDayEndBetweenTimes =>
+        details is { StartTime: { } start, EndTime: { } end } && dayEnds != start && dayEnds.IsBetween(start, end);
 
     /// <summary>Returns when days should end. After a long night, attendees get up to an hour to leave.</summary>
     public static TimeOnly SuggestDayEnd(EventDetails? schedule)

@@ -17,7 +17,7 @@ internal sealed class ZoneReadiness(AdmissionForecast forecast, Zone zone, Langu
 
         ReadinessFinding?[] findings =
             zone.Id == Zone.MainId ? [CheckEmptyDay(), CheckNextDay(), CheckCapacity()] : [CheckRoom(), CheckNextDay()];
-        return findings.Append(CheckDayEnd()).OfType<ReadinessFinding>();
+        return findings.Append(CheckDayEnd()).Append(CheckOvernightStay()).OfType<ReadinessFinding>();
     }
 
     private ReadinessFinding? CheckDayEnd() =>
@@ -31,6 +31,19 @@ internal sealed class ZoneReadiness(AdmissionForecast forecast, Zone zone, Langu
                     _name
                 ),
                 language.L("Let the day end outside the event’s hours, and then check the days of the ticket types.")
+            )
+            : null;
+
+    private ReadinessFinding? CheckOvernightStay() =>
+        zone.CheckOut && new EventHours(forecast.Rules.Event, zone.DayEnds).IsNightCutByDayEnd
+            ? Create(
+                "check_out_during_night",
+                language.L(
+                    "Everybody in “{zone}” is checked out at {time}, while the event runs through the night.",
+                    _name,
+                    language.FormatTime(zone.DayEnds)
+                ),
+                language.L("If attendees stay overnight, choose a time when the zone is empty.")
             )
             : null;
 
