@@ -31,9 +31,16 @@ function isSpecific(text: string): boolean {
  */
 export function needsOnlineSearch(coverage: SearchCoverage, mayBeBuyer = false): boolean {
   const { text, maySearchOnline, hasAllNames, isOnline, hasSearchedOnline } = coverage;
-  const isName = isSpecific(text) && !isEmailOrNumber(text);
-  return isName && maySearchOnline && isOnline && (!hasAllNames || mayBeBuyer) && !hasSearchedOnline;
+  const otherWords = splitQuery(text).filter((word) => !isEmailOrNumber(word));
+  const hasName = isSpecific(otherWords.join(' '));
+  return hasName && maySearchOnline && isOnline && (!hasAllNames || mayBeBuyer) && !hasSearchedOnline;
 }
+
+/** Says how to find an email address or a number that this phone does not hold. */
+export const describeOnlineOnlySearch = ({ isOnline }: SearchCoverage): string =>
+  isOnline
+    ? L('To look for this among all attendees, select “Search online”.')
+    : L('Email addresses and ticket numbers can only be searched online.');
 
 /** Says which attendees may be missing from the results, or returns an empty string. */
 export function describeSearchLimit(coverage: SearchCoverage): string {

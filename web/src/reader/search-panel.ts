@@ -9,6 +9,7 @@ import { minBarcodeLength } from './keyboard-scanner';
 import type { ReaderSession } from './reader-session';
 import type { BarcodeProblem, ShortCodeProblem } from './scan-result';
 import {
+  describeOnlineOnlySearch,
   describeSearchLimit,
   isEmailOrNumber,
   isLabelledNumber,
@@ -171,8 +172,7 @@ export class SearchPanel {
     if (isLabelledNumber(coverage.text)) return L('Labels such as “Table” are not searched. Try a name.');
     if (coverage.hasSearchedOnline) return L('No attendee matches. Check the spelling.');
     // This phone holds no addresses or numbers, so it cannot say that there is no match.
-    if (isEmailOrNumber(coverage.text) && coverage.maySearchOnline)
-      return L('Email addresses and ticket numbers can only be searched online.');
+    if (isEmailOrNumber(coverage.text) && coverage.maySearchOnline) return describeOnlineOnlySearch(coverage);
     const status = describeEmptyResults(coverage, ticketCount);
     const missesBuyers =
       results.hasBookings && coverage.hasAllNames && !coverage.isOnline && coverage.text.trim() !== '';

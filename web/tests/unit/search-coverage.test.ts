@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { formatDetail } from '../../src/reader/attendee-row';
-import { describeSearchLimit, isLabelledNumber, needsOnlineSearch } from '../../src/reader/search-coverage';
+import {
+  describeOnlineOnlySearch,
+  describeSearchLimit,
+  isLabelledNumber,
+  needsOnlineSearch,
+} from '../../src/reader/search-coverage';
 
 const newScanner = {
   text: 'durand',
@@ -15,6 +20,8 @@ describe('the coverage of a search', () => {
     [{}, true, /Only this phone/],
     [{ text: '李明' }, true, /Only this phone/],
     [{ text: 'durand@exa' }, false, /Only this phone/],
+    [{ text: 'martin 1938' }, true, /Only this phone/],
+    [{ text: 'ABC-1938' }, false, /Only this phone/],
     [{ hasSearchedOnline: true }, false, /^$/],
     [{ text: 'du', hasSearchedOnline: true }, false, /three letters/],
     [{ isOnline: false }, false, /Other attendees may match/],
@@ -26,6 +33,11 @@ describe('the coverage of a search', () => {
     expect(needsOnlineSearch(coverage)).toBe(asks);
     expect(describeSearchLimit(coverage)).toMatch(limit);
   });
+});
+
+it('asks for a connection only while offline', () => {
+  expect(describeOnlineOnlySearch(newScanner)).toMatch(/select “Search online”/);
+  expect(describeOnlineOnlySearch({ ...newScanner, isOnline: false })).toMatch(/only be searched online/);
 });
 
 it('tells a label with a number from a ticket number', () => {
