@@ -72,6 +72,26 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task AddMember_WithTheNameOfABlockedAttendee_NeedsConfirmation()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "namesake");
+        await host.PutAsync("/api/campaigns/namesake/ticket-types/card", new { name = "Card", isPass = true });
+        await using var page = await host.OpenPageAsync($"/console/campaigns/namesake/people/{campaign.CertificateId}");
+        await page.ClickAndConfirmAsync("Block", "Block the ticket of Ada Lovelace?");
+        await using var desk = await host.OpenPageAsync("/console/desk/namesake");
+
+        await desk.ClickAsync("Add member");
+        await desk.FillAsync("Name", "ada LOVELACE");
+        await desk.SubmitExpectingErrorAsync("This name is already on the list");
+        desk.ShouldShow("Ticket blocked");
+        Assert.Single(await host.ListItemsAsync("/api/campaigns/namesake/certificates"));
+
+        await desk.SetCheckboxAsync("Add anyway");
+        await desk.SubmitAsync();
+        desk.ShouldShow("Added");
+    }
+
+    [Fact]
     public async Task TicketTypeAndNote_SetByStaff_AreShown()
     {
         var campaign = await SampleCampaign.CreateAsync(host, "upgrade");

@@ -6,6 +6,7 @@ import {
   type StoredCertificate,
   type StoredReader,
 } from '../shared/database';
+import { splitNameIntoWords } from '../shared/names';
 import { searchCertificates, type FoundCertificates } from '../shared/reader-api';
 import { yieldToScans } from '../shared/scan-priority';
 import { ranks, NameQuery, type Rank } from '../shared/name-query';
@@ -130,6 +131,16 @@ export class AttendeeSearch {
     if (!reader.searchesOnline) return;
     const reply = await searchCertificates(reader.uuid, booking);
     if (reply.kind === 'ok') await this.remember(reply.value.certificates);
+  }
+
+  /** Returns the tickets that have this whole name. A reader that holds no names asks the API, if it is online. */
+  async findNamesakes(name: string, isOnline: boolean): Promise<StoredCertificate[]> {
+    if (isOnline && this.session.reader.searchesOnline) await this.findOnline(name);
+    await this.prepare();
+    const found = await this.find(name);
+    return (found?.attendees ?? [])
+      .map(({ certificate }) => certificate)
+      .filter(({ data }) => sortWords(readHolder(data).name) === sortWords(name));
   }
 
   /** Makes the next search ask the API again, because attendees may have been added. */
@@ -275,5 +286,8 @@ class Matches {
     );
   }
 }
+
+/** Lists put the surname first or last. */
+const sortWords = (name: string): string => splitNameIntoWords(name).sort().join(' ');
 
 const isFull = (rank: readonly StoredCertificate[]): boolean => rank.length > maxResults;

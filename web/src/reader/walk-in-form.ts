@@ -19,6 +19,8 @@ export class WalkInForm {
   private isSubmitting = false;
   /** The UUID of the ticket that is being entered. A retry uses it again, so that it cannot add a second attendee. */
   private certificate = '';
+  /** The name that has been looked up. Submitting it again confirms that it is another person's. */
+  private checkedName = '';
 
   constructor(
     private readonly session: ReaderSession,
@@ -41,6 +43,7 @@ export class WalkInForm {
   /** Shows an empty form. The form must be visible. */
   start(): void {
     this.certificate = crypto.randomUUID();
+    this.checkedName = '';
     this.form.reset();
     this.clearErrors();
     const choices = this.listTicketTypes().map((type, index) => this.createTypeChoice(type, index === 0));
@@ -98,13 +101,15 @@ export class WalkInForm {
     this.isSubmitting = true;
     byId('walk-in-submit').setAttribute('aria-disabled', 'true');
     try {
-      const certificate = await this.session.addWalkIn({
+      const walkIn = {
         certificate: this.certificate,
         firstName: readLine(this.firstName),
         surname: readLine(this.surname),
         email: readLine(this.email) || null,
         type: this.form.querySelector<HTMLInputElement>(':checked')?.value ?? null,
-      });
+      };
+      if (await this.warnOfNamesake(`${walkIn.firstName} ${walkIn.surname}`.trim())) return;
+      const certificate = await this.session.addWalkIn(walkIn);
       const isFormFinished = certificate.certificate === this.certificate;
       if (isFormFinished) this.form.reset();
       this.onAdded(certificate, isFormFinished);
@@ -115,6 +120,24 @@ export class WalkInForm {
       this.isSubmitting = false;
       byId('walk-in-submit').removeAttribute('aria-disabled');
     }
+  }
+
+  /** Warns once if the name is on the list, and returns whether it did. A failed search does not stop the door. */
+  private async warnOfNamesake(name: string): Promise<boolean> {
+    if (name === this.checkedName) return false;
+    this.checkedName = name;
+    const { certificate } = this;
+    const { search, connectivity } = this.session;
+    const namesakes = await search.findNamesakes(name, connectivity.status === 'online').catch(() => []);
+    // An operator who has moved on would not see the warning.
+    if (namesakes.length === 0 || this.form.hidden || certificate !== this.certificate) return false;
+    setText(
+      byId('walk-in-error'),
+      L(
+        'This name is already on the list. Go back and search for it. If this is another person, select “Add and check in” again.',
+      ),
+    );
+    return true;
   }
 
   /** Returns whether the form can be submitted. If not, explains why and focuses the field. */

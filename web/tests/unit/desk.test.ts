@@ -132,6 +132,14 @@ describe('the search', () => {
     expect((await search.find('a.c@example.or'))?.attendees).toEqual([]);
   });
 
+  it('finds the namesakes of a walk-in, in any case and order', async () => {
+    await download(createTicket('ROUX-BLANC Odette'), createTicket('Odette Roux-Blanchard'));
+
+    const found = await new AttendeeSearch(scanner.session).findNamesakes('Odette Roux-Blanc', false);
+
+    expect(found.map(({ data }) => data?.name)).toEqual(['ROUX-BLANC Odette']);
+  });
+
   it.each([
     ['offline', 'offline'],
     [{ status: 429 }, 'limited'],

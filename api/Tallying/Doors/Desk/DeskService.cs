@@ -49,7 +49,7 @@ internal sealed class DeskService(
     )
     {
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Desk);
-        if (search.Length > Barcodes.MaxLength || !TextRules.IsSingleLine(search) || !SearchTerms.IsSpecific(search))
+        if (!IsSearchable(search))
         {
             throw ProblemException.ForField(
                 "search",
@@ -74,6 +74,24 @@ internal sealed class DeskService(
         return await attendees.AddDetailsAsync(slug, page, details, cancellationToken);
     }
 
+    /// <summary>Returns the attendees who have this whole name. It counts as a search.</summary>
+    public async Task<IReadOnlyList<DeskAttendee>> FindNamesakesAsync(
+        Caller caller,
+        string slug,
+        string name,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Desk);
+        if (!IsSearchable(name))
+        {
+            return [];
+        }
+
+        var found = await SearchAtDeskAsync(caller, slug, name, cancellationToken);
+        return [.. found.Items.Where(attendee => NameKey.AreSame(attendee.Name, name))];
+    }
+
     /// <summary>Lists the unrevoked tickets of a booking. It counts as a search.</summary>
     public async Task<IReadOnlyList<DeskAttendee>> ListBookingAtDeskAsync(
         Caller caller,
@@ -88,4 +106,7 @@ internal sealed class DeskService(
         var tickets = await attendees.ListBookingAsync(slug, booking, cancellationToken);
         return tickets.Count > 0 ? tickets : throw new ProblemException(Problem.NotFound);
     }
+
+    private static bool IsSearchable(string search) =>
+        search.Length <= Barcodes.MaxLength && TextRules.IsSingleLine(search) && SearchTerms.IsSpecific(search);
 }
