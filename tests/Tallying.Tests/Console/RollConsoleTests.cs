@@ -36,7 +36,8 @@ public sealed class RollConsoleTests(ConsoleHost host)
         await host.PutAsync(Path, new { name = "Workshop" });
         await host.PostAsync($"{Path}/sessions", new { start = "2130-01-04T14:00", end = "2130-01-04T16:00" });
         var sessionId = (string?)JsonNode.Parse(await GetAsync($"{Path}/sessions"))!["items"]![0]!["id"];
-        await host.PutAsync($"{Path}/certificates/{Guid.NewGuid()}", new { data = new { name = "Bob" }, sessionId });
+        var ticket = $"{Path}/certificates/{Guid.NewGuid()}";
+        await host.PutAsync(ticket, new { data = new { name = "Bob" }, sessionId });
         await using var page = await host.OpenPageAsync("/console/campaigns/roll-ahead/roll");
         await page.WaitUntilAsync(() => page.ShowsText("No one is expected here right now."));
 
@@ -51,6 +52,12 @@ public sealed class RollConsoleTests(ConsoleHost host)
         Assert.Contains($"sessionId={sessionId}", href, StringComparison.Ordinal);
         Assert.StartsWith("%PDF", await GetAsync(href), StringComparison.Ordinal);
         Assert.Contains("roll.pdf", await GetAsync("/api/audit?search=roll-ahead"), StringComparison.Ordinal);
+
+        await host.PostAsync($"{ticket}/check-in", new StaffScanRequest(Override: ["early"]));
+        await using var early = await host.OpenPageAsync("/console/campaigns/roll-ahead/roll");
+        await early.RefreshUntilAsync(() => early.ShowsText("Bob"));
+        early.ShouldHaveRow("Bob", "For Wednesday 4 January 2130, 14:00–16:00");
+        early.ShouldShow("Missing attendees are expected at the current session");
     }
 
     private Task<string> GetAsync(string path) => host.AdminClient.GetStringAsync(path.ToUri(), Cancellation);

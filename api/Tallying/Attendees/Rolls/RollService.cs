@@ -95,6 +95,18 @@ internal sealed class RollService(
             cancellationToken
         );
 
+    /// <summary>Returns the sessions of a page's tickets. Attendees of any session can be present.</summary>
+    public async Task<IReadOnlyDictionary<Guid, EventSession>> FindSessionsAsync(
+        Caller caller,
+        string slug,
+        ListPage<AttendeeLine> page,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        return await sessions.FindManyAsync(slug, page.Items.Select(line => line.SessionId), cancellationToken);
+    }
+
     /// <summary>Renders a roll as a PDF. It is audited and limited like the other exports of attendees.</summary>
     /// <param name="detailKeys">The keys of the metadata or data that get a column.</param>
     public Task<byte[]> ExportRollAsync(
