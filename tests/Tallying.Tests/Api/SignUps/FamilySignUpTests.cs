@@ -60,6 +60,17 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Form_ForTwoPeopleInASlotForOne_SaysWhy()
+    {
+        var slots = await AddWeeksAsync(1, places: 1);
+        var form = await _talk.OpenAsync(_talk.Path);
+
+        var refused = await form.PressAsync("Sign up", slots[0], ("places", "2"));
+
+        Assert.Contains("room for only one person", ListTexts(refused, "#places-error")[0], StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Link_OfARepeatedForm_EndsItsHoldAndShowsTheEarlierPlace()
     {
         var weeks = await AddWeeksAsync(1);

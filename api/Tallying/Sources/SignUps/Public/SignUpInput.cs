@@ -118,7 +118,11 @@ public sealed record SignUpInput(
         var maxPlaces = sessionLimits.Append(GetMaxPlaces(settings, rules.Event, Type)).Min();
         if (Places < 1 || Places > maxPlaces)
         {
-            errors.Add(new("places", language.L("Choose a number of places from 1 to {max}.", maxPlaces)));
+            var advice =
+                maxPlaces == 1
+                    ? language.L("What you chose has room for only one person. Choose 1 place.")
+                    : language.L("Choose a number of places from 1 to {max}.", maxPlaces);
+            errors.Add(new("places", advice));
         }
 
         foreach (var (index, name) in OtherNames.Index())
