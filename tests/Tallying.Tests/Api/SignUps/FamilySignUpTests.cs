@@ -7,6 +7,9 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
     private static readonly DateTimeOffset s_start = new(2090, 3, 16, 10, 0, 0, TimeSpan.Zero);
     private readonly PublishedTalk _talk = new(host.Factory);
 
+    private IScheduleGrain Schedule =>
+        host.Factory.Services.GetRequiredService<IGrainFactory>().GetEventScheduleGrain(_talk.Slug);
+
     public async ValueTask InitializeAsync() =>
         await _talk.PublishAsync(PublishedTalk.Defaults with { Questions = [new("Allergies")] });
 
@@ -57,6 +60,22 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
 
         var left = Assert.Single(ListTexts(await _talk.OpenAsync(link), ".place h3"));
         Assert.Contains("23 March 2090", left, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Link_OnceTheAwaitedSessionHasStarted_ClosesOnlyItsWaitingList()
+    {
+        var weeks = await AddWeeksAsync(2, places: 0);
+        var link = await _talk.SubmitAsync("Lea", "1", weeks[0]);
+        await _talk.ConfirmAsync(link);
+        var now = host.Factory.Services.GetRequiredService<TimeProvider>().GetUtcNow();
+        var start = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds()).AddHours(-1);
+
+        await Schedule.ChangeAsync(Guid.Parse(weeks[0].Id), new(new TimeWindow(start, start.AddHours(2))));
+
+        var page = await _talk.OpenAsync(link);
+        Assert.Equal("This waiting list is closed", page.Heading);
+        Assert.DoesNotContain("Sign-up is closed", page.Html, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -199,8 +218,7 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
 
     private async Task<(string Field, string Id)[]> AddAsync(IEnumerable<DateTimeOffset> starts, int places)
     {
-        var schedule = host.Factory.Services.GetRequiredService<IGrainFactory>().GetEventScheduleGrain(_talk.Slug);
-        var added = await schedule.AddAsync(
+        var added = await Schedule.AddAsync(
             [.. starts.Select(start => new TimeWindow(start, start.AddMinutes(30)))],
             places
         );

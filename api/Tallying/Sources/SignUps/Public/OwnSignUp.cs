@@ -16,6 +16,9 @@ public sealed record OwnSignUp(SignUp SignUp, EventSession? Session)
     /// <summary>Whether no more offers are made for its session or type.</summary>
     public bool IsClosed { get; init; }
 
+    /// <summary>Whether it waits in vain. Sign-up can still be open, for this session or for others.</summary>
+    public bool IsOnClosedList => IsClosed && SignUp.State is SignUpState.Waiting or SignUpState.Offered;
+
     /// <summary>Whether confirming can succeed, now or once places are free again.</summary>
     public bool CanBeConfirmed =>
         Outlook?.Status

@@ -7,10 +7,11 @@ internal static class SignUpRefusals
     public static (string Heading, string Advice) Explain(
         EventVisit visit,
         ConfirmSignUpStatus status,
-        EventSession? session = null
+        OwnSignUp? place = null
     )
     {
         var language = visit.Language;
+        var session = place?.Session;
         return status switch
         {
             _ when visit.Details.IsCalledOff => (
@@ -48,6 +49,10 @@ internal static class SignUpRefusals
             ConfirmSignUpStatus.Paused => (
                 language.L("Sign-up is paused"),
                 language.L("After a technical problem, the organiser is checking the places. Please try again later.")
+            ),
+            ConfirmSignUpStatus.Closed when place is { IsOnClosedList: true } => (
+                language.L("This waiting list is closed"),
+                language.L("The event’s page shows what is still available.")
             ),
             ConfirmSignUpStatus.Closed => (
                 language.L("Sign-up is closed"),
