@@ -85,7 +85,9 @@ internal sealed partial class SignUpGrain(
         }
 
         var scope = new PlaceScope { Sessions = command.Sessions };
-        var status = await _places.DecideAsync(scope, ledger => ledger.Submit(command, secret));
+        var (status, waitingOnly) = await _places.DecideAsync(scope, ledger =>
+            (ledger.Submit(command, secret), ledger.ListWaitingOnly(command.Id))
+        );
         if (status != SubmitSignUpStatus.Accepted)
         {
             return status;
@@ -100,7 +102,7 @@ internal sealed partial class SignUpGrain(
 
         if (!command.IsFromOwner)
         {
-            await followUps.AskToConfirmAsync(form, CancellationToken.None);
+            await followUps.AskToConfirmAsync(form, waitingOnly, CancellationToken.None);
         }
 
         return status;

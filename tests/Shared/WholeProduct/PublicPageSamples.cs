@@ -120,7 +120,7 @@ internal sealed class PublicPageSamples(string text, Language language)
             [nameof(EventFrontPage) + "Slots"] = EventFrontPage.Create(Visit, slots, Input, 400, errors),
             [nameof(LostTicketPage)] = LostTicketPage.Create(Visit, text, 400, errors),
             [nameof(TicketNamePage)] = TicketNamePage.Create(Visit, text, 400, errors),
-            [nameof(SignUpSentPage)] = SignUpSentPage.Create(Visit, text, [Session]),
+            [nameof(SignUpSentPage)] = SignUpSentPage.Create(Visit, text, [Session], mayWait: true),
             [nameof(OwnPlacesPage)] = OwnPlacesPage.Create(Visit, Guid.Empty, OwnPlaces),
             [nameof(SignUpAnswersPage)] = SignUpAnswersPage.Create(Visit, SignUp, [text, text], 400, errors),
             [nameof(CancellationPage)] = CancellationPage.CreateForTicket(Visit, Ticket),

@@ -4,11 +4,15 @@ namespace Actors.Tallying.Sources;
 internal sealed class SignUpFollowUps(SignUpTickets tickets, SignUpMailer mailer)
 {
     /// <summary>Answers a form by email, in the same way whether or not its address has signed up before.</summary>
-    public async Task AskToConfirmAsync(IEnumerable<SignUp> form, CancellationToken cancellationToken)
+    public async Task AskToConfirmAsync(
+        IEnumerable<SignUp> form,
+        List<Guid> waitingOnly,
+        CancellationToken cancellationToken
+    )
     {
         if (form.Where(signUp => signUp.State < SignUpState.Waiting).ToList() is { Count: > 0 } unconfirmed)
         {
-            await mailer.SendConfirmationAsync(unconfirmed, cancellationToken);
+            await mailer.SendConfirmationAsync(unconfirmed, waitingOnly, cancellationToken);
         }
     }
 

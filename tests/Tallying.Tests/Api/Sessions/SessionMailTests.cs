@@ -105,6 +105,27 @@ public sealed class SessionMailTests(TicketMessageTests.Fixture shared)
     }
 
     [Fact]
+    public async Task Confirmation_OfAFormThatIsNotHeldInFull_NamesTheOtherDates()
+    {
+        await IssueAsync("ada", _first);
+        var later = await Schedule.AddAsync([GetTimes(days: 14), GetTimes(days: 21)], places: 2);
+        var form = SignUpForms.Create(email: "eve@example.org") with { Places = 2, Language = "en" };
+
+        await SignUps.SubmitAsync(form with { Sessions = [_first, _second, .. later.Sessions.Select(row => row.Id)] });
+        var mixed = await shared.Smtp.WaitForNextMailAsync();
+        await SignUps.SubmitAsync(form with { Id = Guid.NewGuid(), Sessions = [_first] });
+        var full = await shared.Smtp.WaitForNextMailAsync();
+
+        AssertSays(
+            mixed,
+            "your reservation ends",
+            "Not reserved until you confirm: Wednesday 30 January 2036, 14:30–15:30.",
+            $"Waiting list only: {FirstDate}."
+        );
+        AssertSays(full, "Confirm to join the waiting list.");
+    }
+
+    [Fact]
     public async Task Reminder_OfASignUp_HasALinkThatCancelsThePlace()
     {
         await SignUpAsync("ada");

@@ -89,6 +89,20 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
         Assert.Contains("room for only one person", ListTexts(refused, "#places-error")[0], StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, false)]
+    public async Task Form_OnceSent_MentionsTheWaitingListOnlyIfTheSlotWasFull(int places, bool isMentioned)
+    {
+        var slots = await AddWeeksAsync(1, places);
+        var form = await _talk.OpenAsync(_talk.Path);
+
+        var sent = await form.PressAsync("Sign up", slots[0], ("name", "Lea"), ("email", _talk.GetEmail("Lea")));
+
+        Assert.Equal("Check your email", sent.Heading);
+        Assert.Equal(isMentioned, sent.Html.Contains("join the waiting list", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Link_OfARepeatedForm_EndsItsHoldAndShowsTheEarlierPlace()
     {

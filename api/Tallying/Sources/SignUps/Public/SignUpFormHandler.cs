@@ -69,6 +69,7 @@ internal sealed class SignUpFormHandler(
 
         // Read before the command, so that the form can still be shown if the grain stops answering.
         var places = await grains.GetSignUpGrain(slug).GetPlacesAsync();
+        var mayWait = await MayWaitAsync(visit, input, places);
         var isFromOwner =
             owner is not null && await quota.TryCountAdditionAsync(owner, command.Id, http.RequestAborted);
         var outcome = await TrySubmitAsync(visit, input, command with { IsFromOwner = isFromOwner });
@@ -81,12 +82,31 @@ internal sealed class SignUpFormHandler(
 
         if (!isFromOwner)
         {
-            return SignUpSentPage.Create(visit, input.Email, found.Values);
+            return SignUpSentPage.Create(visit, input.Email, found.Values, mayWait);
         }
 
         // The new form's page shows the result for each session, including refusals.
         await grains.GetSignUpGrain(slug).ConfirmAsync(command.Id);
         return Results.LocalRedirect(visit.GetUrl(visit.GetSignUpPath(command.Id)));
+    }
+
+    /// <summary>Returns whether the form has room only on a waiting list, before it gets holds of its own.</summary>
+    /// <remarks>Held places count as in <see cref="SessionChoice.Free"/>, and for the same reason.</remarks>
+    private async Task<bool> MayWaitAsync(EventVisit visit, SignUpInput input, SignUpPlaces ofEvent)
+    {
+        if (!visit.Details.HasSessions)
+        {
+            return IsWaitingOnly(ofEvent);
+        }
+
+        var bySession = await grains.GetSignUpGrain(visit.Event.Slug).GetSessionPlacesAsync(input.Sessions);
+        return bySession.Values.Any(IsWaitingOnly);
+
+        bool IsWaitingOnly(SignUpPlaces places)
+        {
+            var count = places.Types.FirstOrDefault(type => type.Type == input.Type, places.Total);
+            return places.CanWait && (count.Free == 0 || count.Free + count.Held < input.Places);
+        }
     }
 
     private async Task<IResult> ShowFormAsync(

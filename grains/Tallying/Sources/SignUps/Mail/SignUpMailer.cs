@@ -31,11 +31,24 @@ internal sealed class SignUpMailer(
     private DateTimeOffset DefaultExpiry => time.GetUtcNow().AddDays(3);
 
     /// <summary>Asks to confirm the address, once for each form and deadline.</summary>
-    public async Task SendConfirmationAsync(List<SignUp> form, CancellationToken cancellationToken)
+    /// <param name="waitingOnly">The result of <see cref="PlaceLedger.ListWaitingOnly"/>.</param>
+    public async Task SendConfirmationAsync(
+        List<SignUp> form,
+        List<Guid> waitingOnly,
+        CancellationToken cancellationToken
+    )
     {
         var until = form[0].CreatedAt + SignUpLimits.UnconfirmedLifetime;
         var notice = await CreateAsync(SignUpNoticeKind.Confirmation, form, until, cancellationToken);
-        await SendWithinQuotaAsync(notice with { HeldUntil = form.Min(signUp => signUp.ExpiresAt) }, cancellationToken);
+        var withoutHold = form.Where(signUp => signUp.ExpiresAt is null)
+            .ToLookup(signUp => waitingOnly.Contains(signUp.Id), signUp => signUp.SessionId);
+        notice = notice with
+        {
+            HeldUntil = form.Min(signUp => signUp.ExpiresAt),
+            Unreserved = [.. withoutHold[false]],
+            WaitingOnly = [.. withoutHold[true]],
+        };
+        await SendWithinQuotaAsync(notice, cancellationToken);
     }
 
     /// <summary>Says for which of its sessions a confirmed form is on the waiting list, once.</summary>

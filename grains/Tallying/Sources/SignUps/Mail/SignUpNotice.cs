@@ -13,6 +13,12 @@ internal sealed record SignUpNotice(SignUpNoticeKind Kind, SignUpRecipient Recip
     /// <summary>When the hold of an unconfirmed sign-up ends, or null if it has none.</summary>
     public DateTimeOffset? HeldUntil { get; init; }
 
+    /// <summary>The sessions that have room, but no hold. Null stands for an event without sessions.</summary>
+    public ImmutableArray<Guid?> Unreserved { get; init; } = [];
+
+    /// <summary>The sessions in which confirming would join the waiting list, in the same form.</summary>
+    public ImmutableArray<Guid?> WaitingOnly { get; init; } = [];
+
     /// <summary>The sessions that it is about, in order.</summary>
     public ImmutableArray<EventSession> Sessions { get; init; } = [];
 

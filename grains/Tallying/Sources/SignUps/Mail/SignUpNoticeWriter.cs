@@ -91,10 +91,44 @@ internal sealed class SignUpNoticeWriter(
         };
     }
 
-    private string DescribeHold(SignUpNotice notice, Language language) =>
-        notice.HeldUntil is { } until
-            ? language.L("Do so now, because your reservation ends on {time}.", FormatDeadline(notice, until, language))
-            : language.L("No place is reserved for you yet, so it is best to confirm now.");
+    /// <summary>Describes the best prospect of the form's sessions, and names those that have a worse one.</summary>
+    private string DescribeHold(SignUpNotice notice, Language language)
+    {
+        if (notice is { HeldUntil: null, Unreserved.IsEmpty: true, WaitingOnly.IsEmpty: false })
+        {
+            return language.L("There are not enough places at the moment. Confirm to join the waiting list.");
+        }
+
+        List<string> paragraphs = [];
+        if (notice.HeldUntil is { } until)
+        {
+            var deadline = FormatDeadline(notice, until, language);
+            paragraphs.Add(language.L("Do so now, because your reservation ends on {time}.", deadline));
+            if (!notice.Unreserved.IsEmpty)
+            {
+                paragraphs.Add(language.L("Not reserved until you confirm: {dates}.", ListDates(notice.Unreserved)));
+            }
+        }
+        else
+        {
+            paragraphs.Add(language.L("No place is reserved for you yet, so it is best to confirm now."));
+        }
+
+        if (!notice.WaitingOnly.IsEmpty)
+        {
+            paragraphs.Add(language.L("Waiting list only: {dates}.", ListDates(notice.WaitingOnly)));
+        }
+
+        return string.Join("\n\n", paragraphs);
+
+        string ListDates(ImmutableArray<Guid?> ids) =>
+            string.Join(
+                " · ",
+                notice
+                    .Sessions.Where(session => ids.Contains(session.Id))
+                    .Select(session => SessionTexts.FormatName(language, session, rules.Event))
+            );
+    }
 
     private string FormatDeadline(SignUpNotice notice, DateTimeOffset deadline, Language language)
     {

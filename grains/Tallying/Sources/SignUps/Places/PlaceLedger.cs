@@ -112,6 +112,20 @@ internal sealed class PlaceLedger
         return SubmitSignUpStatus.Accepted;
     }
 
+    /// <summary>Returns the sign-ups of a form that have no hold, and would now join a waiting list.</summary>
+    /// <remarks>Unlike <see cref="Review"/>, it changes nothing and ignores the address's other sign-ups.</remarks>
+    public List<Guid> ListWaitingOnly(Guid form) =>
+        [
+            .. Book.ListForm(form)
+                .Where(claim =>
+                    claim.State == SignUpState.Unconfirmed
+                    && FindSession(claim.SessionId) is { } session
+                    && claim.Places > session.CountFree(claim.TicketType)
+                    && CanWait(session)
+                )
+                .Select(claim => claim.Id),
+        ];
+
     /// <inheritdoc cref="ISignUpGrain.ReviewAsync"/>
     public ImmutableArray<SignUpOutlook> Review(Guid id)
     {
