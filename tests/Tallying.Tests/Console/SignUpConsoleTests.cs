@@ -39,6 +39,9 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
         await page.FillAsync("Question 1", "Age");
         await page.SelectAsync("Kind of answer to question 1", "A choice from a list");
         await page.FillAsync("Choices for question 1", "4 to 6\r\n\n 7 to 9 \n");
+        await page.FillAsync("Maximum upcoming places per email address", "2");
+        Assert.Equal("1", page.FindField("Maximum upcoming places per email address").GetAttribute("min"));
+        await page.SubmitExpectingErrorAsync("The maximum per sign-up (4) exceeds", "Review and publish");
         await page.FillAsync("Maximum upcoming places per email address", "6");
 
         await page.SubmitAsync("Review and publish");

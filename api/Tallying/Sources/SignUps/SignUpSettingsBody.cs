@@ -38,7 +38,18 @@ public sealed record SignUpSettingsBody(
     {
         EnsureRange("limit", Limit, min: 0, SignUpLimits.MaxLimit);
         EnsureRange("maxPlaces", MaxPlaces, min: 1, SignUpLimits.MaxPlacesPerSignUp);
-        EnsureRange("maxUpcomingPlaces", MaxUpcomingPlaces, min: MaxPlaces, SignUpLimits.MaxUpcomingPlaces);
+        EnsureRange("maxUpcomingPlaces", MaxUpcomingPlaces, min: 1, SignUpLimits.MaxUpcomingPlaces);
+        if (MaxUpcomingPlaces < MaxPlaces)
+        {
+            throw ProblemException.ForField(
+                "maxUpcomingPlaces",
+                Translatable(
+                    "The maximum per sign-up ({max}) exceeds the maximum per email address. Change one of them.",
+                    MaxPlaces
+                )
+            );
+        }
+
         EnsureRange("offerHours", OfferHours, min: 1, SignUpLimits.MaxOfferHours);
         var opensAt = ParseTime("opensAt", OpensAt, rules);
         var closesAt = ParseTime("closesAt", ClosesAt, rules);
