@@ -36,6 +36,7 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
     {
         await CreateAsync(new { });
         await using var page = await OpenAsync("sign-up");
+        page.ShouldShow("Each question is asked once per form.");
         await page.FillAsync("Question 1", "Age");
         await page.SelectAsync("Kind of answer to question 1", "A choice from a list");
         await page.FillAsync("Choices for question 1", "4 to 6\r\n\n 7 to 9 \n");
