@@ -170,6 +170,7 @@ public sealed class EventPublicPageTests(ConsoleHost host, SharedApiFactory with
         await _talk.SubmitAsync("Tom");
         await using var page = await host.OpenPageAsync($"/console/campaigns/{_talk.Slug}/sign-up");
 
+        page.ShouldShow("await confirmation, or were refused");
         await page.ClickAndConfirmAsync("Remove", "Remove the sign-up of Ivy", within: "Ivy");
 
         page.ShouldHaveRow(_talk.GetEmail("Tom"));
