@@ -115,14 +115,28 @@ internal sealed class BulkActionClient(
         CancellationToken cancellationToken
     )
     {
-        var names = new Dictionary<Guid, string?>();
+        var tickets = await ReadTicketsAsync(slug, ids, cancellationToken);
+        return tickets.ToDictionary(pair => pair.Key, pair => GetName(pair.Value));
+    }
+
+    /// <summary>Returns null for an erased attendee.</summary>
+    public static string? GetName(CertificateInfo ticket) => ticket.Erased ? null : new Attendee(ticket, Rows: []).Name;
+
+    /// <summary>Returns the tickets of a report, without those that cannot be read.</summary>
+    public async Task<Dictionary<Guid, CertificateInfo>> ReadTicketsAsync(
+        string slug,
+        IEnumerable<Guid> ids,
+        CancellationToken cancellationToken
+    )
+    {
+        var tickets = new Dictionary<Guid, CertificateInfo>();
         foreach (var batch in ids.Chunk(BulkActionStore.BatchSize))
         {
             try
             {
                 foreach (var (id, usage) in await usages.ReadAsync(slug, batch, cancellationToken))
                 {
-                    names[id] = usage.Ticket.Erased ? null : new Attendee(usage.Ticket, Rows: []).Name;
+                    tickets[id] = usage.Ticket;
                 }
             }
             catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
@@ -131,7 +145,7 @@ internal sealed class BulkActionClient(
             }
         }
 
-        return names;
+        return tickets;
     }
 
     private IBulkActionGrain GetGrain(BulkAction action) => grains.GetBulkActionGrain(action.Campaign, action.Id);

@@ -8,6 +8,7 @@ internal sealed class ImportUndoService(
     ImportJournalStore journal,
     TicketUndoer undoer,
     BulkActionClient client,
+    EventSessionStore sessions,
     GuessableBarcodeService guessable,
     ImportMemory memory,
     BulkLimiter limiter,
@@ -174,19 +175,22 @@ internal sealed class ImportUndoService(
     )
     {
         var kept = items.FindAll(item => item.Outcome is BulkOutcome.Refused);
-        var names = access.Caller.HasScope(TallyScopes.Read, access.Slug)
-            ? await client.ReadNamesAsync(
+        var tickets = access.Caller.HasScope(TallyScopes.Read, access.Slug)
+            ? await client.ReadTicketsAsync(
                 access.Slug,
                 kept.Select(item => item.Replacement ?? item.Certificate),
                 CancellationToken.None
             )
             : [];
+        var sessionIds = tickets.Values.Select(ticket => ticket.SessionId);
+        var found = await sessions.FindManyAsync(access.Slug, sessionIds, CancellationToken.None);
+        var timeZone = TimeZones.Find((await GetRulesAsync(access.Slug)).Event.TimeZone);
         var typesByRemoval = import.AddedTypes.ToLookup(type => isTypeRemoved(type.Key), type => type.Value);
         return new(
             items.Count(item => item.Undo is UndoOutcome.Removed),
             items.Count(item => item.Undo is UndoOutcome.Restored),
             items.Count(item => item.Undo is UndoOutcome.Reissued),
-            new(kept.ConvertAll(item => KeptTicket.From(item, names)), kept.Count),
+            new(kept.ConvertAll(item => KeptTicket.From(item, tickets, found, timeZone)), kept.Count),
             [.. typesByRemoval[true]],
             [.. typesByRemoval[false]],
             import.RestoresBarcodeSetting

@@ -6,10 +6,24 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="Added">Whether the import added the ticket. It is false for an erased one.</param>
 public sealed record KeptTicket(Guid CertificateId, string Name, string Reason, bool Added)
 {
-    internal static KeptTicket From(BulkItem item, Dictionary<Guid, string?> names)
+    /// <summary>The local times of the ticket's session, such as <c>2027-01-13 14:30–15:00</c>, or null.</summary>
+    public string? Session { get; init; }
+
+    internal static KeptTicket From(
+        BulkItem item,
+        Dictionary<Guid, CertificateInfo> tickets,
+        IReadOnlyDictionary<Guid, EventSession> sessions,
+        TimeZoneInfo timeZone
+    )
     {
         var id = item.Replacement ?? item.Certificate;
-        return new(id, names.GetValueOrDefault(id) ?? "", $"{item.Undo}".ToLowerInvariant(), item.WasAdded is true);
+        var ticket = tickets.GetValueOrDefault(id);
+        var name = ticket is null ? null : BulkActionClient.GetName(ticket);
+        var session = sessions.GetValueOrDefault(ticket?.SessionId ?? Guid.Empty);
+        return new(id, name ?? "", $"{item.Undo}".ToLowerInvariant(), item.WasAdded is true)
+        {
+            Session = session is null ? null : SessionTexts.FormatCell(session, timeZone),
+        };
     }
 
     internal static LocalizableText Describe(UndoOutcome reason) =>

@@ -86,6 +86,7 @@ public sealed class SessionImportTests
 
         Assert.Equal(listed, Assert.Single(plan.Rows).CertificateId);
         Assert.Equal("Bob", Assert.Single(plan.Missing!).Name);
+        Assert.StartsWith("2027-01-13 14:00", plan.Missing![0].Details, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -96,6 +97,18 @@ public sealed class SessionImportTests
         Assert.Equal("Updated", Import("Name;Date\nAda;2027-01-13", "other-session", "move"));
         Assert.Equal("New", Import("Name;Date\nAda;2027-01-06", "other-session", "add"));
         Assert.Equal([_second, _first], _event.Tickets.List().Select(ticket => ticket.SessionId));
+    }
+
+    [Fact]
+    public void Undo_TicketThatStays_NamesItsSession()
+    {
+        Import("Name;Date\nAda;2027-01-06");
+        var tickets = new Dictionary<Guid, CertificateInfo> { [Ticket.Id] = _event.Tickets[Ticket.Id] };
+        var timeZone = TimeZones.Find(SimulatedEvent.TimeZoneId);
+
+        var kept = KeptTicket.From(new(Ticket.Id), tickets, _event.Tickets.Sessions, timeZone);
+
+        Assert.Equal(("Ada", "2027-01-06 14:00–16:00"), (kept.Name, kept.Session));
     }
 
     [Fact]

@@ -105,7 +105,12 @@ internal sealed class ImportDifferences(
             .. missing.Select(holder => new ExistingRecord(
                 holder.Id,
                 Hide(holder.Name),
-                ImportRow.JoinDetails(Hide(holder.Recipient), Hide(holder.Reference), Hide(numbers.Describe(holder)))
+                ImportRow.JoinDetails(
+                    FormatSession(holder.SessionId),
+                    Hide(holder.Recipient),
+                    Hide(holder.Reference),
+                    Hide(numbers.Describe(holder))
+                )
             )),
         ];
 
@@ -117,6 +122,9 @@ internal sealed class ImportDifferences(
     }
 
     private static string[] ListKeys(PersonKey key) => [key.TicketNumber, key.Email, key.Name];
+
+    private string? FormatSession(Guid? id) =>
+        sessions.TryGetValue(id ?? Guid.Empty, out var session) ? SessionTexts.FormatCell(session, context.Zone) : null;
 
     private string Hide(string text) =>
         context.Detector.ContainsBarcode(text, ownBarcode: "") ? "••••" : ColumnText.Truncate(text);
