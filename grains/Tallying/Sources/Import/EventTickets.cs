@@ -16,6 +16,10 @@ public sealed record EventTickets(
     public IReadOnlyDictionary<Guid, EventSession> Sessions { get; init; } =
         ImmutableDictionary<Guid, EventSession>.Empty;
 
+    /// <summary>The answers from sign-up, by booking. Only the description of a row's changes uses them.</summary>
+    public IReadOnlyDictionary<Guid, ImmutableArray<TextPair>> SignUpAnswers { get; init; } =
+        ImmutableDictionary<Guid, ImmutableArray<TextPair>>.Empty;
+
     /// <summary>The time that tells which sessions are over.</summary>
     public DateTimeOffset Now { get; init; }
 

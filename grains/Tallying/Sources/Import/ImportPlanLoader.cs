@@ -10,6 +10,7 @@ public sealed class ImportPlanLoader(
     ImportBaselineStore baselines,
     TicketUsageStore usages,
     EventSessionStore sessions,
+    SignUpStore signUps,
     CertificateSecrets secrets,
     TimeProvider time
 )
@@ -52,10 +53,12 @@ public sealed class ImportPlanLoader(
                 EventSession.MaxPerCampaign,
                 cancellationToken
             );
+            var needsAnswers = mayShowTickets && !table.MetadataColumns.IsEmpty;
             return new(secret, await GetRulesAsync(slug, table, hasSessions: !all.IsEmpty), known, stored)
             {
                 MayBeShown = mayShowTickets,
                 Sessions = all.ToDictionary(session => session.Id),
+                SignUpAnswers = needsAnswers ? await signUps.ListAnswersAsync(slug, cancellationToken) : [],
                 Now = time.GetUtcNow(),
             };
         }

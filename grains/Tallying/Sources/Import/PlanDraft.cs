@@ -33,7 +33,7 @@ internal sealed class PlanDraft
         Ids = new DerivedIds(Tickets, known.Secret);
         BarcodeOwners = new BarcodeOwners(_rows, Tickets, known.Secret);
         PersonalNumbers = PersonalNumbers.Find(Table, [.. Rows], known.Tickets);
-        Differences = new ImportDifferences(context, known.Rules.GetCurrent(), known.Sessions, known.MayBeShown);
+        Differences = new(context, known.Rules.GetCurrent(), known.Sessions, known.SignUpAnswers, known.MayBeShown);
         _free = [.. Tickets.Current];
     }
 

@@ -91,6 +91,23 @@ public sealed class SignUpStore(Tables tables)
         );
     }
 
+    /// <summary>Returns the answers of a campaign's sign-ups, by booking.</summary>
+    internal async Task<Dictionary<Guid, ImmutableArray<TextPair>>> ListAnswersAsync(
+        string campaign,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await tables.ListAsync<AnswersRow>(
+            "SELECT booking, answers FROM tally_sign_up WHERE campaign = @campaign AND answers <> '[]'",
+            new { campaign },
+            cancellationToken
+        );
+        return rows.ToDictionary(
+            row => row.Booking,
+            row => ColumnTypes.FromJson<ImmutableArray<TextPair>>(row.Answers)
+        );
+    }
+
     /// <summary>Saves answers for all sessions of a form. Those to questions that are no longer asked stay.</summary>
     internal async Task SaveAnswersAsync(
         SignUp signUp,
@@ -149,4 +166,6 @@ public sealed class SignUpStore(Tables tables)
             cancellationToken
         );
     }
+
+    private sealed record AnswersRow(Guid Booking, string Answers);
 }

@@ -23,6 +23,8 @@ internal sealed class SimulatedEvent
 
     public HashSet<Guid> Used { get; } = [];
 
+    public Dictionary<Guid, ImmutableArray<TextPair>> SignUpAnswers { get; } = [];
+
     public void ChangeRules(EntryRulesChange change) => Rules = EntryRulesEditor.Apply(Rules, change);
 
     public ImportPlan Plan(ImportTable table)
@@ -33,6 +35,7 @@ internal sealed class SimulatedEvent
             Sessions = Tickets.Sessions,
             Now = Now,
             Used = Used,
+            SignUpAnswers = SignUpAnswers,
         };
         return ImportPlanner.Plan(AttendeeFileReader.Read(table, known), known);
     }

@@ -89,6 +89,22 @@ public sealed class SessionImportTests
         Assert.StartsWith("2027-01-13 14:00", plan.Missing![0].Details, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("0013", "")]
+    [InlineData("0014", "0013 → 0014")]
+    public void Preview_ColumnNamedLikeASignUpQuestion_ComparesWithTheAnswer(string cell, string expected)
+    {
+        var booking = SignUpTickets.GetBooking(SimulatedEvent.Secret, Guid.NewGuid());
+        _event.Tickets.Issue(Guid.NewGuid(), new(Name: "Ada", Booking: booking, SessionId: _first));
+        _event.SignUpAnswers[booking.Id] = [new("Shelf", "0013")];
+
+        var table = Read($"Name;Date;Shelf\nAda;2027-01-06;{cell}") with { MetadataColumns = [3] };
+
+        var row = Assert.Single(_event.Plan(table).Rows).Result;
+        Assert.Equal(ImportOutcome.Updated, row.Outcome);
+        Assert.Equal(expected, string.Concat(row.Changes.Select(change => $"{change.Old} → {change.New}")));
+    }
+
     [Fact]
     public void Import_AnotherDate_MovesOrAddsAsAnswered()
     {
@@ -179,7 +195,7 @@ public sealed class SessionImportTests
         return session.Id;
     }
 
-    private ImportPlan Plan(string file, string question = "", string answer = "")
+    private static ImportTable Read(string file)
     {
         var rows = file.Split('\n').Select((line, index) => new SheetRow(index + 1, [.. line.Split(';')]));
         var table = ImportTable.FromBestSheet(
@@ -187,7 +203,13 @@ public sealed class SessionImportTests
             AttendeeFields.WithSessions,
             headerLine: 1
         );
-        return _event.Plan(table.WithDetectedDateOrder() with { Answers = table.Answers.Add(question, answer) });
+        return table.WithDetectedDateOrder();
+    }
+
+    private ImportPlan Plan(string file, string question = "", string answer = "")
+    {
+        var table = Read(file);
+        return _event.Plan(table with { Answers = table.Answers.Add(question, answer) });
     }
 
     /// <summary>Returns each row's outcome and codes. It fails if a question is open.</summary>

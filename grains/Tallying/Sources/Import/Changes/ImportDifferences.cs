@@ -8,6 +8,7 @@ internal sealed class ImportDifferences(
     ImportContext context,
     EntryRules rules,
     IReadOnlyDictionary<Guid, EventSession> sessions,
+    IReadOnlyDictionary<Guid, ImmutableArray<TextPair>> answers,
     bool mayShowTickets
 )
 {
@@ -20,6 +21,7 @@ internal sealed class ImportDifferences(
         }
 
         var changed = row.ListValues()
+            .Select(value => value.Current.Length > 0 ? value : value with { Current = FindAnswer(row, value.Key) })
             .Where(value => value.InFile != value.Current && !row.KeptValues.Contains(value.Key));
         foreach (var value in changed)
         {
@@ -122,6 +124,16 @@ internal sealed class ImportDifferences(
     }
 
     private static string[] ListKeys(PersonKey key) => [key.TicketNumber, key.Email, key.Name];
+
+    /// <summary>As in the export, an answer from sign-up stands in for an empty field of the same name.</summary>
+    private string FindAnswer(PlannedRow row, string key)
+    {
+        var given = answers.GetValueOrDefault(row.Ticket?.Booking?.Id ?? Guid.Empty, []);
+        var answer = given.FirstOrDefault(pair =>
+            ImportedValue.GetMetadataKey(pair.Key).Equals(key, StringComparison.OrdinalIgnoreCase)
+        );
+        return answer?.Value ?? "";
+    }
 
     private string? FormatSession(Guid? id) =>
         sessions.TryGetValue(id ?? Guid.Empty, out var session) ? SessionTexts.FormatCell(session, context.Zone) : null;
