@@ -91,7 +91,7 @@ public sealed class FamilyTests
         await organiser.Page.GotoAsync(desk.ToString());
         await organiser.Field("Name, email or ticket number").FillAsync("Jo Falk");
         await organiser.ClickAsync("Find attendee");
-        await organiser.ClickAsync("Check in others of this booking (3)");
+        await organiser.ClickAsync("Check in others of this booking (1)");
         await organiser.Field("Ali Dane").CheckAsync();
         await organiser.SubmitDialogAsync();
         await Expect(organiser.MainContent).ToContainTextAsync("Ali Dane · Ticket blocked");

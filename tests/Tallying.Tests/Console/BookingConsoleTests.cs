@@ -48,10 +48,14 @@ public sealed class BookingConsoleTests(ConsoleHost host)
         await desk.FillAsync("Name, email or ticket number", "wirt");
         await desk.SubmitAsync();
         await desk.ClickAsync("Check in others of this booking (2)");
+        desk.ShouldShow("Sam Wirt is not checked in yet.");
         await ada.ClickAndConfirmAsync("Block", "Block the ticket of Ada Lovelace?");
         await desk.SubmitAsync();
 
         desk.ShouldShow("Ada Lovelace · Ticket blocked");
         desk.ShouldShow("Jo Falk · Checked in");
+        desk.ShouldShow("Check in others of this booking (1)");
+        await desk.SubmitAsync();
+        desk.ShouldShow("Check in others of this booking (1)");
     }
 }

@@ -37,6 +37,9 @@ public sealed record DeskAttendee(
     /// <summary>The number of those other tickets.</summary>
     public int OthersInBooking { get; init; }
 
+    /// <summary>The statuses of those tickets at the time of a search, by UUID.</summary>
+    internal Dictionary<Guid, string> OtherStatuses { get; init; } = [];
+
     /// <summary>The fields that the organiser has chosen to show, such as the company.</summary>
     public IReadOnlyDictionary<string, string> Details { get; init; } = ImmutableDictionary<string, string>.Empty;
 

@@ -21,21 +21,41 @@ internal sealed class DeskAttendeeReader(
     {
         var found = await attendees.FindAsync(slug, page.Items.Select(line => line.Id), cancellationToken);
         var sessionsByTicket = await FindSessionsAsync(slug, found, cancellationToken);
+        var statusesByBooking = new Dictionary<Guid, Dictionary<Guid, string>>();
         var items = new List<DeskAttendee>();
         foreach (var line in page.Items)
         {
             // The bearer of a revoked or replaced code must not lead the desk to the rest of the booking.
             var ticket = found.Find(attendee => attendee.Certificate.Id == line.Id)?.Certificate;
             var booking = ticket is { Revoked: false } ? ticket.Booking?.Id : null;
-            var others = booking is { } id ? (await ListIdsAsync(slug, id, cancellationToken)).Count - 1 : 0;
+            var others = booking is { } id ? await ReadOthersAsync(id, line.Id) : [];
             var item = DeskAttendee.From(line, found).WithDetails(ticket, details) with
             {
                 Session = sessionsByTicket.GetValueOrDefault(line.Id),
             };
-            items.Add(others > 0 ? item with { BookingId = booking, OthersInBooking = others } : item);
+            if (others.Count > 0)
+            {
+                item = item with { BookingId = booking, OthersInBooking = others.Count, OtherStatuses = others };
+            }
+
+            items.Add(item);
         }
 
         return new([.. items], page.Total);
+
+        async Task<Dictionary<Guid, string>> ReadOthersAsync(Guid bookingId, Guid own)
+        {
+            if (!statusesByBooking.TryGetValue(bookingId, out var statuses))
+            {
+                var ids = await ListIdsAsync(slug, bookingId, cancellationToken);
+                var members = ids.Count > 1 ? await attendees.FindAsync(slug, ids, cancellationToken) : [];
+                var now = time.GetUtcNow();
+                statuses = members.ToDictionary(member => member.Certificate.Id, member => member.GetStatus(now));
+                statusesByBooking[bookingId] = statuses;
+            }
+
+            return statuses.Where(pair => pair.Key != own).ToDictionary();
+        }
     }
 
     public async Task<IReadOnlyList<DeskAttendee>> ListBookingAsync(
