@@ -54,6 +54,9 @@ public sealed class ScheduleConsoleTests(ConsoleHost host) : IAsyncLifetime
         await using var page = await OpenAsync("sessions");
         await page.ClickAsync("Change", within: "Wednesday 7 January");
 
+        await page.FillAsync("Start", "2017-01-14T14:00");
+        page.ShouldShow("no email is sent");
+        Assert.False(page.ShowsText("gets it again"));
         await page.FillAsync("Start", "2037-01-14T14:00");
         page.ShouldShow("1 ticket moves with the session");
         page.ShouldShow("1 ticket has no email address.");
