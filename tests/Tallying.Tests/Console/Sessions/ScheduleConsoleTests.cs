@@ -62,6 +62,7 @@ public sealed class ScheduleConsoleTests(ConsoleHost host) : IAsyncLifetime
         page.ShouldShow("1 ticket has no email address.");
         await page.SubmitExpectingErrorAsync("Another session has the same start and end.");
         await page.FillAsync("Start", "2037-01-08T10:00");
+        Assert.Empty(page.GetTexts("[role=alert]"));
         await page.FillAsync("Number of places", "");
         await page.SubmitAsync();
 
