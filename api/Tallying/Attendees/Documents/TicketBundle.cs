@@ -43,8 +43,11 @@ internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTic
         };
 
     /// <summary>Returns a ticket that stands for all of them in placeholders and headings.</summary>
-    public IssuedTicket Summarise()
+    /// <remarks>It names sessions that are over only if all are, as in a message of thanks.</remarks>
+    public IssuedTicket Summarise(DateTimeOffset now)
     {
+        var sessions = Tickets.Select(ticket => ticket.Validity.Session).OfType<TimeWindow>().Distinct().ToList();
+        var remaining = sessions.FindAll(session => now < session.Until);
         var first = Tickets[0];
         var hasSameTimes = Tickets.DistinctBy(ticket => ticket.Times.Fingerprint, StringComparer.Ordinal).Count() == 1;
         return first with
@@ -61,7 +64,7 @@ internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTic
                     End = null,
                     Session = null,
                 },
-            SummarisedSessions = [.. Tickets.Select(ticket => ticket.Validity.Session).OfType<TimeWindow>().Distinct()],
+            SummarisedSessions = [.. remaining.Count > 0 ? remaining : sessions],
             WasTypedAtDoor = Tickets.Any(ticket => ticket.WasTypedAtDoor),
         };
     }

@@ -7,7 +7,8 @@ internal sealed class NoticeComposer(
     TicketMail ticketMail,
     CalendarCancellations calendars,
     EventSessionStore sessions,
-    SignUpPageStore signUpPages
+    SignUpPageStore signUpPages,
+    TimeProvider time
 ) : IMailComposer
 {
     public AttendeeMailKind Kind => AttendeeMailKind.Notice;
@@ -131,7 +132,7 @@ internal sealed class NoticeComposer(
 
     private MailBuilder Begin(ScheduleNoticeKind kind, string headline, TicketBundle bundle, Language language)
     {
-        var summary = bundle.Summarise();
+        var summary = bundle.Summarise(time.GetUtcNow());
         string[] facts = [summary.EventName, summary.FormatDates(language), summary.Place];
         var body = eventMail
             .CreateBuilder(ScheduleNotice.GetTitle(kind, language), bundle, language)
@@ -142,7 +143,7 @@ internal sealed class NoticeComposer(
 
     private OutgoingMail Finish(ScheduleNoticeKind kind, MailBuilder body, TicketBundle bundle, Language language)
     {
-        var summary = bundle.Summarise();
+        var summary = bundle.Summarise(time.GetUtcNow());
         var subject = $"{ScheduleNotice.GetTitle(kind, language)} – {language.Isolate(summary.EventName)}";
         if (summary.Validity.Session is { } session)
         {

@@ -3,7 +3,12 @@ using Actors.Api.Branding;
 namespace Actors.Api.Tallying.Mail;
 
 /// <summary>Writes what all emails to attendees have in common: the organiser's words and the event's frame.</summary>
-internal sealed class EventMail(MailLayout layout, OrganisationProvider organisations, BrandImages images)
+internal sealed class EventMail(
+    MailLayout layout,
+    OrganisationProvider organisations,
+    BrandImages images,
+    TimeProvider time
+)
 {
     public Language GetLanguage(AttendeeMailTemplate template) =>
         organisations.Current.ChooseLanguage(template.Language);
@@ -25,7 +30,7 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
         var (subject, text) = Fill(template, bundle);
         var language = GetLanguage(template);
         var body = CreateBuilder(label: "", bundle, language).AddText(text, Languages.Find(template.WordingLanguage));
-        if (bundle.Summarise() is { SummarisedSessions.IsEmpty: false } summary)
+        if (bundle.Summarise(time.GetUtcNow()) is { SummarisedSessions.IsEmpty: false } summary)
         {
             // The plain text has no banner.
             body.AddToPlainText(summary.FormatDates(language));
@@ -41,7 +46,7 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
         // A date inside the organiser's sentence is in the language of that sentence.
         var language = Languages.Find(template.WordingLanguage) ?? GetLanguage(template);
         var organisation = organisations.Current;
-        var ticket = bundle.Summarise();
+        var ticket = bundle.Summarise(time.GetUtcNow());
         var address = bundle.Recipient.Address;
         var subject = TicketPlaceholders.Fill(template.Subject, ticket, address, organisation.Name, language);
         if (string.IsNullOrWhiteSpace(subject))
@@ -65,7 +70,7 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
     /// <param name="label">The words above the event's name, or an empty string.</param>
     public MailBuilder CreateBuilder(string label, TicketBundle bundle, Language language)
     {
-        var ticket = bundle.Summarise();
+        var ticket = bundle.Summarise(time.GetUtcNow());
         var body = new MailBuilder(organisations.Current, language);
         return body.SetBanner(label, ticket.EventName, ticket.FormatDates(language), ticket.Place);
     }

@@ -107,6 +107,29 @@ public sealed class TicketPlaceholdersTests
         Assert.Equal($"See:\nCODE Ada\n{tickets[0].Links.Page}\n\nCODE\n{tickets[1].Links.Page}\nBye", text);
     }
 
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(5, false)]
+    [InlineData(20, true)]
+    public void Fill_Date_NamesPastSessionsOnlyIfAllAreOver(int today, bool namesFirst)
+    {
+        var ticket = CreateTicket(new("", "", "Ada"));
+        var bundle = new TicketBundle(Recipients.Parse("ada@example.org"), [ForSession(day: 2), ForSession(day: 16)]);
+
+        var text = TicketPlaceholders.Fill("{date}", bundle.Summarise(GetNoon(today)), "", "", Language.English);
+
+        Assert.Equal(namesFirst, text.Contains("Saturday 2 January", StringComparison.Ordinal));
+        Assert.Contains("Saturday 16 January", text, StringComparison.Ordinal);
+
+        static DateTimeOffset GetNoon(int day) => new(2027, 1, day, 12, 0, 0, TimeSpan.Zero);
+
+        IssuedTicket ForSession(int day) =>
+            ticket with
+            {
+                Validity = ticket.Validity with { Session = new TimeWindow(GetNoon(day), GetNoon(day).AddHours(1)) },
+            };
+    }
+
     private static IssuedTicket CreateTicket(PersonName name) =>
         new(
             "Gala",
