@@ -12,4 +12,13 @@ public sealed class SessionTextsTests
 
         Assert.Equal(expected, SessionTexts.FormatName(Language.English, session, new("Europe/Paris")));
     }
+
+    [Fact]
+    public void CallOff_InFrench_IsNotTheWordThatClosesADialog()
+    {
+        var french = Languages.Find("fr")!;
+
+        Assert.Equal("Annuler la séance", french.P("one session", "Call off"));
+        Assert.Equal("Annuler les séances", french.P("selected sessions", "Call off"));
+    }
 }
