@@ -41,7 +41,13 @@ internal sealed class PrintQuotaGrain(
         {
             // The sender is asked to choose fewer pages, and needs to know how many would fit.
             var released = added.Sum(print => (long)print.Sheets) - demand.AddedSheets;
-            return new(IsReserved: false, allowance.Left + released, allowance.Limit, IsGuestAccount, allowance.IsDaily);
+            return new(
+                IsReserved: false,
+                allowance.Left + released,
+                allowance.Limit,
+                IsGuestAccount,
+                allowance.IsDaily
+            );
         }
 
         await AddReservationsAsync(held, added);

@@ -133,7 +133,8 @@ public sealed class LanguageTests
             from language in Languages.All
             where language != Language.English
             from property in typeof(DateTimeFormatInfo).GetProperties()
-            where property.GetValue(DateTimeFormatInfo.InvariantInfo) is string[] english
+            where
+                property.GetValue(DateTimeFormatInfo.InvariantInfo) is string[] english
                 && english.SequenceEqual((string[])property.GetValue(language.Culture.DateTimeFormat)!)
             select $"{language.Code}: {property.Name}";
 

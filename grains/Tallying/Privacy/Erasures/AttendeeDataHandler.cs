@@ -170,7 +170,9 @@ internal sealed class AttendeeDataHandler(
             identifiers
         )
         {
-            Consequence = hasEnded ? null : language.L("Erasing revokes the ticket for {event}.", chain[0].CampaignName),
+            Consequence = hasEnded
+                ? null
+                : language.L("Erasing revokes the ticket for {event}.", chain[0].CampaignName),
             Mention = match.FindMention([.. names, .. identifiers], newestFirst.SelectMany(ListValues)),
         };
     }

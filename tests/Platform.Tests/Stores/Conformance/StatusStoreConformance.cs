@@ -17,16 +17,7 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
         await mails.MarkFailedAsync("refused long ago", "550", retryAt: null, Cancellation);
         Storage.Clock.Advance(TimeSpan.FromHours(25));
         now = Storage.Clock.GetUtcNow();
-        foreach (
-            var (id, hours) in new[]
-            {
-                ("new", 0),
-                ("late", 1),
-                ("again", 1),
-                ("refused", 1),
-                ("sent", 1),
-            }
-        )
+        foreach (var (id, hours) in new[] { ("new", 0), ("late", 1), ("again", 1), ("refused", 1), ("sent", 1) })
         {
             await mails.EnqueueAsync(id, [1], now.AddHours(-hours), Cancellation);
         }
