@@ -10,11 +10,6 @@ public sealed class LayerTests
 {
     private static readonly Assembly s_grainInterfaces = typeof(IWatchedGrain).Assembly;
 
-    // Lazy, because test discovery also runs the static initializers.
-    private static readonly Lazy<TypeDependency[]> s_dependencies = new(() =>
-        [.. ProductAssemblies.All.SelectMany(TypeDependencies.Read)]
-    );
-
     public static TheoryData<string> ModuleNames => [.. ApiModules.All.Select(ProductAssemblies.GetFolderName)];
 
     /// <summary>All modules share one assembly of grain interfaces, so the compiler cannot check this.</summary>
@@ -47,7 +42,7 @@ public sealed class LayerTests
             @"^(Actors\.Storage\.\w*Tables$|Dapper\.|(System\.Data|Npgsql|Microsoft\.Data)\.[\w.]*(Connection|Command|DataSource)$)"
         );
 
-        var accesses = s_dependencies.Value.Where(dependency => databaseAccess.IsMatch(dependency.Uses)).ToList();
+        var accesses = CompiledCode.Dependencies.Where(dependency => databaseAccess.IsMatch(dependency.Uses)).ToList();
 
         Assert.NotEmpty(accesses);
         Assert.DoesNotContain(accesses, access => ProductAssemblies.Api.Contains(access.Assembly));
@@ -83,7 +78,7 @@ public sealed class LayerTests
     }
 
     private static IEnumerable<TypeDependency> ListDependenciesOnModules() =>
-        s_dependencies.Value.Where(dependency => ProductAssemblies.FindModule(dependency.Uses) is not null);
+        CompiledCode.Dependencies.Where(dependency => ProductAssemblies.FindModule(dependency.Uses) is not null);
 
     /// <summary>Returns the module of the type that has the dependency, or null for shared code.</summary>
     private static string? FindOwner(TypeDependency dependency)

@@ -45,8 +45,8 @@ public sealed partial class TallyingAreaTests
         var namespaces = ListTypes().ToDictionary(type => type.FullName!, type => type.Namespace!);
 
         AssertNoneLeadsUpwards(
-            from use in s_assemblies.SelectMany(TypeDependencies.Read)
-            where use.Type != typeof(TallyingApiModule).FullName
+            from use in CompiledCode.Dependencies
+            where s_assemblies.Contains(use.Assembly) && use.Type != typeof(TallyingApiModule).FullName
             where namespaces.ContainsKey(use.Type) && namespaces.ContainsKey(use.Uses)
             select new Use(namespaces[use.Type], namespaces[use.Uses], $"{use.Type} uses {use.Uses}")
         );

@@ -5,24 +5,53 @@ using ICustomAttributeProvider = Mono.Cecil.ICustomAttributeProvider;
 
 namespace Actors.Platform.Tests.Architecture;
 
-/// <summary>Reads from compiled code which types each type uses.</summary>
-internal static class TypeDependencies
+/// <summary>Reads from the product's assemblies which types each type uses, and which methods it calls.</summary>
+/// <remarks>
+/// Nested types, including those of lambdas and async methods, count as their outermost type. The namespaces of source
+/// generators are skipped. Reading takes several seconds, so all tests share one pass.
+/// </remarks>
+internal sealed class CompiledCode
 {
-    /// <summary>
-    /// Nested types, including those of lambdas and async methods, count as their outermost type. The namespaces of
-    /// source generators are skipped.
-    /// </summary>
-    public static IReadOnlyList<TypeDependency> Read(Assembly assembly)
+    private static readonly Lazy<CompiledCode> s_product = new(() => new CompiledCode());
+
+    private readonly List<TypeDependency> _dependencies = [];
+    private readonly List<MethodCall> _calls = [];
+
+    private CompiledCode()
     {
-        using var module = ModuleDefinition.ReadModule(assembly.Location);
-        return
-        [
-            .. from type in module.Types
-            where type.Namespace is "" || type.Namespace.StartsWith("Actors", StringComparison.Ordinal)
-            from used in GetReferences(type).Distinct().SelectMany(GetTypes).Distinct()
-            select new TypeDependency(assembly, type.FullName, used.FullName),
-        ];
+        foreach (var assembly in ProductAssemblies.All)
+        {
+            using var module = ModuleDefinition.ReadModule(assembly.Location);
+            foreach (var type in module.Types.Where(IsHandwritten))
+            {
+                var references = GetReferences(type).Distinct().ToList();
+                _dependencies.AddRange(
+                    from used in references.SelectMany(GetTypes).Distinct()
+                    select new TypeDependency(assembly, type.FullName, used.FullName)
+                );
+                _calls.AddRange(
+                    from called in references.OfType<MethodReference>()
+                    where GetTypes(called.DeclaringType).LastOrDefault() != type
+                    select new MethodCall(
+                        type.Name,
+                        called.DeclaringType.Name,
+                        called.Name,
+                        called.Parameters.Count,
+                        called.ReturnType.Name
+                    )
+                );
+            }
+        }
     }
+
+    public static IReadOnlyList<TypeDependency> Dependencies => s_product.Value._dependencies;
+
+    /// <summary>Returns the names of the types that call a matching method of another type, in alphabetical order.</summary>
+    public static IEnumerable<string> ListCallers(Func<MethodCall, bool> predicate) =>
+        s_product.Value._calls.Where(predicate).Select(call => call.Caller).Distinct().Order(StringComparer.Ordinal);
+
+    private static bool IsHandwritten(TypeDefinition type) =>
+        type.Namespace is "" || type.Namespace.StartsWith("Actors", StringComparison.Ordinal);
 
     private static IEnumerable<MemberReference?> GetReferences(TypeDefinition type) =>
         [
@@ -79,3 +108,6 @@ internal static class TypeDependencies
 /// <param name="Type">The full name of a top-level type.</param>
 /// <param name="Uses">The full name of a top-level type that it uses.</param>
 internal sealed record TypeDependency(Assembly Assembly, string Type, string Uses);
+
+/// <summary>A call from one top-level type to another. Types are named without their namespaces.</summary>
+internal sealed record MethodCall(string Caller, string Type, string Method, int ParameterCount, string ReturnType);
