@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Reflection;
 using System.Security.Claims;
 using Actors.Api.StaffConsole;
@@ -24,6 +25,8 @@ namespace Actors.ApiKit;
 /// </remarks>
 internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
 {
+    private static readonly ConcurrentDictionary<Assembly, Type[]> s_injectedLists = new();
+
     private readonly BunitContext _context = new();
     private readonly FakeTimeProvider _pollingClock = new(TimeProvider.System.GetUtcNow());
     private ConsoleState _state = null!;
@@ -296,17 +299,23 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     {
         var lists = api.GetRequiredService<ConsoleModules>()
             .AdditionalAssemblies.Append(typeof(ConsoleState).Assembly)
-            .SelectMany(assembly => assembly.GetExportedTypes())
-            .Where(type => type.IsAssignableTo(typeof(IComponent)))
-            .SelectMany(type => type.GetProperties(BindingFlags.Instance | BindingFlags.NonPublic))
-            .Where(property => property.IsDefined(typeof(InjectAttribute)))
-            .Select(property => property.PropertyType)
-            .Where(type => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IEnumerable<>));
+            .SelectMany(assembly => s_injectedLists.GetOrAdd(assembly, FindInjectedLists));
         foreach (var list in lists.Distinct())
         {
             services.AddSingleton(list, api.GetRequiredService(list));
         }
     }
+
+    private static Type[] FindInjectedLists(Assembly assembly) =>
+        [
+            .. assembly
+                .GetExportedTypes()
+                .Where(type => type.IsAssignableTo(typeof(IComponent)))
+                .SelectMany(type => type.GetProperties(BindingFlags.Instance | BindingFlags.NonPublic))
+                .Where(property => property.IsDefined(typeof(InjectAttribute)))
+                .Select(property => property.PropertyType)
+                .Where(type => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IEnumerable<>)),
+        ];
 
     private async Task RunAndWaitForRenderAsync(Func<Task> action)
     {
