@@ -120,6 +120,7 @@ public static class StorageServiceCollectionExtensions
             )
             {
                 Secrets = provider.GetRequiredService<SecretsOptions>(),
+                KeyDerivationCost = provider.GetRequiredService<BackupOptions>().KeyDerivationCost,
             })
             .AddSingleton<BackupFolder>()
             .AddSingleton<BackupMaker>()

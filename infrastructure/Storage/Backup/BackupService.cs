@@ -55,11 +55,8 @@ public sealed class BackupService(
     /// <summary>The passphrase of the stored secrets. A restore needs it if they are encrypted in the backup.</summary>
     public SecretsOptions Secrets { get; init; } = new();
 
-    /// <summary>
-    /// The cost of deriving the key from the passphrase, in the one-byte encoding of RFC 4880, 3.7.1.3. The value is
-    /// the maximum, so an attacker must hash 62 MiB for each guessed passphrase. Only tests lower it.
-    /// </summary>
-    internal int KeyDerivationCost { get; init; } = 0xff;
+    /// <inheritdoc cref="BackupOptions.KeyDerivationCost"/>
+    internal int KeyDerivationCost { get; init; } = BackupOptions.MaxKeyDerivationCost;
 
     private BackupSecrets WorkSecrets => new(Secrets, _workFolder, Path.Combine(_workFolder, HttpsFolderName));
 

@@ -186,5 +186,6 @@ public class ApiFactory : IAsyncDisposable
     {
         services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = 1);
         services.GetSettings<SecretsOptions>().Iterations = 1;
+        services.GetSettings<BackupOptions>().KeyDerivationCost = 0;
     }
 }

@@ -9,7 +9,7 @@ public sealed class AutomaticBackupTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
     private readonly FakeTimeProvider _clock = new(new DateTimeOffset(2027, 1, 1, 12, 0, 0, TimeSpan.Zero));
-    private readonly BackupOptions _options = new();
+    private readonly BackupOptions _options = new() { KeyDerivationCost = Installation.KeyDerivationCost };
     private ServiceProvider? _services;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

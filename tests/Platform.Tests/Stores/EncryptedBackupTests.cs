@@ -40,6 +40,7 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
         );
 
         Assert.Equal(0xff, service.KeyDerivationCost);
+        Assert.Equal(0xff, new BackupOptions().KeyDerivationCost);
         Assert.Equal(Installation.KeyDerivationCost, backup.Bytes[CostOffset]);
     }
 
