@@ -67,17 +67,18 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         Console.WriteLine(
             load.History.FormatReport(
                 violations,
-                chaos.LongestWaitsByFault.Values.SelectMany(times => times).Max(wait => wait.Client)
+                chaos.LongestWaitsByFault.Values.SelectMany(times => times).Max(wait => wait.Confirmation)
             )
         );
         Console.WriteLine(
-            "longest wait per fault         count      clients: median, longest        page pushes: median, longest"
+            $"{"median and longest wait", -30}{"count", 6}{"any response", 18}{"a confirmed scan", 18}{"a push", 18}"
         );
         foreach (var (fault, times) in chaos.LongestWaitsByFault)
         {
             Console.WriteLine(
-                $"{fault, -30}{times.Count, 6}{FormatMedianAndMax(times.Select(wait => wait.Client)), 29}"
-                    + $"{FormatMedianAndMax(times.Select(wait => wait.Page)), 36}"
+                $"{fault, -30}{times.Count, 6}{FormatMedianAndMax(times.Select(wait => wait.Response)), 18}"
+                    + $"{FormatMedianAndMax(times.Select(wait => wait.Confirmation)), 18}"
+                    + $"{FormatMedianAndMax(times.Select(wait => wait.Push)), 18}"
             );
         }
 
@@ -90,12 +91,8 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
     /// <summary>One line for each injected fault, with the waiting times that it caused.</summary>
     public List<string> Timeline { get; } = [];
 
-    /// <summary>
-    /// The interruptions that each kind of fault caused, with one entry per injection. <c>Client</c> is the longest
-    /// wait for the response to a scan. <c>Page</c> is the longest wait for a live update on a reader page.
-    /// </summary>
-    public SortedDictionary<string, List<(TimeSpan Client, TimeSpan Page)>> LongestWaitsByFault { get; } =
-        new(StringComparer.Ordinal);
+    /// <summary>The interruptions that each kind of fault caused, with one entry per injection.</summary>
+    public SortedDictionary<string, List<FaultWaits>> LongestWaitsByFault { get; } = new(StringComparer.Ordinal);
 
     private static string FormatMedianAndMax(IEnumerable<TimeSpan> times) =>
         $"{times.Order().ElementAt(times.Count() / 2).TotalSeconds:N2} s{times.Max().TotalSeconds, 7:N2} s";
@@ -137,6 +134,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
     {
         load.History.Gaps.GetAndResetLongestGap();
         pages.UpdateGaps.GetAndResetLongestGap();
+        load.GetAndResetWaits();
         await inject();
         await Supervisor.WaitUntilHealthyAsync(cluster);
         await load.WaitForAcknowledgementsAsync(ScansBetweenFaults, CancellationToken.None);
@@ -147,7 +145,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         }
 
         var (client, page) = (load.History.Gaps.GetAndResetLongestGap(), pages.UpdateGaps.GetAndResetLongestGap());
-        waits.Add((client.Length, page.Length));
+        waits.Add(new FaultWaits(load.GetAndResetWaits().Max(door => door.Response), client.Length, page.Length));
         Timeline.Add($"    client {client}\n    page   {page}");
     }
 
@@ -158,3 +156,9 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         await fault.RunAsync();
     }
 }
+
+/// <summary>The longest waits of any door during one fault.</summary>
+/// <param name="Response">The wait for any response to a live scan, which has a deadline.</param>
+/// <param name="Confirmation">The time without a confirmed scan, which lasts until the cluster has recovered.</param>
+/// <param name="Push">The time without a live update on a reader page.</param>
+internal sealed record FaultWaits(TimeSpan Response, TimeSpan Confirmation, TimeSpan Push);

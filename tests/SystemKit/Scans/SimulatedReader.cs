@@ -44,6 +44,7 @@ internal sealed class SimulatedReader(Guid doorId, IScanSource source, LoadClien
     private async Task SubmitAsync(SimulatedScan[] scans, CancellationToken cancellationToken)
     {
         Array.ForEach(scans, history.RecordSent);
+        var isAttendeeWaiting = Array.Exists(scans, scan => scan is { IsOnline: true, Type: not SimulatedScan.UndoType });
         var startedAt = TimeProvider.System.GetTimestamp();
         for (var attempt = 1; ; attempt++)
         {
@@ -54,7 +55,11 @@ internal sealed class SimulatedReader(Guid doorId, IScanSource source, LoadClien
                 CreateBody(scans),
                 cancellationToken
             );
-            RecordResponseTime(TimeProvider.System.GetElapsedTime(sentAt));
+            if (isAttendeeWaiting)
+            {
+                RecordResponseTime(TimeProvider.System.GetElapsedTime(sentAt));
+            }
+
             if (response is null)
             {
                 continue;
