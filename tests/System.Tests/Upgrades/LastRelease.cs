@@ -16,7 +16,7 @@ internal static class LastRelease
             source=$(mktemp -d)
             trap 'rm -rf "$source"' EXIT
             git archive {{Commit}} | tar -xC "$source"
-            dotnet build "$source/api" -v q --disable-build-servers -p:BuildWeb=false -p:NuGetAudit=false \
+            dotnet build "$source/api" -v q -nodeReuse:false -p:BuildWeb=false -p:NuGetAudit=false \
                 -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:EnableRuntimePackDownload=false
             rm -rf '{{programs}}'
             mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot" '{{programs}}/Actors.Api'
