@@ -74,7 +74,7 @@ public sealed partial class KioskPageTests
         await Expect(answer).ToContainTextAsync("PIN not found");
         await kiosk.Page.AssertAccessibleAndResponsiveAsync("kiosk-refused");
         await EnterPinAsync(kiosk.Page, tooLong);
-        await Expect(answer).ToContainTextAsync("only 3 sheets left this month");
+        await Expect(answer).ToContainTextAsync("only 3 more sheets this month");
         await Expect(kiosk.Page.Locator("#pin")).ToHaveTextAsync("");
         await EnterPinAsync(kiosk.Page, await RegisterFileAsync(admin, options: new { }));
         await Expect(answer).ToContainTextAsync("has not been uploaded yet");

@@ -36,7 +36,7 @@ public sealed partial class PrintLimitTests
 
         await phone.Page.GetByLabel("Print “essay.pdf”").CheckAsync();
         await page.PrintAsync((string)job["qr_token"]!);
-        await page.ExpectTextAsync("#print-problem", "only 1 sheet left this month");
+        await page.ExpectTextAsync("#print-problem", "only 1 more sheet this month");
         await page.SaveScreenshotAsync("print-quota");
 
         await phone.Page.Locator("#print-close").ClickAsync();

@@ -30,8 +30,8 @@ export function describeQuota(sheetsLeft: number | null): string {
     return L('You do not have enough sheets left this month. Choose fewer pages or ask a member of staff.');
   if (sheetsLeft === 0) return L('You have no sheets left this month. Ask a member of staff.');
   return N(
-    'You have only {count} sheet left this month. Choose fewer pages or ask a member of staff.',
-    'You have only {count} sheets left this month. Choose fewer pages or ask a member of staff.',
+    'You can print only {count} more sheet this month. Choose fewer pages or ask a member of staff.',
+    'You can print only {count} more sheets this month. Choose fewer pages or ask a member of staff.',
     sheetsLeft,
   );
 }

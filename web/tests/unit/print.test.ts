@@ -99,7 +99,7 @@ describe('an error response', () => {
     expect(told('print', refused(429, '', 90))).toContain('in 90 seconds');
     expect(told('print', refused(429, '', 541))).toContain('in 10 minutes');
     expect(told('print', refused(403, '5 sheets a month are allowed, 1 are left'))).toContain(
-      'only 1 sheet left',
+      'only 1 more sheet',
     );
     expect(told('print', refused(403, '5 sheets a month are allowed, 0 are left'))).toContain(
       'no sheets left',
