@@ -286,14 +286,15 @@ internal sealed class ScheduleGrain(
     private async Task NotifyMoveAsync(EventSession session, ScheduleNotice notice, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        var hasFailures = _progress.Failed > 0;
-        if (session.End > now)
+        if (session.End <= now)
         {
-            var outdated = hasFailures
-                ? await store.ListOutdatedTicketsAsync(Slug, session, now, cancellationToken)
-                : [];
-            await notices.RequestAsync(Slug, notice with { OutdatedTickets = [.. outdated] }, cancellationToken);
+            // A move into the past is not announced. The notice stays due, in case the date was mistyped.
+            return;
         }
+
+        var hasFailures = _progress.Failed > 0;
+        var outdated = hasFailures ? await store.ListOutdatedTicketsAsync(Slug, session, now, cancellationToken) : [];
+        await notices.RequestAsync(Slug, notice with { OutdatedTickets = [.. outdated] }, cancellationToken);
 
         // Without a failure, another request would only reach people who signed up for the new times.
         await store.SetNoticeDueAsync(session, isDue: hasFailures, cancellationToken);

@@ -81,12 +81,12 @@ public sealed class EventSessionStore(Tables tables)
     public ValueTask<TimeWindow?> FindHeldSpanAsync(string campaign, CancellationToken cancellationToken) =>
         QuerySpanAsync("campaign = @campaign AND NOT is_called_off", campaign, cancellationToken);
 
-    /// <summary>Returns the times that a session had before its last move, or null.</summary>
+    /// <summary>Returns the other times that attendees knew before a session's last move, or null.</summary>
     public ValueTask<TimeWindow?> FindFormerTimesAsync(Guid id, CancellationToken cancellationToken) =>
         tables.FindAsync(
             """
             SELECT former_starts_at AS starts_at, former_ends_at AS ends_at FROM tally_session
-            WHERE id = @id AND former_starts_at IS NOT NULL
+            WHERE id = @id AND (former_starts_at <> starts_at OR former_ends_at <> ends_at)
             """,
             new { id },
             (SpanRow row) => (TimeWindow?)new TimeWindow(row.StartsAt, row.EndsAt),

@@ -47,12 +47,15 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions)
     internal async Task ChangeAsync(EventSession session, CancellationToken cancellationToken)
     {
         const string IsMoved = "starts_at <> @Start OR ends_at <> @End";
+
+        // Until a move has been announced, attendees know only the times before it.
+        const string LeavesKnownTimes = $"({IsMoved}) AND NOT is_notice_due";
         await tables.WriteAsync(
             $"""
             UPDATE tally_session SET starts_at = @Start, ends_at = @End, places = @Places,
               revision = CASE WHEN {IsMoved} THEN revision + 1 ELSE revision END,
-              former_starts_at = CASE WHEN {IsMoved} THEN starts_at ELSE former_starts_at END,
-              former_ends_at = CASE WHEN {IsMoved} THEN ends_at ELSE former_ends_at END,
+              former_starts_at = CASE WHEN {LeavesKnownTimes} THEN starts_at ELSE former_starts_at END,
+              former_ends_at = CASE WHEN {LeavesKnownTimes} THEN ends_at ELSE former_ends_at END,
               is_notice_due = (is_notice_due OR {IsMoved}),
               follow_up_at = CASE WHEN {IsMoved} THEN {FirstPass} ELSE follow_up_at END
             WHERE id = @Id AND NOT is_called_off

@@ -86,6 +86,21 @@ public sealed class ScheduleGrainTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Move_ThatCorrectsAMoveIntoThePast_ReplacesTheTimesThatAttendeesKnew()
+    {
+        await IssueAsync("ada", _first);
+        var past = SessionRules.ToWholeSeconds(_world.Now.AddDays(-2), _world.Now.AddDays(-1));
+        await Schedule.ChangeAsync(_first.Id, new(past));
+        await FinishAsync();
+
+        await Schedule.ChangeAsync(_first.Id, new(OnDay(8)));
+        await FinishAsync();
+
+        Assert.Equal(["ada"], await ListToldAsync(ScheduleNoticeKind.Moved));
+        Assert.Equal(OnDay(7), await Get<EventSessionStore>().FindFormerTimesAsync(_first.Id, Cancellation));
+    }
+
+    [Fact]
     public async Task Move_ThenANewTicket_DoesNotTellItsHolder()
     {
         await IssueAsync("ada", _first);
