@@ -13,7 +13,6 @@ public sealed class SqliteScrubberTests : IDisposable
 
     public SqliteScrubberTests()
     {
-        TestStorage.CopyEmptyDatabase(_folder.Path);
         _installation = new Installation(_folder.Path, Database: null);
         _services = _installation.OpenStorageServices();
     }

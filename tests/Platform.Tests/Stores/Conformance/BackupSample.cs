@@ -39,6 +39,8 @@ internal static class BackupSample
         UploadSizeInBytes
     );
 
+    private static byte[]? s_unencryptedBackup;
+
     public static DateTimeOffset Now => s_now;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -46,12 +48,14 @@ internal static class BackupSample
     /// <summary>Returns a backup of a SQLite installation that holds the sample data.</summary>
     public static async Task<byte[]> CreateBackupAsync(string? passphrase = null)
     {
-        using var folder = new TemporaryFolder();
-        TestStorage.CopyEmptyDatabase(folder.Path);
-        var source = new Installation(folder.Path, Database: null);
-        await using var serving = source.OpenStorageServices();
-        await WriteSampleDataAsync(serving, SampleScanLogRows.Create());
-        return await source.BackUpAsync(passphrase);
+        if (passphrase is not null)
+        {
+            return await BackUpSampleDataAsync(passphrase);
+        }
+
+        // Tests that start at the same time may each make one, which is harmless.
+        s_unencryptedBackup ??= await BackUpSampleDataAsync(passphrase: null);
+        return [.. s_unencryptedBackup];
     }
 
     /// <summary>
@@ -203,6 +207,15 @@ internal static class BackupSample
         File.SetLastWriteTimeUtc(path, s_now.UtcDateTime);
         await files.SaveAsync("a.pdf", path, Cancellation);
         await WriteSamplePermitDataAsync(source);
+    }
+
+    private static async Task<byte[]> BackUpSampleDataAsync(string? passphrase)
+    {
+        using var folder = new TemporaryFolder();
+        var source = new Installation(folder.Path, Database: null);
+        await using var serving = source.OpenStorageServices();
+        await WriteSampleDataAsync(serving, SampleScanLogRows.Create());
+        return await source.BackUpAsync(passphrase);
     }
 
     private static async Task WriteSamplePermitDataAsync(ServiceProvider source)

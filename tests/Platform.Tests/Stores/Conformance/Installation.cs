@@ -24,6 +24,11 @@ public sealed record Installation(string Folder, string? Database)
 
     public ServiceProvider OpenStorageServices()
     {
+        if (Database is null && !SqliteDataFolder.HasDatabase(Folder))
+        {
+            TestStorage.CopyEmptyDatabase(Folder);
+        }
+
         var services = new ServiceCollection().AddSingleton<TimeProvider>(new FakeTimeProvider(BackupSample.Now));
         var storage = Database is null
             ? services.AddSqliteStorage(Folder)
