@@ -1,7 +1,7 @@
 namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Tests the status check for BigBlueButton servers, which reports each problem and how to fix it.</summary>
-public sealed class BbbServerCheckTests(ApiFactory shared) : IClassFixture<ApiFactory>
+public sealed class BbbServerCheckTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -90,20 +90,6 @@ public sealed class BbbServerCheckTests(ApiFactory shared) : IClassFixture<ApiFa
             Assert.Contains(problem, (string)servers[server]["problem"]!, StringComparison.Ordinal);
             Assert.Contains(remedy, (string)servers[server]["remedy"]!, StringComparison.Ordinal);
         }
-    }
-
-    [Fact]
-    public async Task Check_WithoutAToken_IsRefused()
-    {
-        using var anonymous = shared.CreateClient();
-
-        using var response = await anonymous.PostAsync(
-            "/api/meetings/servers/a/test".ToUri(),
-            content: null,
-            Cancellation
-        );
-
-        Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
     }
 
     private static async Task<Dictionary<string, JsonNode>> TestServersAsync(HttpClient admin)

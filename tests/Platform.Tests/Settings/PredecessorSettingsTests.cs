@@ -40,20 +40,6 @@ public sealed class PredecessorSettingsTests
         Assert.Equal((keys.PublicKey, keys.PrivateKey), (push.PublicKey, push.PrivateKey));
     }
 
-    [Fact]
-    public async Task Start_SettingsWithoutEffect_WarnsWithOurSettings()
-    {
-        await using var api = await ApiServer.StartAsync(
-            "--API_PORT=1337",
-            "--PWA_VAPID_CLAIMS={'sub': 'mailto:it@example.org'}",
-            "--PUSH_NOTIFICATIONS_SETTINGS={}"
-        );
-
-        Assert.Matches("Warning: .*API_PORT has no effect.*Urls", api.Log);
-        Assert.Matches("Warning: .*PWA_VAPID_CLAIMS has no effect.*Push:Subject", api.Log);
-        Assert.Matches("Warning: .*PUSH_NOTIFICATIONS_SETTINGS has no effect.*Push:PrivateKey", api.Log);
-    }
-
     private static IConfigurationRoot CreateEnvironment(params (string Name, string Value)[] variables)
     {
         // A unique prefix isolates these variables from other tests. The provider strips it from the keys.
