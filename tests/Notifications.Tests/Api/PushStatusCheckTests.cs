@@ -4,12 +4,12 @@ using Actors.Api.Operations;
 
 namespace Actors.Notifications.Tests.Api;
 
-public sealed class PushStatusCheckTests
+[Collection(PushCollection.Name)]
+public sealed class PushStatusCheckTests(PushApi api)
 {
     [Fact]
-    public async Task Evaluate_AfterAFailure_ReportsItWithARemedy()
+    public void Evaluate_AfterAFailure_ReportsItWithARemedy()
     {
-        await using var api = new ApiFactory();
         var check = api.Services.GetServices<StatusCheck>().OfType<PushStatusCheck>().Single();
         var stored = StoredStatus.Empty.With(new PushQueueStatus(new(5, 0, 0, null)));
         var healthy = new StatusReport(DateTimeOffset.UnixEpoch, [], GrainsAnswer: true, WriteProblem: null, stored);

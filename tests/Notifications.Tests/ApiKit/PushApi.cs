@@ -5,6 +5,8 @@ public sealed class PushApi : PushFixture
 {
     private ApiServer _server = null!;
 
+    public IServiceProvider Services => _server.Services;
+
     protected override async Task<Uri> StartApiAsync()
     {
         _server = await ApiServer.StartAsync(

@@ -4,12 +4,12 @@ using Actors.Api.Permits;
 
 namespace Actors.Permits.Tests.Api;
 
-public sealed class ScheduleStatusCheckTests
+[Collection(PermitCollection.Name)]
+public sealed class ScheduleStatusCheckTests(PermitApi api)
 {
     [Fact]
-    public async Task Evaluate_AfterAFailure_ReportsItWithARemedy()
+    public void Evaluate_AfterAFailure_ReportsItWithARemedy()
     {
-        await using var api = new ApiFactory();
         var check = api.Services.GetServices<StatusCheck>().OfType<ScheduleStatusCheck>().Single();
         var stored = StoredStatus.Empty.With(new ScheduleFailures([]));
         var healthy = new StatusReport(DateTimeOffset.UnixEpoch, [], GrainsAnswer: true, WriteProblem: null, stored);

@@ -1,6 +1,7 @@
 namespace Actors.Platform.Tests.Auth;
 
-public sealed class IdleSessionTests(AdjustableClockApi api) : IClassFixture<AdjustableClockApi>
+[Collection(ExpiryCollection.Name)]
+public sealed class IdleSessionTests(AdjustableClockApi api)
 {
     [Fact]
     public async Task Session_WithOnlyBackgroundRequests_EndsAfterThirtyMinutes()

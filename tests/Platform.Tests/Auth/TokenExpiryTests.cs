@@ -1,6 +1,7 @@
 namespace Actors.Platform.Tests.Auth;
 
-public sealed class TokenExpiryTests(AdjustableClockApi api) : IClassFixture<AdjustableClockApi>
+[Collection(ExpiryCollection.Name)]
+public sealed class TokenExpiryTests(AdjustableClockApi api)
 {
     /// <summary>
     /// The lifetime of the API tokens in these tests. It is short, so that an API token expires before any console

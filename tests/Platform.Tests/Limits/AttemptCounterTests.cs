@@ -1,6 +1,6 @@
 namespace Actors.Platform.Tests.Limits;
 
-public sealed class AttemptCounterTests
+public sealed class AttemptCounterTests(SharedApiFactory api)
 {
     [Fact]
     public async Task Attempts_AreCountedPerClient_AndExpireAfterTwoWindows()
@@ -23,18 +23,15 @@ public sealed class AttemptCounterTests
     }
 
     [Fact]
-    public async Task Clients_AreSpreadOverSixteenGrains_SeparateFromTheGlobalCounter()
+    public void Clients_AreSpreadOverSixteenGrains_SeparateFromTheGlobalCounter()
     {
-        await using var cluster = await GrainCluster.StartAsync();
+        var factory = api.Services.GetRequiredService<IGrainFactory>();
         var grains = Enumerable
             .Range(0, 1_000)
-            .Select(i => cluster.Grains.GetAttemptCounterGrain("codes", $"198.51.100.{i}").GetPrimaryKeyString())
+            .Select(i => factory.GetAttemptCounterGrain("codes", $"198.51.100.{i}").GetPrimaryKeyString())
             .ToHashSet(StringComparer.Ordinal);
 
         Assert.Equal(16, grains.Count);
-        Assert.DoesNotContain(
-            cluster.Grains.GetAttemptCounterGrain("codes", caller: null).GetPrimaryKeyString(),
-            grains
-        );
+        Assert.DoesNotContain(factory.GetAttemptCounterGrain("codes", caller: null).GetPrimaryKeyString(), grains);
     }
 }

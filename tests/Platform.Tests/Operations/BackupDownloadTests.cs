@@ -3,31 +3,23 @@ using Actors.Platform.Tests.Stores;
 
 namespace Actors.Platform.Tests.Operations;
 
-public sealed class BackupDownloadTests : IAsyncLifetime
+public sealed class BackupDownloadTests(BackupDownloadTests.EncryptingApi api)
+    : IClassFixture<BackupDownloadTests.EncryptingApi>
 {
     private const string Passphrase = "six words that nobody will guess";
 
-    private readonly AdjustableClockApi _api = new() { Settings = { ["Backup:Passphrase"] = Passphrase } };
-    private StoredBackup _backup = null!;
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
-    private Uri DownloadPath => $"/console/backups/{_backup.Name}".ToUri();
-
-    public async ValueTask InitializeAsync() =>
-        _backup = await _api.Services.GetRequiredService<BackupMaker>().MakeAsync(BackupReason.Manual, Cancellation);
-
-    public ValueTask DisposeAsync() => _api.DisposeAsync();
 
     [Fact]
     public async Task Download_AfterALaterErasure_IsARestorableBackupThatRepeatsIt()
     {
-        using var admin = _api.CreateClientWithToken();
+        var backup = await MakeBackupAsync(api);
+        using var admin = api.CreateClientWithToken();
         await admin.WaitForStatusProblemAsync("on the same disk");
         await EraseAnAccountAsync(admin);
-        using var browser = await SignInAsync(ApiFactory.AdminToken);
+        using var browser = await SignInAsync(api, ApiFactory.AdminToken);
 
-        var download = await browser.GetByteArrayAsync(DownloadPath, Cancellation);
+        var download = await browser.GetByteArrayAsync(GetDownloadPath(backup), Cancellation);
 
         using var folder = new TemporaryFolder();
         var restored = await new Installation(folder.Path, Database: null).RestoreAsync(
@@ -35,28 +27,31 @@ public sealed class BackupDownloadTests : IAsyncLifetime
             passphrase: Passphrase
         );
         Assert.Equal(1, restored.Erasures!.RepeatedCount);
-        var beside = Path.Combine(_api.Services.GetRequiredService<BackupFolder>().FullPath, ErasureFile.DefaultName);
+        var beside = Path.Combine(api.Services.GetRequiredService<BackupFolder>().FullPath, ErasureFile.DefaultName);
         Assert.Single(new ErasureFile(beside).Read());
-        await admin.WaitForAuditRecordAsync(_backup.Name);
+        await admin.WaitForAuditRecordAsync(backup.Name);
         await admin.GetUntilAsync("/api/status", status => !(bool)status["stored"]!["backupsShareTheDisk"]!);
     }
 
     [Fact]
     public async Task Download_WithoutAFreshSignInOfAPermanentAdministrator_IsRefused()
     {
-        using var admin = _api.CreateClientWithToken();
-        var request = new CreateTokenRequest("Temporary", [Scopes.Admin], _api.Now.AddDays(1));
+        // This test moves the clock, so it needs its own API.
+        await using var own = new EncryptingApi();
+        var backup = await MakeBackupAsync(own);
+        using var admin = own.CreateClientWithToken();
+        var request = new CreateTokenRequest("Temporary", [Scopes.Admin], own.Now.AddDays(1));
         using var created = await admin.PostAsJsonAsync("/api/tokens", request, Cancellation);
-        using var temporary = await SignInAsync((string)(await created.ReadJsonAsync())["token"]!);
-        using var permanent = await SignInAsync(ApiFactory.AdminToken);
-        using var withKey = _api.CreateDefaultClient();
+        using var temporary = await SignInAsync(own, (string)(await created.ReadJsonAsync())["token"]!);
+        using var permanent = await SignInAsync(own, ApiFactory.AdminToken);
+        using var withKey = own.CreateDefaultClient();
         withKey.DefaultRequestHeaders.Authorization = admin.DefaultRequestHeaders.Authorization;
 
-        using var ofTemporary = await temporary.GetAsync(DownloadPath, Cancellation);
-        using var ofKey = await withKey.GetAsync(DownloadPath, Cancellation);
+        using var ofTemporary = await temporary.GetAsync(GetDownloadPath(backup), Cancellation);
+        using var ofKey = await withKey.GetAsync(GetDownloadPath(backup), Cancellation);
         using var ofOtherFile = await permanent.GetAsync("/console/backups/..%2Factors.db".ToUri(), Cancellation);
-        _api.AdvanceClock(TimeSpan.FromMinutes(6));
-        using var ofOldSession = await permanent.GetAsync(DownloadPath, Cancellation);
+        own.AdvanceClock(TimeSpan.FromMinutes(6));
+        using var ofOldSession = await permanent.GetAsync(GetDownloadPath(backup), Cancellation);
 
         Assert.Equal(HttpStatusCode.Forbidden, ofTemporary.StatusCode);
         Assert.Equal(HttpStatusCode.NotFound, ofOtherFile.StatusCode);
@@ -67,18 +62,19 @@ public sealed class BackupDownloadTests : IAsyncLifetime
     [Fact]
     public async Task Download_OfAFileThatWasDamagedLater_IsRefusedBeforeItStarts()
     {
+        var backup = await MakeBackupAsync(api);
         using (
             var file = File.OpenHandle(
-                _api.Services.GetRequiredService<BackupFolder>().GetPath(_backup),
+                api.Services.GetRequiredService<BackupFolder>().GetPath(backup),
                 access: FileAccess.Write
             )
         )
         {
-            await RandomAccess.WriteAsync(file, new byte[16], _backup.Bytes / 2, Cancellation);
+            await RandomAccess.WriteAsync(file, new byte[16], backup.Bytes / 2, Cancellation);
         }
 
-        using var browser = await SignInAsync(ApiFactory.AdminToken);
-        using var response = await browser.GetAsync(DownloadPath, Cancellation);
+        using var browser = await SignInAsync(api, ApiFactory.AdminToken);
+        using var response = await browser.GetAsync(GetDownloadPath(backup), Cancellation);
 
         Assert.Equal(HttpStatusCode.Conflict, response.StatusCode);
     }
@@ -86,15 +82,21 @@ public sealed class BackupDownloadTests : IAsyncLifetime
     [Fact]
     public async Task Download_OfAPlantedUnencryptedBackup_DoesNotEncryptItWithThePassphrase()
     {
-        var forged = await new Installation(_api.DataPath, Database: null).BackUpAsync();
-        var file = _api.Services.GetRequiredService<BackupFolder>().GetPath(_backup);
+        var backup = await MakeBackupAsync(api);
+        var forged = await new Installation(api.DataPath, Database: null).BackUpAsync();
+        var file = api.Services.GetRequiredService<BackupFolder>().GetPath(backup);
         await File.WriteAllBytesAsync(file, forged, Cancellation);
-        using var browser = await SignInAsync(ApiFactory.AdminToken);
+        using var browser = await SignInAsync(api, ApiFactory.AdminToken);
 
-        using var response = await browser.GetAsync(DownloadPath, Cancellation);
+        using var response = await browser.GetAsync(GetDownloadPath(backup), Cancellation);
 
         Assert.Equal(HttpStatusCode.Conflict, response.StatusCode);
     }
+
+    private static Task<StoredBackup> MakeBackupAsync(ApiFactory host) =>
+        host.Services.GetRequiredService<BackupMaker>().MakeAsync(BackupReason.Manual, Cancellation);
+
+    private static Uri GetDownloadPath(StoredBackup backup) => $"/console/backups/{backup.Name}".ToUri();
 
     private static async Task EraseAnAccountAsync(HttpClient admin)
     {
@@ -106,12 +108,18 @@ public sealed class BackupDownloadTests : IAsyncLifetime
         Assert.False((bool)(await erased.ReadJsonAsync())["pending"]!);
     }
 
-    private async Task<HttpClient> SignInAsync(string token)
+    private static async Task<HttpClient> SignInAsync(ApiFactory host, string token)
     {
-        var browser = _api.CreateClient(new() { AllowAutoRedirect = false });
+        var browser = host.CreateClient(new() { AllowAutoRedirect = false });
         using var form = new FormUrlEncodedContent([new("token", token)]);
         using var response = await browser.PostAsync("/console/sign-in".ToUri(), form, Cancellation);
         Assert.Equal("/console", $"{response.Headers.Location}");
         return browser;
+    }
+
+    /// <summary>An API whose backups are encrypted.</summary>
+    public sealed class EncryptingApi : AdjustableClockApi
+    {
+        public EncryptingApi() => Settings["Backup:Passphrase"] = Passphrase;
     }
 }

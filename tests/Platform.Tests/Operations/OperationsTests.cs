@@ -5,7 +5,7 @@ using Microsoft.Extensions.Configuration;
 
 namespace Actors.Platform.Tests.Operations;
 
-public sealed class OperationsTests
+public sealed class OperationsTests(SharedApiFactory api)
 {
     private static readonly DateTimeOffset s_now = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly ProcessInfo s_process = new(
@@ -69,9 +69,8 @@ public sealed class OperationsTests
     }
 
     [Fact]
-    public async Task Status_ReportsEachProblemAndHowToFixIt()
+    public void Status_ReportsEachProblemAndHowToFixIt()
     {
-        await using var api = new ApiFactory();
         var stored = new StoredStatus(1_000, new(5, 0, 0, 0), new(5, 0, 0, null), new(s_now.AddDays(-1), "ada"));
         var healthy = new StatusReport(s_now, [s_process], GrainsAnswer: true, WriteProblem: null, stored)
         {

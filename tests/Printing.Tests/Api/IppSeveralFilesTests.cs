@@ -99,25 +99,23 @@ public sealed class IppSeveralFilesTests(PrintApi api)
     [InlineData(false)]
     public async Task CloseJob_WhileADocumentIsConverted_IsBusyAndKeepsTheDocument(bool isLast)
     {
-        await using var server = await PrintApi.StartAsync();
-        var ipp = new IppClient(server);
-        var printer = await ipp.NewPrinterAsync();
-        var created = await ipp.SendAsync(printer, IppPrinter.Operation.CreateJob, []);
+        var printer = await _ipp.NewPrinterAsync();
+        var created = await _ipp.SendAsync(printer, IppPrinter.Operation.CreateJob, []);
         var job = new IppAttributeValues(IppTag.Integer, "job-id", created.GetNumber("job-id")!.Value);
         var last = new IppAttributeValues(IppTag.Boolean, "last-document", isLast);
-        var sending = ipp.SendAsync(printer, IppPrinter.Operation.SendDocument, [.. "GIF89a"u8], job, last);
-        using var conversion = await server.Converter.AcceptConversionAsync();
+        var sending = _ipp.SendAsync(printer, IppPrinter.Operation.SendDocument, [.. "GIF89a"u8], job, last);
+        using var conversion = await api.Converter.AcceptConversionAsync();
 
-        var early = await ipp.SendAsync(printer, IppPrinter.Operation.CloseJob, [], job);
+        var early = await _ipp.SendAsync(printer, IppPrinter.Operation.CloseJob, [], job);
         var pdf = PdfBuilder.WithPageCount(1);
         byte[] converted = [.. Encoding.ASCII.GetBytes($"{pdf.Length}\n"), .. pdf];
         await conversion.GetStream().WriteAsync(converted, TestContext.Current.CancellationToken);
         await sending;
-        var repeated = await ipp.SendAsync(printer, IppPrinter.Operation.CloseJob, [], job);
+        var repeated = await _ipp.SendAsync(printer, IppPrinter.Operation.CloseJob, [], job);
 
         Assert.Equal(ServerErrorBusy, early.Code);
         Assert.Equal(PrinterJobState.Completed, GetState(repeated));
-        Assert.NotNull(Assert.Single(await ipp.ListJobsAsync(printer))!["pin"]);
+        Assert.NotNull(Assert.Single(await _ipp.ListJobsAsync(printer))!["pin"]);
     }
 
     private static PrinterJobState GetState(IppMessage response) =>
