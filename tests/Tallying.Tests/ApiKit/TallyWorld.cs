@@ -3,24 +3,41 @@ namespace Actors.ApiKit;
 /// <summary>A test cluster with one campaign, and helpers for the tallying tests.</summary>
 public sealed class TallyWorld : IAsyncDisposable
 {
+    /// <summary>The slug of the campaign in a world that has a cluster of its own.</summary>
     public const string CampaignSlug = "fair";
 
+    private readonly bool _ownsCluster;
     private int _readerCount;
     private int _certificateCount;
 
-    private TallyWorld(GrainCluster cluster) => Cluster = cluster;
+    private TallyWorld(GrainCluster cluster, string slug, bool ownsCluster)
+    {
+        Cluster = cluster;
+        Slug = slug;
+        _ownsCluster = ownsCluster;
+    }
 
     public GrainCluster Cluster { get; }
 
+    public string Slug { get; }
+
     public DateTimeOffset Now => Cluster.Clock.GetUtcNow();
 
-    public ICampaignGrain CampaignGrain => Cluster.Grains.GetCampaignGrain(CampaignSlug);
+    public ICampaignGrain CampaignGrain => Cluster.Grains.GetCampaignGrain(Slug);
 
     internal ITallyLog ScanLog => Cluster.Services.GetRequiredService<ITallyLog>();
 
     public static async Task<TallyWorld> StartAsync(Action<GrainClusterOptions>? configure = null)
     {
-        var world = new TallyWorld(await GrainCluster.StartAsync(configure));
+        var world = new TallyWorld(await GrainCluster.StartAsync(configure), CampaignSlug, ownsCluster: true);
+        await world.CampaignGrain.ApplyAsync(new CampaignChange("The fair"));
+        return world;
+    }
+
+    /// <summary>Creates a campaign with a unique slug in a cluster that outlives the world.</summary>
+    public static async Task<TallyWorld> CreateInAsync(GrainCluster cluster)
+    {
+        var world = new TallyWorld(cluster, $"c{Guid.NewGuid():N}", ownsCluster: false);
         await world.CampaignGrain.ApplyAsync(new CampaignChange("The fair"));
         return world;
     }
@@ -41,7 +58,7 @@ public sealed class TallyWorld : IAsyncDisposable
     public async Task<Guid> CreateCertificateAsync(
         DateTimeOffset? start = null,
         DateTimeOffset? end = null,
-        string campaign = CampaignSlug
+        string? campaign = null
     )
     {
         var id = Guid.NewGuid();
@@ -49,7 +66,7 @@ public sealed class TallyWorld : IAsyncDisposable
         var saved = await GetCertificateGrain(id)
             .SaveAsync(
                 new SaveCertificate(
-                    campaign,
+                    campaign ?? Slug,
                     [new("name", "Ada")],
                     [new("seat", "12"), new("diet", "none")],
                     start,
@@ -74,7 +91,7 @@ public sealed class TallyWorld : IAsyncDisposable
         var saved = await GetReaderGrain(id)
             .SaveAsync(
                 new ReaderInfo(
-                    CampaignSlug,
+                    Slug,
                     name,
                     ["seat"],
                     tally,
@@ -92,7 +109,7 @@ public sealed class TallyWorld : IAsyncDisposable
     /// <summary>Creates or replaces a zone.</summary>
     public async Task SaveZoneAsync(Zone zone)
     {
-        var outcome = await Cluster.Grains.GetEntryRulesGrain(CampaignSlug).ChangeAsync(new EntryRulesChange([zone]));
+        var outcome = await Cluster.Grains.GetEntryRulesGrain(Slug).ChangeAsync(new EntryRulesChange([zone]));
         Assert.Equal(ChangeEntryRulesStatus.Saved, outcome.Status);
     }
 
@@ -155,7 +172,7 @@ public sealed class TallyWorld : IAsyncDisposable
         return events;
     }
 
-    public ValueTask DisposeAsync() => Cluster.DisposeAsync();
+    public ValueTask DisposeAsync() => _ownsCluster ? Cluster.DisposeAsync() : ValueTask.CompletedTask;
 
     private async Task SpreadAsync(int number, Func<Task> activate)
     {

@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests entry rules, undos and zone counts with the real grains.</summary>
-public sealed class AdmissionTests
+public sealed class AdmissionTests(SharedCluster shared) : IClassFixture<SharedCluster>
 {
     [Fact]
     public async Task ChangeRules_TakesEffectAtOnceOnEverySilo()
@@ -18,9 +18,9 @@ public sealed class AdmissionTests
         await AssertCachedRevisionAsync(1);
         Assert.Equal(ScanAnswer.WrongType, await AskAsync(world, door, certificate));
         var admin = world.Cluster.Grains.GetCertificateGrain(certificate);
-        await admin.ChangeAsync(TallyWorld.CampaignSlug, new TicketEdit("vip", Blocked: true));
+        await admin.ChangeAsync(world.Slug, new TicketEdit("vip", Blocked: true));
         Assert.Equal(ScanAnswer.Blocked, await AskAsync(world, door, certificate));
-        await admin.ChangeAsync(TallyWorld.CampaignSlug, new TicketEdit(Blocked: false));
+        await admin.ChangeAsync(world.Slug, new TicketEdit(Blocked: false));
         Assert.Equal(ScanAnswer.Admitted, await AskAsync(world, door, certificate));
 
         async Task AssertCachedRevisionAsync(long revision)
@@ -28,7 +28,7 @@ public sealed class AdmissionTests
             Assert.Equal(2, caches.Count);
             foreach (var cache in caches)
             {
-                Assert.Equal(revision, (await cache.GetAsync(TallyWorld.CampaignSlug)).Revision);
+                Assert.Equal(revision, (await cache.GetAsync(world.Slug)).Revision);
             }
         }
     }
@@ -64,7 +64,7 @@ public sealed class AdmissionTests
     [Fact]
     public async Task Sync_UndoAheadOfItsTarget_CancelsOnlyAScanOfTheSameReader()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var certificate = await world.CreateCertificateAsync();
         var north = await world.CreateReaderAsync("North");
         var south = await world.CreateReaderAsync("South");
@@ -85,7 +85,7 @@ public sealed class AdmissionTests
     [Fact]
     public async Task Sync_ScansClampedToTheSameTime_KeepTheirOrder()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var certificate = await world.CreateCertificateAsync();
         var door = await world.CreateReaderAsync();
         var entry = world.CreateScan(certificate, world.Now.AddMinutes(-10), Guid.AllBitsSet);
@@ -100,7 +100,7 @@ public sealed class AdmissionTests
     [Fact]
     public async Task Sync_BacklogAfterAnInterruptedUpload_KeepsItsDay()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         await world.SaveZoneAsync(new Zone(Zone.MainId, Policy: EntryPolicy.Daily));
         var certificate = await world.CreateCertificateAsync();
         var door = await world.CreateReaderAsync();
@@ -120,7 +120,7 @@ public sealed class AdmissionTests
     [Fact]
     public async Task Sync_ThirdUndoOfAnEntryReaderInADay_IsRejected()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var certificate = await world.CreateCertificateAsync();
         var door = await world.CreateReaderAsync(direction: ReaderDirection.Entry);
         var first = world.CreateScan(certificate);
@@ -147,7 +147,7 @@ public sealed class AdmissionTests
     [Fact]
     public async Task Capacity_FilledByLastWeeksSession_IsFreeAgain()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         await world.SaveZoneAsync(new Zone(Zone.MainId, Capacity: 1, RefuseWhenFull: true));
         var door = await world.CreateReaderAsync();
         var tickets = world.Cluster.Services.GetRequiredService<Tickets>();
@@ -155,11 +155,11 @@ public sealed class AdmissionTests
         for (var week = 1; week <= 2; week++)
         {
             var session = new EventSession(Guid.NewGuid(), world.Now, world.Now.AddHours(1));
-            await sessions.AddAsync(TallyWorld.CampaignSlug, [session], TestContext.Current.CancellationToken);
+            await sessions.AddAsync(world.Slug, [session], TestContext.Current.CancellationToken);
             foreach (var expected in new[] { ScanAnswer.Admitted, ScanAnswer.Full })
             {
                 var id = Guid.NewGuid();
-                await tickets.IssueAsync(TallyWorld.CampaignSlug, new NewTicket(id, new(SessionId: session.Id)));
+                await tickets.IssueAsync(world.Slug, new NewTicket(id, new(SessionId: session.Id)));
                 Assert.Equal(expected, await AskAsync(world, door, id));
             }
 
@@ -172,7 +172,7 @@ public sealed class AdmissionTests
     [Fact]
     public async Task Counters_AtTheEndOfTheDay_CheckEverybodyOutWithoutALogRow()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         await world.SaveZoneAsync(new Zone(Zone.MainId, CheckOut: true));
         var certificate = await world.CreateCertificateAsync();
         var door = await world.CreateReaderAsync();
@@ -182,7 +182,7 @@ public sealed class AdmissionTests
         Assert.Equal((1L, 0L, 1L), await world.GetCountsAsync());
         world.AdvanceSeconds(1);
         Assert.Equal((1L, 0L, 0L), await world.GetCountsAsync());
-        Assert.Single((await world.ScanLog.ReadAsync(TallyWorld.CampaignSlug, 0, 10, CancellationToken.None)).Events);
+        Assert.Single((await world.ScanLog.ReadAsync(world.Slug, 0, 10, CancellationToken.None)).Events);
 
         Assert.Equal(ScanAnswer.Admitted, await AskAsync(world, door, certificate));
         Assert.Equal((2L, 0L, 1L), await world.GetCountsAsync());
@@ -209,13 +209,13 @@ public sealed class AdmissionTests
     [Fact]
     public async Task Sync_OfflineEntriesUploadedAfterARevocation_ConflictOnlyIfMadeAfterIt()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         await world.SaveZoneAsync(new Zone(Zone.MainId, Policy: EntryPolicy.Unlimited));
         var certificate = await world.CreateCertificateAsync();
         var door = await world.CreateReaderAsync();
         var before = world.CreateScan(certificate) with { Answer = ScanAnswer.Admitted };
         world.AdvanceSeconds(1);
-        await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.CampaignSlug);
+        await world.GetCertificateGrain(certificate).RevokeAsync(world.Slug);
         var after = world.CreateScan(certificate) with { Answer = ScanAnswer.Admitted };
 
         var results = await world.SyncAsync(door, before, after);

@@ -1,16 +1,15 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests bulk actions and undos that are interrupted. API and console tests cover their rules.</summary>
-public sealed class BulkActionTests : IAsyncLifetime
+public sealed class BulkActionTests(SharedCluster shared) : IClassFixture<SharedCluster>, IAsyncLifetime
 {
-    private const string Slug = TallyWorld.CampaignSlug;
-
-    private readonly BrokenTickets _broken = new();
     private TallyWorld _world = null!;
     private Guid _bad;
     private Guid[] _tickets = [];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private string Slug => _world.Slug;
 
     private BulkActionStore Store => _world.Cluster.Services.GetRequiredService<BulkActionStore>();
 
@@ -20,7 +19,7 @@ public sealed class BulkActionTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _world = await TallyWorld.StartAsync(options => options.ConfigureServices = _broken.AddTo);
+        _world = await shared.CreateWorldAsync();
         _bad = await _world.CreateCertificateAsync();
         _tickets = [_bad, await _world.CreateCertificateAsync(), await _world.CreateCertificateAsync()];
     }
@@ -39,7 +38,7 @@ public sealed class BulkActionTests : IAsyncLifetime
         Assert.Equal(2, await CountChangedAsync(kind));
 
         await _world.Cluster.RestartAsync(graceful: false);
-        _broken.Repair(_bad);
+        shared.BrokenTickets.Repair(_bad);
         var items = await AdvanceToEndAsync(action);
 
         Assert.Equal(3, await CountChangedAsync(kind));
@@ -60,7 +59,7 @@ public sealed class BulkActionTests : IAsyncLifetime
         var unsaved = Array.ConvertAll(batch.Items, item => new BulkItem(item.Certificate));
         await Store.SaveBatchAsync(action.Id, batch with { Items = unsaved }, Cancellation);
 
-        _broken.Repair(_bad);
+        shared.BrokenTickets.Repair(_bad);
         var items = await AdvanceToEndAsync(action);
 
         Assert.Equal(3, (await _world.ReadScanLogAsync()).Count);
@@ -75,7 +74,7 @@ public sealed class BulkActionTests : IAsyncLifetime
     public async Task Action_WhoseUnansweredCallTookEffect_CountsTheTicketAsChanged(BulkActionKind kind)
     {
         var action = await StartAndStallAsync(kind);
-        _broken.Repair(_bad);
+        shared.BrokenTickets.Repair(_bad);
         Task effect = kind switch
         {
             BulkActionKind.Block => Tickets.ChangeAsync(Slug, _bad, new(Blocked: true)),
@@ -94,7 +93,7 @@ public sealed class BulkActionTests : IAsyncLifetime
     public async Task CheckIn_ResumedAfterTheAttendeeCameAndLeft_DoesNotCheckThemInAgain()
     {
         var action = await StartAndStallAsync(BulkActionKind.CheckIn);
-        _broken.Repair(_bad);
+        shared.BrokenTickets.Repair(_bad);
         foreach (var type in (TallyEventType[])[TallyEventType.Seen, TallyEventType.Exit])
         {
             _world.AdvanceSeconds(1);
@@ -111,7 +110,7 @@ public sealed class BulkActionTests : IAsyncLifetime
     public async Task Block_ResumedAfterStaffUnblockedTheTicket_RefusesIt()
     {
         var action = await StartAndStallAsync(BulkActionKind.Block);
-        _broken.Repair(_bad);
+        shared.BrokenTickets.Repair(_bad);
         await Tickets.ChangeAsync(Slug, _bad, new(Blocked: true));
         await Tickets.ChangeAsync(Slug, _bad, new(Blocked: false));
 
@@ -125,7 +124,7 @@ public sealed class BulkActionTests : IAsyncLifetime
     public async Task Revoke_ResumedAfterAReplacement_RevokesTheReplacement()
     {
         var action = await StartAndStallAsync(BulkActionKind.Revoke);
-        _broken.Repair(_bad);
+        shared.BrokenTickets.Repair(_bad);
         var replacement = await Tickets.ReplaceAsync(Slug, _bad);
 
         var items = await AdvanceToEndAsync(action);
@@ -140,7 +139,7 @@ public sealed class BulkActionTests : IAsyncLifetime
     public async Task Withdrawal_ResumedAfterATransfer_RefusesTheTicket(BulkActionKind kind)
     {
         var action = await StartAndStallAsync(kind);
-        _broken.Repair(_bad);
+        shared.BrokenTickets.Repair(_bad);
         var transfer = await Tickets.TransferAsync(Slug, _bad, new(Name: "Bo Kern"));
 
         var items = await AdvanceToEndAsync(action);
@@ -152,7 +151,7 @@ public sealed class BulkActionTests : IAsyncLifetime
     [Fact]
     public async Task Undo_WithACorruptTicket_RemovesTheOthersAndStaysUnfinished()
     {
-        _broken.Corrupt(_bad);
+        shared.BrokenTickets.Corrupt(_bad);
         var action = await AddAsync(BulkActionKind.UndoImport);
         await GetGrain(action).StartAsync();
         await WaitForAsync(action, WorkStatus.Done);
@@ -191,7 +190,7 @@ public sealed class BulkActionTests : IAsyncLifetime
         var action = await StartAndStallAsync(BulkActionKind.UndoImport);
         await Journal.StartAsync(Slug, Guid.NewGuid(), new([]), "other file", Cancellation);
 
-        _broken.Repair(_bad);
+        shared.BrokenTickets.Repair(_bad);
         await AdvanceToEndAsync(action);
 
         Assert.Equal(2, await CountChangedAsync(BulkActionKind.UndoImport));
@@ -210,7 +209,7 @@ public sealed class BulkActionTests : IAsyncLifetime
     {
         var abandoned = await AddAsync(BulkActionKind.Revoke);
         var running = await AddAsync(BulkActionKind.Revoke);
-        _broken.TimeOut(_bad);
+        shared.BrokenTickets.TimeOut(_bad);
         await GetGrain(running).StartAsync();
         await _world.Cluster.StopAsync(graceful: false);
         _world.Advance(TimeSpan.FromDays(8));
@@ -245,7 +244,7 @@ public sealed class BulkActionTests : IAsyncLifetime
     private async Task<BulkAction> StartAndStallAsync(BulkActionKind kind)
     {
         const int Total = BulkActionStore.BatchSize + 3;
-        _broken.TimeOut(_bad);
+        shared.BrokenTickets.TimeOut(_bad);
         var action = await AddAsync(kind);
         await GetGrain(action).StartAsync();
         await WaitForAsync(action, WorkStatus.Retrying);

@@ -1,22 +1,15 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests certificates and the campaigns that sign them.</summary>
-public sealed class CertificateTests
+public sealed class CertificateTests(SharedCluster shared) : IClassFixture<SharedCluster>
 {
-    private static readonly SaveCertificate s_saveCommand = new(
-        TallyWorld.CampaignSlug,
-        [new("name", "Ada")],
-        [new("seat", "12")],
-        null,
-        null
-    );
-
     [Fact]
     public async Task Save_NewCertificate_IsSignedByItsCampaign()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
+        var command = CreateCommand(world);
         var end = world.Now.AddHours(1.5).AddMilliseconds(700);
-        var saved = await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(s_saveCommand with { ValidityEnd = end });
+        var saved = await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(command with { ValidityEnd = end });
 
         var claims = QrText.VerifyAndReadClaims(
             saved.Certificate!.QrText,
@@ -25,7 +18,7 @@ public sealed class CertificateTests
 
         Assert.Equal(saved.Certificate.Id, claims.Id);
         Assert.Equal(saved.Certificate.Version, claims.IssuedAt);
-        Assert.Equal(s_saveCommand.Data, claims.Data);
+        Assert.Equal(command.Data, claims.Data);
         Assert.Equal(end.ToUnixTimeSeconds(), claims.Expires);
         Assert.Equal(end.ToUnixTimeSeconds(), saved.Certificate.ValidityEnd!.Value.ToUnixTimeSeconds());
     }
@@ -34,11 +27,12 @@ public sealed class CertificateTests
     public async Task Save_ChangedData_IncrementsTheVersion()
     {
         await using var world = await TallyWorld.StartAsync();
+        var command = CreateCommand(world);
         var certificate = world.GetCertificateGrain(Guid.NewGuid());
-        var first = (await certificate.SaveAsync(s_saveCommand)).Certificate!;
+        var first = (await certificate.SaveAsync(command)).Certificate!;
 
-        var same = (await certificate.SaveAsync(s_saveCommand)).Certificate!;
-        var changed = (await certificate.SaveAsync(s_saveCommand with { Data = [new("name", "Grace")] })).Certificate!;
+        var same = (await certificate.SaveAsync(command)).Certificate!;
+        var changed = (await certificate.SaveAsync(command with { Data = [new("name", "Grace")] })).Certificate!;
 
         Assert.Equal((first.Version, first.QrText), (same.Version, same.QrText));
         Assert.Equal(first.Version + 1, changed.Version);
@@ -50,9 +44,10 @@ public sealed class CertificateTests
     [Fact]
     public async Task Save_ExpectedContentIsNewerThanTheGrainsCache_IsAccepted()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
+        var command = CreateCommand(world);
         var certificate = world.GetCertificateGrain(Guid.NewGuid());
-        var first = (await certificate.SaveAsync(s_saveCommand)).Certificate!;
+        var first = (await certificate.SaveAsync(command)).Certificate!;
         var newer = first with
         {
             Data = [new("name", "Grace")],
@@ -63,7 +58,7 @@ public sealed class CertificateTests
         var expected = new CertificateContent(newer.Data, newer.Metadata, ValidityStart: null, ValidityEnd: null);
 
         var saved = await certificate.SaveAsync(
-            s_saveCommand with
+            command with
             {
                 Data = [new("name", "Lin")],
                 Expected = expected,
@@ -76,33 +71,34 @@ public sealed class CertificateTests
     [Fact]
     public async Task Save_InvalidCommand_IsRejected()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
+        var command = CreateCommand(world);
         await world.Cluster.Grains.GetCampaignGrain("other").ApplyAsync(new CampaignChange("Other"));
         var certificate = world.GetCertificateGrain(await world.CreateCertificateAsync());
         var many = Enumerable.Range(0, 65).Select(i => new TextPair($"k{i}", "")).ToImmutableArray();
 
         Assert.Equal(
             SaveCertificateStatus.OtherCampaign,
-            (await certificate.SaveAsync(s_saveCommand with { Campaign = "other" })).Status
+            (await certificate.SaveAsync(command with { Campaign = "other" })).Status
         );
         Assert.Equal(
             SaveCertificateStatus.UnknownCampaign,
-            (await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(s_saveCommand with { Campaign = "none" })).Status
+            (await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(command with { Campaign = "none" })).Status
         );
         Assert.Equal(
             SaveCertificateStatus.TooLarge,
-            (await certificate.SaveAsync(s_saveCommand with { Data = [new("a", new string('x', 1_500))] })).Status
+            (await certificate.SaveAsync(command with { Data = [new("a", new string('x', 1_500))] })).Status
         );
         Assert.Equal(
             SaveCertificateStatus.TooLarge,
-            (await certificate.SaveAsync(s_saveCommand with { Data = [new("a", "1"), new("a", "2")] })).Status
+            (await certificate.SaveAsync(command with { Data = [new("a", "1"), new("a", "2")] })).Status
         );
         Assert.Equal(
             SaveCertificateStatus.TooLarge,
-            (await certificate.SaveAsync(s_saveCommand with { Metadata = many })).Status
+            (await certificate.SaveAsync(command with { Metadata = many })).Status
         );
-        await certificate.RevokeAsync(TallyWorld.CampaignSlug);
-        Assert.Equal(SaveCertificateStatus.Revoked, (await certificate.SaveAsync(s_saveCommand)).Status);
+        await certificate.RevokeAsync(world.Slug);
+        Assert.Equal(SaveCertificateStatus.Revoked, (await certificate.SaveAsync(command)).Status);
     }
 
     [Fact]
@@ -112,15 +108,9 @@ public sealed class CertificateTests
         var id = await world.CreateCertificateAsync();
 
         Assert.Equal(RevokeStatus.Unknown, await world.GetCertificateGrain(id).RevokeAsync("other"));
-        Assert.Equal(
-            RevokeStatus.Unknown,
-            await world.GetCertificateGrain(Guid.NewGuid()).RevokeAsync(TallyWorld.CampaignSlug)
-        );
-        Assert.Equal(RevokeStatus.Revoked, await world.GetCertificateGrain(id).RevokeAsync(TallyWorld.CampaignSlug));
-        Assert.Equal(
-            RevokeStatus.AlreadyRevoked,
-            await world.GetCertificateGrain(id).RevokeAsync(TallyWorld.CampaignSlug)
-        );
+        Assert.Equal(RevokeStatus.Unknown, await world.GetCertificateGrain(Guid.NewGuid()).RevokeAsync(world.Slug));
+        Assert.Equal(RevokeStatus.Revoked, await world.GetCertificateGrain(id).RevokeAsync(world.Slug));
+        Assert.Equal(RevokeStatus.AlreadyRevoked, await world.GetCertificateGrain(id).RevokeAsync(world.Slug));
         await world.Cluster.RestartAsync();
         Assert.True((await world.GetCertificateGrain(id).GetAsync())!.Revoked);
     }
@@ -128,41 +118,28 @@ public sealed class CertificateTests
     [Fact]
     public async Task ReadMetadata_ReturnsOnlyTheRequestedKeys()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var certificate = world.GetCertificateGrain(await world.CreateCertificateAsync());
 
-        Assert.Equal(
-            [new("seat", "12")],
-            (await certificate.ReadMetadataAsync(TallyWorld.CampaignSlug, ["seat", "none"]))!.Value
-        );
+        Assert.Equal([new("seat", "12")], (await certificate.ReadMetadataAsync(world.Slug, ["seat", "none"]))!.Value);
         Assert.Null(await certificate.ReadMetadataAsync("other", ["seat"]));
-        Assert.Null(
-            await world.GetCertificateGrain(Guid.NewGuid()).ReadMetadataAsync(TallyWorld.CampaignSlug, ["seat"])
-        );
+        Assert.Null(await world.GetCertificateGrain(Guid.NewGuid()).ReadMetadataAsync(world.Slug, ["seat"]));
     }
 
     [Fact]
     public async Task ReadChanges_ListsSavedAndRevokedCertificatesInOrder()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (one, two) = (await world.CreateCertificateAsync(), await world.CreateCertificateAsync());
         var page = (await world.CampaignGrain.ReadChangesAsync(0, 10))!;
         Assert.Equal([one, two], page.Certificates.Select(c => c.Id));
 
-        await world.GetCertificateGrain(one).RevokeAsync(TallyWorld.CampaignSlug);
+        await world.GetCertificateGrain(one).RevokeAsync(world.Slug);
 
         var change = Assert.Single((await world.CampaignGrain.ReadChangesAsync(page.Cursor, 10))!.Certificates);
         Assert.Equal((one, true), (change.Id, change.Revoked));
-        Assert.Equal(
-            [one],
-            await world.CampaignGrain.FindByCodeAsync(
-                (
-                    await new CertificateSecrets(world.Cluster.Grains, world.Cluster.Clock).FindAsync(
-                        TallyWorld.CampaignSlug
-                    )
-                )!.GetShortCode(one)
-            )
-        );
+        var secret = await new CertificateSecrets(world.Cluster.Grains, world.Cluster.Clock).FindAsync(world.Slug);
+        Assert.Equal([one], await world.CampaignGrain.FindByCodeAsync(secret!.GetShortCode(one)));
         Assert.Empty(await world.CampaignGrain.FindByCodeAsync("00000000"));
     }
 
@@ -185,7 +162,7 @@ public sealed class CertificateTests
     [Fact]
     public async Task RotateKey_BeyondSixteenKeys_IsRefused()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         for (var i = 1; i < 16; i++)
         {
             Assert.Equal(RotateKeyStatus.Rotated, (await world.CampaignGrain.RotateKeyAsync()).Status);
@@ -202,7 +179,7 @@ public sealed class CertificateTests
     [Fact]
     public async Task CampaignQueries_ForAnUnknownCampaign_ReturnNull()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var none = world.Cluster.Grains.GetCampaignGrain("none");
 
         Assert.Null(await none.GetAsync());
@@ -219,7 +196,7 @@ public sealed class CertificateTests
     [Fact]
     public async Task Statistics_AfterMoreScans_IncludeTheNewScans()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, north, south) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync("North"),
@@ -247,4 +224,7 @@ public sealed class CertificateTests
         );
         Assert.Equal([(2, 1), (1, 0)], counts.Hours.Select(h => ((int)h.Seen, (int)h.First)));
     }
+
+    private static SaveCertificate CreateCommand(TallyWorld world) =>
+        new(world.Slug, [new("name", "Ada")], [new("seat", "12")], null, null);
 }

@@ -1,12 +1,12 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests how the reader grain handles exits, undone scans and rejected QR codes.</summary>
-public sealed class ExitTests
+public sealed class ExitTests(SharedCluster shared) : IClassFixture<SharedCluster>
 {
     [Fact]
     public async Task Sync_EntryAfterAnExit_StartsANewVisit()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, door) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
 
         Assert.Equal(ScanEffect.CheckedIn, await SubmitScanAsync(world, door, world.CreateScan(certificate)));
@@ -32,7 +32,7 @@ public sealed class ExitTests
     [Fact]
     public async Task Sync_UndoListedBeforeItsScanInOneBatch_IsAppliedAfterThatScan()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, door) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         var wrong = world.CreateScan(certificate);
         var undo = world.CreateScan(certificate) with { Type = TallyEventType.Undo, RelatedEventId = wrong.EventId };
@@ -52,7 +52,7 @@ public sealed class ExitTests
     [Fact]
     public async Task Sync_UndoOfAnotherReadersScan_ReturnsUnknown()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, north, south) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync(),
@@ -79,7 +79,7 @@ public sealed class ExitTests
     [Fact]
     public async Task Sync_QrCodeRejectedByTheReader_IsLoggedWithoutACertificateLookup()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var door = await world.CreateReaderAsync();
         var refused = world.CreateScan(Guid.Empty) with { Type = TallyEventType.Refused, Answer = ScanAnswer.Forged };
 

@@ -1,12 +1,12 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests reader authorization, clock correction and event listing.</summary>
-public sealed class ReaderTests
+public sealed class ReaderTests(SharedCluster shared) : IClassFixture<SharedCluster>
 {
     [Fact]
     public async Task Sync_UnusableReader_ReturnsTheReason()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var notTallying = await world.CreateReaderAsync(tally: false);
         var expired = await world.CreateReaderAsync(end: world.Now);
         var early = await world.CreateReaderAsync(start: world.Now.AddSeconds(1));
@@ -41,7 +41,7 @@ public sealed class ReaderTests
     [Fact]
     public async Task Save_OtherOrUnknownCampaign_IsRefused()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         await world.Cluster.Grains.GetCampaignGrain("other").ApplyAsync(new CampaignChange("Other"));
         var reader = await world.CreateReaderAsync();
         var command = new ReaderInfo("other", "Mine now", [], Tally: true, OfflineRoster: true, null, null);
@@ -57,7 +57,7 @@ public sealed class ReaderTests
     [Fact]
     public async Task Sync_ReaderClockIsWrong_CorrectsTheScanTime()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         world.AdvanceSeconds(3600);
         var behind = TimeSpan.FromDays(-400);
@@ -75,7 +75,7 @@ public sealed class ReaderTests
     [Fact]
     public async Task Sync_ScanFromTheFuture_UsesTheTimeOfReceipt()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
 
         await world.ScanAsync(reader, world.CreateScan(certificate, DateTimeOffset.MaxValue));
@@ -86,7 +86,7 @@ public sealed class ReaderTests
     [Fact]
     public async Task Sync_BackdatedScan_CannotDisplaceTheFirstScan()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, honest, liar) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync("Honest"),
@@ -125,7 +125,7 @@ public sealed class ReaderTests
     [Fact]
     public async Task Sync_SplitIntoBatches_KeepsTheScanTimes()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         var scannedAt = world.Now;
         world.AdvanceSeconds(600);
@@ -145,7 +145,7 @@ public sealed class ReaderTests
     [Fact]
     public async Task Sync_SameEventTwiceInOneCall_IsLoggedOnce()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         var scan = world.CreateScan(certificate);
 
@@ -158,7 +158,7 @@ public sealed class ReaderTests
     [Fact]
     public async Task Sync_OneCertificateTwiceInOneCall_CountsTheEarlierScan()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         world.AdvanceSeconds(10);
         var (later, earlier) = (world.CreateScan(certificate), world.CreateScan(certificate, world.Now.AddSeconds(-5)));
@@ -171,7 +171,7 @@ public sealed class ReaderTests
     [Fact]
     public async Task MetadataRateLimit_WhenReached_AllowsAnotherReadAMinuteAfterTheOldestOne()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var quota = world.Cluster.Grains.GetMetadataQuotaGrain(Guid.NewGuid());
         await quota.AcquireAsync(Guid.NewGuid());
         world.AdvanceSeconds(20);
@@ -189,7 +189,7 @@ public sealed class ReaderTests
     [Fact]
     public async Task ReadEvents_WithoutCursor_ListsTheLastDay()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (north, south) = (await world.CreateReaderAsync("North"), await world.CreateReaderAsync("South"));
         await world.ScanAsync(north, world.CreateScan(Guid.NewGuid()));
         world.Advance(TimeSpan.FromHours(23));

@@ -1,13 +1,12 @@
 namespace Actors.Tallying.Tests.Grains;
 
-public sealed class SignUpGrainTests : IAsyncLifetime
+public sealed class SignUpGrainTests(SharedCluster shared) : IClassFixture<SharedCluster>, IAsyncLifetime
 {
-    private const string Slug = TallyWorld.CampaignSlug;
-
-    private readonly CertificateSaveOutage _outage = new();
     private TallyWorld _world = null!;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private string Slug => _world.Slug;
 
     private ISignUpGrain Grain => _world.Cluster.Grains.GetSignUpGrain(Slug);
 
@@ -17,9 +16,7 @@ public sealed class SignUpGrainTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _world = await TallyWorld.StartAsync(options =>
-            options.ConfigureServices = services => services.AddSingleton<IOutgoingGrainCallFilter>(_outage)
-        );
+        _world = await shared.CreateWorldAsync();
         await Grain.SaveSettingsAsync(new(IsPublished: true, Limit: 3), site: "");
     }
 
@@ -48,11 +45,11 @@ public sealed class SignUpGrainTests : IAsyncLifetime
     {
         var form = SignUpForms.Create(places: 3);
         await Grain.SubmitAsync(form);
-        _outage.Start(Slug, afterSaves: 1);
+        shared.Outage.Start(Slug, afterSaves: 1);
         await Assert.ThrowsAsync<TimeoutException>(() => Grain.ConfirmAsync(form.Id));
 
         await _world.Cluster.StopAsync(graceful: false);
-        _outage.End(Slug);
+        shared.Outage.End(Slug);
         await _world.Cluster.StartAgainAsync();
         await _world.Cluster.AdvanceUntilAsync(
             async () => (await FindAsync(form.Id)).State == SignUpState.Booked,
@@ -72,11 +69,11 @@ public sealed class SignUpGrainTests : IAsyncLifetime
         var session = (await schedule.AddAsync([new(start, start.AddHours(1))], places: 1)).Sessions[0].Id;
         var form = SignUpForms.Create() with { Sessions = [session] };
         await Grain.SubmitAsync(form);
-        _outage.Start(Slug, afterSaves: 0);
+        shared.Outage.Start(Slug, afterSaves: 0);
         await Assert.ThrowsAsync<TimeoutException>(() => Grain.ConfirmAsync(form.Id));
 
         await schedule.CallOffAsync(session, site: "", text: null);
-        _outage.End(Slug);
+        shared.Outage.End(Slug);
         await Grain.RefreshAsync();
 
         Assert.Null(await Store.FindAsync(Slug, form.Id, Cancellation));

@@ -3,12 +3,12 @@ namespace Actors.Tallying.Tests.Grains;
 /// <summary>
 /// Tests how the first scan of a certificate is chosen. The tests use the real reader and certificate grains.
 /// </summary>
-public sealed class StayTests
+public sealed class StayTests(SharedCluster shared) : IClassFixture<SharedCluster>
 {
     [Fact]
     public async Task Sync_SecondOnlineScan_ReturnsDuplicateWithDetailsOfTheFirstScan()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, north, south) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync("North"),
@@ -28,7 +28,7 @@ public sealed class StayTests
     [Fact]
     public async Task Sync_ResubmittedScans_ReturnTheirOriginalResults()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, north, south) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync("North"),
@@ -57,7 +57,7 @@ public sealed class StayTests
     [Fact]
     public async Task Sync_ScanAlreadyUploadedByAnotherReader_ReturnsTheStoredResult()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, north, south) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync("North"),
@@ -73,7 +73,7 @@ public sealed class StayTests
     [Fact]
     public async Task Sync_EarlierOfflineScan_BecomesTheFirstScan()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, online, offline) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync("Online"),
@@ -160,14 +160,17 @@ public sealed class StayTests
     [InlineData(false)]
     public async Task Sync_TwoOfflineScansWithTheSameTime_TreatsTheLowerEventIdAsFirst(bool newcomerIsSmaller)
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, north, south) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync("North"),
             await world.CreateReaderAsync("South")
         );
-        var small = Guid.Parse("01000000-0000-4000-8000-0000000000ff");
-        var large = Guid.Parse("01000000-0000-4000-8000-0100000000fe");
+
+        // Event IDs are unique across campaigns, so each case needs its own.
+        var prefix = Guid.NewGuid().ToString()[..8];
+        var small = Guid.Parse($"{prefix}-0000-4000-8000-0000000000ff");
+        var large = Guid.Parse($"{prefix}-0000-4000-8000-0100000000fe");
         var offline = world.CreateScan(certificate) with { Offline = true };
 
         await world.ScanAsync(north, offline with { EventId = newcomerIsSmaller ? large : small });
@@ -200,11 +203,11 @@ public sealed class StayTests
     [Fact]
     public async Task Sync_RejectedScans_AreLoggedWithTheirOutcome()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         await world.Cluster.Grains.GetCampaignGrain("other").ApplyAsync(new CampaignChange("Other"));
         var reader = await world.CreateReaderAsync();
         var revoked = await world.CreateCertificateAsync();
-        await world.GetCertificateGrain(revoked).RevokeAsync(TallyWorld.CampaignSlug);
+        await world.GetCertificateGrain(revoked).RevokeAsync(world.Slug);
         var scans = new (Guid Certificate, ScanAnswer? Answer)[]
         {
             (Guid.NewGuid(), ScanAnswer.Unknown),
@@ -229,7 +232,7 @@ public sealed class StayTests
     [Fact]
     public async Task Sync_OneEventIdForTwoCertificates_AdmitsOnlyOne()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (reader, first, second) = (
             await world.CreateReaderAsync(),
             await world.CreateCertificateAsync(),
@@ -249,12 +252,12 @@ public sealed class StayTests
     [Fact]
     public async Task Sync_CertificateCreatedAfterAScan_AdmitsOnlyLaterScans()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (reader, id) = (await world.CreateReaderAsync(), Guid.NewGuid());
         var early = world.CreateScan(id);
         Assert.Equal(ScanAnswer.Unknown, (await world.ScanAsync(reader, early)).GetAnswer());
 
-        await world.GetCertificateGrain(id).SaveAsync(new SaveCertificate(TallyWorld.CampaignSlug, [], [], null, null));
+        await world.GetCertificateGrain(id).SaveAsync(new SaveCertificate(world.Slug, [], [], null, null));
 
         Assert.Equal(ScanAnswer.Unknown, (await world.ScanAsync(reader, early)).GetAnswer());
         Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(reader, world.CreateScan(id))).GetEffect());
@@ -263,7 +266,7 @@ public sealed class StayTests
     [Fact]
     public async Task Sync_BackdatedQuestionAfterRevocation_ReturnsRevoked()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, north, south) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync("North"),
@@ -273,10 +276,7 @@ public sealed class StayTests
         world.AdvanceSeconds(1);
         var first = world.CreateScan(certificate);
         await world.ScanAsync(north, first);
-        Assert.Equal(
-            RevokeStatus.Revoked,
-            await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.CampaignSlug)
-        );
+        Assert.Equal(RevokeStatus.Revoked, await world.GetCertificateGrain(certificate).RevokeAsync(world.Slug));
 
         Assert.Equal(ScanAnswer.Revoked, (await world.ScanAsync(south, before)).GetAnswer());
         Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(north, first)).GetEffect());
@@ -285,7 +285,7 @@ public sealed class StayTests
     [Fact]
     public async Task Sync_FullBatchAndAnother_AllGetAnOutcomeInAConsistentOrder()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         world.AdvanceSeconds(10);
         var scans = Enumerable

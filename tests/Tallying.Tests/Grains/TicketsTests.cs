@@ -1,22 +1,19 @@
 namespace Actors.Tallying.Tests.Grains;
 
-public sealed class TicketsTests : IAsyncLifetime
+public sealed class TicketsTests(SharedCluster shared) : IClassFixture<SharedCluster>, IAsyncLifetime
 {
-    private const string Slug = TallyWorld.CampaignSlug;
-
-    private readonly CertificateSaveOutage _outage = new();
     private readonly Guid _id = Guid.NewGuid();
     private TallyWorld _world = null!;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
+    private string Slug => _world.Slug;
+
     private Tickets Tickets => _world.Cluster.Services.GetRequiredService<Tickets>();
 
     public async ValueTask InitializeAsync()
     {
-        _world = await TallyWorld.StartAsync(options =>
-            options.ConfigureServices = services => services.AddSingleton<IOutgoingGrainCallFilter>(_outage)
-        );
+        _world = await shared.CreateWorldAsync();
         await Tickets.IssueAsync(Slug, new(_id, new(Type: "vip", Name: "Ada Veld", Email: "ada@example.org")));
     }
 
@@ -107,9 +104,9 @@ public sealed class TicketsTests : IAsyncLifetime
     [InlineData(RevokeUnless.Replaced, RevokeStatus.Replaced)]
     public async Task Revoke_DuringAnInterruptedTransfer_TreatsItAsCompleted(RevokeUnless unless, RevokeStatus expected)
     {
-        _outage.Start(Slug, afterSaves: 1);
+        shared.Outage.Start(Slug, afterSaves: 1);
         await Assert.ThrowsAsync<TimeoutException>(() => Tickets.TransferAsync(Slug, _id, new(Name: "Bo Kern")));
-        _outage.End(Slug);
+        shared.Outage.End(Slug);
 
         Assert.Equal(expected, await Tickets.RevokeAsync(Slug, _id, unless));
 

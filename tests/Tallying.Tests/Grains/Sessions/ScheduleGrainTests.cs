@@ -1,16 +1,16 @@
 namespace Actors.Tallying.Tests.Grains;
 
-public sealed class ScheduleGrainTests : IAsyncLifetime
+public sealed class ScheduleGrainTests(SharedCluster shared) : IClassFixture<SharedCluster>, IAsyncLifetime
 {
-    private const string Slug = TallyWorld.CampaignSlug;
     private const string Site = "https://town.example";
 
-    private readonly CertificateSaveOutage _outage = new();
     private TallyWorld _world = null!;
     private EventSession _first = null!;
     private EventSession _second = null!;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private string Slug => _world.Slug;
 
     private IGrainFactory Grains => _world.Cluster.Grains;
 
@@ -18,9 +18,7 @@ public sealed class ScheduleGrainTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _world = await TallyWorld.StartAsync(options =>
-            options.ConfigureServices = services => services.AddSingleton<IOutgoingGrainCallFilter>(_outage)
-        );
+        _world = await shared.CreateWorldAsync();
         await Grains.GetEntryRulesGrain(Slug).ChangeAsync(new(Event: new("Europe/Paris")));
         var added = await Schedule.AddAsync([OnDay(7), OnDay(14)], places: 2);
         _first = added.Sessions[0];
@@ -35,7 +33,7 @@ public sealed class ScheduleGrainTests : IAsyncLifetime
         Guid[] affected = [await IssueAsync("ada", _first), await IssueAsync("bob", _first)];
         var other = await IssueAsync("cy", _second);
         await JoinWaitingListAsync("dee", _first);
-        _outage.Start(Slug, afterSaves: 1);
+        shared.Outage.Start(Slug, afterSaves: 1);
 
         await Schedule.CallOffAsync(_first.Id, Site, "The teacher is ill.");
         await CrashAndFinishAsync();
@@ -55,7 +53,7 @@ public sealed class ScheduleGrainTests : IAsyncLifetime
     {
         Guid[] tickets = [await IssueAsync("ada", _second), await IssueAsync("bob", _second)];
         await JoinWaitingListAsync("dee", _second);
-        _outage.Start(Slug, afterSaves: 1);
+        shared.Outage.Start(Slug, afterSaves: 1);
 
         var moved = (await Schedule.ChangeAsync(_second.Id, new(OnDay(21)))).Sessions[0];
         await WaitForAsync(WorkStatus.Retrying);
@@ -287,9 +285,9 @@ public sealed class ScheduleGrainTests : IAsyncLifetime
             .ListAsync<string>(
                 """
                 SELECT o.address FROM tally_outbox o JOIN tally_message m ON m.id = o.message
-                WHERE m.notice = @kind GROUP BY o.address, m.id ORDER BY o.address
+                WHERE o.campaign = @campaign AND m.notice = @kind GROUP BY o.address, m.id ORDER BY o.address
                 """,
-                new { kind = (int)kind },
+                new { campaign = Slug, kind = (int)kind },
                 Cancellation
             );
         return [.. addresses.Select(address => address.Split('@')[0])];
@@ -302,7 +300,7 @@ public sealed class ScheduleGrainTests : IAsyncLifetime
     {
         await WaitForAsync(WorkStatus.Retrying);
         await _world.Cluster.StopAsync(graceful: false);
-        _outage.End(Slug);
+        shared.Outage.End(Slug);
         await _world.Cluster.StartAgainAsync();
         await FinishAsync();
     }
