@@ -34,7 +34,11 @@ internal static class PermitsAuditPhrases
         new(Translatable("Withdrew a permit"), "WithdrawPermit", "POST /api/permits/*/withdraw"),
         new(Translatable("Reinstated a permit"), "ReinstatePermit", "POST /api/permits/*/reinstate"),
         new(Translatable("Imported permits"), "ImportPermits", "POST /api/permits/import"),
-        new(Translatable("Undid an import or a renewal of permits"), "UndoPermitImport", "POST /api/permits/imports/*/undo"),
+        new(
+            Translatable("Undid an import or a renewal of permits"),
+            "UndoPermitImport",
+            "POST /api/permits/imports/*/undo"
+        ),
         new(
             Translatable("Viewed dossiers"),
             "GetDossier",

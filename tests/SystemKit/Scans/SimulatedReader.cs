@@ -44,7 +44,9 @@ internal sealed class SimulatedReader(Guid doorId, IScanSource source, LoadClien
     private async Task SubmitAsync(SimulatedScan[] scans, CancellationToken cancellationToken)
     {
         Array.ForEach(scans, history.RecordSent);
-        var isAttendeeWaiting = Array.Exists(scans, scan => scan is { IsOnline: true, Type: not SimulatedScan.UndoType });
+        var isAttendeeWaiting = Array.Exists(scans, scan =>
+            scan is { IsOnline: true, Type: not SimulatedScan.UndoType }
+        );
         var startedAt = TimeProvider.System.GetTimestamp();
         for (var attempt = 1; ; attempt++)
         {

@@ -57,13 +57,7 @@ public sealed class CertificateTests(SharedCluster shared) : IClassFixture<Share
         Assert.True(await world.Cluster.Services.GetRequiredService<CertificateStore>().SaveAsync(newer, "ABCD1234"));
         var expected = new CertificateContent(newer.Data, newer.Metadata, ValidityStart: null, ValidityEnd: null);
 
-        var saved = await certificate.SaveAsync(
-            command with
-            {
-                Data = [new("name", "Lin")],
-                Expected = expected,
-            }
-        );
+        var saved = await certificate.SaveAsync(command with { Data = [new("name", "Lin")], Expected = expected });
 
         Assert.Equal(SaveCertificateStatus.Saved, saved.Status);
     }
