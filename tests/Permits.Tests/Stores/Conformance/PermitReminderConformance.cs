@@ -68,7 +68,7 @@ public abstract class PermitReminderConformance<THarness> : StorageConformance<T
         Assert.Equal(0, await RunAsync());
         await Mails.MarkSentAsync(Assert.Single(await ClaimMailsAsync()).Id, Cancellation);
         await Reminders.SettleAsync(Today, Cancellation);
-        Assert.Equal(1, await Mails.DeleteFinishedAsync(PermitSample.Noon.AddDays(9), 10, Cancellation));
+        Assert.Equal(1, await Mails.DeleteFinishedAsync(Storage.Clock.GetUtcNow().AddDays(9), 10, Cancellation));
 
         await SaveAsync(Expiring with { Ends = Today.AddDays(19) });
         Assert.Equal(0, await RunAsync());
