@@ -102,6 +102,16 @@ public sealed class UndoRulesTests
     }
 
     [Fact]
+    public void StoredUsage_OfAQueuedEmail_HasNoAddress_EvenIfTheLastReleaseStoredOne()
+    {
+        var stored = ColumnTypes.ToJson(new TicketUsage(s_former, MailId: "code-1>ada@example.org"));
+        var ofLastRelease = stored.Replace("code-1", "code-1>ada@example.org", StringComparison.Ordinal);
+
+        Assert.DoesNotContain("ada@example.org", stored, StringComparison.Ordinal);
+        Assert.Equal("code-1", ColumnTypes.FromJson<TicketUsage>(ofLastRelease).MailId);
+    }
+
+    [Fact]
     public void DecideAdded_MailedTicket_IsKept() =>
         Assert.Equal(UndoOutcome.Mailed, UndoRules.DecideAdded(new(s_former, MailId: "mail")));
 }
