@@ -250,7 +250,7 @@ public sealed class DossierStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns those of the keys whose dossier retention has deleted at some time.</summary>
+    /// <summary>Returns the keys of the dossiers that were once deleted at the end of their retention period.</summary>
     internal async Task<HashSet<string>> FindExpiredKeysAsync(
         IEnumerable<string> keys,
         CancellationToken cancellationToken
