@@ -88,8 +88,11 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
             label
         );
 
-    public void ShouldShow(string text) =>
-        Assert.True(ShowsText(text), $"'{text}' is not in: {GetText(OpenDialogOrMain)}");
+    public void ShouldShow(string text)
+    {
+        var shown = GetText(OpenDialogOrMain);
+        Assert.True(shown.Contains(text, StringComparison.Ordinal), $"'{text}' is not in: {shown}");
+    }
 
     public bool ShowsText(string text) => ContainsText(OpenDialogOrMain, text);
 
@@ -347,10 +350,11 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     private IElement GetSingleElement(IEnumerable<IElement> matches, string description)
     {
         var found = matches.ToList();
-        Assert.True(
-            found.Count == 1,
-            $"Found '{description}' {found.Count} times in: {GetText(_rootComponent.Find("main"))}"
-        );
+        if (found.Count != 1)
+        {
+            Assert.Fail($"Found '{description}' {found.Count} times in: {GetText(_rootComponent.Find("main"))}");
+        }
+
         return found[0];
     }
 }
