@@ -141,7 +141,7 @@ internal static class StoredFormats
             "reminder" => s_productTypes.First(grain =>
                 grain.IsSubclassOf(typeof(Grain)) && GetGrainType(grain) == words[1]
             ),
-            "enum" => s_productTypes.FirstOrDefault(candidate => GetNameInModule(candidate) == words[1]),
+            "enum" => s_productTypes.FirstOrDefault(type => type.IsEnum && GetNameInModule(type) == words[1]),
             _ => ApiModules
                 .All.Select(module => module.Grains.GetType())
                 .FirstOrDefault(module => module.Assembly.GetManifestResourceInfo(words[1]) is not null),
