@@ -1,0 +1,3 @@
+using Actors.SystemTests.Upgrades;
+
+[assembly: LongestTests(nameof(UpgradeTests))]
