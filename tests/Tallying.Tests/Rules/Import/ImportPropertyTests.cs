@@ -27,31 +27,29 @@ public sealed class ImportPropertyTests
             { Name, [Number, Barcode, Order, Quantity] },
         };
 
+    /// <summary>Three properties share one test, because importing a history takes most of its time.</summary>
     [Theory]
     [MemberData(nameof(ListsWithIdentifiers))]
     [MemberData(nameof(OtherLists))]
-    public void Import_SameFileTwice_ChangesNothing(string required, string[] optional) =>
+    public void Import_OfAnyHistory_AddsNoSilentSecondTicket_AndCanBeRepeatedAndUndone(
+        string required,
+        string[] optional
+    )
+    {
+        var secondTickets = 0;
         CheckAll(required, optional, history =>
         {
             var target = history.CreateEvent();
-            var first = Import(target, history.LastFile);
+            var before = ListUnrevoked(target).ConvertAll(ticket => target.Tickets[ticket.Id]);
 
-            var second = history.LastFile.PlanAgain(target, first);
+            var plan = Import(target, history.LastFile);
 
-            // Without identifiers, a row that found no ticket among its namesakes can find one once the others have
-            // taken theirs. Only the rows with that name are exempt.
-            var hasIdentifiers =
-                required is Number || (required is Barcode && !history.Files.Exists(file => file.FollowsAReissue));
-            var isMatchedByName = !hasIdentifiers && history.Files.Count > 1;
-            var unsettled = first
-                .Rows.Where(row => isMatchedByName && IsUnsettled(row))
-                .Select(row => row.Key.Name)
-                .ToList();
-            Assert.False(
-                second.Rows.Any(row => ChangesATicket(row) && !unsettled.Contains(row.Key.Name)),
-                $"First: {Describe(first)}\nSecond: {Describe(second)}"
-            );
+            secondTickets += AssertNoSecondTicketIsSilent(target, plan);
+            AssertSameFileChangesNothing(required, history, target, plan);
+            AssertUndoRestoresEveryValue(target, before);
         });
+        Assert.NotEqual(0, secondTickets);
+    }
 
     [Theory]
     [MemberData(nameof(ListsWithIdentifiers))]
@@ -78,67 +76,76 @@ public sealed class ImportPropertyTests
             }
         });
 
-    [Theory]
-    [MemberData(nameof(ListsWithIdentifiers))]
-    [MemberData(nameof(OtherLists))]
-    public void Undo_RightAfterAnImport_RestoresEveryValue(string required, string[] optional) =>
-        CheckAll(required, optional, history =>
-        {
-            var target = history.CreateEvent();
-            var before = ListUnrevoked(target).ConvertAll(ticket => target.Tickets[ticket.Id]);
-            Import(target, history.LastFile);
-            var validBarcodes = ListUnrevoked(target).SelectMany(ticket => ticket.Barcodes ?? []).ToList();
-
-            Assert.DoesNotContain(UndoOutcome.Edited, target.Undo());
-
-            Assert.Equal(before.Count, ListUnrevoked(target).Count);
-            foreach (var former in before)
-            {
-                // A revocation is final, so such a ticket comes back with a new UUID, and without revoked barcodes.
-                var current = target.Tickets.FindCurrent(former.Id);
-                var barcodes = current.Id == former.Id ? former.Barcodes : former.Barcodes?.Intersect(validBarcodes);
-                Assert.Equal(barcodes ?? [], current.Barcodes ?? []);
-                Assert.Equal(DescribeValues(former), DescribeValues(current));
-            }
-        });
-
-    [Theory]
-    [MemberData(nameof(ListsWithIdentifiers))]
-    [MemberData(nameof(OtherLists))]
-    public void Import_SecondTicketOfAPerson_IsNeverSilent(string required, string[] optional)
+    /// <returns>The number of second tickets.</returns>
+    private static int AssertNoSecondTicketIsSilent(SimulatedEvent target, ImportPlan plan)
     {
         var secondTickets = 0;
-        CheckAll(required, optional, history =>
+        var valid = target.Tickets.List().FindAll(ticket => ticket.CanBeIssued);
+        foreach (var row in plan.Rows.Where(row => row.Result is { Outcome: ImportOutcome.New, Name: not "" }))
         {
-            var target = history.CreateEvent();
-
-            var plan = Import(target, history.LastFile);
-
-            var valid = target.Tickets.List().FindAll(ticket => ticket.CanBeIssued);
-            foreach (var row in plan.Rows.Where(row => row.Result is { Outcome: ImportOutcome.New, Name: not "" }))
+            var added = valid.Single(ticket => ticket.Id == row.CertificateId);
+            foreach (var other in valid.Where(other => other.Id != added.Id && HaveSameHolder(added, other)))
             {
-                var added = valid.Single(ticket => ticket.Id == row.CertificateId);
-                foreach (var other in valid.Where(other => other.Id != added.Id && HaveSameHolder(added, other)))
-                {
-                    secondTickets++;
-                    var otherRow = plan.Rows.FirstOrDefault(listed =>
-                        listed.BecomesBaseline && target.Tickets.FindCurrent(listed.CertificateId).Id == other.Id
-                    );
-                    var isCounted = otherRow is not null && (row.HasUniqueKey || row.Incoming.Quantity is not null);
-                    Assert.True(
-                        AreTwoPurchases(added, other)
-                            || isCounted
-                            || Warns(row)
-                            || (otherRow is not null && Warns(otherRow)),
-                        $"Line {row.Result.Source.Line} silently adds a second ticket: {Describe(plan)}"
-                    );
-                }
+                secondTickets++;
+                var otherRow = plan.Rows.FirstOrDefault(listed =>
+                    listed.BecomesBaseline && target.Tickets.FindCurrent(listed.CertificateId).Id == other.Id
+                );
+                var isCounted = otherRow is not null && (row.HasUniqueKey || row.Incoming.Quantity is not null);
+                Assert.True(
+                    AreTwoPurchases(added, other)
+                        || isCounted
+                        || Warns(row)
+                        || (otherRow is not null && Warns(otherRow)),
+                    $"Line {row.Result.Source.Line} silently adds a second ticket: {Describe(plan)}"
+                );
             }
-        });
-        Assert.NotEqual(0, secondTickets);
+        }
+
+        return secondTickets;
 
         static bool Warns(PlannedRow row) =>
             row.Result.Warnings.Any(warning => warning.Code is "namesake" or "row_repeated");
+    }
+
+    private static void AssertSameFileChangesNothing(
+        string required,
+        ImportHistory history,
+        SimulatedEvent target,
+        ImportPlan first
+    )
+    {
+        var second = history.LastFile.PlanAgain(target, first);
+
+        // Without identifiers, a row that found no ticket among its namesakes can find one once the others have
+        // taken theirs. Only the rows with that name are exempt.
+        var hasIdentifiers =
+            required is Number || (required is Barcode && !history.Files.Exists(file => file.FollowsAReissue));
+        var isMatchedByName = !hasIdentifiers && history.Files.Count > 1;
+        var unsettled = first
+            .Rows.Where(row => isMatchedByName && IsUnsettled(row))
+            .Select(row => row.Key.Name)
+            .ToList();
+        Assert.False(
+            second.Rows.Any(row => ChangesATicket(row) && !unsettled.Contains(row.Key.Name)),
+            $"First: {Describe(first)}\nSecond: {Describe(second)}"
+        );
+    }
+
+    private static void AssertUndoRestoresEveryValue(SimulatedEvent target, List<CertificateInfo> before)
+    {
+        var validBarcodes = ListUnrevoked(target).SelectMany(ticket => ticket.Barcodes ?? []).ToList();
+
+        Assert.DoesNotContain(UndoOutcome.Edited, target.Undo());
+
+        Assert.Equal(before.Count, ListUnrevoked(target).Count);
+        foreach (var former in before)
+        {
+            // A revocation is final, so such a ticket comes back with a new UUID, and without revoked barcodes.
+            var current = target.Tickets.FindCurrent(former.Id);
+            var barcodes = current.Id == former.Id ? former.Barcodes : former.Barcodes?.Intersect(validBarcodes);
+            Assert.Equal(barcodes ?? [], current.Barcodes ?? []);
+            Assert.Equal(DescribeValues(former), DescribeValues(current));
+        }
     }
 
     private static bool ChangesATicket(PlannedRow row) =>
