@@ -345,7 +345,9 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
                 .TriggerEventAsync("onsubmit", EventArgs.Empty);
         });
 
-    private Task WaitForTablesAsync() => WaitUntilAsync(() => _rootComponent.FindAll("[aria-busy]").Count == 0);
+    /// <remarks>A selector would parse the page again after each render.</remarks>
+    private Task WaitForTablesAsync() =>
+        WaitUntilAsync(() => !_rootComponent.Markup.Contains(" aria-busy", StringComparison.Ordinal));
 
     private IElement GetSingleElement(IEnumerable<IElement> matches, string description)
     {
