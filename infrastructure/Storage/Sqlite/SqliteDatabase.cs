@@ -168,7 +168,10 @@ internal sealed class SqliteDatabase : IDisposable
         }
     }
 
-    /// <summary>The tables file is created first, so the state file never exists without it.</summary>
+    /// <summary>
+    /// The tables file is created first, so the state file never exists without it. Another process may be creating
+    /// both right now, so the one that is created last is looked at first.
+    /// </summary>
     private void ThrowIfTablesFileLost()
     {
         if (HasContent(StateFile) && !HasContent(_tablesFile))
@@ -179,12 +182,13 @@ internal sealed class SqliteDatabase : IDisposable
 
     /// <summary>
     /// The state file is also absent after an interrupted first start. A token tells the two cases apart: every
-    /// installation has one, and it is stored only after both files were created.
+    /// installation has one, and it is stored only after both files were created. Another process may be doing that
+    /// right now, so the token is looked at first.
     /// </summary>
     private void ThrowIfStateFileLost()
     {
         using var tables = Connect(_tablesFile);
-        if (!HasContent(StateFile) && tables.ExecuteScalar<bool>("SELECT EXISTS (SELECT 1 FROM api_token)"))
+        if (tables.ExecuteScalar<bool>("SELECT EXISTS (SELECT 1 FROM api_token)") && !HasContent(StateFile))
         {
             throw CreateLostFileException(StateFile);
         }
