@@ -7,6 +7,7 @@ namespace Actors.ApiKit;
 public sealed record ApiOperation(ApiDocument Document, string Method, string Path, JsonNode Json)
 {
     private readonly TemplateMatcher _matcher = new(TemplateParser.Parse(Path), []);
+    private readonly string _literalPrefix = Path.Split('{')[0].TrimEnd('/');
 
     public JsonObject Responses => Json["responses"]!.AsObject();
 
@@ -14,7 +15,9 @@ public sealed record ApiOperation(ApiDocument Document, string Method, string Pa
     public decimal Precedence => RoutePrecedence.ComputeInbound(_matcher.Template);
 
     public bool Matches(HttpMethod method, Uri url) =>
-        method.Method == Method && _matcher.TryMatch(new PathString(url.AbsolutePath), []);
+        method.Method == Method
+        && url.AbsolutePath.StartsWith(_literalPrefix, StringComparison.OrdinalIgnoreCase)
+        && _matcher.TryMatch(new PathString(url.AbsolutePath), []);
 
     public override string ToString() => $"{Method} {Path}";
 }

@@ -17,7 +17,9 @@ public class ApiFactory : IAsyncDisposable
 
     private readonly bool _ownsDataFolder;
     private readonly Lazy<IRunningApi> _api;
-    private readonly ConcurrentBag<HttpClient> _clients = [];
+
+    /// <summary>A ConcurrentBag would keep each stopped API in memory until its finalizer has run.</summary>
+    private readonly ConcurrentQueue<HttpClient> _clients = [];
     private bool _isDisposed;
 
     public ApiFactory()
@@ -92,7 +94,7 @@ public class ApiFactory : IAsyncDisposable
         }
 
         var client = new HttpClient(handler) { BaseAddress = options.BaseAddress };
-        _clients.Add(client);
+        _clients.Enqueue(client);
         return client;
     }
 
