@@ -5,7 +5,7 @@ internal static class LastRelease
 {
     private const string Commit = "80697d3ce5fbfae80f6049b15f739ab897e924a0";
 
-    /// <summary>Builds the API and the silo without web pages, analyzers and other platforms, once per clone.</summary>
+    /// <summary>Builds the API and the silo without web pages, symbols and other platforms, once per clone.</summary>
     /// <returns>A folder for <see cref="Programs.GetAssemblyPath"/>.</returns>
     public static async Task<string> BuildAsync()
     {
@@ -17,7 +17,7 @@ internal static class LastRelease
             trap 'rm -rf "$source"' EXIT
             git archive {{Commit}} | tar -xC "$source"
             dotnet build "$source/api" -v q -nodeReuse:false -p:BuildWeb=false -p:NuGetAudit=false \
-                -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:EnableRuntimePackDownload=false
+                -p:DebugType=none -p:EnforceCodeStyleInBuild=false -p:EnableRuntimePackDownload=false
             rm -rf '{{programs}}'
             mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot" '{{programs}}/Actors.Api'
             mv "$source/artifacts/bin/Actors.Api/debug" '{{programs}}/Actors.Api/release'
