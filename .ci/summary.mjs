@@ -28,14 +28,22 @@ for (const [project, namespaces] of expected.map((argument) => argument.split(':
 }
 
 const failedSteps = read('failed-steps').split('\n').filter(Boolean);
-for (const failure of [...failures, ...failedSteps.map((step) => `step "${step}"`)]) {
-  console.log(`FAILED: ${failure.split('\n').slice(0, 30).join('\n    ')}`);
+for (const step of failedSteps) {
+  // Tools print their verdict last.
+  printFailure([`step "${step}"`, ...read(`${step}.log`).trimEnd().split('\n').slice(-10)]);
+}
+for (const failure of failures) {
+  printFailure(failure.split('\n').slice(0, 30));
 }
 
 // A failed test also fails its step, so steps count only if no test explains them.
 const failed = failures.length || failedSteps.length;
 console.log(`${passed} passed, ${failed} failed`);
 process.exitCode = failed === 0 ? 0 : 1;
+
+function printFailure(lines) {
+  console.log(`FAILED: ${lines.join('\n    ')}`);
+}
 
 function parseResults(trx) {
   return trx
