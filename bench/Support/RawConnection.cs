@@ -1,4 +1,5 @@
 using System.Buffers.Text;
+using System.Net;
 using System.Net.Sockets;
 
 namespace Actors.Bench.Support;
@@ -27,6 +28,15 @@ internal sealed class RawConnection : IDisposable
     /// <exception cref="InvalidDataException">The status is not 200.</exception>
     public ReadOnlySpan<byte> SendAndReceive(ReadOnlySpan<byte> request)
     {
+        var body = SendAndReceive(request, out var status);
+        return status == HttpStatusCode.OK
+            ? body
+            : throw new InvalidDataException($"Status {(int)status}: {Encoding.UTF8.GetString(body)}");
+    }
+
+    /// <summary>Sends a request and returns the response body, whatever the status.</summary>
+    public ReadOnlySpan<byte> SendAndReceive(ReadOnlySpan<byte> request, out HttpStatusCode status)
+    {
         Send(request);
         var received = 0;
         int headers;
@@ -36,6 +46,7 @@ internal sealed class RawConnection : IDisposable
             headers = _buffer.AsSpan(0, received).IndexOf("\r\n\r\n"u8);
         } while (headers < 0);
 
+        status = (HttpStatusCode)int.Parse(_buffer.AsSpan("HTTP/1.1 ".Length, 3), CultureInfo.InvariantCulture);
         var length = ParseContentLength(_buffer.AsSpan(0, headers));
         var start = headers + 4;
         while (length is { } known ? received < start + known : !_buffer.AsSpan(0, received).EndsWith("0\r\n\r\n"u8))
@@ -68,14 +79,9 @@ internal sealed class RawConnection : IDisposable
         return count > 0 ? count : throw new IOException("The server closed the connection.");
     }
 
-    /// <summary>Returns the content length, or null for a chunked response. Throws if the status is not 200.</summary>
+    /// <summary>Returns the content length, or null for a chunked response.</summary>
     private static int? ParseContentLength(ReadOnlySpan<byte> headers)
     {
-        if (!headers.StartsWith("HTTP/1.1 200 "u8))
-        {
-            throw new InvalidDataException($"Not a 200: {System.Text.Encoding.UTF8.GetString(headers)}");
-        }
-
         var name = "\r\nContent-Length: "u8;
         var at = headers.IndexOf(name);
         return at >= 0 && Utf8Parser.TryParse(headers[(at + name.Length)..], out int length, out _) ? length : null;

@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace Actors.Bench.Tallying;
 
 /// <summary>A reader that uploads one scan per request, and receives all of its campaign's events from its cursor.</summary>
@@ -20,7 +22,13 @@ internal sealed class FollowingReader(Uri server, string reader)
         var request =
             $"POST /pointage/?uuid={reader} HTTP/1.1\r\nHost: {server.Authority}\r\nContent-Type: application/json\r\n"
             + $"Content-Length: {body.Length}\r\n\r\n{body}";
-        var response = connection.SendAndReceive(Encoding.ASCII.GetBytes(request));
+        var response = connection.SendAndReceive(Encoding.ASCII.GetBytes(request), out var status);
+        if (status == HttpStatusCode.ServiceUnavailable)
+        {
+            // For a door, this means the same as "unconfirmed" (docs/how-to/own-reader.md).
+            return false;
+        }
+
         var start = response.IndexOf(CursorPrefix);
         if (start < 0)
         {
