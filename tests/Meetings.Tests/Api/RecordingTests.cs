@@ -52,8 +52,8 @@ public sealed class RecordingTests(MeetingApi api)
     public async Task ListRecordings_WhileTheServerIsDown_FailsUnlessAskedToSkipIt()
     {
         await using var bbb = await BbbDouble.StartAsync();
-        await AddServerAsync("recorder-3", bbb);
-        var meeting = await CreateRecordedMeetingAsync("recorders");
+        await AddServerAsync("recorder-3", bbb, pool: "lone-recorder");
+        var meeting = await CreateRecordedMeetingAsync("lone-recorder");
         await HoldConferenceAsync(meeting);
         var path = $"/api/meetings/{meeting["guid"]}/recordings";
 
@@ -144,14 +144,14 @@ public sealed class RecordingTests(MeetingApi api)
             slug
         );
 
-    private async Task AddServerAsync(string name, BbbDouble bbb)
+    private async Task AddServerAsync(string name, BbbDouble bbb, string pool = "recorders")
     {
         var server = new
         {
             name,
             url = bbb.Address,
             bbb.Secret,
-            pool = "recorders",
+            pool,
         };
         using var added = await api.AdminClient.PostAsJsonAsync("/api/meetings/servers", server, Cancellation);
         added.EnsureSuccessStatusCode();
