@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http.Connections;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.SignalR.Protocol;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -52,13 +53,36 @@ public static class HubExtensions
         });
         hub.Add(endpoint =>
         {
+            var next = endpoint.RequestDelegate!;
             if (endpoint.Metadata.OfType<NegotiateMetadata>().Any())
             {
-                var negotiate = endpoint.RequestDelegate!;
                 endpoint.RequestDelegate = http =>
-                    limiter.TryAcquire(path, http) ? negotiate(http) : http.WriteProblemAsync(Problem.Unavailable);
+                    limiter.TryAcquire(path, http) ? next(http) : http.WriteProblemAsync(Problem.Unavailable);
+            }
+            else
+            {
+                endpoint.RequestDelegate = http => next(IgnoreNegotiationForWebSocket(http));
             }
         });
         return hub;
+    }
+
+    /// <summary>
+    /// Makes a WebSocket open a new connection, as it does for a client that skips negotiation. A load balancer can
+    /// then send the negotiation and the WebSocket to different API processes (ADR 142).
+    /// </summary>
+    private static HttpContext IgnoreNegotiationForWebSocket(HttpContext http)
+    {
+        const string ConnectionToken = "id";
+        var request = http.Request;
+        var isWebSocket =
+            request.Headers.Upgrade.ToString().Equals("websocket", StringComparison.OrdinalIgnoreCase)
+            || http.Features.Get<IHttpExtendedConnectFeature>() is { IsExtendedConnect: true };
+        if (isWebSocket && request.Query.ContainsKey(ConnectionToken))
+        {
+            request.QueryString = QueryString.Create(request.Query.Where(pair => pair.Key != ConnectionToken));
+        }
+
+        return http;
     }
 }
