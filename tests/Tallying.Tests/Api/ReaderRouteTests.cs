@@ -10,7 +10,7 @@ public sealed class ReaderRouteTests(SharedApiFactory api)
         var certificate = await campaign.NewCertificateAsync();
         var (north, south) = (
             await campaign.NewReaderAsync(new { name = "North", enable_tallying = true }),
-            await campaign.NewReaderAsync(new { name = "South", enable_tallying = true })
+            await campaign.NewReaderAsync(new { name = "South", pointage = true })
         );
         var (first, second) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
         var at = TallyCampaign.UnixSecondsNow;

@@ -10,7 +10,8 @@ internal sealed class ReaderBody : ValidityBody
     [JsonConverter(typeof(NamesConverter)), AlternativeNames("readableMetadata")]
     public ImmutableArray<string> ReadableMetadatas { get; set; } = [];
 
-    [AlternativeNames("enableTallying", "tally")]
+    /// <summary>Whether the reader checks attendees in. The specification calls this flag <c>pointage</c>.</summary>
+    [AlternativeNames("enableTallying", "tally", "pointage")]
     public bool? EnableTallying { get; set; }
 
     [AlternativeNames("offlineRoster")]
