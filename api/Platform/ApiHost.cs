@@ -40,7 +40,7 @@ public static class ApiHost
         builder.Services.AddWebhooksServices();
         builder.Services.AddPrivacyServices();
         builder.Services.AddSampleData();
-        builder.Services.AddApiDocs();
+        builder.Services.AddApiDocs(modules);
     }
 
     /// <summary>Adds the middleware, in the order in which a request passes through it.</summary>
@@ -62,7 +62,7 @@ public static class ApiHost
         app.UseHstsUnlessLocalAuthority();
         app.UseResponseCompression();
         app.UsePages();
-        app.UseDocsPage();
+        app.UseDocsPage(modules);
         app.UseHeadAsGet();
         app.UseRouting();
         app.UseConfiguredCors();

@@ -6,25 +6,27 @@ namespace Actors.Api.Hosting;
 /// <summary>The OpenAPI documents at /openapi/{name}.json, and Swagger UI at /docs.</summary>
 internal static class ApiDocs
 {
-    /// <summary>The name of the document that describes our own API.</summary>
+    /// <summary>The name of the document that describes the whole of our own API.</summary>
     public const string OwnApi = "v1";
 
     /// <summary>The name of the document that describes the routes for other projects' clients.</summary>
     public const string ForeignProtocols = "protocols";
 
-    public static void AddApiDocs(this IServiceCollection services)
+    /// <summary>The name of the part of our own API that belongs to no module. The other parts have their modules'.</summary>
+    private const string Platform = "platform";
+
+    public static void AddApiDocs(this IServiceCollection services, IReadOnlyList<IApiModule> modules)
     {
         services.AddSingleton<ApiDocumentCache>();
         var summaries = new XmlSummaryTransformer();
-        foreach (var name in (string[])[OwnApi, ForeignProtocols])
+        foreach (var name in ListDocuments(modules))
         {
             services.AddOpenApi(name, options => AddTransformers(options, summaries));
             services
                 .AddOptions<OpenApiOptions>(name)
                 .Configure<OrganisationProvider>(
                     (options, organisation) =>
-                        options.ShouldInclude = route =>
-                            GetDocumentName(route) == name && IsEnabled(route, organisation)
+                        options.ShouldInclude = route => IsInDocument(route, name) && IsEnabled(route, organisation)
                 );
         }
     }
@@ -32,20 +34,41 @@ internal static class ApiDocs
     public static void MapApiDocs(this IEndpointRouteBuilder app) =>
         app.MapGet("/openapi/{documentName}.json", GetDocumentAsync).ExcludeFromDescription();
 
-    public static void UseDocsPage(this IApplicationBuilder app) =>
+    public static void UseDocsPage(this IApplicationBuilder app, IReadOnlyList<IApiModule> modules) =>
         app.UseSwaggerUI(ui =>
         {
             ui.RoutePrefix = "docs";
             ui.DocumentTitle = "API documentation";
             ui.HeadContent = """<link rel="icon" href="/brand/icon-192.png">""";
-            ui.SwaggerEndpoint($"/openapi/{OwnApi}.json", "API");
-            ui.SwaggerEndpoint($"/openapi/{ForeignProtocols}.json", "Other projects' protocols");
+            foreach (var name in ListDocuments(modules))
+            {
+                ui.SwaggerEndpoint($"/openapi/{name}.json", GetTitle(name));
+            }
         });
 
-    private static async Task<IResult> GetDocumentAsync(string documentName, ApiDocumentCache documents) =>
-        documentName is OwnApi or ForeignProtocols
-            ? Results.Bytes(await documents.GetJsonAsync(documentName), "application/json; charset=utf-8")
-            : Problem.NotFound.ToResult();
+    /// <remarks>Swagger UI opens the first. The whole API is last, because it takes long to display.</remarks>
+    private static string[] ListDocuments(IReadOnlyList<IApiModule> modules) =>
+        [ForeignProtocols, .. modules.Select(module => module.Product.Name), Platform, OwnApi];
+
+    private static string GetTitle(string name) =>
+        name switch
+        {
+            ForeignProtocols => "The specifications' routes",
+            OwnApi => "API: everything (large)",
+            _ => $"API: {name}",
+        };
+
+    private static async Task<IResult> GetDocumentAsync(HttpContext http, string documentName)
+    {
+        var services = http.RequestServices;
+        if (!ListDocuments(services.GetRequiredService<IReadOnlyList<IApiModule>>()).Contains(documentName))
+        {
+            return Problem.NotFound.ToResult();
+        }
+
+        var json = await services.GetRequiredService<ApiDocumentCache>().GetJsonAsync(documentName);
+        return Results.Bytes(json, "application/json; charset=utf-8");
+    }
 
     private static void AddTransformers(OpenApiOptions options, XmlSummaryTransformer summaries)
     {
@@ -68,10 +91,17 @@ internal static class ApiDocs
         options.AddDocumentTransformer(requiredMembers);
     }
 
-    private static string GetDocumentName(ApiDescription route) =>
-        route.ActionDescriptor.EndpointMetadata.OfType<RouteDescriptions.ForeignProtocol>().Any()
-            ? ForeignProtocols
-            : OwnApi;
+    private static bool IsInDocument(ApiDescription route, string name)
+    {
+        var metadata = route.ActionDescriptor.EndpointMetadata;
+        if (metadata.OfType<RouteDescriptions.ForeignProtocol>().Any())
+        {
+            return name is ForeignProtocols;
+        }
+
+        var part = metadata.OfType<RequiredModule>().FirstOrDefault()?.Module.Name ?? Platform;
+        return name is OwnApi || name == part;
+    }
 
     private static bool IsEnabled(ApiDescription route, OrganisationProvider organisation) =>
         route

@@ -101,7 +101,7 @@ internal sealed class ErrorResponseTransformer : IOpenApiOperationTransformer, I
         var (name, schema) = format switch
         {
             not null => (format.Schema.Name, CreateForeignSchema(format.Schema)),
-            _ when status is 400 && context.DocumentName is ApiDocs.OwnApi => (
+            _ when status is 400 && context.DocumentName is not ApiDocs.ForeignProtocols => (
                 "ValidationProblem",
                 CreateValidationSchema()
             ),

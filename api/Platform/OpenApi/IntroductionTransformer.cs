@@ -19,8 +19,9 @@ internal sealed class IntroductionTransformer(OrganisationProvider organisation,
         """;
 
     private const string ForeignIntroduction = """
-        These routes keep the formats of other projects, so that their clients work with Actors. For a new client, use
-        the API that /openapi/v1.json describes. A browser that asks for `text/html` gets errors as a page.
+        These routes keep the formats of the projects that Actors implements, so that their clients work with it.
+        Everything else is in the API of Actors, which /openapi/v1.json describes. At /docs, the list at the top has
+        one part of it for each module. A browser that asks for `text/html` gets errors as a page.
         """;
 
     public Task TransformAsync(
@@ -34,10 +35,12 @@ internal sealed class IntroductionTransformer(OrganisationProvider organisation,
         {
             Title = organisation.Current.Name,
             Version = ProgramVersion.Text,
-            Description =
-                context.DocumentName is ApiDocs.OwnApi
-                    ? $"The back end of a public counter: {subjects}.\n\n{Conventions}"
-                    : ForeignIntroduction,
+            Description = context.DocumentName switch
+            {
+                ApiDocs.ForeignProtocols => ForeignIntroduction,
+                ApiDocs.OwnApi => $"The back end of a public counter: {subjects}.\n\n{Conventions}",
+                var part => $"One part of the API that /openapi/v1.json describes: {part}.\n\n{Conventions}",
+            },
         };
 
         // The URL is relative, so that one cached document serves every host name of the installation.

@@ -29,7 +29,7 @@ internal sealed class SuccessResponseTransformer : IOpenApiOperationTransformer
             json.Schema ??= new OpenApiSchema { Type = JsonSchemaType.Object };
         }
 
-        if (context.DocumentName is ApiDocs.OwnApi)
+        if (context.DocumentName is not ApiDocs.ForeignProtocols)
         {
             RequireLocation(responses, "201", "The URL of the new resource.");
             RequireLocation(responses, "202", "The URL that reports the status of the work.");

@@ -18,6 +18,33 @@ public sealed class PublishedDocumentTests
     }
 
     [Fact]
+    public async Task Parts_Together_HaveEachOperationOfTheWholeDocumentOnce()
+    {
+        await using var api = new ApiFactory();
+        using var client = api.CreateClient();
+        string[] parts = ["events", "printing", "meetings", "notifications", "permits", "platform"];
+
+        var operations = await Task.WhenAll(parts.Select(ListOperationsAsync));
+
+        Assert.All(operations, Assert.NotEmpty);
+        Assert.Contains("POST /api/meetings", operations[2]);
+        var whole = (await ApiContract.GetPublishedAsync()).Own.Operations.Select(operation => operation.ToString());
+        Assert.Equal(
+            whole.Order(StringComparer.Ordinal),
+            operations.SelectMany(part => part).Order(StringComparer.Ordinal)
+        );
+
+        async Task<List<string>> ListOperationsAsync(string part)
+        {
+            var json = await client.GetFromJsonAsync<JsonNode>(
+                $"/openapi/{part}.json",
+                TestContext.Current.CancellationToken
+            );
+            return [.. new ApiDocument(json!).Operations.Select(operation => operation.ToString())];
+        }
+    }
+
+    [Fact]
     public async Task SchemasAndParameters_HaveTheirXmlSummaries()
     {
         var document = (await ApiContract.GetPublishedAsync()).Own;
