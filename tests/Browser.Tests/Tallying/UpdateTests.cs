@@ -7,6 +7,30 @@ public sealed class UpdateTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task ReaderPage_FirstOpenedAfterTheOrganisationChanged_UpdatesWithoutAsking()
+    {
+        await using var api = await ApiProcess.StartFromCopiedFilesAsync(Cancellation);
+        await using var phone = await Phone.CreateAsync();
+        await phone.OpenAsync(cameras: 0);
+        await phone.Page.GotoAsync(api.BaseAddress.ToString());
+        await phone.Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
+        using var admin = api.CreateClient();
+        using var named = await admin.PutAsJsonAsync(
+            "/api/organisation/profile",
+            new { name = "Montclair" },
+            Cancellation
+        );
+        named.EnsureSuccessStatusCode();
+        using var door = await CampaignClient.CreateAsync(api, "concert", Cancellation);
+
+        await new ReaderPage(phone).OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
+
+        await Expect(phone.Page.Locator("html")).ToHaveAttributeAsync("data-organisation", "Montclair");
+        await Expect(phone.Page.Locator("#app")).ToBeVisibleAsync();
+        await Expect(phone.Page.Locator("[data-notice=update]")).Not.ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task ReaderPage_WhenANewVersionIsAvailable_ReloadsOnlyAfterTheUserAgrees()
     {
         await using var api = await ApiProcess.StartFromCopiedFilesAsync(Cancellation);

@@ -24,6 +24,11 @@ const startScreen = new StartScreen();
 let session: ReaderSession | null = null;
 let controller: ReaderController | null = null;
 let serviceWorkerState: ServiceWorkerState = 'installing';
+/** Whether the page comes from a service worker that an earlier visit installed. */
+const isFromStoredCopy = Boolean(navigator.serviceWorker?.controller);
+/** Whether this scanner is being opened for the first time on this device. Null until the database answers. */
+let isNewScanner: boolean | null = null;
+let applyUpdate: (() => void) | null = null;
 
 function main(): void {
   const address = parseReaderPath(location.pathname);
@@ -71,9 +76,13 @@ async function installForOfflineUse(): Promise<void> {
     serviceWorkerState = state;
     controller?.render();
   };
+  const onUpdate = (apply: () => void) => {
+    applyUpdate = apply;
+    offerUpdate();
+  };
   try {
     if (navigator.serviceWorker.controller) setState('ready');
-    await registerServiceWorker({ onOfflineReady: () => setState('ready'), onUpdate: showUpdateNotice });
+    await registerServiceWorker({ onOfflineReady: () => setState('ready'), onUpdate });
     // After a forced reload, an installed worker does not control the page and `onOfflineReady` is not called.
     if ((await navigator.serviceWorker.getRegistration())?.active?.state === 'activated') setState('ready');
   } catch (error) {
@@ -82,7 +91,12 @@ async function installForOfflineUse(): Promise<void> {
   }
 }
 
-function showUpdateNotice(apply: () => void): void {
+/** Asks before it updates the page. A scanner that has never been used has no queue, and updates at once. */
+function offerUpdate(): void {
+  const apply = applyUpdate;
+  if (!apply || isNewScanner === null) return;
+  applyUpdate = null;
+  if (isNewScanner && isFromStoredCopy && !controller?.hasBeenUsed) return apply();
   notices.show('update', {
     text: () => L('Update available. Reload when there is no queue.'),
     actions: [[() => L('Reload'), apply]],
@@ -94,6 +108,8 @@ async function openReader(uuid: string): Promise<void> {
   try {
     await openStorage();
     const stored = await runWithDatabase((db) => db.get('readers', uuid));
+    isNewScanner ??= !stored;
+    offerUpdate();
     if (!stored) preloadLibraries();
     const reply = stored ? ({ kind: 'ok', value: stored } as const) : await fetchAndStoreReader(uuid);
     if (reply.kind === 'ok') await startReader(reply.value, stored !== undefined);
@@ -101,6 +117,8 @@ async function openReader(uuid: string): Promise<void> {
     else waitForNetwork(uuid);
   } catch (error) {
     console.error(error);
+    isNewScanner ??= false;
+    offerUpdate();
     startScreen.show({ kind: 'storage' });
     if (!session) self.setTimeout(() => void openReader(uuid), retryDelayMs);
   }

@@ -126,6 +126,11 @@ export class ReaderController {
     self.setInterval(() => void session.correctForClockJump().then(() => this.tick()), renderIntervalMs);
   }
 
+  /** Whether the operator has scanned since the page opened, or has left the scan screen. */
+  get hasBeenUsed(): boolean {
+    return this.scanQueue.hasReceivedScan || this.screens.current !== 'scan';
+  }
+
   async start(): Promise<void> {
     this.cameraView.render();
     await this.refresh();

@@ -32,6 +32,8 @@ const questionRenewalIntervalMs = (questionLifetimeSeconds * 1000) / 4;
 export class ScanQueue {
   /** Resolves when the queued scans have their results. */
   finished = Promise.resolve();
+  /** Whether anything was scanned since the page opened. */
+  hasReceivedScan = false;
   private readonly queuedScans: ScanInput[] = [];
   private scanInProgress: ScanInput | null = null;
   private isRunning = false;
@@ -90,6 +92,7 @@ export class ScanQueue {
 
   /** Queues a scan. Scans are ignored while a note waits for the operator's choice. */
   private enqueue(input: ScanInput): void {
+    this.hasReceivedScan = true;
     if (this.view.result?.tone === 'note') return;
     if (this.queuedScans.length < maxQueuedScans) this.queuedScans.push(input);
     this.reportWaitingScans();
