@@ -57,6 +57,9 @@ public sealed record LobbyResponse(
     /// <summary>Whether the call has taken place and has no agent any more. An earlier trial does not count.</summary>
     public bool AgentHasLeft { get; init; }
 
+    /// <summary>Whether the server is the simulated one of the sample data. Its rooms have no video or sound.</summary>
+    public bool Simulated { get; init; }
+
     /// <summary>The name under which staff see the visitor, or null.</summary>
     internal string? GuestName { get; private init; }
 
@@ -119,6 +122,7 @@ public sealed record LobbyResponse(
         )
         {
             AgentHasLeft = content.WaitsForAgent && presence.Moderators == 0 && meeting.LastTimeRunning >= earliestCall,
+            Simulated = SampleIds.IsSample(content.Slug),
             HasAttended = link?.FirstUsed >= earliestCall,
             GuestName = link?.Content.Name ?? content.UserFullName,
             IsAgent = link?.Content.Role is MeetingRole.Agent,

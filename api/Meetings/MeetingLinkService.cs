@@ -32,7 +32,7 @@ internal sealed class MeetingLinkService(
             {
                 throw ProblemException.ForField(
                     content.Email is null ? "user" : "email",
-                    Translatable("The sample meeting sends no invitations. Create a meeting of your own.")
+                    Translatable("A simulated meeting sends no invitations. Leave out the email address and the user.")
                 );
             }
 

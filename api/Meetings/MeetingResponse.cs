@@ -41,6 +41,9 @@ internal sealed record MeetingResponse(
     string? JoinAgentUrl
 )
 {
+    /// <summary>Whether the server is the simulated one of the sample data. Its rooms have no video or sound.</summary>
+    public bool Simulated => SampleIds.IsSample(Slug);
+
     public static MeetingResponse From(MeetingInfo meeting, string baseUrl, TimeZoneInfo zone, bool includeAgentUrl)
     {
         var content = meeting.Content;

@@ -1,3 +1,5 @@
+using Actors.Api.Samples;
+
 namespace Actors.Api.Meetings;
 
 /// <summary>Authorizes, audits and runs the operations that create, move and end meetings.</summary>
@@ -5,6 +7,7 @@ internal sealed class MeetingService(
     IGrainFactory grains,
     MeetingSecrets secrets,
     BbbServerProvider servers,
+    SampleSetStore samples,
     StaffActions actions
 )
 {
@@ -21,15 +24,22 @@ internal sealed class MeetingService(
             caller.IsConsole ? content.Name : content.IdempotentId,
             async () =>
             {
-                var serverSet = await servers.ReadAsync(cancellationToken);
-                if (serverSet.GetServerNames(content.Slug).Count == 0 || SampleIds.IsSample(content.Slug))
+                if (!await ServerExistsAsync(content.Slug, cancellationToken))
                 {
                     throw new ProblemException(MeetingProblems.UnknownServer);
                 }
 
                 var guid = await secrets.DeriveGuidAsync(content.Slug, content.IdempotentId, cancellationToken);
                 var command = new CreateMeeting(content, caller.BaseUrl, toleratesOutage);
-                var outcome = await grains.GetMeetingGrain(guid).CreateAsync(command);
+                var meeting = grains.GetMeetingGrain(guid);
+                var outcome = await meeting.CreateAsync(command);
+                if (SampleIds.IsSample(content.Slug) && !await ServerExistsAsync(content.Slug, CancellationToken.None))
+                {
+                    // The sample data is being removed, and the removal may have missed this meeting.
+                    await SampleMeeting.EraseAsync(meeting);
+                    throw new ProblemException(MeetingProblems.UnknownServer);
+                }
+
                 return outcome.Status switch
                 {
                     MeetingStatus.Done => outcome.Meeting!,
@@ -138,4 +148,15 @@ internal sealed class MeetingService(
                 _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
             };
         });
+
+    private async Task<bool> ServerExistsAsync(string slug, CancellationToken cancellationToken)
+    {
+        if (!SampleIds.IsSample(slug))
+        {
+            return (await servers.ReadAsync(cancellationToken)).GetServerNames(slug).Count > 0;
+        }
+
+        var set = await samples.FindAsync(cancellationToken);
+        return set is { IsBeingRemoved: false } && MeetingsSample.GetSlug(set) == slug;
+    }
 }

@@ -1,7 +1,7 @@
 namespace Actors.Meetings;
 
-/// <summary>The simulated conference of the sample meeting. Its key is the meeting's slug.</summary>
-/// <remarks>It is kept in memory. After a restart, the next join opens it again, like a real conference.</remarks>
+/// <summary>The conferences of the simulated BigBlueButton server. Its key is the server's name.</summary>
+/// <remarks>They are kept in memory. After a restart, the next join opens one again, like a real conference.</remarks>
 [Alias("actors.meetings.sample-room")]
 public interface ISampleRoomGrain : IGrainWithStringKey
 {
@@ -12,15 +12,18 @@ public interface ISampleRoomGrain : IGrainWithStringKey
     [Alias("join"), Idempotent]
     Task JoinAsync(string person, string password, string name, string userId);
 
-    /// <summary>Returns who is in the room, or null if it is not open.</summary>
-    /// <param name="person">A participant whose page is still open, or null.</param>
+    /// <summary>Records that a participant's page is still open, and returns their room, or null.</summary>
     [Alias("poll"), Idempotent]
-    Task<SampleRoomView?> PollAsync(string? person);
+    Task<SampleRoomView?> PollAsync(string person);
+
+    /// <summary>Returns the rooms that have participants.</summary>
+    [Alias("list"), Idempotent]
+    Task<ImmutableArray<SampleRoomView>> ListAsync();
 
     [Alias("leave"), Idempotent]
     Task LeaveAsync(string person);
 
-    /// <summary>Removes all participants.</summary>
+    /// <summary>Removes all participants of a meeting.</summary>
     [Alias("end"), Idempotent]
-    Task EndAsync();
+    Task EndAsync(string meeting);
 }

@@ -37,6 +37,10 @@ internal sealed record PasserelleMeetingResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Warnings { get; init; }
 
+    /// <summary>Whether the server is the simulated one of the sample data. Omitted for a real server.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Simulated { get; init; }
+
     /// <summary>Creates the response body for a meeting.</summary>
     /// <param name="baseUrl">The public base URL of Actors, without a trailing slash.</param>
     /// <param name="includeSecrets">Whether to include the agent link, the passwords and the logout URL.</param>
@@ -77,7 +81,10 @@ internal sealed record PasserelleMeetingResponse(
             meeting.IsCancelled,
             Times.Format(meeting.Content.NotBefore),
             Times.Format(meeting.Content.NotAfter)
-        );
+        )
+        {
+            Simulated = SampleIds.IsSample(meeting.Content.Slug),
+        };
     }
 
     /// <summary>Returns a body of the same shape that tells only whether the meeting is running or cancelled.</summary>

@@ -3,7 +3,7 @@ using Actors.Api.Samples;
 namespace Actors.Api.Meetings;
 
 /// <summary>Meetings in a simulated room. They need no BigBlueButton server, and use none that exists.</summary>
-internal sealed class MeetingsSample(IGrainFactory grains, PublicOptions organisation) : IModuleSample
+internal sealed class MeetingsSample(IGrainFactory grains, MeetingList list, PublicOptions organisation) : IModuleSample
 {
     /// <summary>Two appointments to hand over, and one that shows the warning about a missing host.</summary>
     private static readonly (int Hour, string Guest, string? Host)[] s_appointments =
@@ -62,7 +62,9 @@ internal sealed class MeetingsSample(IGrainFactory grains, PublicOptions organis
 
     public async Task RemoveAsync(SampleSet samples)
     {
-        foreach (var id in s_appointments.Select(item => GetAppointmentId(samples, item.Hour)).Append(GetId(samples)))
+        // An interrupted creation can leave a meeting that is not listed.
+        var derived = s_appointments.Select(item => GetAppointmentId(samples, item.Hour)).Append(GetId(samples));
+        foreach (var id in derived.Union(await list.ListIdsAsync(GetSlug(samples), CancellationToken.None)))
         {
             await SampleMeeting.EraseAsync(grains.GetMeetingGrain(id));
         }
@@ -82,11 +84,16 @@ internal sealed class MeetingsSample(IGrainFactory grains, PublicOptions organis
 
         return new SampleGuide(
             Product.Name,
-            language.L("Wait as the guest, then join as the host. The room has no video or sound."),
+            language.L(
+                "Wait as the guest, then join as the host. The room has no video or sound. "
+                    + "Programs can create meetings on the simulated server {slug}.",
+                GetSlug(samples)
+            ),
             [
                 new("guest", language.L("Join as guest"), meeting.GetUserUrl(caller.BaseUrl)),
                 new("host", language.L("Join as host"), meeting.GetAgentUrl(caller.BaseUrl)),
-            ]
+            ],
+            Slug: GetSlug(samples)
         );
     }
 

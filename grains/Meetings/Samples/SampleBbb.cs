@@ -1,6 +1,6 @@
 namespace Actors.Meetings;
 
-/// <summary>The simulated BigBlueButton server of the sample meeting. It is in no pool, and records nothing.</summary>
+/// <summary>The simulated BigBlueButton server of the sample data. It is in no pool, and records nothing.</summary>
 internal sealed class SampleBbb(IGrainFactory grains) : IBbbApi
 {
     public async Task<BbbCreateResult> CreateAsync(
@@ -20,13 +20,14 @@ internal sealed class SampleBbb(IGrainFactory grains) : IBbbApi
         CancellationToken cancellationToken
     )
     {
-        if (await grains.GetSampleRoomGrain(server).PollAsync(person: null) is not { People.IsEmpty: false } room)
-        {
-            return [];
-        }
+        var rooms = await grains.GetSampleRoomGrain(server).ListAsync();
+        return [.. rooms.Select(Describe)];
 
-        var moderators = room.People.Count(person => person.IsModerator);
-        return [new(room.Meeting, Running: true, room.People.Length, moderators) { Attendees = room.People }];
+        static BbbConferenceInfo Describe(SampleRoomView room)
+        {
+            var moderators = room.People.Count(person => person.IsModerator);
+            return new(room.Meeting, Running: true, room.People.Length, moderators) { Attendees = room.People };
+        }
     }
 
     public async Task<BbbConferenceInfo?> FindConferenceAsync(
@@ -40,7 +41,7 @@ internal sealed class SampleBbb(IGrainFactory grains) : IBbbApi
         string meeting,
         string moderatorPassword,
         CancellationToken cancellationToken
-    ) => grains.GetSampleRoomGrain(server).EndAsync();
+    ) => grains.GetSampleRoomGrain(server).EndAsync(meeting);
 
     public Task<ImmutableArray<BbbRecording>> GetRecordingsAsync(
         string server,

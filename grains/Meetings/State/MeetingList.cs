@@ -77,6 +77,15 @@ public sealed class MeetingList(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns the GUIDs of all meetings of a server or pool.</summary>
+    public ValueTask<ImmutableArray<Guid>> ListIdsAsync(string slug, CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            $"SELECT {Columns} FROM meeting WHERE slug = @slug",
+            new { slug },
+            (MeetingRow row) => Guid.Parse(row.Id),
+            cancellationToken
+        );
+
     public ValueTask<ListedMeeting?> FindAsync(long number, CancellationToken cancellationToken) =>
         tables.FindAsync(
             $"SELECT {Columns} FROM meeting WHERE number = @number",

@@ -5,7 +5,7 @@ namespace Actors.Browser.Tests.Permits;
 public sealed class SamplePermitTests
 {
     [Fact]
-    public async Task SamplePermit_OnThePublicPage_IsCalledASampleAndIsNotValid()
+    public async Task SamplePermit_OnThePublicPage_ShowsAValidAnswerMarkedAsASample()
     {
         await using var api = await TestApi.StartAsync();
         using var admin = api.CreateClient();
@@ -15,8 +15,10 @@ public sealed class SamplePermitTests
 
         await phone.Page.GotoAsync(links["check"]);
 
-        await Expect(phone.Page.Locator("#verdict")).ToHaveTextAsync("Sample, not valid");
-        await Expect(phone.Page.Locator("#answer")).ToHaveAttributeAsync("data-kind", "invalid");
+        await Expect(phone.Page.Locator("#verdict")).ToHaveTextAsync("Sample of a valid answer");
+        await Expect(phone.Page.Locator("#answer")).ToHaveAttributeAsync("data-kind", "sample");
+        await Expect(phone.Page.Locator("#meaning")).ToContainTextAsync("not a real permit");
+        await Expect(phone.Page.Locator("#steps li")).ToHaveCountAsync(1);
         await phone.Page.AssertAccessibleAndResponsiveAsync("sample-permit");
     }
 }

@@ -52,6 +52,7 @@ public sealed class SampleDataTests
                 ),
             Cancellation
         );
+        await TryDeviceAsync(visitor, links["device"]);
         using var check = await visitor.GetAsync(
             $"/api/v1/apt_validity_check/{links["check"].Split('#')[1]}".ToUri(),
             Cancellation
@@ -118,14 +119,7 @@ public sealed class SampleDataTests
         // With a duration, or without a closing time, the lobby would soon say that the meeting has ended.
         Assert.Null(lobby["duration"]);
         Assert.True((DateTimeOffset)lobby["closes"]! > ((DateTimeOffset)lobby["now"]!).AddYears(5));
-        var meeting = new
-        {
-            slug = segments[2],
-            idempotentId = "1",
-            name = "Real",
-        };
-        using var created = await admin.PostAsJsonAsync("/api/meetings", meeting, Cancellation);
-        Assert.NotNull((await created.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid"))["errors"]!["slug"]);
+        await TryOwnMeetingAsync(admin, visitor, segments[2], runningMeeting: segments[4]);
         var link = new
         {
             id = "ada",
@@ -135,6 +129,52 @@ public sealed class SampleDataTests
         using var invited = await admin.PostAsJsonAsync($"/api/meetings/{segments[4]}/links", link, Cancellation);
         Assert.NotNull((await invited.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid"))["errors"]!["email"]);
         return room;
+    }
+
+    /// <summary>Sends the request of the specification, and joins that meeting beside one that is running.</summary>
+    private static async Task TryOwnMeetingAsync(
+        HttpClient admin,
+        HttpClient visitor,
+        string slug,
+        string runningMeeting
+    )
+    {
+        var request = new { name = "Nom de la conf", idempotent_id = "1" };
+        using var created = await admin.PostAsJsonAsync($"/bbb/{slug}/meeting/", request, Cancellation);
+        var meeting = (await created.ReadJsonAsync())["data"]!;
+        Assert.True((bool?)meeting["simulated"]);
+
+        await visitor.GetStringAsync($"{meeting["join_agent_url"]}?fullName=Sofia", Cancellation);
+
+        await visitor.GetUntilAsync($"/bbb/{slug}/meeting/{meeting["guid"]}/is-running/", state =>
+            (bool)state["data"]!
+        );
+        Assert.Equal(
+            2,
+            (int?)
+                (await admin.GetFromJsonAsync<JsonNode>($"/api/meetings/{runningMeeting}", Cancellation))![
+                    "participants"
+                ]
+        );
+        var otherSet = SampleIds.Create(Guid.NewGuid());
+        using var refused = await admin.PostAsJsonAsync($"/bbb/{otherSet}/meeting/", request, Cancellation);
+        Assert.Equal(HttpStatusCode.NotFound, refused.StatusCode);
+    }
+
+    /// <summary>Acknowledges and then forgets the device's notification, with the buttons of its page.</summary>
+    private static async Task TryDeviceAsync(HttpClient visitor, string device)
+    {
+        foreach (var verb in (string[])["ack", "forget"])
+        {
+            var page = await visitor.GetStringAsync(device, Cancellation);
+            var action = page.Split('"').Single(part => part.EndsWith($"/{verb}", StringComparison.Ordinal));
+            using var marked = await visitor.PostAsync(action.ToUri(), content: null, Cancellation);
+            Assert.DoesNotContain(
+                action,
+                await marked.Content.ReadAsStringAsync(Cancellation),
+                StringComparison.Ordinal
+            );
+        }
     }
 
     private sealed class FaultySample : IModuleSample

@@ -111,7 +111,7 @@ internal sealed class PublicPageSamples(string text, Language language)
             [nameof(JoinConfirmationPage)] = JoinConfirmationPage.Create(language, link, meeting, TimeZoneInfo.Utc),
             [nameof(JoinForwardingPage)] = JoinForwardingPage.Create(language, $"/join?name={text}"),
             [nameof(SampleRoomPage)] = SampleRoomPage.Create(language, new(text, [person], person, false), $"/{text}"),
-            [nameof(SampleDevicePage)] = SampleDevicePage.Create(language, [news]),
+            [nameof(SampleDevicePage)] = SampleDevicePage.Create(language, [new("n1", news, Now, default)], $"/{text}"),
             [nameof(TicketPage)] = TicketPage.Create(language, Ticket, offersWallet: true, Now),
             [nameof(TicketPage) + "Revoked"] = TicketPage.Create(language, revoked, offersWallet: true, Now),
             [nameof(MailboxQuotaPage)] = MailboxQuotaPage.Create(language),

@@ -41,7 +41,7 @@ public sealed class SampleEventTests : IAsyncLifetime
             TestContext.Current.CancellationToken
         );
         Assert.Empty(batch.Events);
-        Assert.Equal(4, (await _host.ListItemsAsync($"/api/campaigns/{slug}/readers")).Count);
+        Assert.Equal(5, (await _host.ListItemsAsync($"/api/campaigns/{slug}/readers")).Count);
         Assert.Empty(await _host.ListItemsAsync($"/api/campaigns/{slug}/readiness"));
         await using var home = await _host.OpenPageAsync("/console");
         Assert.Equal(["Sample conference"], home.GetTexts(".hero h2"));

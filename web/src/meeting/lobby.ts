@@ -29,6 +29,8 @@ export interface Lobby {
   readonly agentHasLeft: boolean;
   /** How many times the meeting has been rescheduled. */
   readonly revision: number;
+  /** Whether the meeting is on the simulated server of the sample data. */
+  readonly simulated: boolean;
 }
 
 /** The live update that an open lobby page receives. */

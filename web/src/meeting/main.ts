@@ -56,6 +56,7 @@ function show(): void {
   setText(byId('when'), start === null ? '' : formatMeetingTime(start, lobby.duration));
   byId('place-row').hidden = place === null;
   setText(byId('place'), place === null ? '' : L('Location: {place}', { place }));
+  byId('simulated').hidden = !lobby.simulated;
   showState(state);
   byId('countdown').hidden = state !== 'early';
   setText(byId('countdown'), state === 'early' ? formatCountdown(Date.parse(lobby.opens!) - now) : '');

@@ -52,8 +52,8 @@ function show(): void {
 
 function showResult(outcome: CheckResult, answer: ResultTexts, at: Date): void {
   const hasVerdict = outcome.kind === 'valid' || outcome.kind === 'invalid';
-  byId('answer').dataset['kind'] = outcome.kind;
-  document.getElementById('sign')?.setAttribute('d', iconPaths[outcome.kind]);
+  byId('answer').dataset['kind'] = answer.isSample ? 'sample' : outcome.kind;
+  document.getElementById('sign')?.setAttribute('d', iconPaths[answer.isSample ? 'valid' : outcome.kind]);
   setText(byId('verdict'), answer.verdict);
   setText(byId('meaning'), answer.explanation);
   byId('facts').replaceChildren(

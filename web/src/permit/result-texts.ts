@@ -4,6 +4,8 @@ import type { CheckResult, Permit } from './permit-check';
 
 /** The texts that show the result of a check. */
 export interface ResultTexts {
+  /** Whether the texts show what a valid answer looks like, for the permit of the sample data. */
+  readonly isSample?: boolean;
   readonly verdict: string;
   readonly explanation: string;
   readonly details: readonly PermitDetail[];
@@ -28,7 +30,7 @@ export function describeCheckResult(outcome: CheckResult, query: PermitQuery, at
     case 'valid':
       return describeValidPermit(outcome.permit);
     case 'invalid':
-      return isSample(query) ? describeSample() : describeInvalidPermit(query);
+      return isSample(query) ? describeSample(query) : describeInvalidPermit(query);
     case 'limited': {
       const format = getDateFormat({ hour: '2-digit', minute: '2-digit' });
       const time = format.format(addAndRoundUpToMinute(at, outcome.waitSeconds));
@@ -70,13 +72,24 @@ function describeValidPermit(permit: Permit): ResultTexts {
 const isSample = ({ number, born }: PermitQuery): boolean =>
   /^999[0-4]\d{9}$/.test(number) && born === '1990-05-17';
 
-const describeSample = (): ResultTexts => ({
-  verdict: L('Sample, not valid'),
+/** Shows the parts of a valid answer. It never says "Valid" alone, because anyone can type such a number. */
+const describeSample = ({ number, born }: PermitQuery): ResultTexts => ({
+  ...describeValidPermit({
+    type: 'autorisation',
+    ds_id: Number(number),
+    siret: null,
+    prenom: '*m***',
+    nom: '*k****',
+    date_de_naissance: born,
+    date_de_debut_apt: null,
+    date_de_fin_apt: null,
+    champs: [],
+  }),
+  isSample: true,
+  verdict: L('Sample of a valid answer'),
   explanation: L(
-    'The check works, but a sample permit never passes it. A real, current permit is shown as valid.',
+    'This is not a real permit. A real one that is valid today is shown like this, with its dates.',
   ),
-  details: [],
-  nextSteps: [],
 });
 
 const describeInvalidPermit = ({ number, born }: PermitQuery): ResultTexts => ({

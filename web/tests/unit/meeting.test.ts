@@ -16,6 +16,7 @@ const at = (minutes: number) => start.getTime() + minutes * 60_000;
 const iso = (minutes: number) => new Date(at(minutes)).toISOString();
 
 const lobby: Lobby = {
+  simulated: false,
   name: 'Rendez-vous',
   start: iso(0),
   duration: 30,

@@ -217,8 +217,8 @@ describe('the displayed result', () => {
 });
 
 it.each([
-  ['9990000000000', '1990-05-17', 'Sample, not valid'],
-  ['9994294967295', '1990-05-17', 'Sample, not valid'],
+  ['9990000000000', '1990-05-17', 'Sample of a valid answer'],
+  ['9994294967295', '1990-05-17', 'Sample of a valid answer'],
   ['9990000000000', '1990-05-18', 'Not valid'],
   ['999000000000', '1990-05-17', 'Not valid'],
 ])('calls the refused permit %s of %s "%s"', (number, born, verdict) => {

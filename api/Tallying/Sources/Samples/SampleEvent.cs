@@ -21,4 +21,7 @@ internal sealed record SampleEvent(SampleSet Set)
 
     /// <summary>Returns the reader that is left for the user.</summary>
     public Guid GetOwnScanner() => Set.DeriveUuid("own");
+
+    /// <summary>Returns another reader for the user, which refuses a ticket that the first has admitted.</summary>
+    public Guid GetSecondScanner() => Set.DeriveUuid("second");
 }

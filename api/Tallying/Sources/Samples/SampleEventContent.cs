@@ -49,6 +49,7 @@ internal sealed class SampleEventContent(
         await AddReaderAsync(sample.GetEntrance(1), new(language.L("South entrance")));
         await AddReaderAsync(sample.GetExit(), new(language.L("Main exit"), Direction: "exit"));
         await AddReaderAsync(sample.GetOwnScanner(), new(language.L("Your scanner"), Direction: "both", WalkIns: true));
+        await AddReaderAsync(sample.GetSecondScanner(), new(language.L("Your second scanner")));
 
         var attendees = Enumerable.Range(0, SampleEvent.TicketCount).Select(index => CreateTicket(sample, index));
         foreach (var outcome in await tickets.IssueAsync(sample.Slug, [.. attendees], CancellationToken.None))

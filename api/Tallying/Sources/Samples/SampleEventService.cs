@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Finds the sample event, and keeps its doors running while staff watch it.</summary>
 internal sealed class SampleEventService(
+    IGrainFactory grains,
     SampleSetStore samples,
     CampaignLifecycleStore lifecycles,
     SampleDoors doors,
@@ -28,7 +29,12 @@ internal sealed class SampleEventService(
 
         doors.KeepRunning(sample);
         var ticket = await links.CreateAsync(caller, slug, sample.GetTicket(0));
-        return new SampleEventView(ReaderLink.GetUrl(caller, slug, sample.GetOwnScanner()), ticket.TicketUrl);
+        var second = await grains.GetReaderGrain(sample.GetSecondScanner()).GetAsync();
+        return new SampleEventView(
+            ReaderLink.GetUrl(caller, slug, sample.GetOwnScanner()),
+            second is null ? null : ReaderLink.GetUrl(caller, slug, second.Id),
+            ticket.TicketUrl
+        );
     }
 
     private async Task<SampleEvent?> FindOpenAsync(CancellationToken cancellationToken)

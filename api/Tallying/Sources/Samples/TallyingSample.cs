@@ -47,7 +47,8 @@ internal sealed class TallyingSample(
             Product.Name,
             language.L("Watch attendees arrive, and check one in yourself."),
             [new("event", language.L("Watch the event"), $"{caller.BaseUrl}/console/campaigns/{slug}")],
-            totals.Attendees > SampleEvent.TicketCount ? warning : null
+            totals.Attendees > SampleEvent.TicketCount ? warning : null,
+            slug
         );
     }
 }

@@ -44,6 +44,7 @@ internal sealed class NotificationsFacts : ModuleFacts
             console.read              GET    /console/notifications/services
             push.manage+push.send     GET    /console/notifications/write
             anyone                    GET    /sample/device/{key}
+            anyone                    POST   /sample/device/{key}/{id}/{verb}
             anyone                    GET    /notifications
             anyone                    GET    /push-services
             user                      GET    /push/notifications/
