@@ -19,6 +19,7 @@ mkdir -p "${CLUSTER_DIR:=$PWD/local-cluster}"
 dir=$(cd "$CLUSTER_DIR" && pwd)
 run=$dir/run log=$dir/log
 default_silos=3 servers=2 patience=60
+PATH=$PATH:/usr/sbin # For HAProxy. Debian leaves it out for users other than root.
 
 fail() { echo "local-cluster: $*" >&2; exit 1; }
 
@@ -131,8 +132,9 @@ start_redis() {
     need redis-server redis-server
     port_of redis >/dev/null
     pid_of redis >/dev/null && return
-    (umask 077; printf 'bind 127.0.0.1\nport %s\nrequirepass %s\ndir %s\nappendonly yes\n' "$(port_of redis)" "$(secret_of redis-password)" "$dir" >"$dir/redis.conf")
-    start redis redis-server "$dir/redis.conf"
+    (umask 077; printf 'bind 127.0.0.1\nport %s\nrequirepass %s\ndir "%s"\nappendonly yes\n' "$(port_of redis)" "$(secret_of redis-password)" "$dir" >"$dir/redis.conf")
+    # Redis would write its title over the environment by which pid_of recognises it.
+    start redis redis-server "$dir/redis.conf" --set-proc-title no
 }
 
 start_postgres() {
@@ -213,7 +215,7 @@ numbers() { # Lists the numbers of all silos that were ever started, in order.
 status() {
     [ -s "$run/programs" ] || fail "there is no cluster in $dir: run up first"
     local name
-    for name in balancer $(for i in $(seq $servers); do echo "api-$i"; done) $(for i in $(numbers); do echo "silo-$i"; done); do
+    for name in balancer $(for i in $(seq $servers); do echo "api-$i"; done) $(for i in $(numbers); do echo "silo-$i"; done) $([ ! -s "$run/redis.port" ] || echo redis); do
         printf '%-10s 127.0.0.1:%-6s %s\n' "$name" "$(port_of "$name")" "$(pid_of "$name" || echo 'not running')"
     done
     echo
@@ -238,7 +240,16 @@ up() {
     [ -n "$(postgres_program initdb)" ] || need initdb postgresql
     if [ -s "$run/programs" ] && [ -z "${CLUSTER_SILO:-}${CLUSTER_API:-}" ]; then . "$run/programs"; else programs; fi
     start_postgres
-    if [ -n "${CLUSTER_REDIS:-}" ]; then start_redis; else rm -f "$run/redis.port"; fi
+    # Running silos keep their membership store. New ones in another store would form a second cluster.
+    if [ -n "$(running_silos)" ]; then
+        [ -z "${CLUSTER_REDIS:-}" ] || [ -s "$run/redis.port" ] || fail "silos run without Redis: run stop first"
+        [ ! -s "$run/redis.port" ] || start_redis
+    elif [ -n "${CLUSTER_REDIS:-}" ]; then
+        start_redis
+    else
+        stop redis
+        rm -f "$run/redis.port"
+    fi
     connection
     for i in $(seq $default_silos); do start_silo "$i"; done
     for i in $(seq $servers); do start_server "$i"; done
