@@ -2,6 +2,8 @@
   href: tutorial.md
 - name: The five specifications
   href: specifications.md
+- name: Compared with pretix and PaperCut
+  href: comparisons.md
 - name: Events
   items:
     - name: Organise an event

@@ -44,13 +44,7 @@ public sealed class ClusterGuideTests
     public async Task Cluster_AfterUpgradeFaultsScalingAndRestore_HasLostNoScan()
     {
         // Check the prerequisites first, because local-cluster.sh would install any that are missing.
-        // Prerequisite.Converter is listed only because it includes socat.
-        Prerequisites.Require(
-            Prerequisite.PostgreSql,
-            Prerequisite.HaProxy,
-            Prerequisite.Converter,
-            Prerequisite.Shell
-        );
+        Prerequisites.Require(Prerequisite.PostgreSql, Prerequisite.HaProxy, Prerequisite.Shell);
         Directory.CreateDirectory(Repository.PathOf("artifacts/test-results"));
         var folder = Directory.CreateTempSubdirectory("actors-cluster-").FullName;
         await using var guide = new Document(GuidePath, Repository.Root)

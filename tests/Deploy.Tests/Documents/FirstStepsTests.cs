@@ -1,6 +1,6 @@
 namespace Actors.Deploy.Tests.Documents;
 
-/// <summary>Runs the README's first commands, on the default ports.</summary>
+/// <summary>Runs the commands with which the README and the tutorial start Actors, on the default ports.</summary>
 public sealed class FirstStepsTests : IDisposable
 {
     private readonly DirectoryInfo _dataFolder = Directory.CreateTempSubdirectory("actors-readme-");
@@ -23,15 +23,19 @@ public sealed class FirstStepsTests : IDisposable
             StringComparison.Ordinal
         );
         await readme.StopServersAsync(Cancellation);
-        await readme.RunSectionAsync("Run it", Cancellation);
+        await using var tutorial = new Document("docs/tutorial.md", Repository.Root)
+        {
+            Variables = { ["Data__Path"] = _dataFolder.FullName },
+        };
+        await tutorial.RunToEndAsync(Cancellation);
 
-        await readme.RunCommandsAsync(
+        await tutorial.RunCommandsAsync(
             """
             curl -o /dev/null http://localhost:5080/ca
             curl --cacert "$Data__Path/https/ca.crt" https://localhost:5443/healthz
             """,
             Cancellation
         );
-        await readme.StopServersAsync(Cancellation);
+        await tutorial.StopServersAsync(Cancellation);
     }
 }

@@ -19,6 +19,7 @@ public sealed partial class SourceLayoutTests
     [InlineData("silo")]
     [InlineData("api")]
     [InlineData("bench")]
+    [InlineData("tour")]
     [InlineData("tests")]
     public void Class_IsInAFileWithTheSameName(string folder)
     {

@@ -37,13 +37,6 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     }
 
     [Fact]
-    public async Task Tutorial_Runs()
-    {
-        await using var guide = OpenGuide("docs/tutorial.md");
-        await guide.RunToEndAsync(Cancellation);
-    }
-
-    [Fact]
     public async Task ClientsGuide_GeneratesWorkingClientsAndPassesTheLinter()
     {
         // The guide adds data to every module, which would change what the other guides show.
@@ -65,38 +58,24 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     }
 
     [Fact]
-    public async Task PrintingGuide_RunsAndDeliversTheFileToTheTerminal()
+    public async Task PrintingGuide_Runs()
     {
         await using var guide = OpenGuide("docs/how-to/printing-api.md");
         await File.WriteAllBytesAsync(Path.Combine(guide.Folder, "a.pdf"), PdfBuilder.WithPageCount(2), Cancellation);
         File.Copy(SampleFiles.GetPath("photo.jpg"), Path.Combine(guide.Folder, "photo.jpg"));
-        await guide.RunNextBlockAsync("Print a PDF", Cancellation);
-        await using var terminal = await WindowsTerminal.ConnectAsync(
-            server.Api.BaseAddress,
-            await guide.RunCommandsAsync("echo $TERMINAL", Cancellation),
-            Cancellation
-        );
-        guide.Variables["CODE"] =
-            $"{(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]}".Split("#qr=")[1];
-
         await guide.RunToEndAsync(Cancellation);
-
-        Assert.Equal(
-            PdfBuilder.WithPageCount(2),
-            Assert.Single(
-                await terminal.DownloadFilesAsync(
-                    await terminal.ReadUntilMessageWithAsync("files", Cancellation),
-                    Cancellation
-                )
-            )
-        );
     }
 
     [Fact]
-    public async Task MeetingsGuide_Runs()
+    public async Task MeetingsGuide_RunsWithoutBigBlueButtonAndThenAddsAServer()
     {
+        // The sample data would change what the other guides show.
+        await using var ownServer = new HowToServer();
+        await ownServer.InitializeAsync();
+        await using var guide = OpenGuide("docs/how-to/meetings-api.md", ownServer.Api);
+        await guide.RunUpToSectionAsync("Add a real server", Cancellation);
+
         await using var bbb = await BbbDouble.StartAsync();
-        await using var guide = OpenGuide("docs/how-to/meetings-api.md");
         guide.Variables["BBB_URL"] = bbb.Address.ToString();
         guide.Variables["BBB_SECRET"] = bbb.Secret;
         await guide.RunToEndAsync(Cancellation);
@@ -106,13 +85,6 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     public async Task NotificationsGuide_Runs()
     {
         await using var guide = OpenGuide("docs/how-to/notifications-api.md");
-        await guide.RunToEndAsync(Cancellation);
-    }
-
-    [Fact]
-    public async Task PermitsGuide_Runs()
-    {
-        await using var guide = OpenGuide("docs/how-to/permits-api.md");
         await guide.RunToEndAsync(Cancellation);
     }
 

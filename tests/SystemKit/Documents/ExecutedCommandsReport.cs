@@ -16,6 +16,7 @@ public static class ExecutedCommandsReport
             ["dotnet test"] = "it runs the tests",
             [".ci/run"] = "it runs the tests",
             ["tests/install-prerequisites.sh"] = "it installs system packages",
+            ["deploy/release.sh"] = ".ci/run --full runs it as a step of its own",
             ["bench "] = "measurements take minutes each and need an idle machine",
             ["kill -9"] = "it is the name of a fault, which tests/System.Tests/Cluster injects",
         };

@@ -9,6 +9,7 @@ public static class Programs
     public const string Api = "Actors.Api";
     public const string Silo = "Actors.Silo";
     public const string Bench = "Actors.Bench";
+    public const string Tour = "Actors.Tour";
 
     /// <summary>
     /// The value of <c>ACTORS_PROGRAMS</c>: a folder such as <c>artifacts/publish</c> that contains
