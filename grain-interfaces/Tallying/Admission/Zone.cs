@@ -11,6 +11,10 @@ namespace Actors.Tallying;
 /// <param name="Capacity">The number of places, or null for no limit.</param>
 /// <param name="RefuseWhenFull">Whether the capacity is enforced. If false, it is only displayed.</param>
 /// <param name="WeekStarts">The first day of the week for <see cref="EntryPolicy.Weekly"/>. Otherwise null.</param>
+/// <param name="CheckOutDuringSessions">
+/// Whether <paramref name="CheckOut"/> includes the attendees of a session that is still running. They would be missing
+/// from an evacuation list, so only the organiser sets this, and no default or preset does.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.zone")]
 public sealed record Zone(
     string Id,
@@ -23,7 +27,8 @@ public sealed record Zone(
     bool CheckOut = false,
     int? Capacity = null,
     bool RefuseWhenFull = false,
-    DayOfWeek? WeekStarts = null
+    DayOfWeek? WeekStarts = null,
+    bool CheckOutDuringSessions = false
 )
 {
     /// <summary>The ID of the zone that every campaign has.</summary>

@@ -7,6 +7,9 @@ namespace Actors.Tallying.Admission;
 /// </remarks>
 public static class AdmissionRules
 {
+    /// <summary>An attendee who is let in this early waits inside for the session, even if a day ends first.</summary>
+    private static readonly TimeSpan s_longestWait = TimeSpan.FromHours(4);
+
     /// <summary>Phones compare times in milliseconds, so a smaller step could be lost.</summary>
     private static readonly TimeSpan s_timeStep = TimeSpan.FromMilliseconds(1);
 
@@ -82,8 +85,8 @@ public static class AdmissionRules
     }
 
     /// <summary>
-    /// An attendee of a session leaves when the ticket ends, and at the latest that night. Otherwise each session would
-    /// find the zone filled by the previous ones.
+    /// An attendee of a session stays until the ticket ends, even on a later day. Without that end, each session would
+    /// find the zone filled by the previous ones. A stay that is no part of the session ends that night.
     /// </summary>
     private static DateTimeOffset? GetCheckOut(
         Zone zone,
@@ -97,7 +100,13 @@ public static class AdmissionRules
             return zone.CheckOut ? dayEnd : null;
         }
 
-        return time < ticket.ValidityEnd && ticket.ValidityEnd < dayEnd ? ticket.ValidityEnd : dayEnd;
+        var isForAnotherDay = ticket.ValidityStart > dayEnd && ticket.ValidityStart > time + s_longestWait;
+        if (isForAnotherDay || ticket.ValidityEnd is not { } end || time >= end)
+        {
+            return dayEnd;
+        }
+
+        return zone is { CheckOut: true, CheckOutDuringSessions: true } && dayEnd < end ? dayEnd : end;
     }
 
     private static bool ExceedsPolicy(ZoneVisit visit, Scan entry) =>

@@ -27,6 +27,25 @@ public sealed partial class CampaignRouteTests
     }
 
     [Theory]
+    [InlineData("""{"checkOut":true,"dayEnds":"04:00","capacity":20}""", false)]
+    [InlineData("""{"checkOut":true,"dayEnds":"02:00"}""", true)]
+    [InlineData("""{"checkOut":true,"dayEnds":"02:00","checkOutDuringSessions":false}""", false)]
+    [InlineData("""{"checkOutDuringSessions":true}""", false)]
+    public async Task PutZone_WithANightlyCheckOut_EndsSessionsOnlyByChoice(string body, bool endsSessions)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await PutRulesAsync(
+            campaign,
+            "zones/main",
+            """{"checkOut":true,"dayEnds":"04:00","checkOutDuringSessions":false}"""
+        );
+
+        var saved = await PutRulesAsync(campaign, "zones/main", body);
+
+        Assert.Equal(endsSessions, (bool?)saved["checkOutDuringSessions"]);
+    }
+
+    [Theory]
     [InlineData("zones/VIP", "{}", "zone")]
     [InlineData("zones/a", """{"policy":"twice"}""", "policy")]
     [InlineData("zones/a", """{"max":3}""", "policy")]

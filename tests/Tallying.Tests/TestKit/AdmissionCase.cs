@@ -121,7 +121,8 @@ internal sealed class AdmissionCase
             IsTrue(json["checkOut"]),
             (int?)json["capacity"],
             IsTrue(json["refuseWhenFull"]),
-            ReadWeekStart(json)
+            ReadWeekStart(json),
+            IsTrue(json["checkOutDuringSessions"])
         );
 
     private static DayOfWeek? ReadWeekStart(JsonNode owner) =>

@@ -155,7 +155,8 @@ internal sealed class ReaderConfiguration(
             zone.CheckOut,
             zone.Capacity,
             zone.RefuseWhenFull,
-            WireNames.FormatWeekday(zone.WeekStarts)
+            WireNames.FormatWeekday(zone.WeekStarts),
+            zone.CheckOutDuringSessions
         );
 
     private static ConfiguredTicketType DescribeType(TicketType type, EntryRules rules) =>

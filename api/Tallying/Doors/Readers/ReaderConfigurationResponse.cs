@@ -91,7 +91,8 @@ internal sealed record ConfiguredZone(
     bool CheckOut,
     int? Capacity,
     bool RefuseWhenFull,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? WeekStarts = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? WeekStarts = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool CheckOutDuringSessions = false
 );
 
 /// <summary>A ticket type, and when it is valid.</summary>

@@ -254,7 +254,8 @@ internal static class EntryRulesEndpoints
             zone.RefuseWhenFull,
             zone.Id,
             new RuleSentences(rules, http.GetStaffApiLanguage()).DescribeZone(zone),
-            WireNames.FormatWeekday(zone.WeekStarts)
+            WireNames.FormatWeekday(zone.WeekStarts),
+            zone.CheckOutDuringSessions
         );
 
     private static TicketTypeBody ToBody(HttpContext http, EntryRules rules, TicketType type) =>

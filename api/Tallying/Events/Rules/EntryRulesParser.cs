@@ -29,6 +29,13 @@ internal static class EntryRulesParser
             );
         }
 
+        var dayEnds = ParseDayEnds(body.DayEnds);
+        var checkOut = body.CheckOut ?? false;
+        // A client that only sends back the check-out that an event had by default has chosen nothing.
+        var isChosen =
+            rules.FindZone(id) is not { CheckOut: true } stored
+            || stored.DayEnds != dayEnds
+            || stored.CheckOutDuringSessions;
         return new Zone(
             id,
             ParseText("name", body.Name),
@@ -36,11 +43,12 @@ internal static class EntryRulesParser
             policy == EntryPolicy.Limited ? ParseEntries("max", body.Max) : null,
             ParseTypeIds(body.Types),
             ParseWindows(body.Windows, rules.Event),
-            ParseDayEnds(body.DayEnds),
-            body.CheckOut ?? false,
+            dayEnds,
+            checkOut,
             capacity,
             body.RefuseWhenFull ?? false,
-            policy == EntryPolicy.Weekly ? ParseWeekStart(body.WeekStarts) : null
+            policy == EntryPolicy.Weekly ? ParseWeekStart(body.WeekStarts) : null,
+            checkOut && (body.CheckOutDuringSessions ?? isChosen)
         );
     }
 

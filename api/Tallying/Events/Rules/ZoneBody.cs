@@ -22,6 +22,10 @@ namespace Actors.Api.Tallying.Events;
 /// <param name="Id">The zone's ID. It is ignored in a request.</param>
 /// <param name="Description">The rules in plain words. It is ignored in a request.</param>
 /// <param name="WeekStarts">For the policy <c>weekly</c>: <c>monday</c> (default) to <c>sunday</c>.</param>
+/// <param name="CheckOutDuringSessions">
+/// Whether <c>checkOut</c> includes the attendees of a session that is still running. Default: true if this request
+/// switches <c>checkOut</c> on or moves its time, and otherwise unchanged.
+/// </param>
 public sealed record ZoneBody(
     string? Name = null,
     string? Policy = null,
@@ -34,5 +38,6 @@ public sealed record ZoneBody(
     bool? RefuseWhenFull = null,
     string? Id = null,
     string? Description = null,
-    string? WeekStarts = null
+    string? WeekStarts = null,
+    bool? CheckOutDuringSessions = null
 );

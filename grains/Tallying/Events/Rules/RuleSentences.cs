@@ -27,7 +27,12 @@ public sealed class RuleSentences(EntryRules rules, Language language)
 
         if (zone.CheckOut)
         {
-            sentences.Add(language.L("Everybody is checked out at {time}.", language.FormatTime(zone.DayEnds)));
+            var time = language.FormatTime(zone.DayEnds);
+            sentences.Add(
+                rules.Event.HasSessions && !zone.CheckOutDuringSessions
+                    ? language.L("Everybody is checked out at {time}, unless their session is still running.", time)
+                    : language.L("Everybody is checked out at {time}.", time)
+            );
         }
         else if (
             zone.Policy is EntryPolicy.Daily or EntryPolicy.Weekly or EntryPolicy.Monthly

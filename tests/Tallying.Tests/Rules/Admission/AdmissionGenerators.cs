@@ -93,7 +93,19 @@ internal static class AdmissionGenerators
         from dayEnds in OneOf(new TimeOnly(0, 0), new TimeOnly(2, 30), new TimeOnly(4, 0))
         from checkOut in OneOf(true, false)
         from weekStarts in OneOf(Enum.GetValues<DayOfWeek>())
-        select new Zone(id, Name: null, policy, max, types, windows, dayEnds, checkOut, WeekStarts: weekStarts);
+        from duringSessions in OneOf(true, false)
+        select new Zone(
+            id,
+            Name: null,
+            policy,
+            max,
+            types,
+            windows,
+            dayEnds,
+            checkOut,
+            WeekStarts: weekStarts,
+            CheckOutDuringSessions: duringSessions
+        );
 
     private static Gen<HistoryStep> CreateSteps(StepKind[] kinds) =>
         from kind in OneOf(kinds)

@@ -71,8 +71,13 @@ internal static class AdmissionOracle
         var (_, ticket) = Array.FindLast(history.Ticket, candidate => candidate.From <= entry.Time)
             ?? history.Ticket[0];
         var isSameDay = GetDayNumber(time, zone.DayEnds) <= GetDayNumber(entry.Time, zone.DayEnds);
-        var hasEndedSince = entry.Time < ticket.ValidityEnd && ticket.ValidityEnd <= time;
-        return ticket.SessionId is null ? !zone.CheckOut || isSameDay : isSameDay && !hasEndedSince;
+        if (ticket.SessionId is null)
+        {
+            return !zone.CheckOut || isSameDay;
+        }
+
+        var endsEachDay = zone is { CheckOut: true, CheckOutDuringSessions: true };
+        return entry.Time < ticket.ValidityEnd ? time < ticket.ValidityEnd && (isSameDay || !endsEachDay) : isSameDay;
     }
 
     private static bool Cancels(Scan undo, Scan scan) =>

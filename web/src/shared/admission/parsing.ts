@@ -61,6 +61,7 @@ function parseZone(zone: JsonObject): Zone {
     windows: parseWindows(zone.windows),
     dayEnds: /^\d\d:\d\d/.exec(asString(zone.dayEnds))?.[0] ?? defaultZone.dayEnds,
     checkOut: zone.checkOut === true,
+    ...(zone.checkOutDuringSessions === true && { checkOutDuringSessions: true }),
     capacity: asNumberOrNull(zone.capacity),
     refuseWhenFull: zone.refuseWhenFull === true,
   };

@@ -31,8 +31,10 @@ export interface Zone {
   readonly windows: readonly TimeWindow[] | null;
   /** The local time at which a day ends, as `hh:mm`. */
   readonly dayEnds: string;
-  /** Whether all attendees are checked out when the day ends. */
+  /** Whether attendees are checked out when the day ends. */
   readonly checkOut: boolean;
+  /** Whether that includes the attendees of a session that is still running. Default: false. */
+  readonly checkOutDuringSessions?: true;
   readonly capacity: number | null;
   readonly refuseWhenFull: boolean;
 }

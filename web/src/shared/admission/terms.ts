@@ -45,15 +45,23 @@ export function computeTerms(rules: Rules, ticket: Ticket, request: EntryRequest
   return { policy, max, dayEnd, until, objection, ...(period && { periodStart: period.start }) };
 }
 
-/** An attendee of a session leaves when the ticket ends, and at the latest that night. */
+/** An attendee who is let in this early waits inside for the session, even if a day ends first. */
+const longestWaitSeconds = 4 * 3600;
+
+/**
+ * An attendee of a session stays until the ticket ends, even on a later day. A stay that is no part of the session
+ * ends that night.
+ */
 function getCheckOut(
   zone: Zone,
-  { sessionId, validityEnd }: Ticket,
+  { sessionId, validityStart, validityEnd }: Ticket,
   time: number,
   dayEnd: number,
 ): number | null {
   if (!sessionId) return zone.checkOut ? dayEnd : null;
-  return validityEnd !== null && time < validityEnd ? Math.min(validityEnd, dayEnd) : dayEnd;
+  const isForAnotherDay = (validityStart ?? time) > Math.max(dayEnd, time + longestWaitSeconds);
+  if (isForAnotherDay || validityEnd === null || time >= validityEnd) return dayEnd;
+  return zone.checkOut && zone.checkOutDuringSessions ? Math.min(validityEnd, dayEnd) : validityEnd;
 }
 
 /** Returns the terms of an entry that was recorded before campaigns had rules. */
