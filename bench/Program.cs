@@ -127,8 +127,8 @@ Scenario[] scenarios =
     ),
     new(
         "idle",
-        "SQL statements and CPU time per minute of two idle silos and an API process (arguments: seconds to wait, "
-            + "seconds to measure)",
+        "SQL statements and CPU time per minute of two idle silos and an API process, and bytes written on SQLite "
+            + "(arguments: seconds to wait, seconds to measure)",
         IdleCluster.RunAsync
     ),
     new(

@@ -1,3 +1,5 @@
+using Actors.Bench.Tallying;
+
 namespace Actors.Bench.Cluster;
 
 /// <summary>
@@ -21,9 +23,40 @@ internal static class IdleCluster
             runs.Add(MeasureAsync(folder, warmUp, duration));
         }
 
+        var written = MeasureEmbeddedWritesAsync(warmUp, duration);
         var costs = await Task.WhenAll(runs);
         Print("SQL statements", [.. costs.Select(cost => cost.Statements)], duration);
         Print("CPU milliseconds", [.. costs.Select(cost => cost.CpuMilliseconds)], duration);
+        Print("kB written on SQLite", await written, duration);
+    }
+
+    /// <summary>Runs single processes with few and with many tickets. The bytes must not depend on that.</summary>
+    private static async Task<List<Dictionary<string, double>>> MeasureEmbeddedWritesAsync(
+        TimeSpan warmUp,
+        TimeSpan duration
+    )
+    {
+        string?[] versions = Environment.GetEnvironmentVariable("ACTORS_BASELINE") is { } folder
+            ? [null, folder]
+            : [null];
+        var columns = await Task.WhenAll(
+            versions.Select(async version => new Dictionary<string, double>(
+                await Task.WhenAll(MeasureAsync(version, 100), MeasureAsync(version, 15_000)),
+                StringComparer.Ordinal
+            ))
+        );
+        return [.. columns];
+
+        async Task<KeyValuePair<string, double>> MeasureAsync(string? publishFolder, int ticketCount)
+        {
+            await using var api = await ApiProcess.StartPublishedAsync(publishFolder, CancellationToken.None);
+            await using var fixture = await TallyBenchFixture.CreateCampaignAsync(api, "idle", readerCount: 1);
+            await fixture.CreateCertificatesAsync(ticketCount);
+            await Task.Delay(warmUp, TimeProvider.System);
+            var before = ProcessUsage.Read(api.ProcessId);
+            await Task.Delay(duration, TimeProvider.System);
+            return new($"{ticketCount:N0} tickets", ProcessUsage.Read(api.ProcessId).Since(before).BytesWritten / 1e3);
+        }
     }
 
     private static async Task<Cost> MeasureAsync(string? publishFolder, TimeSpan warmUp, TimeSpan duration)

@@ -11,17 +11,6 @@ public sealed class JobRunStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns when the last successful run of every other job started, ordered by the job's name.</summary>
-    internal ValueTask<ImmutableArray<DateTimeOffset>> ListLastRunsExceptAsync(
-        string job,
-        CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync<DateTimeOffset>(
-            "SELECT started_at FROM job_run WHERE job <> @job ORDER BY job",
-            new { job },
-            cancellationToken
-        );
-
     internal async Task SaveLastRunAsync(string job, DateTimeOffset startedAt, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """

@@ -21,6 +21,8 @@ namespace Actors.Storage;
 /// </remarks>
 public abstract class Tables(StorageHealth health)
 {
+    private long _deletionCount;
+
     static Tables() => ColumnTypes.Register();
 
     /// <summary>Whether the database is shared by a cluster (PostgreSQL) rather than embedded (SQLite).</summary>
@@ -37,6 +39,9 @@ public abstract class Tables(StorageHealth health)
 
     /// <summary>The signals that announce writes.</summary>
     public SignalBus Signals { get; private protected init; } = new();
+
+    /// <summary>How many writes of this process may have deleted rows.</summary>
+    internal long DeletionCount => Interlocked.Read(ref _deletionCount);
 
     protected StorageHealth Health => health;
 
@@ -132,7 +137,10 @@ public abstract class Tables(StorageHealth health)
     /// <returns>The number of affected rows.</returns>
     public ValueTask<int> WriteAsync(string sql, object? parameters, CancellationToken cancellationToken) =>
         this.TraceAsync("SQL write", sql, () =>
-            WriteAsync(connection => connection.ExecuteAsync(sql, parameters), cancellationToken)
+            WriteAsync(
+                async connection => CountDeletion(sql, await connection.ExecuteAsync(sql, parameters)),
+                cancellationToken
+            )
         );
 
     /// <summary>Executes statements in a single transaction and returns the rows that they produce.</summary>
@@ -140,13 +148,15 @@ public abstract class Tables(StorageHealth health)
         string sql,
         object? parameters,
         CancellationToken cancellationToken
-    ) =>
-        this.TraceAsync("SQL write", sql, () =>
-            WriteAsync(
-                connection => connection.QueryRowsAsync<T>(sql, parameters, CancellationToken.None),
+    ) => this.TraceAsync("SQL write", sql, () => WriteAsync(
+                async connection =>
+                {
+                    var rows = await connection.QueryRowsAsync<T>(sql, parameters, CancellationToken.None);
+                    CountDeletion(sql, rows.Length);
+                    return rows;
+                },
                 cancellationToken
-            )
-        );
+            ));
 
     /// <summary>Writes, and then publishes signals. It also does so after a failure, which can hide a commit.</summary>
     /// <returns>The number of affected rows.</returns>
@@ -215,4 +225,14 @@ public abstract class Tables(StorageHealth health)
         Func<DbConnection, Task<T>> write,
         CancellationToken cancellationToken
     );
+
+    private int CountDeletion(string sql, int rowCount)
+    {
+        if (rowCount > 0 && sql.Contains("DELETE FROM", StringComparison.Ordinal) && sql != ProbeSql)
+        {
+            Interlocked.Increment(ref _deletionCount);
+        }
+
+        return rowCount;
+    }
 }

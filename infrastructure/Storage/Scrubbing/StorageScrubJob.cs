@@ -4,7 +4,7 @@ namespace Actors.Storage;
 
 /// <summary>
 /// Removes the remnants of what retention and ordinary deletions have deleted. It does so daily and, while that is
-/// cheap, also whenever another scheduled job has run.
+/// cheap, also within an hour of a deletion.
 /// </summary>
 public sealed class StorageScrubJob(
     StorageScrubber scrubber,
@@ -19,7 +19,10 @@ public sealed class StorageScrubJob(
 
     private static readonly TimeSpan s_maxInterval = TimeSpan.FromDays(1);
 
-    private ImmutableArray<DateTimeOffset> _scrubbedRuns = [];
+    /// <summary>A server in use deletes something all the time, and each rebuild writes the database twice.</summary>
+    private static readonly TimeSpan s_minInterval = TimeSpan.FromHours(1);
+
+    private long _scrubbedDeletions;
     private DateTimeOffset? _postponedSince;
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
@@ -32,16 +35,17 @@ public sealed class StorageScrubJob(
     {
         var now = Time.GetUtcNow();
         var lastScrub = await runs.FindLastRunAsync(JobName, cancellationToken);
-        var otherRuns = await runs.ListLastRunsExceptAsync(JobName, cancellationToken);
-        var isDue = lastScrub is null || (now - lastScrub.Value).Duration() >= s_maxInterval;
-        if (!isDue && (otherRuns.SequenceEqual(_scrubbedRuns) || !await scrubber.IsCheapAsync(cancellationToken)))
+        var age = (now - (lastScrub ?? DateTimeOffset.MinValue)).Duration();
+        var deletions = tables.DeletionCount;
+        var hasRemnants = deletions != _scrubbedDeletions && age >= s_minInterval;
+        if (age < s_maxInterval && !(hasRemnants && await scrubber.IsCheapAsync(cancellationToken)))
         {
             return;
         }
 
         if (await scrubber.TryScrubAsync(cancellationToken))
         {
-            _scrubbedRuns = otherRuns;
+            _scrubbedDeletions = deletions;
             _postponedSince = null;
             await runs.SaveLastRunAsync(JobName, now, cancellationToken);
             return;

@@ -134,12 +134,13 @@ public sealed class SqliteScrubberTests : IDisposable
     }
 
     [Fact]
-    public async Task Job_AfterAnotherJobOrADay_ScrubsAgain()
+    public async Task Job_WithinADay_ScrubsOnlyAfterADeletion()
     {
         var runs = _services.GetRequiredService<JobRunStore>();
+        var tables = _services.GetRequiredService<Tables>();
         using var job = new StorageScrubJob(
             Scrubber,
-            _services.GetRequiredService<Tables>(),
+            tables,
             runs,
             scheduler: null!,
             Clock,
@@ -150,14 +151,21 @@ public sealed class SqliteScrubberTests : IDisposable
         await job.ScrubIfDueAsync(Cancellation);
         Assert.NotEmpty(Remnants.FindFiles(_folder.Path));
 
-        await runs.SaveLastRunAsync("SomeRetention", Clock.GetUtcNow(), Cancellation);
+        Clock.Advance(TimeSpan.FromHours(1));
         await job.ScrubIfDueAsync(Cancellation);
         Assert.Empty(Remnants.FindFiles(_folder.Path));
 
-        await Remnants.LeaveAsync(_services);
-        Clock.Advance(TimeSpan.FromDays(1));
+        var scrubbedAt = Clock.GetUtcNow();
+        Clock.Advance(TimeSpan.FromHours(23));
+        await runs.SaveLastRunAsync("SomeRetention", Clock.GetUtcNow(), Cancellation);
+        await tables.WriteAsync("DELETE FROM setting WHERE name = 'absent'", parameters: null, Cancellation);
+        await tables.ProbeAsync(Cancellation);
         await job.ScrubIfDueAsync(Cancellation);
-        Assert.Empty(Remnants.FindFiles(_folder.Path));
+        Assert.Equal(scrubbedAt, await runs.FindLastRunAsync(nameof(StorageScrubJob), Cancellation));
+
+        Clock.Advance(TimeSpan.FromHours(1));
+        await job.ScrubIfDueAsync(Cancellation);
+        Assert.Equal(Clock.GetUtcNow(), await runs.FindLastRunAsync(nameof(StorageScrubJob), Cancellation));
     }
 
     /// <summary>A writer for which a request has always been waiting for five seconds.</summary>
