@@ -92,6 +92,8 @@
       href: operate/network.md
     - name: Backup
       href: operate/backup.md
+    - name: Survive the loss of the machine
+      href: operate/recovery.md
     - name: Upgrade
       href: operate/upgrade.md
     - name: Privacy

@@ -27,6 +27,14 @@ internal static class BackupCommands
         Description = "The backup was made after Actors was stopped. Nothing is lost, so sign-up is not paused.",
     };
 
+    private static readonly Option<bool> s_otherInstallationOption = new("--other-installation")
+    {
+        Description = "With --replace, give up data that belongs to another installation than the backup.",
+    };
+
+    /// <summary>For <c>actors-command</c>, which passes the backup as an <see cref="InheritedFile"/>.</summary>
+    private static readonly Option<string> s_erasuresBesideOption = new("--erasures-beside") { Hidden = true };
+
     public static Command Backup { get; } =
         new(
             "backup",
@@ -43,6 +51,8 @@ internal static class BackupCommands
             s_replaceOption,
             s_allowUnencryptedOption,
             s_plannedMoveOption,
+            s_otherInstallationOption,
+            s_erasuresBesideOption,
             ErasureCommands.ErasuresOption,
         };
 
@@ -87,7 +97,8 @@ internal static class BackupCommands
             AllowUnencrypted = parsed.GetValue(s_allowUnencryptedOption),
             Secrets = settings.GetSettings<SecretsOptions>(),
             AdditionalErasures = ErasureCommands.ReadOption(parsed),
-            FolderOfBackup = hasOwnList || !File.Exists(file) ? null : Path.GetDirectoryName(Path.GetFullPath(file)),
+            ErasuresBesideBackup = hasOwnList ? null : parsed.GetValue(s_erasuresBesideOption) ?? GetListBeside(file),
+            ReplacesOtherInstallation = parsed.GetValue(s_otherInstallationOption),
             UsesErasuresInBackup = !hasOwnList,
             DefaultPeriods = GetDefaultPeriods(),
             IsPlannedMove = parsed.GetValue(s_plannedMoveOption),
@@ -129,6 +140,13 @@ internal static class BackupCommands
         if (!isBackup && database is null)
         {
             await output.WriteLineAsync($"The data folder is {data.FullPath}.");
+        }
+
+        if (!isBackup && database is not null)
+        {
+            await output.WriteLineAsync(
+                "Actors makes no nightly backups of PostgreSQL. Schedule 'actors backup' or another tool."
+            );
         }
 
         if (isBackup && !contents.HasEncryptedSecrets)
@@ -202,6 +220,11 @@ internal static class BackupCommands
         }
     }
 
+    private static string? GetListBeside(string file) =>
+        File.Exists(file)
+            ? Path.Combine(Path.GetDirectoryName(Path.GetFullPath(file))!, ErasureFile.DefaultName)
+            : null;
+
     private static Dictionary<string, TimeSpan> GetDefaultPeriods()
     {
         using var stores = new ServiceCollection().AddStores(ApiModules.Grains).BuildServiceProvider();
@@ -237,6 +260,11 @@ internal static class BackupCommands
                 : "A backup cannot go to or come from a terminal. Name a file, or redirect the stream (docker: -T).";
         }
 
+        if (InheritedFile.IsNamedBy(file))
+        {
+            return null;
+        }
+
         if (file.StartsWith('-'))
         {
             return $"This command has no option {file}. See --help.";
@@ -267,7 +295,8 @@ internal static class BackupCommands
         CancellationToken cancellationToken
     )
     {
-        await using var input = file == StandardStreamArgument ? Console.OpenStandardInput() : File.OpenRead(file);
+        await using var input =
+            file == StandardStreamArgument ? Console.OpenStandardInput() : InheritedFile.OpenRead(file);
         return await backups.RestoreAsync(input, replace, cancellationToken);
     }
 
@@ -287,6 +316,9 @@ internal static class BackupCommands
             return await backups.WriteAsync(pipe, cancellationToken);
         }
 
-        return await backups.WriteFileAsync(file, allowOlderSchema: false, cancellationToken);
+        await using var inherited = InheritedFile.TryOpen(file, FileAccess.ReadWrite);
+        return inherited is null
+            ? await backups.WriteFileAsync(file, allowOlderSchema: false, cancellationToken)
+            : await backups.WriteVerifiedAsync(inherited, allowOlderSchema: false, cancellationToken);
     }
 }

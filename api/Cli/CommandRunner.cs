@@ -48,6 +48,8 @@ internal static class CommandRunner
 
             DataFolder.EnsureWritable(data);
             await using var app = builder.Build();
+            app.Services.GetService<FormerEmbeddedData>()
+                ?.ThrowIfNotMoved(app.Services.GetRequiredService<PostgresDatabase>);
             pipeline(app);
             await StartAsync(app);
             await app.WaitForShutdownAsync();
@@ -121,7 +123,7 @@ internal static class CommandRunner
             settings.GetSettings<DataOptions>(),
             TimeProvider.System
         );
-        return folder.FindNewest() is { } newest
+        return folder.FindRestorable() is { } newest
             ? $"Stop Actors, and restore the newest backup with '{folder.GetRestoreCommand(newest)}'."
             : "Stop Actors, and restore a backup with 'actors restore FILE --replace'.";
     }

@@ -46,6 +46,16 @@ internal static class Commands
         Recursive = true,
     };
 
+    public static readonly Option<string> FailedOption = new("--failed")
+    {
+        Description = "Why the backup failed. The status page reports it until a backup is recorded.",
+    };
+
+    public static readonly Option<DateTimeOffset?> MadeAtOption = new("--made-at")
+    {
+        Description = "When the backup was made, such as 2027-07-01T03:00Z. Default: now.",
+    };
+
     public static readonly Command TokenCreate = new("create", "Create and print a token.")
     {
         NameOption,
@@ -59,7 +69,11 @@ internal static class Commands
     public static readonly Command RecordBackup = new(
         "record-backup",
         "Record a backup made with another tool, such as pg_dump, for the status page."
-    );
+    )
+    {
+        MadeAtOption,
+        FailedOption,
+    };
 
     public static RootCommand Root { get; } = Create();
 

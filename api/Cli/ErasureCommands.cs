@@ -14,7 +14,10 @@ internal static class ErasureCommands
     };
 
     public static Command Erasures { get; } =
-        new("erasures", "Write the list of erasures, without personal data, for 'restore --erasures'.")
+        new(
+            "erasures",
+            "Write the list of erasures for 'restore --erasures'. It has hashes of addresses: keep it private."
+        )
         {
             s_fileArgument,
         };
@@ -57,7 +60,7 @@ internal static class ErasureCommands
             return [];
         }
 
-        return File.Exists(path)
+        return File.Exists(path) || InheritedFile.IsNamedBy(path)
             ? new ErasureFile(path).Read()
             : throw new InvalidDataException($"There is no file '{path}'. Nothing was restored.");
     }

@@ -42,8 +42,22 @@ internal static class ToolCommands
         var audit = app.Services.GetRequiredService<AuditStore>();
         if (command == Commands.RecordBackup)
         {
-            await RecordBackupAsync(app.Services);
-            await audit.AddAsync(CreateAuditEvent(command.Name, ""));
+            var failure = parsed.GetValue(Commands.FailedOption) is { } reason ? ToFailure(reason) : null;
+            if (failure is null)
+            {
+                await RecordBackupAsync(app.Services, parsed.GetValue(Commands.MadeAtOption));
+            }
+
+            await app
+                .Services.GetRequiredService<StatusStore>()
+                .SaveBackupFailureAsync(failure, CancellationToken.None);
+            await audit.AddAsync(
+                CreateAuditEvent(
+                    command.Name,
+                    "",
+                    failure is null ? StatusCodes.Status200OK : StatusCodes.Status500InternalServerError
+                )
+            );
             return Exit.Success;
         }
 
@@ -84,6 +98,14 @@ internal static class ToolCommands
     /// <summary>Creates the audit event for a CLI command, attributed to the operating system user.</summary>
     public static AuditEvent CreateAuditEvent(string what, string about, int status = StatusCodes.Status200OK) =>
         new($"{Environment.UserName} at the server's machine", "", what, about, $"{status}");
+
+    /// <summary>A tool's output can be long or empty. Its end usually has the cause.</summary>
+    private static string ToFailure(string output)
+    {
+        const int MaxLength = 500;
+        var text = output.Trim();
+        return text.Length == 0 ? "No reason was given." : text[Math.Max(0, text.Length - MaxLength)..];
+    }
 
     private static async Task<int> CreateTokenAsync(
         ParseResult parsed,

@@ -11,6 +11,7 @@ internal static class TallyingOperations
         services.AddSingleton<StatusCheck, DataLossStatusCheck>();
         services.AddSingleton<StatusCheck, TicketMailStatusCheck>();
         services.AddSingleton<StatusCheck, CampaignStatusCheck>();
+        services.AddSingleton<StatusCheck, SessionStatusCheck>();
         services.AddSingleton<StatusCheck, ShopStatusCheck>();
         services.AddSingleton<StatusCheck, WalletStatusCheck>();
         services.AddSingleton(

@@ -28,7 +28,7 @@ maintainer=$(sed -n 's/^Maintainer: //p' "$here/control")
 printf 'actors (%s) stable; urgency=medium\n\n  * See CHANGELOG.md.\n\n -- %s  %s\n' \
     "$debian_version" "$maintainer" "$(date --utc --rfc-email)" | gzip -9n >"$doc/changelog.gz"
 
-mv "$lib"/deploy/systemd/*.service "$units"
+mv "$lib"/deploy/systemd/*.{service,timer} "$units"
 sed -i 's|/opt/actors|/usr/lib/actors|g' "$units"/*
 install -D "$lib/deploy/systemd/actors.sysusers" "$root/usr/lib/sysusers.d/actors.conf"
 rm "$lib/deploy/systemd/actors.sysusers"

@@ -36,6 +36,7 @@ public enum Prerequisite
     HaProxy,
     Prometheus,
     Nspawn,
+    Rclone,
     Podman,
     Debootstrap,
 

@@ -10,6 +10,8 @@ internal static class NotificationsOperations
     public static void AddNotificationsOperations(this IServiceCollection services)
     {
         services.AddSingleton<StatusCheck, PushStatusCheck>();
+        services.AddSingleton<StatusCheck, SeriesStatusCheck>();
+        services.AddSingleton(new FindingLink(SeriesStatusCheck.Subject, Translatable("Review the series")));
         services.AddResponsePart<StoredStatus, PushQueueStatus>();
         services.AddSingleton<PushTestService>();
         services.AddSingleton(new SlotContent(ConsoleSlots.ConnectionTests, typeof(PushTestCard), Order: 10));

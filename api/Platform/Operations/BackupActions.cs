@@ -29,14 +29,15 @@ internal sealed class BackupActions(
             return null;
         }
 
-        var backups = folder.List();
+        var own = folder.ListOwn();
         return new(
             folder.FullPath,
-            backups,
+            own,
+            ForeignCount: folder.List().Except(own).Count(backup => !backup.IsEmpty),
             folder.IsOnDataDisk(),
             IsEncrypted: options.Passphrase is not null,
             maker!.Problem,
-            backups is [var newest, ..] ? folder.GetRestoreCommand(newest) : null
+            folder.FindRestorable() is { } newest ? folder.GetRestoreCommand(newest) : null
         );
     }
 
@@ -86,7 +87,7 @@ internal sealed class BackupActions(
         var backup = await actions.RunAsync(caller, Scopes.Admin, about: "", async () =>
         {
             await tokens.EnsurePermanentAsync(caller, cancellationToken);
-            var found = folder?.List().FirstOrDefault(stored => stored.Name == name)
+            var found = folder?.ListOwn().FirstOrDefault(stored => stored.Name == name)
                 ?? throw new ProblemException(Problem.NotFound);
             await RunBlockingAsync(found, input => Verify(input, cancellationToken));
             return found;
@@ -134,11 +135,13 @@ internal sealed class BackupActions(
 }
 
 /// <summary>The backups that Actors has made, newest first, and how they are kept.</summary>
+/// <param name="ForeignCount">How many backups with records in the folder are of other installations.</param>
 /// <param name="Problem">Why the last backup failed, or null.</param>
-/// <param name="RestoreCommand">The command line that restores the newest backup, or null.</param>
+/// <param name="RestoreCommand">The command line for <see cref="BackupFolder.FindRestorable"/>, or null.</param>
 internal sealed record BackupOverview(
     string Folder,
     IReadOnlyList<StoredBackup> Backups,
+    int ForeignCount,
     bool IsOnDataDisk,
     bool IsEncrypted,
     string? Problem,

@@ -19,6 +19,8 @@ public static class OperationsEndpoints
         services.AddSingleton<StatusCheck, MailStatusCheck>();
         services.AddSingleton<StatusCheck, WebhookStatusCheck>();
         services.AddSingleton<StatusCheck, BackupStatusCheck>();
+        services.AddSingleton<StatusCheck, TokenStatusCheck>();
+        services.AddSingleton(new FindingLink(StatusSubjects.Tokens, Translatable("API keys")));
         services.AddSingleton<StatusCheck, JobStatusCheck>();
         services.AddSingleton<StatusCheck, ErasureStatusCheck>();
         services.AddSingleton<StatusCheck, ProxyStatusCheck>();
@@ -27,10 +29,13 @@ public static class OperationsEndpoints
         services.AddSingleton<BackupActions>();
         services.AddSingleton<SettingsService>().AddSingleton<SiloTester>();
         services.AddSingleton<ProxyInspector>().AddSingleton<ProxyCheckStore>().AddSingleton<ProxyCheckService>();
-        ProcessHeartbeat.Register(
-            services,
-            services.GetSettings<ConnectionStringsOptions>().Actors is null ? ProcessRole.Standalone : ProcessRole.Api
-        );
+        var isEmbedded = services.GetSettings<ConnectionStringsOptions>().Actors is null;
+        if (!isEmbedded)
+        {
+            services.AddSingleton<FormerEmbeddedData>();
+        }
+
+        ProcessHeartbeat.Register(services, isEmbedded ? ProcessRole.Standalone : ProcessRole.Api);
     }
 
     public static void MapOperationsEndpoints(this IEndpointRouteBuilder app)

@@ -12,7 +12,7 @@ public abstract class StatusCheck(int order, ProductModule? product = null)
 
     public ProductModule? Product => product;
 
-    /// <summary>Whether the errors of this check are emailed to the administrators. Those about mail are not.</summary>
+    /// <summary>Whether its findings are emailed to the administrators. Those about mail are not.</summary>
     public virtual bool IsEmailed => true;
 
     /// <summary>The figures to publish as metrics.</summary>

@@ -23,7 +23,7 @@ public sealed record StatusReport(
     /// <summary>
     /// The detected problems, most severe first. Empty if the system is healthy. A finding's subject is
     /// <c>processes</c>, <c>storage</c>, <c>requests</c>, <c>clock</c>, <c>https</c>, <c>queues</c>, <c>backup</c>,
-    /// <c>proxy</c>, <c>privacy</c>, or one that a module adds.
+    /// <c>tokens</c>, <c>proxy</c>, <c>privacy</c>, or one that a module adds.
     /// </summary>
     public IReadOnlyList<Finding> Findings =>
         [.. Checks.Where(Shows).SelectMany(check => check.Evaluate(this)).OrderByDescending(finding => finding.Level)];
@@ -39,6 +39,9 @@ public sealed record StatusReport(
 
     /// <summary>Why the last backup that this process attempted failed, or null.</summary>
     internal string? BackupProblem { get; init; }
+
+    /// <summary>What the embedded database has left on the machine of a process that uses PostgreSQL.</summary>
+    internal IReadOnlyList<string> FormerDataPaths { get; init; } = [];
 
     /// <summary>Null unless most browsers and phones disagree with the clock of this process.</summary>
     internal DeviceTime? DeviceTime { get; init; }

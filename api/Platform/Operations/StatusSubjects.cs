@@ -10,5 +10,6 @@ public static class StatusSubjects
     public const string Https = "https";
     public const string Queues = "queues";
     public const string Backup = "backup";
+    public const string Tokens = "tokens";
     public const string PersonalData = "privacy";
 }

@@ -26,6 +26,12 @@ public sealed record StoredStatus(long DatabaseBytes, QueueInfo Mail, QueueInfo 
     /// <summary>Whether Actors keeps its backups on the database's disk, and no other recent one is recorded.</summary>
     public bool BackupsShareTheDisk { get; init; }
 
+    /// <summary>What <c>record-backup --failed</c> has reported since the last recorded backup, or null.</summary>
+    internal string? ExternalBackupProblem { get; init; }
+
+    /// <summary>The API keys in use that are about to expire, or have just done so.</summary>
+    internal IReadOnlyList<ApiToken> ExpiringTokens { get; init; } = [];
+
     /// <summary>The time that was expected instead of the clock's, or null if the date is plausible.</summary>
     internal DateTimeOffset? ExpectedTime { get; init; }
 

@@ -8,6 +8,7 @@ namespace Actors.Operations;
 public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvider time)
 {
     private const string Backup = "last-backup";
+    private const string BackupFailure = "backup-failure";
 
     /// <inheritdoc cref="StorageHealth.IsDamaged"/>
     public bool IsDatabaseDamaged => tables.IsDamaged;
@@ -61,6 +62,16 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
         await settings.ReadAsync(Backup, cancellationToken) is { } json
             ? JsonSerializer.Deserialize<BackupInfo>(json)
             : null;
+
+    /// <summary>Returns why the last backup with another tool failed, or null.</summary>
+    public async Task<string?> ReadBackupFailureAsync(CancellationToken cancellationToken) =>
+        await settings.ReadAsync(BackupFailure, cancellationToken) is { Length: > 0 } text
+            ? Encoding.UTF8.GetString(text)
+            : null;
+
+    /// <param name="reason">Null if the tool has succeeded.</param>
+    public async Task SaveBackupFailureAsync(string? reason, CancellationToken cancellationToken) =>
+        await settings.SaveAsync(BackupFailure, Encoding.UTF8.GetBytes(reason ?? ""), cancellationToken);
 
     public async Task<BackupInfo> RecordBackupAsync(
         string by,

@@ -39,8 +39,11 @@ public sealed class BackupService(
     /// <summary>Erasures that a restore applies again, in addition to those that it finds in its target.</summary>
     public IReadOnlyList<KnownErasure> AdditionalErasures { get; init; } = [];
 
-    /// <summary>The folder whose list of erasures a restore also applies, or null.</summary>
-    public string? FolderOfBackup { get; init; }
+    /// <summary>The list of erasures beside the backup, which a restore also applies if it exists, or null.</summary>
+    public string? ErasuresBesideBackup { get; init; }
+
+    /// <summary>Whether a restore may replace the records of another installation than the backup's.</summary>
+    public bool ReplacesOtherInstallation { get; init; }
 
     /// <summary>Whether a restore applies the list of erasures that a download from the console contains.</summary>
     public bool UsesErasuresInBackup { get; init; } = true;
@@ -71,6 +74,21 @@ public sealed class BackupService(
     public Task<BackupSummary> WriteAsync(Stream output, CancellationToken cancellationToken) =>
         WriteAsync(output, allowOlderSchema: false, cancellationToken);
 
+    /// <summary>Writes a backup to an empty file that is open for reading too, and reads it back.</summary>
+    /// <exception cref="InvalidDataException">See <see cref="WriteAsync(Stream, CancellationToken)"/>.</exception>
+    public async Task<BackupSummary> WriteVerifiedAsync(
+        FileStream file,
+        bool allowOlderSchema,
+        CancellationToken cancellationToken
+    )
+    {
+        var contents = await WriteAsync(file, allowOlderSchema, cancellationToken);
+        file.Flush(flushToDisk: true);
+        file.Position = 0;
+        BackupArchive.Verify(file, passphrase, cancellationToken);
+        return contents;
+    }
+
     /// <summary>Writes a backup to a temporary file, reads it back, and only then gives it its name.</summary>
     /// <param name="allowOlderSchema">Whether to accept an embedded database that is about to be upgraded.</param>
     /// <exception cref="InvalidDataException">See <see cref="WriteAsync(Stream, CancellationToken)"/>.</exception>
@@ -86,10 +104,7 @@ public sealed class BackupService(
             BackupSummary contents;
             await using (var stream = OwnerOnlyFile.Open(tempPath, FileShare.None))
             {
-                contents = await WriteAsync(stream, allowOlderSchema, cancellationToken);
-                stream.Flush(flushToDisk: true);
-                stream.Position = 0;
-                BackupArchive.Verify(stream, passphrase, cancellationToken);
+                contents = await WriteVerifiedAsync(stream, allowOlderSchema, cancellationToken);
             }
 
             File.Move(tempPath, file);
@@ -133,7 +148,8 @@ public sealed class BackupService(
     /// Whether to replace existing data. SQLite files are moved to a <c>replaced-…</c> subfolder of the data folder.
     /// </param>
     /// <exception cref="InvalidDataException">
-    /// The backup is invalid, <c>Secrets:Key</c> does not match it, or the target is not empty.
+    /// The backup is invalid, <c>Secrets:Key</c> does not match it, or the target is not empty or holds another
+    /// installation's records.
     /// </exception>
     /// <exception cref="IOException">Another process is using the target, or the target is not writable.</exception>
     public Task<BackupSummary> RestoreAsync(Stream input, bool replace, CancellationToken cancellationToken) =>
@@ -162,9 +178,9 @@ public sealed class BackupService(
 
             var erasures = new ErasureRestorer(AdditionalErasures, modules);
             erasures.AddFromFile(Path.Combine(dataPath, ErasureFile.DefaultName));
-            if (FolderOfBackup is not null)
+            if (ErasuresBesideBackup is not null)
             {
-                erasures.AddFromFile(Path.Combine(FolderOfBackup, ErasureFile.DefaultName));
+                erasures.AddFromFile(ErasuresBesideBackup);
             }
 
             if (UsesErasuresInBackup)
@@ -178,6 +194,12 @@ public sealed class BackupService(
             using (var copy = OpenWorkDatabase())
             {
                 erasures.ThrowIfGivenListIsForeign(copy);
+                if (connectionString is null && !File.Exists(marker))
+                {
+                    using var target = new ReplacedDatabase(dataPath);
+                    ThrowIfOtherInstallationWouldBeLost(copy, target);
+                }
+
                 contents = CountContents(copy, manifest.MadeAt);
                 if (_uploadFolder is not null)
                 {
@@ -217,6 +239,11 @@ public sealed class BackupService(
                 {
                     // A later restore could no longer tell whose entries they are. Actors writes a new list.
                     await MoveAsync(dataPath, replacedFolder, [ErasureFile.DefaultName]);
+                }
+
+                if (loss.Report!.Replaced is ReplacedData.None or ReplacedData.OtherInstallation)
+                {
+                    File.Delete(Path.Combine(dataPath, LastBackup.FileName));
                 }
 
                 MoveAside(replacedFolder);
@@ -273,6 +300,13 @@ public sealed class BackupService(
                     + "Make the backup with that version."
             );
         }
+    }
+
+    /// <inheritdoc cref="ReplacedDatabase.HoldsRecords"/>
+    internal bool HoldsRecords()
+    {
+        using var database = new ReplacedDatabase(dataPath);
+        return database.HoldsRecords(modules);
     }
 
     /// <summary>Returns the size of the embedded database's files and of the uploads, in bytes.</summary>
@@ -427,6 +461,20 @@ public sealed class BackupService(
         }
     }
 
+    private void ThrowIfOtherInstallationWouldBeLost(SqliteConnection copy, ReplacedDatabase target)
+    {
+        if (
+            !ReplacesOtherInstallation
+            && ReplacedExtract.Identify(copy, target, modules) is ReplacedData.OtherInstallation
+        )
+        {
+            throw new InvalidDataException(
+                "This backup is of another installation, so it has none of the records that it would replace. "
+                    + "Nothing was restored. Choose another backup, or add --other-installation to give them up."
+            );
+        }
+    }
+
     private void ThrowIfUnpackedBackupIsUnsupported()
     {
         try
@@ -558,9 +606,10 @@ public sealed class BackupService(
             throw new InvalidDataException($"The database {NotEmptyMessage}");
         }
 
+        using var replaced = new ReplacedDatabase(source);
+        ThrowIfOtherInstallationWouldBeLost(copy, replaced);
         erasures.AddFromPostgres(source);
         erasures.ApplyTo(copy);
-        using var replaced = new ReplacedDatabase(source);
         var loss = await KeepWithdrawalsAsync(copy, replaced, backupTime, cancellationToken);
         tables.CopyToPostgres(cancellationToken);
         // Give the database a new id. If a process is still running with data from before the restore, it sees the new

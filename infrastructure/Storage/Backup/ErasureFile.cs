@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Storage;
 
-/// <summary>A JSON file that lists erasures, so that they outlive the database.</summary>
+/// <summary>A JSON file that lists erasures, so that they outlive the database. Only its owner can read it.</summary>
 public sealed class ErasureFile(string path)
 {
     /// <summary>The name of the list that Actors keeps in the data folder of the embedded database.</summary>
@@ -25,7 +25,7 @@ public sealed class ErasureFile(string path)
     /// <exception cref="InvalidDataException">The file is not a list of erasures.</exception>
     public IReadOnlyList<KnownErasure> Read()
     {
-        if (!File.Exists(path))
+        if (!File.Exists(path) && !InheritedFile.IsNamedBy(path))
         {
             return [];
         }
@@ -33,7 +33,8 @@ public sealed class ErasureFile(string path)
         var invalid = $"The file {path} is damaged or is not a list of erasures.";
         try
         {
-            var content = JsonSerializer.Deserialize<Content>(File.ReadAllText(path), s_json);
+            using var file = InheritedFile.OpenRead(path);
+            var content = JsonSerializer.Deserialize<Content>(file, s_json);
             if (content is null || !Array.TrueForAll(content.Erasures, IsValid))
             {
                 throw new InvalidDataException(invalid);
@@ -60,9 +61,18 @@ public sealed class ErasureFile(string path)
         }
     }
 
-    /// <summary>Replaces the file atomically and durably.</summary>
+    /// <summary>Replaces the file durably. That is atomic, except for an <see cref="InheritedFile"/>.</summary>
     public void Write(IReadOnlyList<KnownErasure> erasures)
     {
+        using var inherited = InheritedFile.TryOpen(path, FileAccess.Write);
+        if (inherited is not null)
+        {
+            inherited.SetLength(0);
+            inherited.Write(Encoding.UTF8.GetBytes(Serialize(erasures)));
+            inherited.Flush(flushToDisk: true);
+            return;
+        }
+
         var temporary = $"{path}.part";
         OwnerOnlyFile.Write(temporary, Serialize(erasures));
         File.Move(temporary, path, overwrite: true);

@@ -16,7 +16,7 @@ internal sealed class ErasureRestorer(IReadOnlyList<KnownErasure> given, IReadOn
     private readonly List<string> _warnings = [];
     private readonly List<KnownErasure> _inFiles = [];
     private List<KnownErasure> _inDatabase = [];
-    private List<TokenRow> _replacedTokens = [];
+    private InstallationIdentity? _replaced;
     private int _repeatedCount;
 
     /// <summary>The erasures that concern the backup. <see cref="ApplyTo"/> determines them.</summary>
@@ -30,8 +30,8 @@ internal sealed class ErasureRestorer(IReadOnlyList<KnownErasure> given, IReadOn
     /// <summary>Refuses a given list whose erasures all belong to another installation than the backup.</summary>
     public void ThrowIfGivenListIsForeign(SqliteConnection copy)
     {
-        var tokens = ReadTokens(copy);
-        if (given.Count > 0 && given.All(erasure => IsForeign(erasure, tokens)))
+        var installation = InstallationIdentity.Read(copy);
+        if (given.Count > 0 && given.All(erasure => IsForeign(erasure, installation)))
         {
             throw new InvalidDataException(
                 "The list of erasures belongs to another installation than the backup, "
@@ -94,14 +94,14 @@ internal sealed class ErasureRestorer(IReadOnlyList<KnownErasure> given, IReadOn
     /// <param name="copy">The unpacked backup, before it replaces the existing data.</param>
     public void ApplyTo(SqliteConnection copy)
     {
-        var tokens = ReadTokens(copy);
-        var listed = given.Where(erasure => !IsForeign(erasure, tokens)).ToList();
+        var installation = InstallationIdentity.Read(copy);
+        var listed = given.Where(erasure => !IsForeign(erasure, installation)).ToList();
         if (listed.Count < given.Count)
         {
             _warnings.Add("The list also has erasures of another installation. They were not applied.");
         }
 
-        Known = KnownErasure.Merge(listed.Concat(SelectOwnErasures(tokens)));
+        Known = KnownErasure.Merge(listed.Concat(SelectOwnErasures(installation)));
         using var transaction = copy.BeginTransaction();
         _repeatedCount = copy.Execute(
             """
@@ -124,28 +124,23 @@ internal sealed class ErasureRestorer(IReadOnlyList<KnownErasure> given, IReadOn
         transaction.Commit();
     }
 
-    private static bool IsForeign(KnownErasure erasure, List<TokenRow> tokens) =>
-        erasure.Installation is { } id && tokens.Count > 0 && !tokens.Exists(token => token.Id == id);
-
-    private static List<TokenRow> ReadTokens(DbConnection connection) =>
-        [.. connection.Query<TokenRow>("SELECT id, created_at AS CreatedAt FROM api_token")];
+    private static bool IsForeign(KnownErasure erasure, InstallationIdentity installation) =>
+        erasure.Installation is { } name && !installation.IsBlank && !installation.IsNamedBy(name);
 
     /// <summary>
-    /// Excludes erasures from another installation, where the same member ID or slug refers to a different record. An
-    /// installation is identified by its API tokens, because it creates one at its first start and never deletes any.
+    /// Excludes erasures from another installation, where the same member ID or slug refers to a different record.
     /// </summary>
-    private List<KnownErasure> SelectOwnErasures(List<TokenRow> tokens)
+    private List<KnownErasure> SelectOwnErasures(InstallationIdentity installation)
     {
         List<KnownErasure> found = [.. _inFiles, .. _inDatabase];
-        if (tokens.Count == 0)
+        if (installation.IsBlank)
         {
             return found;
         }
 
-        var installedAt = tokens.Min(token => token.CreatedAt);
-        var own = found.FindAll(erasure => ColumnTypes.ToTicks(erasure.RequestedAt) >= installedAt);
-        own.RemoveAll(erasure => IsForeign(erasure, tokens));
-        if (_replacedTokens.Count > 0 && !_replacedTokens.Intersect(tokens).Any())
+        var own = found.FindAll(erasure => ColumnTypes.ToTicks(erasure.RequestedAt) >= installation.InstalledAt);
+        own.RemoveAll(erasure => IsForeign(erasure, installation));
+        if (_replaced is { IsBlank: false } && !_replaced.IsSameAs(installation))
         {
             var foreign = _inDatabase.Select(erasure => erasure.Fingerprint).ToHashSet(StringComparer.Ordinal);
             own.RemoveAll(erasure => foreign.Contains(erasure.Fingerprint));
@@ -166,10 +161,8 @@ internal sealed class ErasureRestorer(IReadOnlyList<KnownErasure> given, IReadOn
             "SELECT kind, fingerprint, record_id AS RecordId, requested_at AS RequestedAt FROM erasure"
         );
         _inDatabase = [.. rows.Select(row => row.ToErasure())];
-        _replacedTokens = ReadTokens(connection);
+        _replaced = InstallationIdentity.Read(connection);
     }
-
-    private sealed record TokenRow(string Id, long CreatedAt);
 
     private sealed record ErasureRow(string Kind, string Fingerprint, string? RecordId, long RequestedAt)
     {

@@ -15,9 +15,12 @@ public static class ReplacedFolders
         return holdsDatabase ? $"{path}-until-{lastDay}" : path;
     }
 
+    internal static string[] ListWithDatabase(string dataPath) =>
+        Directory.GetDirectories(dataPath, "replaced-*-until-*");
+
     internal static void DeleteExpired(string dataPath, DateTimeOffset now)
     {
-        foreach (var folder in Directory.GetDirectories(dataPath, "replaced-*-until-*"))
+        foreach (var folder in ListWithDatabase(dataPath))
         {
             var suffix = folder[^DayFormat.Length..];
             if (

@@ -15,7 +15,10 @@ public sealed class DataLossTexts(IEnumerable<ModuleSchema> modules)
         yield return DescribeCause(loss.Reason, formatTime(loss.StartedAt));
         if (loss.SurvivedUntil is { } survivedUntil)
         {
-            yield return Translatable("The data up to {time} survived.", formatTime(survivedUntil));
+            var time = formatTime(survivedUntil);
+            yield return loss.Report is { Replaced: ReplacedData.OtherInstallation }
+                ? Translatable("All earlier data was replaced by another installation’s backup of {time}.", time)
+                : Translatable("The data up to {time} survived.", time);
         }
 
         if (loss.Report is { Lost.Count: > 0 } report)

@@ -3,7 +3,7 @@ namespace Actors.Storage;
 /// <summary>What a restore found in the database that it replaced. The numbers are stored.</summary>
 public enum ReplacedData
 {
-    /// <summary>The folder or database was empty.</summary>
+    /// <summary>The folder or database was empty, or held a new installation without records.</summary>
     None = 0,
 
     /// <summary>It was too damaged to tell whose it is.</summary>

@@ -6,7 +6,7 @@ using Npgsql;
 
 namespace Actors.Storage;
 
-/// <summary>Reads the database that a restore replaces, as far as its damage allows.</summary>
+/// <summary>Reads a database that is, or may have to be, replaced, as far as its damage allows.</summary>
 internal sealed class ReplacedDatabase : IDisposable
 {
     private readonly SqliteConnection? _tables;
@@ -39,6 +39,21 @@ internal sealed class ReplacedDatabase : IDisposable
         DbConnection? file = table == ComparedTable.StateTableName ? _states : _tables;
         return (pooled ?? file) is { } connection
             && TryEnumerate(connection.Query<object>(sql, parameters, buffered: false), handle);
+    }
+
+    /// <summary>
+    /// Returns whether a module has records in it. The token, account and settings of a new installation do not count.
+    /// </summary>
+    public bool HoldsRecords(IEnumerable<ModuleSchema> modules)
+    {
+        var hasRow = false;
+        var tables = modules.SelectMany(module => module.Losses).SelectMany(kind => kind.Tables);
+        foreach (var table in tables.Where(table => table.StateName is null).Distinct().TakeWhile(_ => !hasRow))
+        {
+            TryRead(table.Name, $"SELECT 1 AS found FROM {table.Name} LIMIT 1", parameters: null, _ => hasRow = true);
+        }
+
+        return hasRow;
     }
 
     public void Dispose()

@@ -30,6 +30,7 @@ internal sealed record ReplacedExtract(ReplacedData Origin, DateTimeOffset Backu
         SqliteConnection copy,
         string file,
         ReplacedDatabase replaced,
+        ReplacedData origin,
         IEnumerable<ComparedTable> tables,
         DateTimeOffset backupTime,
         CancellationToken cancellationToken
@@ -44,7 +45,6 @@ internal sealed record ReplacedExtract(ReplacedData Origin, DateTimeOffset Backu
         }
 
         using var transaction = copy.BeginTransaction();
-        var origin = Identify(copy, replaced);
         List<string> damaged = [];
         foreach (var table in origin is ReplacedData.Continued ? s_ownTables.Concat(tables).Distinct() : [])
         {
@@ -69,7 +69,7 @@ internal sealed record ReplacedExtract(ReplacedData Origin, DateTimeOffset Backu
             return Origin;
         }
 
-        if (!copy.ExecuteScalar<bool>("SELECT 1 FROM api_token JOIN replaced.api_token other USING (id, created_at)"))
+        if (!InstallationIdentity.Read(copy).IsSameAs(InstallationIdentity.Read(copy, "replaced.")))
         {
             return ReplacedData.OtherInstallation;
         }
@@ -89,31 +89,23 @@ internal sealed record ReplacedExtract(ReplacedData Origin, DateTimeOffset Backu
         return hasDiverged || isFilledFromOtherBackup ? ReplacedData.Diverged : ReplacedData.Continued;
     }
 
-    /// <summary>An installation creates an API token at its first start, and never deletes any.</summary>
-    private static ReplacedData Identify(SqliteConnection copy, ReplacedDatabase replaced)
+    /// <summary>Says whose data a restore replaces. An installation without records counts as none.</summary>
+    public static ReplacedData Identify(
+        SqliteConnection copy,
+        ReplacedDatabase replaced,
+        IEnumerable<ModuleSchema> modules
+    )
     {
         if (!replaced.Exists)
         {
             return ReplacedData.None;
         }
 
-        // The first query reads the table, and the second only its index. Damage rarely hits both.
-        List<object?> ids = [];
-        var isReadable =
-            replaced.TryRead("api_token", "SELECT * FROM api_token", parameters: null, AddId)
-            || replaced.TryRead("api_token", "SELECT id FROM api_token ORDER BY id", parameters: null, AddId);
-        if (ids.OfType<string>().Intersect(copy.Query<string>("SELECT id FROM api_token")).Any())
+        return InstallationIdentity.TryRead(replaced) switch
         {
-            return ReplacedData.Continued;
-        }
-
-        if (!isReadable)
-        {
-            return ReplacedData.Unreadable;
-        }
-
-        return ids.Count == 0 ? ReplacedData.None : ReplacedData.OtherInstallation;
-
-        void AddId(IDictionary<string, object?> row) => ids.Add(row["id"]);
+            null => ReplacedData.Unreadable,
+            var identity when identity.IsSameAs(InstallationIdentity.Read(copy)) => ReplacedData.Continued,
+            _ => replaced.HoldsRecords(modules) ? ReplacedData.OtherInstallation : ReplacedData.None,
+        };
     }
 }

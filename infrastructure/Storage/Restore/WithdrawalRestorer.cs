@@ -34,7 +34,16 @@ internal sealed class WithdrawalRestorer(
         var withdrawals = PlatformRestoreKinds.ListWithdrawals(modules);
         var losses = PlatformRestoreKinds.ListLosses(modules);
         var tables = withdrawals.Concat(losses).SelectMany(kind => kind.Tables);
-        var extract = ReplacedExtract.Attach(copy, extractFile, replaced, tables, backupTime, cancellationToken);
+        var origin = ReplacedExtract.Identify(copy, replaced, modules);
+        var extract = ReplacedExtract.Attach(
+            copy,
+            extractFile,
+            replaced,
+            origin,
+            tables,
+            backupTime,
+            cancellationToken
+        );
         var relation = extract.RelateTo(copy, backupTime);
         if (relation is not (ReplacedData.Continued or ReplacedData.Diverged))
         {

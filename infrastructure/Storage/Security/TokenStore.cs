@@ -130,6 +130,23 @@ public sealed class TokenStore(Tables tables, SecretCipher cipher, TimeProvider 
             cancellationToken
         );
 
+    /// <summary>Returns the used tokens that expire within a period and are not revoked, soonest first.</summary>
+    public ValueTask<ImmutableArray<ApiToken>> ListExpiringAsync(
+        DateTimeOffset from,
+        DateTimeOffset until,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT {Columns}, used_at, used_for FROM api_token
+            WHERE revoked_at IS NULL AND used_at IS NOT NULL AND expires_at BETWEEN @from AND @until
+            ORDER BY expires_at, id LIMIT 100
+            """,
+            new { from, until },
+            (TokenRow row) => row.ToToken(),
+            cancellationToken
+        );
+
     /// <summary>Revokes a token. Returns false if it does not exist or is already revoked.</summary>
     public async ValueTask<bool> RevokeAsync(string id, DateTimeOffset at, CancellationToken cancellationToken) =>
         await tables.WriteAsync(

@@ -39,8 +39,11 @@ public sealed class AdoptionTests : IAsyncLifetime
         await door.CreateAsync();
         Assert.Equal("first", await door.ScanAsync());
 
+        await guide.RunCommandsAsync("chmod 640 /opt/actors/appsettings.json", Cancellation);
         await guide.RunSectionAsync("Upgrade", Cancellation);
         await guide.RunCommandsAsync("rm -r /opt/actors && systemctl restart actors", Cancellation);
+
+        Assert.Equal("640", await guide.RunCommandsAsync("stat -c %a /etc/actors/*.defaults.json", Cancellation));
 
         Assert.Equal("duplicate", await door.ScanAsync());
         var settings = await guide.RunCommandsAsync(

@@ -37,16 +37,21 @@ public sealed class BackupGuideTests
         );
         await guide.StopServersAsync(Cancellation);
         await guide.RunSectionAsync("Restore", Cancellation);
+        await guide.RunCommandsAsync("actors", Cancellation);
         Assert.Equal("duplicate", await ScanAsync());
 
         await guide.StopServersAsync(Cancellation);
         await guide.RunToEndAsync(Cancellation);
         await guide.RunCommandsAsync(
-            "export ConnectionStrings__Actors=$DATABASE Data__Path=moved\nsilo\napi\n"
+            "export ConnectionStrings__Actors=$DATABASE\nsilo\napi\n"
                 + "curl --retry 60 --retry-delay 1 $ACTORS/readyz",
             Cancellation
         );
         Assert.Equal("duplicate", await ScanAsync());
+        await guide.RunCommandsAsync(
+            """curl -H "$AUTH" $ACTORS/api/status | grep -o 'before the move to PostgreSQL'""",
+            Cancellation
+        );
 
         Task<string> ScanAsync() =>
             guide.RunCommandsAsync(

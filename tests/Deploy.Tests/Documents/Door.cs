@@ -5,10 +5,14 @@ namespace Actors.Deploy.Tests.Documents;
 /// <param name="url">The address of Actors.</param>
 internal sealed class Door(Document guide, string url)
 {
-    private readonly Guid _reader = Guid.NewGuid();
-    private readonly Guid _certificate = Guid.NewGuid();
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private Guid Reader { get; init; } = Guid.NewGuid();
+
+    private Guid Certificate { get; init; } = Guid.NewGuid();
+
+    /// <summary>Returns the same door, used from another session.</summary>
+    public Door MoveTo(Document session) => new(session, url) { Reader = Reader, Certificate = Certificate };
 
     public Task CreateAsync() =>
         guide.RunCommandsAsync(
@@ -16,8 +20,8 @@ internal sealed class Door(Document guide, string url)
             {{{InstalledMachine.BuildRetryCommand($"curl -s {url}/readyz")}}}
             AUTH="Authorization: Bearer $TOKEN"
             curl -H "$AUTH" -X PUT {{{url}}}/api/campaigns/fair --json '{"name":"Fair"}'
-            curl -H "$AUTH" {{{url}}}/qrcode/fair/save-reader/{{{_reader}}} --json '{"enable_tallying":true}'
-            curl -H "$AUTH" {{{url}}}/qrcode/fair/save-certificate/{{{_certificate}}} --json '{"data":{"name":"Ada"}}'
+            curl -H "$AUTH" {{{url}}}/qrcode/fair/save-reader/{{{Reader}}} --json '{"enable_tallying":true}'
+            curl -H "$AUTH" {{{url}}}/qrcode/fair/save-certificate/{{{Certificate}}} --json '{"data":{"name":"Ada"}}'
             """,
             Cancellation
         );
@@ -26,11 +30,11 @@ internal sealed class Door(Document guide, string url)
     public Task<string> ScanAsync()
     {
         var send =
-            $"curl -s {url}/pointage/?uuid={_reader} --json $SCAN | jq -r '.data.outcomes[]?.outcome' "
+            $"curl -s {url}/pointage/?uuid={Reader} --json $SCAN | jq -r '.data.outcomes[]?.outcome' "
             + "| grep -v unconfirmed";
         return guide.RunCommandsAsync(
             $$"""
-            SCAN='{"events":[{"certificate":"{{_certificate}}","event":"{{Guid.NewGuid()}}",'
+            SCAN='{"events":[{"certificate":"{{Certificate}}","event":"{{Guid.NewGuid()}}",'
             SCAN+='"timestamp":'$EPOCHSECONDS'}]}'
             {{InstalledMachine.BuildRetryCommand(send)}}
             """,

@@ -89,6 +89,13 @@ public class InstalledMachine : IAsyncLifetime
             Cancellation
         );
 
+    /// <summary>Starts a program of the host that the container reaches as localhost. The caller must kill it.</summary>
+    public Process StartInItsNetwork(params string[] command)
+    {
+        Prerequisites.Require(s_prerequisites);
+        return Process.Start("nsenter", ["--target", _initProcessId!, "--net", .. command]);
+    }
+
     public async ValueTask DisposeAsync()
     {
         if (_container is not null)

@@ -59,9 +59,17 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
         var foreignFiles = await guide.RunCommandsAsync(
             """
             install -d -m 700 /root/private
-            actors backup /root/private/now.backup >/dev/null
+            cd /root/private
+            actors backup now.backup >/dev/null
+            actors backup now.backup >/dev/null 2>&1 # fails
+            actors erasures erasures.json >/dev/null
+            actors erasures erasures.json >/dev/null
             systemctl stop actors
-            api restore /root/private/now.backup --replace >/dev/null
+            api restore now.backup --replace --erasures=erasures.json >/dev/null
+            echo damaged >erasures.json
+            api restore --replace /root/private/now.backup >restored.txt
+            grep -q 'could not be read' restored.txt
+            find now.backup erasures.json ! -user root -o ! -perm 600
             find /var/lib/actors/ ! -user actors
             """,
             Cancellation
@@ -69,6 +77,51 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
         await guide.RunCommandsAsync($"systemctl start actors\n{WaitUntilReadyCommand}", Cancellation);
 
         Assert.Empty(foreignFiles);
+    }
+
+    [Fact]
+    public async Task Command_WithLinksThatTheServicePlanted_ReachesNoFileOfRoot()
+    {
+        await using var guide = machine.OpenGuide("deploy/README.md");
+
+        var output = await guide.RunCommandsAsync(
+            """
+            install -d -m 700 /root/secrets && echo secret >/root/secrets/key && cd /var/lib/actors
+            mkdir -p files && chown actors files
+            ln -s /root/secrets/key files/key
+            actors backup /root/stolen.backup # fails
+            rm files/key
+            ln -sf /root/secrets/lock backup.lock
+            actors backup /root/stolen.backup # fails
+            rm backup.lock
+            ln -s /root/secrets planted
+            actors backup planted/night.backup # fails
+            actors restore planted/key # fails
+            rm planted
+            echo "Files: $(echo /root/secrets/* /root/stolen*)"
+            """,
+            Cancellation
+        );
+
+        Assert.Contains("'planted' leads through a link to /root/secrets", output, StringComparison.Ordinal);
+        Assert.EndsWith("Files: /root/secrets/key /root/stolen*", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Https_WithoutADomainName_IsServedByTheService()
+    {
+        await using var guide = machine.OpenGuide("deploy/README.md");
+
+        await guide.RunSectionAsync("Without a domain name", Cancellation);
+
+        await guide.RunCommandsAsync(
+            $"""
+            {BuildRetryCommand("curl --cacert /var/lib/actors/https/ca.crt https://localhost:5443/healthz")}
+            sed -i /Https__Enabled/d /etc/actors/secrets.env && systemctl restart actors
+            {WaitUntilReadyCommand}
+            """,
+            Cancellation
+        );
     }
 
     [Fact]

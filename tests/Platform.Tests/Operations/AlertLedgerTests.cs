@@ -1,4 +1,5 @@
 using Actors.Api.Operations;
+using Actors.Operations;
 
 namespace Actors.Platform.Tests.Operations;
 
@@ -35,6 +36,45 @@ public sealed class AlertLedgerTests
         Assert.Single(ledger.Update([s_alert], isComplete: true));
         Assert.Single(ledger.Update([s_alert with { Message = "Still damaged" }], isComplete: true));
         Assert.Empty(ledger.Announced);
+    }
+
+    /// <param name="steps">Each number lets that many minutes pass. It is negative if the warning is then absent.</param>
+    [Theory]
+    [InlineData(new[] { 1, 4, -1, 1, 4 }, 0)]
+    [InlineData(new[] { 1, 5, 60, 9_000 }, 1)]
+    [InlineData(new[] { 1, 5, -600, 1, 60 }, 1)]
+    [InlineData(new[] { 1, 5, -1_500, 1, 5 }, 2)]
+    public void Update_WithAWarning_AnnouncesItOnceIfItLasts(int[] steps, int expected)
+    {
+        var ledger = new AlertLedger([], _time);
+        var sent = new List<AlertNotice>();
+        foreach (var step in steps)
+        {
+            _time.Advance(TimeSpan.FromMinutes(Math.Abs(step)));
+            var notices = ledger.Update(step > 0 ? [s_alert with { IsWarning = true }] : [], isComplete: true);
+            notices.ForEach(ledger.MarkSent);
+            sent.AddRange(notices);
+        }
+
+        Assert.Equal(expected, sent.Count);
+        Assert.DoesNotContain(sent, notice => notice.HasEnded);
+    }
+
+    [Fact]
+    public void From_WarningsAboutTwoPages_AreTwoAlerts()
+    {
+        string[] details = ["/console/tokens#a", "/console/tokens#b", "3 GB free", "2 GB free"];
+
+        var keys = details.Select(detail =>
+            Alert
+                .From(
+                    Findings.Create("tokens", FindingLevel.Warning, LocalizableTexts.Verbatim("Ends"), detail: detail),
+                    Language.English
+                )
+                .Key
+        );
+
+        Assert.Equal(3, keys.Distinct().Count());
     }
 
     private string Run(AlertLedger ledger, string reports) =>

@@ -68,6 +68,42 @@ public sealed class OperationsTests(SharedApiFactory api)
         );
     }
 
+    [Theory]
+    [InlineData(365, 10, 6, "expires at")]
+    [InlineData(365, -2, 6, "expired at")]
+    [InlineData(365, 20, 6, null)]
+    [InlineData(365, 10, 60, null)]
+    [InlineData(2, 1, 0, null)]
+    public async Task Status_OfAKeyNearItsExpiry_WarnsIfItIsInUse(int age, int daysLeft, int daysUnused, string? words)
+    {
+        var (now, id) = (api.Services.GetRequiredService<TimeProvider>().GetUtcNow(), $"{Guid.NewGuid():N}");
+        var token = new ApiToken(
+            id,
+            "Portal",
+            ["admin"],
+            [.. Guid.NewGuid().ToByteArray()],
+            now.AddDays(-age),
+            RevokedAt: null,
+            now.AddDays(daysLeft)
+        );
+        var tokens = api.Services.GetRequiredService<TokenStore>();
+        await tokens.InsertAsync(token, CancellationToken.None);
+        await api
+            .Services.GetRequiredService<Tables>()
+            .WriteAsync(
+                "UPDATE api_token SET used_at = @at WHERE id = @id",
+                new { id, at = now.AddDays(-daysUnused) },
+                CancellationToken.None
+            );
+
+        var status = await api.Services.GetRequiredService<StatusService>().ReadStatusAsync(CancellationToken.None);
+        await tokens.RevokeAsync(id, now, CancellationToken.None);
+
+        var finding = status.Findings.SingleOrDefault(found => found.Detail == $"/console/tokens#{id}");
+        Assert.Equal(words is not null, finding is not null);
+        Assert.Contains(words ?? "", finding?.Message.En ?? "", StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Status_ReportsEachProblemAndHowToFixIt()
     {
@@ -122,6 +158,8 @@ public sealed class OperationsTests(SharedApiFactory api)
                 }
             ),
             ("last backup failed", healthy with { BackupProblem = "full" }),
+            ("another machine failed", healthy with { Stored = stored with { ExternalBackupProblem = "401" } }),
+            ("move to PostgreSQL", healthy with { FormerDataPaths = ["actors.db"] }),
             ("same disk", healthy with { Stored = stored with { BackupsShareTheDisk = true } }),
             ("No backup", healthy with { Stored = stored with { LastBackup = new(s_now.AddDays(-3), "ada") } }),
         ];

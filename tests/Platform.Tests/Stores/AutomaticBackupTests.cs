@@ -58,6 +58,67 @@ public sealed class AutomaticBackupTests : IDisposable
     }
 
     [Fact]
+    public async Task FindRestorable_BesideAnotherInstallationsBackups_IsOwnAndHasRecords()
+    {
+        var foreign = Path.Combine(
+            Directory.CreateDirectory(Folder.FullPath).FullName,
+            "actors-20270101-115900-0ff1ce-nightly.backup"
+        );
+        await File.WriteAllTextAsync(foreign, "", Cancellation);
+        var tables = Services.GetRequiredService<Tables>();
+
+        await RunAfterAsync(TimeSpan.Zero);
+        Assert.True(Assert.Single(Folder.ListOwn()).IsEmpty);
+        Assert.Null(Folder.FindRestorable());
+
+        await Services.GetRequiredService<ITallyLog>().AppendAsync(SampleScanLogRows.Create());
+        await RunAfterAsync(TimeSpan.FromDays(1));
+        await tables.WriteAsync("DELETE FROM tally_event", parameters: null, Cancellation);
+        await RunAfterAsync(TimeSpan.FromDays(1));
+        File.Move(foreign, foreign.Replace("20270101", "20270103", StringComparison.Ordinal));
+        Assert.Equal(2, Folder.FindRestorable()!.MadeAt.Day);
+
+        // Without a readable database, the note of the last backup says whose they are.
+        var folder = Folder;
+        Restart();
+        await File.WriteAllTextAsync(Path.Combine(_folder.Path, SqliteDatabase.TablesFileName), "zero", Cancellation);
+        Assert.Equal(2, folder.FindRestorable()!.MadeAt.Day);
+    }
+
+    [Theory]
+    [InlineData("usb")]
+    [InlineData("usb/actors")]
+    public async Task Backup_WhenItsDiskIsGone_FailsAndCreatesNoFolder(string removed)
+    {
+        _options.Folder = Path.Combine(Directory.CreateDirectory(Path.Combine(_folder.Path, "usb")).FullName, "actors");
+        await RunAfterAsync(TimeSpan.Zero);
+        Directory.Delete(Path.Combine(_folder.Path, removed), recursive: true);
+        Restart();
+
+        await RunAfterAsync(TimeSpan.FromDays(1));
+
+        Assert.Contains("is gone", Maker.Problem, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(_options.Folder));
+        Directory.CreateDirectory(_options.Folder);
+        await RunAfterAsync(TimeSpan.FromHours(1));
+        Assert.Null(Maker.Problem);
+    }
+
+    [Fact]
+    public async Task Backup_IntoTheEmptyMountPointOfItsDisk_Fails()
+    {
+        _options.Folder = Directory.CreateDirectory(Path.Combine(_folder.Path, "usb")).FullName;
+        new LastBackup(Path.Combine(_options.Folder, "earlier.backup"), WasOnOtherDisk: true).Write(
+            Services.GetRequiredService<DataOptions>()
+        );
+
+        await Assert.ThrowsAsync<IOException>(() => Maker.MakeAsync(BackupReason.Manual, Cancellation));
+
+        Folder.UpdateErasures();
+        Assert.Empty(Directory.GetFileSystemEntries(_options.Folder));
+    }
+
+    [Fact]
     public async Task Nightly_WithoutRoom_GivesUpOnlyExpiredBackupsAndNeverTheLast()
     {
         await RunAfterAsync(TimeSpan.Zero);

@@ -10,6 +10,38 @@ public sealed class PostgresBackupTests : BackupConformance
         await BackupSample.AssertRoundTripAsync(CreateSqliteInstallation(), await CreateInstallationAsync());
 
     [Fact]
+    public async Task Start_OnPostgresBesideEmbeddedRecords_StopsUntilTheyAreMoved()
+    {
+        var embedded = CreateSqliteInstallation();
+        await embedded.RestoreAsync(await BackupSample.CreateBackupAsync());
+        var moved = await CreateInstallationAsync() with { Folder = embedded.Folder };
+
+        var error = await Assert.ThrowsAsync<InvalidOperationException>(() =>
+            ApiProcess.StartAsync(
+                Cancellation,
+                "--Data:Path",
+                moved.Folder,
+                "--ConnectionStrings:Actors",
+                moved.Database!
+            )
+        );
+        Assert.Contains("actors restore move.backup --planned-move", error.Message, StringComparison.Ordinal);
+
+        await moved.RestoreAsync(await embedded.BackUpAsync(), replace: true);
+        await using var services = moved.OpenStorageServices();
+        var former = new FormerEmbeddedData(
+            new() { Path = moved.Folder },
+            new(),
+            services.GetServices<ModuleSchema>(),
+            TimeProvider.System
+        );
+        former.ThrowIfNotMoved(services.GetRequiredService<PostgresDatabase>);
+        Assert.Single(former.ListRemains());
+        Array.ForEach(Directory.GetFiles(moved.Folder, "*.db*"), File.Delete);
+        Assert.Empty(former.ListRemains());
+    }
+
+    [Fact]
     public async Task Restore_FromPostgresToSqlite_KeepsAllData() =>
         await BackupSample.AssertRoundTripAsync(await CreateInstallationAsync(), CreateSqliteInstallation());
 

@@ -1,6 +1,8 @@
 namespace Actors.Api.Operations;
 
-/// <summary>Emails the administrators once when the status has a new error, and once when it ends (ADR 104).</summary>
+/// <summary>
+/// Emails the administrators once about each error and lasting warning, and once when an error ends (ADR 104).
+/// </summary>
 /// <remarks>
 /// The errors that were announced are kept in a file, because the database may be what failed, or may be replaced to
 /// end the error. The file holds no details, which could concern a person.
@@ -17,6 +19,9 @@ internal sealed class ErrorAlerts(
 {
     private static readonly TimeSpan s_claimDuration = TimeSpan.FromMinutes(5);
 
+    /// <summary>A process that starts later notices the same warning later.</summary>
+    private static readonly TimeSpan s_warningClaimDuration = TimeSpan.FromDays(1);
+
     private readonly string _file = Path.Combine(data.FullPath, "alerts.json");
     private AlertLedger? _ledger;
     private StatusReport? _handled;
@@ -32,7 +37,9 @@ internal sealed class ErrorAlerts(
         _handled = status;
         _ledger ??= new AlertLedger(Load(), Time);
         await mailer.RefreshRecipientsAsync(cancellationToken);
-        var notices = _ledger.Update(ListErrors(status), isComplete: status.Stored is not null);
+        var announcedCount = _ledger.Announced.Count();
+        var notices = _ledger.Update(ListAlerts(status), isComplete: status.Stored is not null);
+        _isSaved &= _ledger.Announced.Count() == announcedCount;
         if (notices.Count > 0 && mailer.CanSend)
         {
             var own = new List<AlertNotice>();
@@ -55,19 +62,14 @@ internal sealed class ErrorAlerts(
         _isSaved = _isSaved || TrySave(_ledger.Announced);
     }
 
-    private IEnumerable<Alert> ListErrors(StatusReport status)
+    private IEnumerable<Alert> ListAlerts(StatusReport status)
     {
         var language = organisations.Current.DefaultLanguage;
         return status
             .Checks.Where(check => check.IsEmailed && status.Shows(check))
             .SelectMany(check => check.Evaluate(status))
-            .Where(finding => finding.Level is FindingLevel.Error)
-            .Select(finding => new Alert(
-                $"{finding.Subject}: {finding.Kind}",
-                finding.Message.GetText(language),
-                finding.Remedy?.GetText(language),
-                finding.Detail
-            ));
+            .Where(finding => finding.Level is FindingLevel.Error or FindingLevel.Warning)
+            .Select(finding => Alert.From(finding, language));
     }
 
     /// <summary>
@@ -78,7 +80,8 @@ internal sealed class ErrorAlerts(
         try
         {
             var name = $"alert {(notice.HasEnded ? "end" : "start")} {notice.Alert.Key}";
-            return await leases.TryAcquireAsync(name, s_claimDuration, cancellationToken);
+            var duration = notice.Alert.IsWarning ? s_warningClaimDuration : s_claimDuration;
+            return await leases.TryAcquireAsync(name, duration, cancellationToken);
         }
         catch (DependencyUnavailableException)
         {
@@ -103,7 +106,11 @@ internal sealed class ErrorAlerts(
     {
         try
         {
-            var stored = announced.Select(alert => new Alert(alert.Key, alert.Message));
+            var stored = announced.Select(alert => new Alert(
+                alert.Key,
+                alert.IsWarning ? "" : alert.Message,
+                IsWarning: alert.IsWarning
+            ));
             OwnerOnlyFile.Write(_file, JsonSerializer.SerializeToUtf8Bytes(stored));
             return true;
         }

@@ -74,11 +74,15 @@ internal sealed partial class ErrorMailer(
     {
         var organisation = organisations.Current;
         var language = organisation.DefaultLanguage;
-        var started = notices.Where(notice => !notice.HasEnded).Select(notice => notice.Alert).ToList();
+        var started = notices
+            .Where(notice => !notice.HasEnded)
+            .Select(notice => notice.Alert)
+            .OrderBy(alert => alert.IsWarning)
+            .ToList();
         var ended = notices.Where(notice => notice.HasEnded).Select(notice => notice.Alert).ToList();
         var paragraphs = started.ConvertAll(alert =>
         {
-            var isPage = alert.Detail?.StartsWith("/console", StringComparison.Ordinal) is true;
+            var isPage = Alert.IsPage(alert.Detail);
             string?[] lines =
             [
                 alert.Message,
@@ -88,7 +92,7 @@ internal sealed partial class ErrorMailer(
             return string.Join('\n', lines.OfType<string>());
         });
         paragraphs.AddRange(ended.Select(alert => language.L("No longer reported: {message}", alert.Message)));
-        if (started.Count > 0)
+        if (started is [{ IsWarning: false }, ..])
         {
             paragraphs.Add(language.L("You will get another email when this ends."));
         }
@@ -98,10 +102,16 @@ internal sealed partial class ErrorMailer(
             paragraphs.Add($"{site}/console/status");
         }
 
-        var subject =
-            started.Count > 0
-                ? language.L("Fault at {organisation}: {message}", organisation.Name, started[0].Message)
-                : language.L("Resolved at {organisation}: {message}", organisation.Name, ended[0].Message);
+        var subject = started switch
+        {
+            [] => language.L("Resolved at {organisation}: {message}", organisation.Name, ended[0].Message),
+            [{ IsWarning: true } first, ..] => language.L(
+                "Warning at {organisation}: {message}",
+                organisation.Name,
+                first.Message
+            ),
+            [var first, ..] => language.L("Fault at {organisation}: {message}", organisation.Name, first.Message),
+        };
         return new($"alert-{Guid.NewGuid():N}", [new MailParty(address)], subject, string.Join("\n\n", paragraphs))
         {
             Language = language.Code,

@@ -5,12 +5,14 @@ namespace Actors.Api.Operations;
 /// <summary>Checks that there is a recent backup on another disk, and that the secrets in it are encrypted.</summary>
 /// <param name="folder">Null on PostgreSQL.</param>
 /// <param name="maker">Null on PostgreSQL.</param>
+/// <param name="former">Null with the embedded database.</param>
 internal sealed class BackupStatusCheck(
     StatusStore store,
     SecretCipher cipher,
     TimeProvider time,
     BackupFolder? folder = null,
-    BackupMaker? maker = null
+    BackupMaker? maker = null,
+    FormerEmbeddedData? former = null
 ) : StatusCheck(order: 700)
 {
     private static readonly TimeSpan s_maxBackupAge = TimeSpan.FromDays(2);
@@ -19,7 +21,7 @@ internal sealed class BackupStatusCheck(
     {
         var now = time.GetUtcNow();
         var recorded = await store.ReadLastBackupAsync(cancellationToken);
-        var own = folder?.FindNewest();
+        var own = folder?.ListOwn() is [var newest, ..] ? newest : null;
         var isOwnNewer =
             own is not null && (recorded is null || recorded.At.IsMisdated(now) || own.MadeAt > recorded.At);
         return stored with
@@ -27,10 +29,16 @@ internal sealed class BackupStatusCheck(
             LastBackup = isOwnNewer ? new BackupInfo(own!.MadeAt, "Actors") : recorded,
             BackupsShareTheDisk = own is not null && !IsRecent(recorded, now) && folder!.IsOnDataDisk(),
             SecretsAreUnencrypted = !cipher.IsEncrypting,
+            ExternalBackupProblem = await store.ReadBackupFailureAsync(cancellationToken),
         };
     }
 
-    public override StatusReport ReadLocal(StatusReport status) => status with { BackupProblem = maker?.Problem };
+    public override StatusReport ReadLocal(StatusReport status) =>
+        status with
+        {
+            BackupProblem = maker?.Problem,
+            FormerDataPaths = former?.ListRemains() ?? [],
+        };
 
     protected override IEnumerable<Finding> EvaluateStored(StatusReport status, StoredStatus stored)
     {
@@ -42,6 +50,30 @@ internal sealed class BackupStatusCheck(
                 Translatable("The last backup failed."),
                 Translatable("Fix the cause, then make a backup in System status › Backups."),
                 problem
+            );
+        }
+
+        if (stored.ExternalBackupProblem is { } failure)
+        {
+            yield return Findings.Create(
+                StatusSubjects.Backup,
+                Error,
+                Translatable("The last backup to another machine failed."),
+                Translatable("Fix the cause. This ends when the next one is recorded."),
+                failure
+            );
+        }
+
+        if (status.FormerDataPaths.Count > 0)
+        {
+            yield return Findings.Create(
+                StatusSubjects.PersonalData,
+                Warning,
+                Translatable("Personal data from before the move to PostgreSQL is still on this machine."),
+                Translatable(
+                    "Erasures do not reach it, and nightly backups have ended. Back up PostgreSQL, then delete these files."
+                ),
+                string.Join(' ', status.FormerDataPaths)
             );
         }
 

@@ -21,7 +21,7 @@ internal sealed class StorageStatusCheck(StatusStore store, DataOptions data, Ba
             return status;
         }
 
-        var newest = backups?.FindNewest();
+        var newest = backups?.FindRestorable();
         return status with { Damage = new(newest?.MadeAt, newest is null ? null : backups!.GetRestoreCommand(newest)) };
     }
 

@@ -6,10 +6,33 @@ internal sealed class SessionReadiness(EventSessionStore store) : IReadinessSour
     private const string SessionsPage = "sessions";
     private const int MaxChecked = 500;
 
-    private static readonly TimeSpan s_notice = TimeSpan.FromDays(14);
-
     /// <summary>A shorter series, such as a course of eight weeks, is probably meant to end.</summary>
     private static readonly TimeSpan s_standingSeries = TimeSpan.FromDays(60);
+
+    /// <summary>How long before its end a series is reported.</summary>
+    public static TimeSpan Notice { get; } = TimeSpan.FromDays(14);
+
+    /// <summary>Returns the finding for sessions that cover a span, or null if they are not running out.</summary>
+    public static ReadinessFinding? CheckEnd(
+        TimeWindow span,
+        EventDetails details,
+        DateTimeOffset now,
+        Language language
+    )
+    {
+        if (span.Until - span.From < s_standingSeries || span.Until - now > Notice)
+        {
+            return null;
+        }
+
+        var lastDay = EventDays.GetDate(span.Until.AddTicks(-1), details);
+        return new(
+            "sessions_running_out",
+            language.L("There are no sessions after {day}.", language.FormatLongDate(lastDay)),
+            language.L("Extend the series, unless it is meant to end then."),
+            new(language.L("Show the sessions"), SessionsPage)
+        );
+    }
 
     public async Task<IReadOnlyList<ReadinessFinding>> CheckAsync(
         ReadinessContext context,
@@ -61,24 +84,11 @@ internal sealed class SessionReadiness(EventSessionStore store) : IReadinessSour
         );
     }
 
-    private async Task<ReadinessFinding?> CheckEndAsync(ReadinessContext context, CancellationToken cancellationToken)
-    {
-        if (
-            await store.FindHeldSpanAsync(context.Campaign.Slug, cancellationToken) is not { } span
-            || span.Until - span.From < s_standingSeries
-            || span.Until - context.Forecast.Now > s_notice
-        )
-        {
-            return null;
-        }
-
-        var language = context.Language;
-        var lastDay = EventDays.GetDate(span.Until.AddTicks(-1), context.Forecast.Rules.Event);
-        return new(
-            "sessions_running_out",
-            language.L("There are no sessions after {day}.", language.FormatLongDate(lastDay)),
-            language.L("Extend the series, unless it is meant to end then."),
-            new(language.L("Show the sessions"), SessionsPage)
-        );
-    }
+    private async Task<ReadinessFinding?> CheckEndAsync(
+        ReadinessContext context,
+        CancellationToken cancellationToken
+    ) =>
+        await store.FindHeldSpanAsync(context.Campaign.Slug, cancellationToken) is { } span
+            ? CheckEnd(span, context.Forecast.Rules.Event, context.Forecast.Now, context.Language)
+            : null;
 }

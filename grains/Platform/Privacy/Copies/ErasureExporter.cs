@@ -5,18 +5,15 @@ public sealed class ErasureExporter(Tables tables, IEnumerable<IPersonalDataHand
 {
     private const int PageSize = 1_000;
 
-    /// <summary>Returns all erasures, including pending ones, without the IDs that could identify a person.</summary>
+    /// <summary>Returns all erasures, including pending ones. An ID that names a person is only hashed.</summary>
+    /// <remarks>The list is still personal data: a known address can be tested against its hashes (ADR 49).</remarks>
     public async Task<IReadOnlyList<KnownErasure>> ListAsync(CancellationToken cancellationToken)
     {
         var kindsWithAnonymousIds = handlers
             .Where(handler => !handler.HasPersonalIds)
             .Select(handler => handler.Kind)
             .ToHashSet(StringComparer.Ordinal);
-        var installation = await tables.FindAsync<string>(
-            "SELECT id FROM api_token ORDER BY created_at, id LIMIT 1",
-            parameters: null,
-            cancellationToken
-        );
+        var installation = (await InstallationIdentity.ReadAsync(tables, cancellationToken)).Reference;
         var erasures = new List<KnownErasure>();
         ImmutableArray<ErasureRow> page;
         do

@@ -81,6 +81,25 @@ public sealed class EventSessionStore(Tables tables)
     public ValueTask<TimeWindow?> FindHeldSpanAsync(string campaign, CancellationToken cancellationToken) =>
         QuerySpanAsync("campaign = @campaign AND NOT is_called_off", campaign, cancellationToken);
 
+    /// <summary>Returns the events in use whose last session that is held ends within a period.</summary>
+    public ValueTask<ImmutableArray<(string Campaign, EventDetails Details)>> ListEndingAsync(
+        TimeWindow period,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT d.campaign, d.details FROM tally_campaign_details d
+            WHERE (SELECT s.ends_at FROM tally_session s WHERE s.campaign = d.campaign AND NOT s.is_called_off
+                ORDER BY s.ends_at DESC LIMIT 1) BETWEEN @From AND @Until
+              AND NOT EXISTS (SELECT 1 FROM tally_campaign_lifecycle l
+                WHERE l.campaign = d.campaign AND (l.is_archived OR l.stage <> {(int)CampaignStage.Open}))
+            ORDER BY d.campaign LIMIT 100
+            """,
+            new { period.From, period.Until },
+            (DetailsRow row) => (row.Campaign, EventDetailsColumn.Parse(row.Details)!),
+            cancellationToken
+        );
+
     /// <summary>Returns the other times that attendees knew before a session's last move, or null.</summary>
     public ValueTask<TimeWindow?> FindFormerTimesAsync(Guid id, CancellationToken cancellationToken) =>
         tables.FindAsync(
@@ -224,6 +243,8 @@ public sealed class EventSessionStore(Tables tables)
             (SpanRow row) => (TimeWindow?)new TimeWindow(row.StartsAt, row.EndsAt),
             cancellationToken
         );
+
+    private sealed record DetailsRow(string Campaign, string Details);
 
     private sealed record SpanRow(DateTimeOffset StartsAt, DateTimeOffset EndsAt);
 

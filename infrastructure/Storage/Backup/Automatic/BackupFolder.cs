@@ -15,18 +15,19 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
     public string FullPath { get; } =
         string.IsNullOrWhiteSpace(options.Folder)
             ? Path.Combine(data.FullPath, "backups")
-            : Path.GetFullPath(options.Folder);
+            : Path.TrimEndingDirectorySeparator(Path.GetFullPath(options.Folder));
 
     [GeneratedRegex(
-        @"^actors-(?<time>[0-9]{8}-[0-9]{6})-(?<installation>[0-9a-f]{6})-(?<reason>nightly|manual|upgrade)\.backup\z",
+        @"^actors-(?<time>[0-9]{8}-[0-9]{6})-(?<installation>[0-9a-f]{6})-(?<empty>empty-)?"
+            + @"(?<reason>nightly|manual|upgrade)\.backup\z",
         RegexOptions.ExplicitCapture,
         matchTimeoutMilliseconds: 10_000
     )]
     private static partial Regex NameRegex { get; }
 
     /// <summary>
-    /// Returns the backups, newest first, or none if the folder cannot be read. Those that are dated in the future come
-    /// last, because the clock has been corrected since.
+    /// Returns the backups of all installations, newest first, or none if the folder cannot be read. Those that are
+    /// dated in the future come last, because the clock has been corrected since.
     /// </summary>
     public IReadOnlyList<StoredBackup> List()
     {
@@ -49,7 +50,30 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
         }
     }
 
-    public StoredBackup? FindNewest() => List() is [var newest, ..] ? newest : null;
+    /// <summary>Returns the backups of this installation, in the order of <see cref="List"/>.</summary>
+    public IReadOnlyList<StoredBackup> ListOwn()
+    {
+        using var database = new ReplacedDatabase(data.FullPath);
+        var identity = InstallationIdentity.TryRead(database);
+        var noted = LastBackup.Read(data) is { } last
+            ? NameRegex.Match(Path.GetFileName(last.Path)).Groups["installation"].Value
+            : null;
+        return
+        [
+            .. List().Where(backup => backup.Installation == noted || identity?.IsNamedBy(backup.Installation) is true),
+        ];
+    }
+
+    /// <summary>
+    /// Returns the backup to recommend, or null. It is this installation's, and it is empty only if all in the folder
+    /// are: on a new machine, the backups with records are the ones that the operator is looking for.
+    /// </summary>
+    public StoredBackup? FindRestorable()
+    {
+        var own = ListOwn();
+        return own.FirstOrDefault(backup => !backup.IsEmpty)
+            ?? (own is [var newest, ..] && List().All(backup => backup.IsEmpty) ? newest : null);
+    }
 
     public string GetPath(StoredBackup backup) => Path.Combine(FullPath, backup.Name);
 
@@ -83,7 +107,7 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
             && Math.Abs(backups.TotalFreeSpace - database.TotalFreeSpace) < MaxChangeBetweenReads;
     }
 
-    /// <summary>Adds the data folder's list of erasures to the one beside the backups, if the folder exists.</summary>
+    /// <summary>Adds the data folder's list of erasures to the one beside the backups, if its disk is there.</summary>
     /// <returns>The current list.</returns>
     /// <exception cref="IOException">The list could not be written.</exception>
     public IReadOnlyList<KnownErasure> UpdateErasures()
@@ -94,7 +118,7 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
             var current = new ErasureFile(Path.Combine(data.FullPath, ErasureFile.DefaultName)).ReadOrDiscard();
             var known = beside.ReadOrDiscard();
             var merged = KnownErasure.Merge(current.Concat(known));
-            if (Directory.Exists(FullPath) && (!beside.Exists || !merged.SequenceEqual(known)))
+            if (Directory.Exists(FullPath) && (!beside.Exists || !merged.SequenceEqual(known)) && !HasLostItsDisk())
             {
                 beside.Write(merged);
             }
@@ -103,9 +127,25 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
         }
     }
 
-    internal static string GetName(DateTimeOffset madeAt, string installation, BackupReason reason) =>
+    internal static string GetName(DateTimeOffset madeAt, string installation, BackupReason reason, bool isEmpty) =>
         $"actors-{madeAt.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture)}-"
-        + $"{installation}-{reason.ToString().ToLowerInvariant()}.backup";
+        + $"{installation}-{(isEmpty ? "empty-" : "")}{reason.ToString().ToLowerInvariant()}.backup";
+
+    /// <summary>Creates the folder before its first backup.</summary>
+    /// <exception cref="IOException">Its disk is gone, so that backups would end up beside the database.</exception>
+    internal void EnsureAvailable()
+    {
+        if (HasLostItsDisk())
+        {
+            throw new IOException(
+                $"The backup folder {FullPath} is gone. Connect its disk, or set Backup:Folder to another folder."
+            );
+        }
+
+        OwnerOnlyFile.CreateFolder(FullPath);
+    }
+
+    internal void NoteAsLast(StoredBackup backup) => new LastBackup(GetPath(backup), !IsOnDataDisk()).Write(data);
 
     /// <summary>Deletes the partial files that a killed process has left. No backup may be running.</summary>
     internal void DeleteUnfinished()
@@ -120,13 +160,11 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
     }
 
     /// <summary>Deletes the expired backups that have a newer one. Call it only if the date is trusted.</summary>
-    /// <param name="installation">
-    /// A new installation must spare the backups of the one that it is about to restore.
-    /// </param>
-    internal void DeleteExpired(string installation)
+    /// <remarks>A new installation must spare the backups of the one that it is about to restore.</remarks>
+    internal void DeleteExpired()
     {
         var now = time.GetUtcNow();
-        foreach (var backup in List().Where(backup => backup.Installation == installation).Skip(1))
+        foreach (var backup in ListOwn().Skip(1))
         {
             var file = GetPath(backup);
             var keptSince = backup.MadeAt;
@@ -163,7 +201,23 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
                 madeAt,
                 match.Groups["installation"].Value,
                 Enum.Parse<BackupReason>(match.Groups["reason"].Value, ignoreCase: true),
-                file.Length
+                file.Length,
+                match.Groups["empty"].Success
             )
             : null;
+
+    /// <summary>A disk that is not mounted leaves either no folder, or its empty mount point.</summary>
+    private bool HasLostItsDisk()
+    {
+        if (string.IsNullOrWhiteSpace(options.Folder))
+        {
+            return false;
+        }
+
+        var last = LastBackup.Read(data);
+        var wasUsed = Path.GetDirectoryName(last?.Path) == FullPath;
+        return Directory.Exists(FullPath)
+            ? wasUsed && last!.WasOnOtherDisk && IsOnDataDisk() && List().Count == 0
+            : wasUsed || !Directory.Exists(Path.GetDirectoryName(FullPath));
+    }
 }

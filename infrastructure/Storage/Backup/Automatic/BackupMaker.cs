@@ -1,4 +1,3 @@
-using Dapper;
 using Microsoft.Data.Sqlite;
 
 namespace Actors.Storage;
@@ -63,18 +62,13 @@ public sealed partial class BackupMaker(
 
     public void Dispose() => _lock.Dispose();
 
-    /// <summary>
-    /// An installation is identified by its first API token. Before an upgrade, no store can read that yet.
-    /// </summary>
+    /// <summary>Opens the file itself, because no store can read the database before an upgrade.</summary>
     internal string ReadInstallation()
     {
         try
         {
             using var connection = SqliteDatabase.Connect(Path.Combine(data.FullPath, SqliteDatabase.TablesFileName));
-            var token = connection.ExecuteScalar<string>(
-                "SELECT id || created_at FROM api_token ORDER BY created_at, id LIMIT 1"
-            );
-            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token ?? "")), 0, 3);
+            return InstallationIdentity.Read(connection).Mark;
         }
         catch (SqliteException exception)
         {
@@ -104,7 +98,7 @@ public sealed partial class BackupMaker(
 
     private async Task<StoredBackup> WriteAsync(BackupReason reason, CancellationToken cancellationToken)
     {
-        OwnerOnlyFile.CreateFolder(folder.FullPath);
+        folder.EnsureAvailable();
         folder.DeleteUnfinished();
         if (FindLackOfSpace() is { } lack)
         {
@@ -116,15 +110,18 @@ public sealed partial class BackupMaker(
 
         // A name has the precision of a second, and an existing backup is never replaced.
         var madeAt = DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
-        while (File.Exists(Path.Combine(folder.FullPath, BackupFolder.GetName(madeAt, installation, reason))))
+        var isEmpty = !service.HoldsRecords();
+        while (folder.List().Any(other => other.MadeAt == madeAt && other.Installation == installation))
         {
             madeAt = madeAt.AddSeconds(1);
         }
 
-        var name = BackupFolder.GetName(madeAt, installation, reason);
+        var name = BackupFolder.GetName(madeAt, installation, reason, isEmpty);
         var file = Path.Combine(folder.FullPath, name);
         await service.WriteFileAsync(file, allowOlderSchema: reason is BackupReason.Upgrade, cancellationToken);
-        return new StoredBackup(name, madeAt, installation, reason, new FileInfo(file).Length);
+        var backup = new StoredBackup(name, madeAt, installation, reason, new FileInfo(file).Length, isEmpty);
+        folder.NoteAsLast(backup);
+        return backup;
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The backup {Name} was written to {Folder} and verified.")]

@@ -66,7 +66,7 @@ internal sealed partial class NightlyBackup(
             return false;
         }
 
-        folder.DeleteExpired(maker.ReadInstallation());
+        folder.DeleteExpired();
         return true;
     }
 
@@ -79,14 +79,7 @@ internal sealed partial class NightlyBackup(
         CancellationToken cancellationToken
     )
     {
-        var installation = maker.ReadInstallation();
-        if (
-            folder
-                .List()
-                .Any(backup =>
-                    backup.Installation == installation && backup.MadeAt >= night && !backup.MadeAt.IsMisdated(now)
-                )
-        )
+        if (folder.ListOwn().Any(backup => backup.MadeAt >= night && !backup.MadeAt.IsMisdated(now)))
         {
             return true;
         }

@@ -36,7 +36,7 @@ internal sealed class UpgradeBackup(BackupOptions options, BackupMaker maker, Ba
     /// </summary>
     private bool IsBackedUp()
     {
-        if (folder.FindNewest() is not { Reason: BackupReason.Upgrade } last)
+        if (folder.ListOwn() is not [{ Reason: BackupReason.Upgrade } last, ..])
         {
             return false;
         }

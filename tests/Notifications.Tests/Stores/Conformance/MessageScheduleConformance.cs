@@ -107,6 +107,10 @@ public abstract class MessageScheduleConformance<THarness> : StorageConformance<
         Assert.Empty(await ListRunningOutAsync());
         _clock.SetUtcNow(dates[2].Due);
         Assert.True(Assert.Single(await ListRunningOutAsync()).RunsOut);
+        var check = new Actors.Api.Notifications.SeriesStatusCheck(History, new());
+        var stored = await check.ReadStoredAsync(Actors.Api.Operations.StoredStatus.Empty, Cancellation);
+        var finding = Assert.Single(check.Evaluate(new(default, [], GrainsAnswer: true, WriteProblem: null, stored)));
+        Assert.Contains("has its last date on", finding.Message.En, StringComparison.Ordinal);
 
         dates = await AddAsync(weeks: 10, key: "extension");
         Assert.Empty(await ListRunningOutAsync());

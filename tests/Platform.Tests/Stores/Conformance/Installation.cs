@@ -16,6 +16,8 @@ public sealed record Installation(string Folder, string? Database)
 
     public bool IsPlannedMove { get; init; }
 
+    public bool ReplacesOtherInstallation { get; init; }
+
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
     public Dictionary<string, TimeSpan> DefaultPeriods { get; } = new(StringComparer.Ordinal);
@@ -118,6 +120,7 @@ public sealed record Installation(string Folder, string? Database)
             AdditionalErasures = Erasures,
             DefaultPeriods = DefaultPeriods,
             IsPlannedMove = IsPlannedMove,
+            ReplacesOtherInstallation = ReplacesOtherInstallation,
             KeyDerivationCost = KeyDerivationCost,
         };
 }

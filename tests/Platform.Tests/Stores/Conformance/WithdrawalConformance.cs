@@ -96,16 +96,24 @@ public abstract class WithdrawalConformance : IDisposable
     }
 
     [Fact]
-    public async Task Restore_OverAnotherInstallation_KeepsNothing()
+    public async Task Restore_OverAnotherInstallation_NeedsConsentAndKeepsNothing()
     {
         var (source, other) = (CreateSqliteInstallation(), await CreateInstallationAsync());
         await ChangeAsync(source, sample => sample.GrantAsync());
         await ChangeAsync(other, sample => sample.InstallAsync("other"));
         await ChangeAsync(other, sample => sample.SaveAsync(CreateTicket(Revoked) with { Revoked = true }));
 
-        var report = (await other.RestoreAsync(await source.BackUpAsync(), replace: true)).Loss!.Report!;
+        var backup = await source.BackUpAsync();
 
-        Assert.Equal(ReplacedData.OtherInstallation, report.Replaced);
+        var refusal = await Assert.ThrowsAsync<InvalidDataException>(() => other.RestoreAsync(backup, replace: true));
+        await ChangeAsync(other, async sample => Assert.True((await sample.FindTicketAsync(Revoked))!.Revoked));
+        var loss = (await (other with { ReplacesOtherInstallation = true }).RestoreAsync(backup, replace: true)).Loss!;
+
+        Assert.Contains("--other-installation", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(ReplacedData.OtherInstallation, loss.Report!.Replaced);
+        Assert.DoesNotContain(new DataLossTexts([]).DescribeLoss(loss, _ => ""), text =>
+            text.English.Contains("survived", StringComparison.Ordinal)
+        );
         await ChangeAsync(other, async sample => Assert.False((await sample.FindTicketAsync(Revoked))!.Revoked));
     }
 

@@ -74,6 +74,26 @@ public sealed class SessionStaffApiTests(SharedApiFactory api)
         );
 
         Assert.Equal(isReported, findings.Contains("sessions_running_out", StringComparison.Ordinal));
+        Assert.Equal(isReported, await IsOnTheStatusPageAsync());
+        foreach (var finding in JsonNode.Parse(findings)!["findings"]!.AsArray())
+        {
+            using var dismissed = await campaign.StaffClient.PutAsJsonAsync(
+                $"/api/campaigns/{campaign.Slug}/readiness/{finding!["id"]}/dismissal",
+                new { fingerprint = (string?)finding["fingerprint"] },
+                Cancellation
+            );
+            dismissed.EnsureSuccessStatusCode();
+        }
+
+        Assert.False(await IsOnTheStatusPageAsync());
+
+        async Task<bool> IsOnTheStatusPageAsync()
+        {
+            var status = await api
+                .Services.GetRequiredService<Actors.Api.Operations.StatusService>()
+                .ReadStatusAsync(Cancellation);
+            return status.Findings.Any(finding => finding.Detail == $"/console/campaigns/{campaign.Slug}/sessions");
+        }
     }
 
     private static async Task<List<string?>> AddWeeksAsync(TallyCampaign campaign, DateOnly first, int count)
