@@ -110,7 +110,7 @@ programs() { # Builds into a new folder each time, because running processes sti
     local built=$dir/programs/$EPOCHSECONDS
     silo=${CLUSTER_SILO:-$built/Actors.Silo.dll} api=${CLUSTER_API:-$built/Actors.Api.dll}
     if [ -z "${CLUSTER_SILO:-}" ] || [ -z "${CLUSTER_API:-}" ]; then
-        echo "building the programs"
+        echo "building the programs, which takes a few minutes"
         dotnet publish "$repository/api" -p:PublishReadyToRun=false -p:RunAnalyzers=false -v q --nologo -o "$built"
     fi
     { [ -f "$silo" ] && [ -f "$api" ]; } || fail "there is no program $silo or $api"

@@ -107,7 +107,7 @@ static async Task PrintStatusAsync(IMembershipTable table)
         var age = Math.Max(0, (now - silo.IAmAliveTime).TotalSeconds);
         Console.WriteLine(
             $"{silo.SiloAddress.Endpoint, -24}{silo.Status, -14}"
-                + $"since {silo.StartTime:yyyy-MM-dd HH:mm:ss}Z, last heartbeat {age:0} s ago"
+                + $"started {silo.StartTime:yyyy-MM-dd HH:mm:ss}Z, last heartbeat {age:0} s ago"
         );
     }
 
