@@ -11,6 +11,6 @@ internal static class MeetingScopes
         new()
         {
             Scopes = [Read, Write, Manage],
-            Roles = [new("meetings", Translatable("Arranges meetings"), Read, Write, Manage)],
+            Roles = [new(MeetingHost.StaffRole, Translatable("Arranges meetings"), Read, Write, Manage)],
         };
 }

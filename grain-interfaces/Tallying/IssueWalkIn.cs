@@ -7,6 +7,8 @@ namespace Actors.Tallying;
 /// <param name="SendsMail">Whether to email the ticket. The campaign must then have a mail template.</param>
 /// <param name="IsCancelled">Whether the reader has taken the walk-in back, which revokes its certificate.</param>
 /// <param name="SessionId">The session that the visitor came for, or null. It does not have to exist.</param>
+/// <param name="VisitedAt">The corrected time of the visit, or null for now.</param>
+/// <param name="NeedsSession">Whether the ticket ends within hours if it gets no session.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.issue-walk-in")]
 public sealed record IssueWalkIn(
     string Campaign,
@@ -16,5 +18,7 @@ public sealed record IssueWalkIn(
     string? Type = null,
     bool SendsMail = false,
     bool IsCancelled = false,
-    Guid? SessionId = null
+    Guid? SessionId = null,
+    DateTimeOffset? VisitedAt = null,
+    bool NeedsSession = false
 );

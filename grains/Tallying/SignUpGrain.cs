@@ -152,6 +152,9 @@ internal sealed partial class SignUpGrain(
     public Task ResendTicketsAsync(string email, string? language) =>
         followUps.ResendTicketsAsync(Slug, email, language, CancellationToken.None);
 
+    public Task SendNewLinkAsync(Guid replacement) =>
+        followUps.SendNewLinkAsync(Slug, replacement, CancellationToken.None);
+
     public Task ReceiveReminder(string reminderName, TickStatus status)
     {
         _hasReminder = true;

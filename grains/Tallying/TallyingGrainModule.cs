@@ -163,6 +163,8 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<SignUpRecordStore>()
             .AddSingleton<SignUpDataHandler>()
             .AddSingleton<IPersonalDataHandler>(provider => provider.GetRequiredService<SignUpDataHandler>())
+            .AddSingleton<CompanionDataHandler>()
+            .AddSingleton<IPersonalDataHandler>(provider => provider.GetRequiredService<CompanionDataHandler>())
             .AddSingleton<LostTicketStore>()
             .AddSingleton<IPersonalDataHandler, LostTicketDataHandler>()
             .AddSingleton<ICopyEraser, MailboxQuotaEraser>()

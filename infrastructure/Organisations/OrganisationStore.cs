@@ -11,7 +11,8 @@ public sealed class OrganisationStore(Tables tables, SecretCipher cipher)
     /// <summary>Published when a setting changes.</summary>
     public const string SignalName = "organisation";
 
-    private const string DetailsRow = "profile";
+    internal const string DetailsRow = "profile";
+
     private const string LogoRow = "logo";
     private const string MailServerRow = "mail-server";
     private const string PublicUrlRow = "public-url";

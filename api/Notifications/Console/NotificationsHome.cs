@@ -32,4 +32,8 @@ internal sealed class NotificationsHome(PushHistory history, TopicStore topics, 
         var lastDates = await history.ListRunningOutAsync(new(Limit: Today.MaxRows), cancellationToken);
         return new NotificationsToday(lastDates.Items, publicOptions.Zone);
     }
+
+    /// <summary>Those who can extend a series already have an item for it.</summary>
+    public IEnumerable<Finding> CondenseFindings(IEnumerable<Finding> findings, Today today) =>
+        findings.Where(finding => finding.Subject is not SeriesStatusCheck.Subject);
 }

@@ -1,6 +1,7 @@
 namespace Actors.Api.Permits;
 
-/// <summary>Finds single permits for staff who may not list them.</summary>
+/// <summary>Finds single permits for staff who have no list of them.</summary>
+/// <remarks>Permit numbers can be counted through, so lookups are limited, and each permit shown is audited.</remarks>
 internal sealed class WardenService(
     PermitRegister register,
     OfficeDetailStore store,
@@ -33,7 +34,6 @@ internal sealed class WardenService(
     {
         var access = actions.Authorize(caller, PermitScopes.Lookup);
         await limiter.CountReadAsync(caller, s_limit, about: "", cancellationToken);
-        await access.RecordReadAsync();
 
         var details = await ListDetailsAsync(caller, cancellationToken);
         var matches = await FindAsync(text);
@@ -47,6 +47,11 @@ internal sealed class WardenService(
 
         // A car's earlier permits must not hide the one that is valid.
         var shown = current.Count > 0 ? current : matches;
+        if (shown.Count is 0 or > MaxMatches)
+        {
+            await access.RecordReadAsync();
+        }
+
         if (shown.Count > MaxMatches)
         {
             throw new ProblemException(
@@ -55,7 +60,13 @@ internal sealed class WardenService(
             );
         }
 
-        return shown.ConvertAll(Describe);
+        var permits = shown.ConvertAll(Describe);
+        foreach (var permit in permits)
+        {
+            await access.RecordReadAsync(subject: permit.Number.ToString(CultureInfo.InvariantCulture));
+        }
+
+        return permits;
 
         async Task<List<RegisteredPermit>> FindAsync(string value)
         {

@@ -35,7 +35,9 @@ public static partial class HttpPipeline
                 (json, organisation) =>
                     json.SerializerOptions.TypeInfoResolver = TimeConverter.WithTimeZone(
                         () => organisation.Zone,
-                        JsonTypeInfoResolver.Combine([.. json.SerializerOptions.TypeInfoResolverChain])
+                        JsonTypeInfoResolver
+                            .Combine([.. json.SerializerOptions.TypeInfoResolverChain])
+                            .WithAddedModifier(NullItems.Reject)
                     )
             );
 
@@ -212,6 +214,7 @@ public static partial class HttpPipeline
                         is not RouteEndpoint { RoutePattern.RawText: { } route } endpoint
                     || route is HealthEndpoints.ReadinessPath
                     || context.RequestAborted.IsCancellationRequested
+                    || context.Features.Get<ProblemTexts>() is { IsRefusal: true }
                 )
                 {
                     return;

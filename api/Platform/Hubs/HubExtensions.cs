@@ -57,7 +57,7 @@ public static class HubExtensions
             if (endpoint.Metadata.OfType<NegotiateMetadata>().Any())
             {
                 endpoint.RequestDelegate = http =>
-                    limiter.TryAcquire(path, http) ? next(http) : http.WriteProblemAsync(Problem.Unavailable);
+                    limiter.TryAcquire(path, http) ? next(http) : http.WriteProblemAsync(Problem.Busy);
             }
             else
             {

@@ -43,7 +43,7 @@ internal static class ImportFile
     )
     {
         using var lease = await s_queue.TryAcquireAsync(caller, cancellationToken)
-            ?? throw new ProblemException(Problem.Unavailable);
+            ?? throw new ProblemException(Problem.Busy);
         try
         {
             return await Task.Run(() => SheetReader.Read(content, charset, cancellationToken), cancellationToken);

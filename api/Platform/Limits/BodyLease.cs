@@ -40,7 +40,7 @@ public sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposable
         if (!TryAdd(charged - _heldBytes))
         {
             throw new ProblemException(
-                Problem.Unavailable,
+                Problem.Busy,
                 Translatable("Too many large requests are in progress. Retry in a few seconds.")
             );
         }

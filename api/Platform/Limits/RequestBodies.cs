@@ -28,7 +28,7 @@ public static class RequestBodies
         AllowDuplicateProperties = false,
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
-        TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { AddAliases } },
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { AddAliases, NullItems.Reject } },
     };
 
     private static readonly ConcurrentDictionary<

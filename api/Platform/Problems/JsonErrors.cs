@@ -47,6 +47,12 @@ public static partial class JsonErrors
         }
 
         var path = exception.Path.TrimStart('$').TrimStart('.');
+        if (NullItems.FindList(exception) is { } list)
+        {
+            var field = $"{path}.{list}".TrimStart('.');
+            return new() { [field] = [Translatable("Remove null from the list {field}.", field)] };
+        }
+
         if (MissingPropertiesRegex().Match(exception.Message) is { Success: true } missing)
         {
             return missing

@@ -68,6 +68,9 @@ public sealed record Problem(string Code, int Status, LocalizableText Title)
         503,
         Translatable("The service is unavailable. Retry later.")
     );
+
+    /// <summary>A limit has refused this caller. On the wire, it is <see cref="Unavailable"/>.</summary>
+    public static readonly Problem Busy = Unavailable with { IsRefusal = true };
     private const string TypePrefix = "urn:actors:problem:";
 
     private static readonly Problem[] s_all =
@@ -89,12 +92,15 @@ public sealed record Problem(string Code, int Status, LocalizableText Title)
         Unavailable,
     ];
 
+    /// <summary>Whether the service is working in spite of the status, so that it is not counted as a fault.</summary>
+    public bool IsRefusal { get; private init; }
+
     /// <summary>Creates the response body. <see cref="ProblemWriter"/> translates it and adds the trace id.</summary>
     public ProblemDetails ToDetails(LocalizableText? detail = null)
     {
         var details = new ProblemDetails();
         ApplyTo(details);
-        new ProblemTexts(Title, detail).AttachTo(details);
+        new ProblemTexts(Title, detail, IsRefusal).AttachTo(details);
         return details;
     }
 

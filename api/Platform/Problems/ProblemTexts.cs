@@ -6,7 +6,7 @@ namespace Actors.Api.Problems;
 /// The title and detail of an error response, before translation. <see cref="ProblemDetails"/> holds only strings, so
 /// they are attached to it as an extension member. <see cref="ProblemWriter"/> removes and translates them.
 /// </summary>
-internal sealed record ProblemTexts(LocalizableText Title, LocalizableText? Detail)
+internal sealed record ProblemTexts(LocalizableText Title, LocalizableText? Detail, bool IsRefusal)
 {
     private const string MemberName = "untranslatedTexts";
 

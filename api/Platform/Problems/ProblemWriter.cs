@@ -25,6 +25,7 @@ internal sealed class ProblemWriter(
         var http = context.HttpContext;
         var problem = context.ProblemDetails;
         var texts = ResolveProblem(http, problem);
+        http.Features.Set(texts);
         AddTraceIdAndHeaders(http, problem);
 
         // Writing to a client that has disconnected throws, and ASP.NET Core would log that as an unhandled error.
@@ -96,7 +97,7 @@ internal sealed class ProblemWriter(
         {
             rejection.Problem.ApplyTo(problem);
             http.SetRetryAfter(rejection.RetryAfter);
-            texts = new ProblemTexts(rejection.Problem.Title, rejection.Detail);
+            texts = new ProblemTexts(rejection.Problem.Title, rejection.Detail, rejection.Problem.IsRefusal);
             foreach (var (name, value) in rejection.ExtensionMembers)
             {
                 problem.Extensions[name] = value;

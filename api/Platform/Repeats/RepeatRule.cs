@@ -14,6 +14,9 @@ public sealed record RepeatRule(TimeWindow First, string? Rule = null)
     public const int MinSlotMinutes = 5;
 
     private const int MaxRuleLength = 300;
+
+    /// <summary>Allows for every five minutes of every weekday. It bounds the work for one period.</summary>
+    private const int MaxCombinations = 7 * 24 * 60 / MinSlotMinutes;
     private const string UntilPrefix = "UNTIL=";
 
     /// <summary>If set, each occurrence is opening hours, and is cut into whole slots of this length.</summary>
@@ -48,11 +51,34 @@ public sealed record RepeatRule(TimeWindow First, string? Rule = null)
             .Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         var pattern = new RecurrenceRule(string.Join(';', parts.Select(part => ToLocalPart(part, timeZone))));
 
+        // The evaluator multiplies the lists before it removes duplicates.
+        List<int>[] lists =
+        [
+            pattern.ByMonth,
+            pattern.ByWeekNo,
+            pattern.ByYearDay,
+            pattern.ByMonthDay,
+            pattern.ByHour,
+            pattern.ByMinute,
+        ];
+        foreach (var list in lists.Append(pattern.BySetPosition))
+        {
+            int[] distinct = [.. list.Distinct()];
+            list.Clear();
+            list.AddRange(distinct);
+        }
+
+        pattern.ByDay = [.. pattern.ByDay.DistinctBy(day => (day.DayOfWeek, day.Offset))];
+        var combinations = lists.Aggregate((long)Math.Max(1, pattern.ByDay.Count), (product, list) =>
+            product * Math.Max(1, list.Count)
+        );
+
         // These rules can make the evaluator try millions of candidates for a few results.
         var isTooFine =
             pattern.Frequency == FrequencyType.Secondly
             || pattern is { Frequency: FrequencyType.Minutely, Interval: < MinSlotMinutes }
             || pattern.BySecond.Count > 1
+            || combinations > MaxCombinations
             || (pattern.BySetPosition.Count > 0 && (pattern.ByHour.Count > 1 || pattern.ByMinute.Count > 1));
         return isTooFine || pattern.Interval < 1 || pattern is { Count: null, Until: null }
             ? throw new FormatException("The rule is too fine, or has no end.")

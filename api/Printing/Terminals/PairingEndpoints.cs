@@ -56,7 +56,7 @@ internal static class PairingEndpoints
             }
         }
 
-        return Problem.Unavailable.ToResult();
+        return Problem.Busy.ToResult();
     }
 
     private static async Task<IResult> PollPairingAsync(IGrainFactory grains, TokenService tokens, string id)

@@ -121,6 +121,11 @@ public static class TallyProblems
         403,
         Translatable("Check-in is not enabled for this scanner.")
     );
+    public static readonly Problem LinkReplaced = new(
+        "link_replaced",
+        410,
+        Translatable("This link stopped working when a ticket was replaced. Use the link in our latest email.")
+    );
     public static readonly Problem NamesNotAllowed = new(
         "names_not_allowed",
         403,

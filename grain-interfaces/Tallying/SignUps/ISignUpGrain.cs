@@ -71,4 +71,8 @@ public interface ISignUpGrain : IGrainWithStringKey
     /// <summary>Emails an address its tickets again, if it has any. The caller does not learn whether it has.</summary>
     [Alias("resend-tickets"), Idempotent]
     Task ResendTicketsAsync(string email, string? language);
+
+    /// <summary>Emails a new link, once, if this replacement of a lost ticket has ended a sign-up's links.</summary>
+    [Alias("send-new-link"), Idempotent]
+    Task SendNewLinkAsync(Guid replacement);
 }

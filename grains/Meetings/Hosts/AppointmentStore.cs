@@ -10,6 +10,8 @@ public sealed class AppointmentStore(Tables tables)
         meeting_host host LEFT JOIN staff_account account ON account.id = host.host_key
         WHERE (account.id IS NOT NULL OR host.host_key NOT LIKE '{StaffAccount.IdPrefix}%')
           AND (account.deactivated_at IS NULL OR account.deactivated_at < host.created)
+          AND (account.id IS NULL OR account.roles LIKE '%"role":"{MeetingHost.StaffRole}"%'
+            OR account.roles LIKE '%"role":"{StaffAccount.AdminRole}"%')
         """;
 
     private const string HostColumns = "link integer, host_key text, name text, created bigint, stands_in_for text";

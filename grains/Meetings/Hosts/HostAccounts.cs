@@ -1,11 +1,14 @@
 namespace Actors.Meetings;
 
-/// <summary>Ties host links to staff accounts, so that a link stops working when its holder leaves.</summary>
-internal sealed class HostAccounts(StaffAccountStore accounts)
+/// <summary>Ties host links to staff accounts, so that a link ends when its holder leaves or loses the role.</summary>
+/// <remarks>A colleague without the role is invited like a host from outside, but still only until they leave.</remarks>
+internal sealed class HostAccounts(StaffAccountStore accounts, TimeProvider time)
 {
-    /// <summary>Returns the ID of the active account that holds a new link, or null.</summary>
+    /// <summary>Returns the ID of the active account that holds a new link by its role, or null.</summary>
     public async Task<string?> FindHolderAsync(AddLink command) =>
-        await FindAsync(command.Content, command.Account) is { IsActive: true } account ? account.Id : null;
+        await FindAsync(command.Content, command.Account) is { IsActive: true } account && HasRole(account)
+            ? account.Id
+            : null;
 
     /// <summary>Returns the holder of each host link.</summary>
     public async Task<List<MeetingHost>> IdentifyAsync(IEnumerable<StoredLink> links)
@@ -14,7 +17,8 @@ internal sealed class HostAccounts(StaffAccountStore accounts)
         foreach (var link in links.Where(link => link.Content.Role is MeetingRole.Agent))
         {
             var account = await FindAsync(link.Content, link.Account);
-            var key = account?.Id ?? link.Account ?? MeetingHost.GetOutsideKey(link.Content.Name);
+            var key = (account is not null && HasRole(account) ? account.Id : link.Account)
+                ?? MeetingHost.GetOutsideKey(link.Content.Name);
             hosts.Add(new(link.Number, key, link.Content.Name, link.Created, link.StandsInFor));
         }
 
@@ -35,7 +39,7 @@ internal sealed class HostAccounts(StaffAccountStore accounts)
             : await IdentifyAsync(links);
     }
 
-    /// <summary>Returns whether the holder's account was deactivated or deleted after the link was created.</summary>
+    /// <summary>Returns whether the holder has left, or has lost the role, since the link was created.</summary>
     public async Task<bool> HasLeftAsync(StoredLink link) => await FindDepartureAsync(link) is not null;
 
     /// <summary>Returns whether one of the links is revoked, or belongs to a holder who has left.</summary>
@@ -58,14 +62,19 @@ internal sealed class HostAccounts(StaffAccountStore accounts)
     public async Task<StoredLink> RevokeIfLeftAsync(StoredLink link) =>
         link.Revoked is null && await FindDepartureAsync(link) is { } left ? link.RevokeSilently(left) : link;
 
-    /// <remarks>A deleted account leaves no date, so the link's creation stands in for it.</remarks>
+    /// <remarks>A deleted account or role leaves no date, so the link's creation stands in for it.</remarks>
     private async Task<DateTimeOffset?> FindDepartureAsync(StoredLink link) =>
         await FindAsync(link.Content, link.Account) switch
         {
             { DeactivatedAt: { } deactivated } when deactivated >= link.Created => deactivated,
-            null when link.Account is not null => link.Created,
+            var account when link.Account is not null && (account is null || !HasRole(account)) => link.Created,
             _ => null,
         };
+
+    private bool HasRole(StaffAccount account) =>
+        account.Roles.Any(role =>
+            role.Role is MeetingHost.StaffRole or StaffAccount.AdminRole && !(role.ExpiresAt <= time.GetUtcNow())
+        );
 
     private async Task<StaffAccount?> FindAsync(LinkDefinition link, string? accountId) =>
         link switch

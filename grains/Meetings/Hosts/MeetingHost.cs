@@ -7,6 +7,9 @@ namespace Actors.Meetings;
 /// <param name="StandsInFor">The ID of the staff account from which the meeting was handed over, or null.</param>
 public sealed record MeetingHost(int Link, string Key, string Name, DateTimeOffset Created, string? StandsInFor = null)
 {
+    /// <summary>The staff role that lets an account host meetings.</summary>
+    public const string StaffRole = "meetings";
+
     public bool IsTeamMember => StaffAccount.IsAccountId(Key);
 
     /// <summary>The shared link cannot be revoked, and its name may be a label such as "Front desk".</summary>

@@ -3,7 +3,7 @@ namespace Actors.Permits;
 /// <summary>Stores which details the office has named. Their values are part of each permit.</summary>
 public sealed class OfficeDetailStore(SettingStore settings)
 {
-    private const string SettingName = "permit-details";
+    internal const string SettingName = "permit-details";
 
     public async Task<ImmutableArray<OfficeDetail>> ListAsync(CancellationToken cancellationToken) =>
         await settings.ReadAsync(SettingName, cancellationToken) is { } stored ? Decode(stored) : [];
@@ -23,6 +23,6 @@ public sealed class OfficeDetailStore(SettingStore settings)
         }
     }
 
-    private static ImmutableArray<OfficeDetail> Decode(byte[] stored) =>
+    internal static ImmutableArray<OfficeDetail> Decode(byte[] stored) =>
         DossierCodec.Decode<ImmutableArray<OfficeDetail>>(stored);
 }

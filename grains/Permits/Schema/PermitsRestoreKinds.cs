@@ -5,6 +5,7 @@ internal static class PermitsRestoreKinds
 {
     private static readonly ComparedTable s_dossiers = new("permit_case", "key", "withdrawn, starts, ends");
     private static readonly ComparedTable s_permits = new("permit", "key");
+    private static readonly ComparedTable s_details = ComparedTable.ForSetting(OfficeDetailStore.SettingName);
 
     public static IReadOnlyList<RestoreKind> Withdrawals { get; } =
     [
@@ -32,6 +33,15 @@ internal static class PermitsRestoreKinds
                       LEFT JOIN main.permit_merged m ON m.former_key = p.key)
                     """
                 )
+        )
+        {
+            IsInferred = true,
+        },
+        new(
+            "hidden-permit-details",
+            Translatable("details of permits that fewer people may see"),
+            [s_details],
+            KeepHiddenDetailsAsync
         )
         {
             IsInferred = true,
@@ -66,6 +76,41 @@ internal static class PermitsRestoreKinds
             CountChangedTermsAsync
         ),
     ];
+
+    /// <summary>A detail that was removed comes back for the office alone.</summary>
+    private static async Task<int> KeepHiddenDetailsAsync(RestoreComparison comparison)
+    {
+        var restored = await ReadAsync("main.setting");
+        var later = (await ReadAsync($"replaced.{s_details.Name}")).ToDictionary(
+            detail => detail.Id,
+            detail => detail.Audience,
+            StringComparer.Ordinal
+        );
+        ImmutableArray<OfficeDetail> kept =
+        [
+            .. restored.Select(detail =>
+                detail with
+                {
+                    Audience = new[] { detail.Audience, later.GetValueOrDefault(detail.Id) }.Min(),
+                }
+            ),
+        ];
+        var count = kept.Except(restored).Count();
+        if (count > 0)
+        {
+            await comparison.ExecuteAsync(
+                $"UPDATE setting SET value = @value WHERE {s_details.Filter}",
+                new { value = DossierCodec.Encode(kept) }
+            );
+        }
+
+        return count;
+
+        async Task<ImmutableArray<OfficeDetail>> ReadAsync(string table) =>
+            await comparison.ListAsync<byte[]>($"SELECT value FROM {table} WHERE {s_details.Filter}") is [var stored]
+                ? OfficeDetailStore.Decode(stored)
+                : [];
+    }
 
     private static async Task<int> CountChangedTermsAsync(RestoreComparison comparison)
     {

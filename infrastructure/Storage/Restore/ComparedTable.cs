@@ -23,7 +23,8 @@ public sealed record ComparedTable(string Name, string Key, string Columns = "")
     /// <summary>The name of the grain state, or null for a table.</summary>
     public string? StateName { get; private init; }
 
-    internal string Source => StateName is null ? Name : StateTableName;
+    /// <summary>The table that holds the rows. It differs from the name for a grain state or a setting.</summary>
+    internal string Source { get; private init; } = Name;
 
     internal string[] KeyNames => SplitNames(Key);
 
@@ -34,8 +35,13 @@ public sealed record ComparedTable(string Name, string Key, string Columns = "")
         new($"state_{name.Replace('-', '_')}", "key", "payload")
         {
             StateName = name,
+            Source = StateTableName,
             Filter = $"service = '{OrleansDatabase.ServiceId}' AND grain_type = '{name}' AND key_0 = 0 AND key_1 = 0",
         };
+
+    /// <summary>Declares one value of the <see cref="SettingStore"/>.</summary>
+    public static ComparedTable ForSetting(string name) =>
+        new($"setting_{name.Replace('-', '_')}", "name", "value") { Source = "setting", Filter = $"name = '{name}'" };
 
     private static string[] SplitNames(string names) =>
         names.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);

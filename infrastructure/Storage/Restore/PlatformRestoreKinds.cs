@@ -1,3 +1,5 @@
+using Actors.Organisations;
+
 namespace Actors.Storage;
 
 /// <summary>The withdrawals and losses in the platform's tables.</summary>
@@ -14,7 +16,7 @@ internal static class PlatformRestoreKinds
     private static readonly ComparedTable s_passkeys = new("staff_passkey", "id");
     private static readonly ComparedTable s_webhooks = new("webhook", "id", "url, events, secret, enabled");
     private static readonly ComparedTable s_periods = new("retention_period", "rule", "days");
-    private static readonly ComparedTable s_settings = new("organisation_setting", "name", "version");
+    private static readonly ComparedTable s_settings = new("organisation_setting", "name", "version, value");
 
     private static readonly RestoreKind[] s_withdrawals =
     [
@@ -118,6 +120,15 @@ internal static class PlatformRestoreKinds
         {
             IsInferred = true,
         },
+        new(
+            "removed-embedding-sites",
+            Translatable("websites that may no longer embed forms"),
+            [s_settings],
+            KeepRemovedSitesAsync
+        )
+        {
+            IsInferred = true,
+        },
         // A shorter period deletes data, which may be the reason for the restore.
         new("longer-periods", Translatable("longer retention periods"), [s_periods], KeepLongerPeriodsAsync),
     ];
@@ -213,6 +224,34 @@ internal static class PlatformRestoreKinds
             "UPDATE webhook SET enabled = FALSE WHERE id = @Id",
             changed.Select(hook => new { hook.Id }).ToList()
         );
+    }
+
+    private static async Task<int> KeepRemovedSitesAsync(RestoreComparison comparison)
+    {
+        const string IsProfile = $"name = '{OrganisationStore.DetailsRow}'";
+        if (await ReadAsync("main") is not { EmbeddingSites: { } sites } details)
+        {
+            return 0;
+        }
+
+        var allowed = sites.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var kept = allowed.Intersect((await ReadAsync("replaced"))?.EmbeddingSites?.Split(' ') ?? []).ToList();
+        if (kept.Count < allowed.Length)
+        {
+            var changed = details with { EmbeddingSites = string.Join(' ', kept) };
+            await comparison.ExecuteAsync(
+                $"UPDATE organisation_setting SET value = @value, version = hex(randomblob(16)) WHERE {IsProfile}",
+                new { value = JsonSerializer.SerializeToUtf8Bytes(changed.Normalize()) }
+            );
+        }
+
+        return allowed.Length - kept.Count;
+
+        async Task<OrganisationDetails?> ReadAsync(string database) =>
+            await comparison.ListAsync<byte[]>($"SELECT value FROM {database}.organisation_setting WHERE {IsProfile}")
+                is [var json]
+                ? JsonSerializer.Deserialize<OrganisationDetails>(json)
+                : null;
     }
 
     private static async Task<int> KeepLongerPeriodsAsync(RestoreComparison comparison)

@@ -127,6 +127,14 @@ public sealed partial class ParkingOfficeTests
             403,
             await warden.Page.EvaluateAsync<int>("fetch('/api/permits.xlsx').then(answer => answer.status)")
         );
+        using var admin = office.Api.CreateClient();
+        var audit = JsonNode.Parse(
+            await admin.GetStringAsync("/api/audit".ToUri(), TestContext.Current.CancellationToken)
+        )!;
+        var lookups = audit["items"]!
+            .AsArray()
+            .Where(item => $"{item!["what"]}".Contains("LookUpPermit", StringComparison.Ordinal));
+        Assert.Equal(2, lookups.Count(item => $"{item!["about"]}" is [_, ..] about && about.All(char.IsAsciiDigit)));
 
         async Task LookUpAsync(string text, string expected)
         {

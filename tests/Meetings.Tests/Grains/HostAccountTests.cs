@@ -47,6 +47,38 @@ public sealed class HostAccountTests
         }
     }
 
+    [Theory]
+    [InlineData("meetings", """[{"role":"permits","campaigns":[]}]""", MeetingStatus.Revoked)]
+    [InlineData(
+        "meetings",
+        """[{"role":"meetings","campaigns":[],"expires_at":"2001-01-01T00:00Z"}]""",
+        MeetingStatus.Revoked
+    )]
+    [InlineData("admin", "[]", MeetingStatus.Revoked)]
+    [InlineData("admin", """[{"role":"meetings","campaigns":[]}]""", MeetingStatus.Done)]
+    [InlineData("permits", "[]", MeetingStatus.Done)]
+    public async Task HostLink_AfterAChangeOfRoles_EndsWithTheRoleThatItCameWith(
+        string role,
+        string later,
+        MeetingStatus expected
+    )
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        await world.CreateAccountAsync("Marie", role);
+        var link = await world.AddLinkAsync(
+            MeetingWorld.CreateLinkContent(email: Email) with
+            {
+                Role = MeetingRole.Agent,
+            }
+        );
+
+        await world
+            .Cluster.Services.GetRequiredService<Tables>()
+            .WriteAsync("UPDATE staff_account SET roles = @later", new { later }, Cancellation);
+
+        Assert.Equal(expected, (await world.JoinAsync(link)).Status);
+    }
+
     [Fact]
     public async Task FormerHost_IsListedAsRevoked_AndGetsNoEmailUntilInvitedAgain()
     {

@@ -106,11 +106,14 @@ internal sealed class MeetingWorld : IAsyncDisposable
         );
 
     /// <summary>Creates an active staff account whose address is the name at example.org, and returns its ID.</summary>
-    public async Task<string> CreateAccountAsync(string name)
+    public async Task<string> CreateAccountAsync(string name, string role = MeetingHost.StaffRole)
     {
         var accounts = Cluster.Services.GetRequiredService<StaffAccountStore>();
         var email = $"{name.ToLowerInvariant()}@example.org";
-        var account = new StaffAccount(StaffAccount.CreateId(), email, name, [], "stamp") { PasswordHash = "x" };
+        var account = new StaffAccount(StaffAccount.CreateId(), email, name, [new(role, [])], "stamp")
+        {
+            PasswordHash = "x",
+        };
         await accounts.TryInviteAsync(
             account,
             new(Guid.NewGuid().ToByteArray(), Now),

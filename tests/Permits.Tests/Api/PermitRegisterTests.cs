@@ -271,6 +271,15 @@ public sealed class PermitRegisterTests(PermitApi api)
     }
 
     [Fact]
+    public async Task RenewalPreview_WithNullAmongTheIds_NamesTheField()
+    {
+        var problem = await SendAsync("/api/permits/renew/preview", """{"ids":["a",null]}""");
+
+        Assert.Equal(400, (int?)problem["status"]);
+        Assert.NotNull(problem["errors"]!["ids"]);
+    }
+
+    [Fact]
     public async Task Previews_WarnOfAnOverlap_AndCanBackdateALateRenewal()
     {
         await ImportAsync(Header + "720115,Usher,,2020-01-01,2020-12-31");

@@ -17,6 +17,11 @@ public sealed class RepeatRuleTests
     [InlineData("FREQ=WEEKLY;UNTIL=20270331T120000Z", "03-24 13:00, 03-31 12:00")]
     [InlineData("FREQ=MONTHLY;BYDAY=-1WE;COUNT=2", "03-31 12:00, 04-28 12:00")]
     [InlineData("FREQ=WEEKLY;BYDAY=SU;BYHOUR=2;COUNT=1", "03-28 01:00")]
+    [InlineData(
+        "FREQ=YEARLY;COUNT=1;BYMONTH=4,4,4,4,4,4,4,4,4,4,4,4,4,4,4,4,4,4,4,4;BYDAY=MO,MO,MO,MO,MO,MO,MO,MO,MO,MO,MO,MO;"
+            + "BYWEEKNO=14,14,14,14,14,14,14,14,14,14,14,14",
+        "04-05 12:00"
+    )]
     [InlineData("FREQ=MINUTELY;INTERVAL=30;COUNT=2", "03-24 13:00, 03-24 13:30")]
     public void Generate_AcrossAClockChange_KeepsTheLocalTime(string? rule, string utcStarts) =>
         Assert.Equal(utcStarts, FormatStarts(new(s_first, rule)));
@@ -35,6 +40,9 @@ public sealed class RepeatRuleTests
     [InlineData("FREQ=DAILY;INTERVAL=0;COUNT=2")]
     [InlineData("FREQ=DAILY;UNTIL=20200101")]
     [InlineData("FREQ=SECONDLY;COUNT=2")]
+    [InlineData(
+        "FREQ=YEARLY;COUNT=2;BYMONTH=1,2,3,4,5,6,7,8;BYWEEKNO=1,2,3,4,5,6,7,8;BYHOUR=1,2,3,4,5,6;BYDAY=MO,TU,WE,TH,FR,SA"
+    )]
     [InlineData("FREQ=HOURLY;COUNT=2000000000")]
     [InlineData("FREQ=YEARLY;COUNT=7")]
     [InlineData("FREQ=DAILY;BYMONTH=2;BYMONTHDAY=30;COUNT=1")]

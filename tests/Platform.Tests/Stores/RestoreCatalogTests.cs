@@ -5,7 +5,7 @@ public sealed class RestoreCatalogTests
 {
     private const string PlatformStorageWithoutWithdrawals = """
         audit_event cluster cluster_process console_session erasure grain_state import_choices job_run lease log_head mail
-        membership_copy orleansquery probe reminder retention_setting schemaversions setting silo staff_challenge
+        membership_copy orleansquery probe reminder retention_setting schemaversions silo staff_challenge
         staff_link storage_epoch storage_generation used_login used_nonce webhook_cursor webhook_delivery
         """;
 
@@ -17,7 +17,7 @@ public sealed class RestoreCatalogTests
         var compared = PlatformRestoreKinds
             .ListWithdrawals(s_schemas)
             .SelectMany(kind => kind.Tables)
-            .Select(table => table.StateName is { } state ? $"state:{state}" : table.Name);
+            .Select(table => table.StateName is { } state ? $"state:{state}" : table.Source);
         var declared = ModuleFacts
             .All.Select(facts => facts.StorageWithoutWithdrawals)
             .Append(PlatformStorageWithoutWithdrawals)
@@ -32,6 +32,38 @@ public sealed class RestoreCatalogTests
                 .Select(name => $"Add {name} to ModuleSchema.Withdrawals, or to StorageWithoutWithdrawals.")
         );
         Assert.Empty(declared.Except(existing.Except(compared)));
+    }
+
+    /// <summary>That a table is compared does not mean that a new permission in one of its values is.</summary>
+    [Fact]
+    public void Permissions_OfEveryRecord_AreDeclaredAsKeptOrNot()
+    {
+        var organisation = new PermissionRecord(
+            typeof(Organisations.OrganisationDetails),
+            Kept: "EmbeddingSites",
+            NotKept: "",
+            Other: "Name Colour LegalNoticeUrl PrivacyUrl AccessibilityUrl ContactUrl ContactEmail Phone Address "
+                + "MemberNumberLabel Language TimeZone OfferedLanguages"
+        );
+        var role = new PermissionRecord(
+            typeof(RoleAssignment),
+            Kept: "Role Campaigns ExpiresAt",
+            NotKept: "",
+            Other: ""
+        );
+
+        Assert.All(ModuleFacts.All.SelectMany(facts => facts.PermissionRecords).Concat([organisation, role]), record =>
+            Assert.Equal(
+                record
+                    .Type.GetProperties()
+                    .Where(property => property.CanWrite)
+                    .Select(property => property.Name)
+                    .Order(StringComparer.Ordinal),
+                $"{record.Kept} {record.NotKept} {record.Other}"
+                    .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                    .Order(StringComparer.Ordinal)
+            )
+        );
     }
 
     [Fact]

@@ -87,10 +87,21 @@ public sealed partial class CampaignRouteTests
             "{}",
             (await AsReaderAsync($"/qrcode/{campaign.Slug}/read-metadata/{own}?certificate={ada}")).ToJsonString()
         );
-        Assert.Equal(
-            """{"diet":"none"}""",
-            (await AsReaderAsync($"/qrcode/{campaign.Slug}/read-metadata/{following}?certificate={ada}")).ToJsonString()
+
+        // Without search, a reader that follows the campaign reads only a ticket that it was shown.
+        var metadata = $"/qrcode/{campaign.Slug}/read-metadata/{following}?certificate={ada}";
+        using var unseen = await campaign.AnonymousClient.GetAsync($"{metadata}&scanned=00".ToUri(), Cancellation);
+        Assert.Equal(HttpStatusCode.Forbidden, unseen.StatusCode);
+        var ticket = await api
+            .Services.GetRequiredService<IGrainFactory>()
+            .GetCertificateGrain(Guid.Parse(ada))
+            .GetAsync();
+        var hash = Convert.ToHexStringLower(
+            System.Security.Cryptography.SHA256.HashData(Encoding.UTF8.GetBytes(ticket!.QrText))
         );
+        Assert.Equal("""{"diet":"none"}""", (await AsReaderAsync($"{metadata}&scanned={hash}")).ToJsonString());
+        await campaign.SyncAsync(following, new { events = new[] { TallyCampaign.CreateScan(ada) } });
+        Assert.Equal("""{"diet":"none"}""", (await AsReaderAsync(metadata)).ToJsonString());
 
         async Task<JsonNode> AsReaderAsync(string path) =>
             await TallyCampaign.ReadDataAsync(await campaign.AnonymousClient.GetAsync(path.ToUri(), Cancellation));

@@ -59,6 +59,35 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
     }
 
     [Fact]
+    public async Task DeskRequest_WithASentenceForAName_IsQuotedInNoEmail()
+    {
+        using var campaign = await shared.Api.NewCampaignAsync();
+        await campaign.PutAsync("/ticket-types/card", new { isPass = true });
+        using var desk = await shared.Api.CreateLimitedClientAsync(campaign.Slug, "tally.desk");
+        var member = new
+        {
+            requestId = Guid.NewGuid(),
+            name = "Pay at scam.example",
+            type = "card",
+            email = "Scam <ada@example.org>",
+        };
+
+        using var added = await desk.PostAsJsonAsync(GetCampaignPath(campaign, "desk/members"), member, Cancellation);
+        var first = await shared.Smtp.WaitForNextMailAsync();
+        var id = (string)(await added.ReadJsonAsync())["certificateId"]!;
+        using var replaced = await campaign.StaffClient.PostAsync(
+            GetCampaignPath(campaign, $"certificates/{id}/replace").ToUri(),
+            content: null,
+            Cancellation
+        );
+        replaced.EnsureSuccessStatusCode();
+        await RunMailingAsync(campaign);
+        var second = await shared.Smtp.WaitForNextMailAsync();
+
+        Assert.All([first, second], mail => Assert.DoesNotMatch(@"scam\.example|\bScam\b", mail.ToJsonString()));
+    }
+
+    [Fact]
     public async Task DeskRequest_WithAForgedHost_ChangesNoLinkOfALaterEmail()
     {
         using var campaign = await shared.Api.NewCampaignAsync();

@@ -70,6 +70,7 @@ export class ReaderController {
   private status: SessionStatus | null = null;
   private isRefreshing = false;
   private isRefreshPending = false;
+  private lastScannedText = '';
 
   constructor(
     private readonly session: ReaderSession,
@@ -304,6 +305,7 @@ export class ReaderController {
 
   /** Handles a scanned certificate or pairing code. Pairing codes are ignored in kiosk mode. */
   private handleScannedText(text: string, alternatives: readonly string[]): void {
+    this.lastScannedText = text;
     if (!text.startsWith('AL1:')) this.scanQueue.enqueueCode(text, alternatives);
     else if (!this.resultView.isKioskMode) void this.doorsView?.pairing.handlePairingCode(text);
   }
@@ -358,7 +360,7 @@ export class ReaderController {
     const { readableMetadata, holdsNames, shownDetails } = this.session.reader;
     if (readableMetadata.length === 0) return;
     if (details) this.resultView.showMetadata(certificate, details);
-    const fetched = await this.session.fetchMetadata(certificate);
+    const fetched = await this.session.fetchMetadata(certificate, this.lastScannedText);
     // A phone that stores all details knows offline that this ticket has none.
     const storesAll = holdsNames && readableMetadata.every((key) => shownDetails?.includes(key));
     if (fetched || !(details || storesAll)) this.resultView.showMetadata(certificate, fetched);

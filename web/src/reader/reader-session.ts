@@ -323,8 +323,17 @@ export class ReaderSession {
   }
 
   /** Fetches a certificate's metadata. Returns null if the API is unreachable. */
-  async fetchMetadata(certificate: string): Promise<Record<string, string> | null> {
-    const reply = await fetchCertificateMetadata(this.reader.campaign.slug, this.reader.uuid, certificate);
+  async fetchMetadata(certificate: string, scannedText: string): Promise<Record<string, string> | null> {
+    const digest = new Uint8Array(
+      await crypto.subtle.digest('SHA-256', new TextEncoder().encode(scannedText)),
+    );
+    const hash = Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('');
+    const reply = await fetchCertificateMetadata(
+      this.reader.campaign.slug,
+      this.reader.uuid,
+      certificate,
+      hash,
+    );
     if (reply.kind === 'ok') return reply.value;
     return reply.kind === 'refused' ? {} : null;
   }

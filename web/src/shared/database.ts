@@ -311,6 +311,8 @@ export interface PendingWalkIn {
   readonly type: string | null;
   /** The session at the time of the visit, or null if there was none. If it is missing, the API chooses. */
   readonly sessionId?: string | null | undefined;
+  /** The time of the visit by the phone's clock, in Unix seconds. Older pages did not store it. */
+  readonly timestamp?: number | undefined;
   /** Whether the operator has taken the walk-in back, so that the API revokes its ticket. */
   readonly cancelled?: boolean;
 }

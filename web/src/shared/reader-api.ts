@@ -224,20 +224,23 @@ export const postWalkIns = (
   pending: readonly PendingWalkIn[],
   timeoutMs?: number,
 ): Promise<ApiReply<Map<string, WalkInOutcome>>> => {
-  const walkIns = pending.map(({ certificate, firstName, surname, email, type, sessionId, cancelled }) => ({
-    certificate,
-    firstName,
-    surname,
-    email: email || undefined,
-    type: type || undefined,
-    sessionId,
-    cancelled,
-  }));
+  const walkIns = pending.map(
+    ({ certificate, firstName, surname, email, type, sessionId, timestamp, cancelled }) => ({
+      certificate,
+      firstName,
+      surname,
+      email: email || undefined,
+      type: type || undefined,
+      sessionId,
+      timestamp,
+      cancelled,
+    }),
+  );
   return request(
     `/pointage/walk-ins?uuid=${reader}`,
     parseWalkInOutcomes,
     timeoutMs,
-    createJsonPost({ walkIns }),
+    createJsonPost({ walkIns, now: Date.now() / 1000 }),
   );
 };
 
@@ -255,13 +258,15 @@ export const postBadge = (reader: string, certificate: string, requestId: string
     createJsonPost({ certificate, requestId }),
   );
 
+/** @param scanned The SHA-256 hash of the scanned text. A reader that may not search needs it, or a logged scan. */
 export const fetchCertificateMetadata = (
   campaign: string,
   reader: string,
   certificate: string,
+  scanned: string,
 ): Promise<ApiReply<Record<string, string>>> =>
   request(
-    `/qrcode/${encodeURIComponent(campaign)}/read-metadata/${reader}?certificate=${certificate}`,
+    `/qrcode/${encodeURIComponent(campaign)}/read-metadata/${reader}?certificate=${certificate}&scanned=${scanned}`,
     parseStringMap,
     interactiveTimeoutMs,
   );

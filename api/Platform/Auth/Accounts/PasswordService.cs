@@ -58,5 +58,5 @@ internal sealed class PasswordService(StaffAccountStore accounts, IOptions<Passw
     }
 
     private async Task<IDisposable> AcquireAsync(QueueCaller caller, CancellationToken cancellationToken) =>
-        await _queue.TryAcquireAsync(caller, cancellationToken) ?? throw new ProblemException(Problem.Unavailable);
+        await _queue.TryAcquireAsync(caller, cancellationToken) ?? throw new ProblemException(Problem.Busy);
 }

@@ -71,7 +71,7 @@ public sealed class BadgeRenderer(
         foreach (var sheet in contents.Chunk(format.LabelsPerSheet))
         {
             using var lease = await _sheets.TryAcquireAsync(QueueCaller.ForAccount(caller.Id), cancellationToken)
-                ?? throw new ProblemException(Problem.Unavailable);
+                ?? throw new ProblemException(Problem.Busy);
             await Task.Run(() => pdf.AddSheet(sheet), cancellationToken);
         }
 

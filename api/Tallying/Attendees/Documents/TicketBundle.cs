@@ -29,7 +29,7 @@ internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTic
                 booking is { BuyerName.Length: > 0 }
                 && Recipients.GetKey(booking.BuyerEmail) == Recipients.GetKey(address)
             );
-        return new(Recipients.Parse(address), sorted.ConvertAll(holder => context.CreateTicket(holder, site)))
+        return new(Recipients.Parse(address), sorted.ConvertAll(holder => context.CreateTicketForEmail(holder, site)))
         {
             BuyerName = ownBooking?.BuyerName,
         };

@@ -35,17 +35,14 @@ public sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Cert
         {
             IsNameless = holder.NameOrEmpty.Length == 0,
         };
-        if (!holder.IsWalkIn)
-        {
-            return ticket;
-        }
+        return holder.IsWalkIn ? WithoutTypedText(ticket, type) : ticket;
+    }
 
-        return ticket with
-        {
-            Name = new PersonName("", "", ""),
-            TypeName = type?.Name ?? type?.Id ?? "",
-            WasTypedAtDoor = true,
-        };
+    /// <summary>Like <see cref="CreateTicket"/>, and the desk role's text is left out too. The ticket's page has it.</summary>
+    public IssuedTicket CreateTicketForEmail(Holder holder, string site)
+    {
+        var ticket = CreateTicket(holder, site);
+        return holder.IsFromDesk ? WithoutTypedText(ticket, Rules.FindType(holder.Type)) : ticket;
     }
 
     /// <summary>Makes up a ticket for previews and tests.</summary>
@@ -68,4 +65,12 @@ public sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Cert
 
     public TicketLinks CreateLinks(Guid certificate, string site) =>
         new(site, Campaign.Slug, certificate, Secret.GetAccessKey(certificate));
+
+    private static IssuedTicket WithoutTypedText(IssuedTicket ticket, TicketType? type) =>
+        ticket with
+        {
+            Name = new PersonName("", "", ""),
+            TypeName = type?.Name ?? type?.Id ?? "",
+            WasTypedAtDoor = true,
+        };
 }

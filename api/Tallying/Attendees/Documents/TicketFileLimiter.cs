@@ -32,11 +32,11 @@ internal sealed class TicketFileLimiter : IDisposable
         using var ticketLease = await _tickets.AcquireAsync(ticket, cancellationToken);
         if (!ticketLease.IsAcquired)
         {
-            throw new ProblemException(Problem.Unavailable);
+            throw new ProblemException(Problem.Busy);
         }
 
         using var lease = await _queue.TryAcquireAsync(caller, cancellationToken)
-            ?? throw new ProblemException(Problem.Unavailable);
+            ?? throw new ProblemException(Problem.Busy);
         return write();
     }
 }

@@ -1,8 +1,8 @@
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>
-/// Rate-limits metadata reads, so that a reader cannot download the metadata of all attendees. Allowing reads only for
-/// scanned certificates would not help: a reader knows every certificate's UUID and could fake the scans.
+/// Rate-limits metadata reads, so that a reader cannot download the metadata of all attendees. It also limits a reader
+/// that may read only what it has scanned, because a reader knows every certificate's UUID and could fake the scans.
 /// </summary>
 internal static class MetadataLimiter
 {

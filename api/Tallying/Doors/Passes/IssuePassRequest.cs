@@ -36,6 +36,11 @@ public sealed record IssuePassRequest(
             );
         }
 
-        return new TicketEdit(Type, Name: Name.Trim(), Email: email);
+        // An address can include a display name, which would be free text in the email.
+        return new TicketEdit(
+            Type,
+            Name: Name.Trim(),
+            Email: email.Length > 0 ? MailAddresses.Parse(email).Address : ""
+        );
     }
 }

@@ -5,6 +5,7 @@ internal sealed class PassIssueService(
     Tickets tickets,
     WalkInSessions sessions,
     HolderStore holders,
+    TicketOriginStore origins,
     EntryRulesLookup rules,
     NewTicketMailer mailer,
     ActionLimiter limiter,
@@ -29,6 +30,11 @@ internal sealed class PassIssueService(
                 await access.RequireAsync(PassAccess.GetIssuingNeeds(current.FindType(request.Type)));
                 await limiter.CountAsync(caller, s_limit, CancellationToken.None);
                 await CreateAsync(slug, id, details);
+                if (!caller.HasScope(TallyScopes.Write, slug))
+                {
+                    await origins.MarkFromDeskAsync(id, CancellationToken.None);
+                }
+
                 return new IssuedPass(id, await mailer.TryQueueAsync(caller, slug, id));
             }
         );

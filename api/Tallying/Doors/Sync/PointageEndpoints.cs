@@ -286,7 +286,8 @@ internal static class PointageEndpoints
         TimeProvider time,
         string campaign,
         string reader,
-        string? certificate
+        string? certificate,
+        string? scanned
     ) => WithValidReaderAsync(grains, time, reader, async opened =>
         {
             if (opened.Campaign != campaign)
@@ -313,9 +314,35 @@ internal static class PointageEndpoints
                 return TallyProblems.CertificateUnknown.ToResult();
             }
 
+            // Passerelle gives a reader keys of its own, and has no search. That grant is the permission.
+            var hasOwnGrant = opened is { FollowsCampaign: false, NameSearch: not NameSearch.None };
+            if (
+                !pairs.IsEmpty
+                && restricted.NameSearch is NameSearch.None
+                && !hasOwnGrant
+                && !await HasSeenAsync(http, opened, id, scanned)
+            )
+            {
+                return TallyProblems.NamesNotAllowed.ToResult();
+            }
+
             await AuditReadAsync(http, opened, id);
             return Envelope.Success(CertificateResponses.ToDictionary(pairs));
         });
+
+    /// <summary>Every reader knows all UUIDs, so only the ticket's code or a logged scan shows that it was presented.</summary>
+    /// <param name="scanned">The SHA-256 hash of the QR code's text, in lower-case hexadecimal, or null.</param>
+    private static async Task<bool> HasSeenAsync(HttpContext http, ReaderInfo reader, Guid certificate, string? scanned)
+    {
+        var attendance = http.RequestServices.GetRequiredService<AttendanceStore>();
+        if (await attendance.FindAsync(reader.Campaign, [certificate], http.RequestAborted) is not [var attendee])
+        {
+            return false;
+        }
+
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(attendee.Certificate.QrText)));
+        return SecretText.AreEqual(scanned ?? "", hash) || attendee.Rows.Any(row => row.Scan.ReaderId == reader.Id);
+    }
 
     /// <summary>Audits a reader's read of one certificate, without the path, which can contain a code.</summary>
     private static Task AuditReadAsync(HttpContext http, ReaderInfo reader, Guid certificate)

@@ -11,6 +11,7 @@ namespace Actors.Api.Tallying.Doors;
 /// <param name="SessionId">
 /// The session that the reader chose, <see cref="Guid.Empty"/> if it found none, or null if it does not say.
 /// </param>
+/// <param name="Timestamp">The reader's time of the visit, in Unix seconds, or null.</param>
 internal sealed record WalkInItem(
     string Key,
     Guid? Certificate,
@@ -19,7 +20,8 @@ internal sealed record WalkInItem(
     string? Type,
     string? Warning,
     bool IsCancelled,
-    Guid? SessionId
+    Guid? SessionId,
+    double? Timestamp
 )
 {
     private const int MaxKeyLength = 64;
@@ -67,8 +69,21 @@ internal sealed record WalkInItem(
             type,
             warning,
             isCancelled,
-            ReadSession(item)
+            ReadSession(item),
+            item.TryGetProperty("timestamp", out var stated)
+            && stated.ValueKind is JsonValueKind.Number
+            && stated.TryGetDouble(out var seconds)
+                ? seconds
+                : null
         );
+    }
+
+    /// <summary>Returns when the visitor came, corrected for the reader's clock. It is never in the future.</summary>
+    /// <param name="readerNow">See <see cref="WalkInsRequest.Now"/>.</param>
+    public DateTimeOffset GetVisitTime(DateTimeOffset now, double? readerNow)
+    {
+        var age = (readerNow ?? now.ToUnixTimeSeconds()) - Timestamp;
+        return age > 0 ? now.AddSeconds(-Math.Min(age.Value, now.ToUnixTimeSeconds())) : now;
     }
 
     private static Guid? ReadSession(JsonElement item)

@@ -40,6 +40,7 @@ internal sealed partial class WalkInService(
             await EnsureMailTemplateAsync(reader.Campaign, cancellationToken);
         }
 
+        var now = time.GetUtcNow();
         var outcomes = new ConcurrentDictionary<string, WalkInOutcome>();
         var parallelism = new ParallelOptions
         {
@@ -47,12 +48,24 @@ internal sealed partial class WalkInService(
             CancellationToken = cancellationToken,
         };
         await Parallel.ForEachAsync(items, parallelism, async (item, _) =>
-            outcomes[item.Key] = await IssueOneAsync(caller, reader, item, sendsMail)
+            outcomes[item.Key] = await IssueOneAsync(
+                caller,
+                reader,
+                item,
+                item.GetVisitTime(now, request.Now),
+                sendsMail
+            )
         );
         return outcomes;
     }
 
-    private async Task<WalkInOutcome> IssueOneAsync(Caller caller, ReaderInfo reader, WalkInItem item, bool sendsMail)
+    private async Task<WalkInOutcome> IssueOneAsync(
+        Caller caller,
+        ReaderInfo reader,
+        WalkInItem item,
+        DateTimeOffset visitedAt,
+        bool sendsMail
+    )
     {
         if (item.Certificate is not { } id)
         {
@@ -78,7 +91,9 @@ internal sealed partial class WalkInService(
         {
             command = command with
             {
-                SessionId = await sessions.ChooseAsync(reader.Campaign, item.Type, item.SessionId),
+                SessionId = await sessions.ChooseAsync(reader.Campaign, item.Type, item.SessionId, visitedAt),
+                VisitedAt = visitedAt,
+                NeedsSession = await sessions.IsNeededAsync(reader.Campaign, item.Type),
             };
             var status = await tickets.IssueWalkInAsync(id, command).WaitAsync(options.Value.CallTimeout, time);
             if (status is IssueWalkInStatus.Issued or IssueWalkInStatus.IssuedWithoutMail)

@@ -4,13 +4,19 @@ namespace Actors.Api.Tallying.Ticketing;
 /// Gives a ticket a new code, because it was lost or because another person takes it over. The old code is revoked, and
 /// used entries stay used. Both operations are idempotent: a retry returns the same UUID.
 /// </summary>
-internal sealed class ReplacementService(Tickets tickets, HolderStore holders, CampaignActions actions)
+internal sealed class ReplacementService(
+    IGrainFactory grains,
+    Tickets tickets,
+    HolderStore holders,
+    CampaignActions actions
+)
 {
     /// <summary>Revokes a certificate, and returns the UUID of a replacement with the same content.</summary>
     public Task<Guid> ReplaceCertificateAsync(Caller caller, string slug, string uuid) =>
         actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Open, uuid, async _ =>
         {
-            var id = (await GetHolderAsync(slug, uuid)).Id;
+            var lost = await GetHolderAsync(slug, uuid);
+            var id = lost.Id;
             if (await tickets.ReplaceAsync(slug, id) is not { } replacement)
             {
                 var isErased = (await GetHolderAsync(slug, uuid)).Erased;
@@ -19,6 +25,11 @@ internal sealed class ReplacementService(Tickets tickets, HolderStore holders, C
 
             // Checking afterwards also covers a transfer that was still in progress.
             await holders.EnsureNotTransferredAsync(id);
+            if (lost.Booking is not null)
+            {
+                await grains.GetSignUpGrain(slug).SendNewLinkAsync(replacement);
+            }
+
             return replacement;
         });
 

@@ -46,13 +46,31 @@ internal static class ReaderZones
         return next with { PastZones = [.. earlier, new PastZone(stored.ZoneId, now, stored.Zones)] };
     }
 
-    /// <summary>Takes from a restored reader the zones that it lost after the backup. It keeps at least one.</summary>
-    public static ReaderInfo Restrict(ReaderInfo reader, ReaderInfo later, DateTimeOffset now)
+    /// <summary>Takes from a restored reader the zones that it lost after the backup.</summary>
+    /// <remarks>
+    /// A reader that lost them all has moved. It stays in its new zone, where its phone has scans to send again. If the
+    /// backup lacks that zone, the reader records no scans until staff choose one.
+    /// </remarks>
+    public static ReaderInfo Restrict(
+        ReaderInfo reader,
+        ReaderInfo later,
+        Func<string, bool> isZoneRestored,
+        DateTimeOffset now
+    )
     {
-        string[] kept = [.. reader.ZoneIds.Intersect(later.ZoneIds).DefaultIfEmpty(reader.ZoneId)];
-        return kept.Length == reader.ZoneIds.Count
-            ? reader
-            : Merge(reader, ReaderRules.Apply(reader, new ReaderChange(Zones: kept)), now);
+        string[] kept = [.. reader.ZoneIds.Intersect(later.ZoneIds)];
+        if (kept.Length == reader.ZoneIds.Count)
+        {
+            return reader;
+        }
+
+        if (kept.Length == 0 && !isZoneRestored(later.ZoneId))
+        {
+            return reader with { Tally = false, WalkIns = null };
+        }
+
+        var change = new ReaderChange(Zones: kept.Length > 0 ? kept : [later.ZoneId]);
+        return Merge(reader, ReaderRules.Apply(reader, change), now);
     }
 
     private static string? FindPastZone(

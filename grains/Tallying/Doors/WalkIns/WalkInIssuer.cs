@@ -116,13 +116,22 @@ internal sealed class WalkInIssuer(
     private async Task<CertificateInfo> CreateCertificateAsync(IssueWalkIn command, SaveTicket save)
     {
         var edit = new TicketEdit(command.Type, Name: command.Name, Email: command.Email);
-        var saved = await save(edit with { SessionId = command.SessionId }, isReplacement: false);
+        var end = (command.VisitedAt ?? time.GetUtcNow()) + s_validityWithoutSession;
+        var forTheVisit = edit with { Validity = new(Start: null, end) };
+        var saved = await save(
+            command is { NeedsSession: true, SessionId: null }
+                ? forTheVisit
+                : edit with
+                {
+                    SessionId = command.SessionId,
+                },
+            isReplacement: false
+        );
         if (saved.Status is SaveCertificateStatus.UnknownSession or SaveCertificateStatus.SessionCalledOff)
         {
             // The visitor has already come in. The certificate replaces the phone's provisional ticket, even if the
             // whole event is called off, but it must not be valid for all later sessions.
-            edit = edit with { Validity = new(Start: null, time.GetUtcNow() + s_validityWithoutSession) };
-            saved = await save(edit, isReplacement: true);
+            saved = await save(forTheVisit, isReplacement: true);
         }
 
         if (saved.Status != SaveCertificateStatus.Saved)

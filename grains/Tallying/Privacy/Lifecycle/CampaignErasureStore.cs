@@ -26,6 +26,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         new("tally_shop_ticket", "certificate", IsKeyUnique: true),
         new("tally_shop_scan", "event_id"),
         new("tally_sign_up", "id", IsKeyUnique: true),
+        new("tally_message", "id", IsKeyUnique: true),
         new("tally_lost_ticket", "certificate", IsKeyUnique: true),
         new("tally_mailbox_quota", "reset_key", IsKeyUnique: true),
         new("tally_import_journal", "campaign"),
@@ -303,7 +304,11 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
             }
         }
 
-        return !isDeletion && await AnonymiseWalkInsAsync(campaign, cancellationToken);
+        return !isDeletion
+            && (
+                await AnonymiseWalkInsAsync(campaign, cancellationToken)
+                || await DeleteCallOffReasonsAsync(campaign, cancellationToken)
+            );
     }
 
     private static string ToIdsJson(IEnumerable<Guid> ids) => ColumnTypes.ToJson(ids.Select(wanted => new { wanted }));
@@ -335,6 +340,13 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         );
         return true;
     }
+
+    private async Task<bool> DeleteCallOffReasonsAsync(string campaign, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_session SET follow_up_text = NULL WHERE campaign = @campaign AND follow_up_text IS NOT NULL",
+            new { campaign },
+            cancellationToken
+        ) > 0;
 
     private async Task<bool> AnonymiseWalkInsAsync(string campaign, CancellationToken cancellationToken) =>
         await tables.WriteAsync(

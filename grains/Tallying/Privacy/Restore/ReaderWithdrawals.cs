@@ -39,6 +39,13 @@ internal static class ReaderWithdrawals
             TallyingRestoreKinds.Readers,
             includesUnchanged: true
         );
+        var rules = await comparison.ReadStatesAsync<EntryRulesHistory>(
+            TallyingRestoreKinds.Rules,
+            includesUnchanged: true
+        );
+        var zones = rules
+            .SelectMany(pair => pair.Restored?.GetCurrent().Zones ?? [], (pair, zone) => (pair.Id, zone.Id))
+            .ToHashSet();
         var count = 0;
         foreach (var pair in readers)
         {
@@ -56,7 +63,22 @@ internal static class ReaderWithdrawals
                 Supervisor = later.Supervisor is true ? reader.Supervisor : Withdraw(reader.Supervisor),
                 WalkIns = later.WalkIns is true ? reader.WalkIns : Withdraw(reader.WalkIns),
             };
-            next = ReaderZones.Restrict(next, later, comparison.Now);
+            next = ReaderZones.Restrict(
+                next,
+                later,
+                zone => zone is Zone.MainId || zones.Contains((reader.Campaign, zone)),
+                comparison.Now
+            );
+            if (later.Direction is not ReaderDirection.Both && later.Direction != reader.Direction)
+            {
+                next = next with { Direction = later.Direction, PastDirections = later.PastDirections };
+            }
+
+            if (later.ValidityStart > (reader.ValidityStart ?? DateTimeOffset.MinValue))
+            {
+                next = next with { ValidityStart = later.ValidityStart, ValidityChangedAt = later.ValidityChangedAt };
+            }
+
             next = RestrictData(
                 next,
                 ReaderRules.ApplyCampaignPermissions(reader, campaign?.Restored?.Doors),

@@ -12,9 +12,9 @@ internal static class TallyingRestoreKinds
     );
     public static readonly ComparedTable Readers = ComparedTable.ForState("reader");
     public static readonly ComparedTable Campaigns = ComparedTable.ForState("campaign");
+    public static readonly ComparedTable Rules = ComparedTable.ForState("entry-rules");
 
     private static readonly ComparedTable s_shops = ComparedTable.ForState(ShopState.Name);
-    private static readonly ComparedTable s_rules = ComparedTable.ForState("entry-rules");
     private static readonly ComparedTable s_sessions = new("tally_session", "id", "is_called_off, revision");
     private static readonly ComparedTable s_campaignList = new("tally_campaign_list", "slug");
     private static readonly ComparedTable s_readerList = new("tally_reader_list", "reader");
@@ -62,7 +62,7 @@ internal static class TallyingRestoreKinds
         new(
             "restricted-readers",
             Translatable("scanners with fewer rights"),
-            [Readers, Campaigns],
+            [Readers, Campaigns, Rules],
             ReaderWithdrawals.KeepRestrictionsAsync
         )
         {
@@ -100,7 +100,7 @@ internal static class TallyingRestoreKinds
             WHERE coalesce(postponed_until, 0) < excluded.postponed_until
             """
         ),
-        new("called-off-campaigns", Translatable("called-off events"), [s_rules], KeepCalledOffEventsAsync),
+        new("called-off-campaigns", Translatable("called-off events"), [Rules], KeepCalledOffEventsAsync),
         RestoreKind.FromSql(
             "called-off-sessions",
             Translatable("called-off sessions"),
@@ -165,7 +165,7 @@ internal static class TallyingRestoreKinds
     {
         var known = await comparison.ListAsync<string>("SELECT slug FROM main.tally_campaign_list");
         var count = 0;
-        foreach (var pair in await comparison.ReadStatesAsync<EntryRulesHistory>(s_rules))
+        foreach (var pair in await comparison.ReadStatesAsync<EntryRulesHistory>(Rules))
         {
             if (
                 pair.Replaced?.GetCurrent().Event is not { IsCalledOff: true } later
@@ -180,7 +180,7 @@ internal static class TallyingRestoreKinds
                 ?? new(Revision: 0, [EntryRules.CreateDefault(later.TimeZone)], HighestLimit: 1);
             var rules = EntryRulesEditor.Apply(history.GetCurrent(), new EntryRulesChange(CallOff: true));
             var next = EntryRulesEditor.AddVersion(history, rules, comparison.Now);
-            await comparison.WriteStateAsync(s_rules, pair.Key, next);
+            await comparison.WriteStateAsync(Rules, pair.Key, next);
             count += await comparison.ExecuteAsync(
                 "REPLACE INTO tally_campaign_details (campaign, revision, details) VALUES (@Id, @Revision, @details)",
                 new
@@ -209,11 +209,22 @@ internal static class TallyingRestoreKinds
         {
             var settings = ColumnTypes.FromJson<SignUpSettings>(page.Settings);
             var later = comparison.DecodeOrNull(() => ColumnTypes.FromJson<SignUpSettings>(page.LaterSettings));
-            if (settings.IsPublished && later is { IsPublished: false })
+            var kept = settings with
+            {
+                IsPublished = settings.IsPublished && later?.IsPublished is not false,
+                IsListed = settings.IsListed && later?.IsListed is not false,
+                AllowsCertificates = settings.AllowsCertificates && later?.AllowsCertificates is not false,
+            };
+            if (kept != settings)
             {
                 count += await comparison.ExecuteAsync(
-                    "UPDATE tally_sign_up_page SET settings = @json, is_listed = FALSE WHERE campaign = @Campaign",
-                    new { page.Campaign, json = ColumnTypes.ToJson(settings with { IsPublished = false }) }
+                    "UPDATE tally_sign_up_page SET settings = @json, is_listed = @isListed WHERE campaign = @Campaign",
+                    new
+                    {
+                        page.Campaign,
+                        json = ColumnTypes.ToJson(kept),
+                        isListed = kept.IsPublished && kept.IsListed,
+                    }
                 );
             }
         }

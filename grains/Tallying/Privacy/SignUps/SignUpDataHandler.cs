@@ -7,6 +7,7 @@ internal sealed class SignUpDataHandler(
     SignUpStore signUps,
     SignUpPageStore signUpPages,
     SignUpRecordStore records,
+    CompanionDataHandler companions,
     EventSessionStore sessions,
     ErasureStore erasures,
     MailStore mails,
@@ -23,7 +24,13 @@ internal sealed class SignUpDataHandler(
     public async Task<IReadOnlyList<PersonalRecord>> FindAsync(PersonQuery query, CancellationToken cancellationToken)
     {
         List<PersonalRecord> found = [];
-        var matches = await records.SearchAsync(new PersonMatch(query.Text), cancellationToken);
+        var match = new PersonMatch(query.Text);
+
+        // Answers and companions are not searched, because a person whom a form mentions must not get its record.
+        var matches = await records.SearchAsync(
+            signUp => match.IsMatch([signUp.Name, signUp.Email]),
+            cancellationToken
+        );
         foreach (var signUp in matches.Take(IPersonalDataHandler.MaxResults + 1))
         {
             var eventName = await GetEventNameAsync(signUp, cancellationToken);
@@ -77,6 +84,7 @@ internal sealed class SignUpDataHandler(
             : [];
 
     /// <summary>Erases the sign-up that an attendee filled in, or whose last ticket the attendee has.</summary>
+    /// <remarks>The attendee also leaves the address's waiting sign-ups, or a free place would bring the name back.</remarks>
     public async Task EraseForAttendeeAsync(
         ImmutableArray<AttendeeTicket> chain,
         string partOf,
@@ -86,6 +94,16 @@ internal sealed class SignUpDataHandler(
         if (await FindSourceAsync(chain, cancellationToken) is not { } signUp)
         {
             return;
+        }
+
+        var others = await signUps.ListForOwnerAsync(signUp, time.GetUtcNow(), cancellationToken);
+        foreach (var waiting in others.Where(other => other.State < SignUpState.Booked && other.Id != signUp.Id))
+        {
+            await (
+                IsAuthor(chain, waiting)
+                    ? EraseForBookingAsync(waiting.Campaign, waiting.Booking, partOf, cancellationToken)
+                    : companions.EraseFromAsync(waiting, name => HasName(chain, name), partOf, cancellationToken)
+            );
         }
 
         var ownCount = chain.Count(ticket => ticket.Booking == signUp.Booking);
@@ -118,8 +136,10 @@ internal sealed class SignUpDataHandler(
     private static (string Campaign, Guid SignUp)? Parse(string id) =>
         id.Split(':') is [var campaign, var uuid] && Guid.TryParse(uuid, out var signUp) ? (campaign, signUp) : null;
 
-    private static bool IsAuthor(ImmutableArray<AttendeeTicket> chain, SignUp signUp) =>
-        chain.Any(ticket => NameKey.AreSame(ticket.ToCertificate().ReadHolder().Name.Full, signUp.Name));
+    private static bool IsAuthor(ImmutableArray<AttendeeTicket> chain, SignUp signUp) => HasName(chain, signUp.Name);
+
+    private static bool HasName(ImmutableArray<AttendeeTicket> chain, string name) =>
+        chain.Any(ticket => NameKey.AreSame(ticket.ToCertificate().ReadHolder().Name.Full, name));
 
     private async Task<SignUp?> ReadAsync(string id, CancellationToken cancellationToken) =>
         Parse(id) is { } key ? await signUps.FindAsync(key.Campaign, key.SignUp, cancellationToken) : null;

@@ -8,7 +8,7 @@ internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
     private const int BatchSize = 1_000;
 
     /// <summary>Returns the sign-ups that match. It stops once there are more than a search can show.</summary>
-    public async Task<List<SignUp>> SearchAsync(PersonMatch match, CancellationToken cancellationToken)
+    public async Task<List<SignUp>> SearchAsync(Func<SignUp, bool> isMatch, CancellationToken cancellationToken)
     {
         List<SignUp> found = [];
         ImmutableArray<SignUp> page = [];
@@ -21,8 +21,7 @@ internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
                 cancellationToken
             );
 
-            // Answers and companions are not searched, because a person whom a form mentions must not get its record.
-            found.AddRange(page.Where(signUp => match.IsMatch([signUp.Name, signUp.Email])));
+            found.AddRange(page.Where(isMatch));
 
             // SQLite's driver completes synchronously. Let waiting scans use this thread.
             await Task.Yield();
@@ -53,6 +52,30 @@ internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
             cancellationToken
         );
         return !deleted.IsEmpty;
+    }
+
+    /// <summary>Removes a companion with their place, unless the sign-up has changed or is getting its tickets.</summary>
+    public async Task<bool> TryRemoveCompanionAsync(SignUp signUp, string name, CancellationToken cancellationToken)
+    {
+        var kept = signUp.Names.Where((other, index) => index == 0 || other != name).ToList();
+        var changed = await tables.WriteAsync<Guid>(
+            $"""
+            UPDATE tally_sign_up_page SET version = @version WHERE campaign = @Campaign;
+            UPDATE tally_sign_up SET names = @names, places = places - @removed
+            WHERE id = @Id AND names = @former AND state < {(int)SignUpState.Issuing} RETURNING id
+            """,
+            new
+            {
+                signUp.Id,
+                signUp.Campaign,
+                version = Guid.NewGuid(),
+                former = string.Join('\n', signUp.Names),
+                names = string.Join('\n', kept),
+                removed = signUp.Names.Length - kept.Count,
+            },
+            cancellationToken
+        );
+        return !changed.IsEmpty;
     }
 
     /// <summary>Deletes sign-ups whose tickets are all erased, and old ones that never got any.</summary>

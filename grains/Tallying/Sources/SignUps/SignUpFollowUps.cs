@@ -52,6 +52,9 @@ internal sealed class SignUpFollowUps(SignUpTickets tickets, SignUpMailer mailer
         return calledOff;
     }
 
+    public Task SendNewLinkAsync(string campaign, Guid replacement, CancellationToken cancellationToken) =>
+        mailer.SendNewLinkAsync(campaign, [replacement], isRepeat: false, cancellationToken);
+
     public Task ResendTicketsAsync(
         string campaign,
         string email,

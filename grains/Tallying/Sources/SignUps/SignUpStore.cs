@@ -72,6 +72,27 @@ public sealed class SignUpStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns a text that changes when a ticket that the sign-up's links lead to is replaced as lost.</summary>
+    /// <remarks>It is a hash and not a count, so that erasing one replaced ticket revives no earlier link.</remarks>
+    public async Task<string> GetLinkGenerationAsync(Guid signUp, CancellationToken cancellationToken)
+    {
+        var lost = await tables.ListAsync<Guid>(
+            $"""
+            SELECT c.certificate
+            FROM tally_sign_up own CROSS JOIN tally_sign_up s CROSS JOIN tally_certificate c CROSS JOIN tally_replacement r
+            WHERE own.id = @signUp AND s.campaign = own.campaign AND s.mailbox = own.mailbox
+              AND s.recipient = own.recipient AND c.campaign = s.campaign AND c.booking = s.booking
+              AND lower({CertificateRow.RecipientSql}) = lower(s.email)
+              AND r.certificate = c.certificate AND (r.last_held IS NULL OR r.last_held <> r.certificate)
+            """,
+            new { signUp },
+            cancellationToken
+        );
+        return lost.IsEmpty
+            ? ""
+            : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(lost.Order()))), 0, 6);
+    }
+
     /// <summary>Returns a waiting sign-up's position in its session's waiting list, from 1.</summary>
     public ValueTask<int> GetPositionAsync(SignUp signUp, CancellationToken cancellationToken)
     {

@@ -39,6 +39,9 @@ public sealed record Holder(
     /// <summary>See <see cref="CertificateInfo.Deleted"/>.</summary>
     public bool Deleted { get; init; }
 
+    /// <summary>Whether someone with only the desk role issued it, or the lost certificate that it replaces.</summary>
+    public bool IsFromDesk { get; init; }
+
     /// <summary>When the ticket's session starts and ends, or null if it has none.</summary>
     public TimeWindow? SessionTimes { get; init; }
 

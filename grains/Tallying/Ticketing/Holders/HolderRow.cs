@@ -15,6 +15,8 @@ internal record HolderRow : CertificateRowBase
 
     public required bool IsWalkIn { get; init; }
 
+    public required bool IsFromDesk { get; init; }
+
     public required string? BookingReference { get; init; }
 
     public required string? BuyerName { get; init; }
@@ -46,6 +48,7 @@ internal record HolderRow : CertificateRowBase
         )
         {
             Deleted = Deleted,
+            IsFromDesk = IsFromDesk,
             SessionTimes = SessionTimesSql.ToWindow(SessionStart, SessionEnd),
         };
 }

@@ -13,7 +13,10 @@ public sealed class HolderStore(Tables tables)
         + "(EXISTS (SELECT 1 FROM tally_walk_in walk_in WHERE walk_in.certificate = c.certificate) "
         + "OR EXISTS (SELECT 1 FROM tally_replacement lost CROSS JOIN tally_walk_in walk_in "
         + "WHERE lost.replacement = c.certificate AND lost.last_held IS NULL "
-        + "AND walk_in.certificate = lost.certificate)) AS is_walk_in";
+        + "AND walk_in.certificate = lost.certificate)) AS is_walk_in, "
+        + "(c.is_from_desk OR EXISTS (SELECT 1 FROM tally_replacement lost CROSS JOIN tally_certificate issued "
+        + "WHERE lost.replacement = c.certificate AND lost.last_held IS NULL "
+        + "AND issued.certificate = lost.certificate AND issued.is_from_desk)) AS is_from_desk";
 
     /// <summary>The SQL form of <see cref="Holder.CanBeIssued"/>, for the same alias.</summary>
     public const string CanBeIssuedSql = "(NOT c.revoked AND NOT c.blocked AND NOT c.erased)";

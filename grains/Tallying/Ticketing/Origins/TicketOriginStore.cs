@@ -60,6 +60,14 @@ public sealed class TicketOriginStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Sets <see cref="Holder.IsFromDesk"/>.</summary>
+    public async Task MarkFromDeskAsync(Guid certificate, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_certificate SET is_from_desk = TRUE WHERE certificate = @certificate",
+            new { certificate },
+            cancellationToken
+        );
+
     /// <summary>Records that it was the attendee, and not staff, who had a ticket revoked.</summary>
     internal async Task MarkSelfCancelledAsync(Guid certificate, CancellationToken cancellationToken) =>
         await tables.WriteAsync(

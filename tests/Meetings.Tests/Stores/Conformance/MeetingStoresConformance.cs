@@ -84,7 +84,13 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         var id = Guid.NewGuid();
         var now = Storage.Clock.GetUtcNow();
         var period = new TimeWindow(now, now.AddHours(1));
-        var account = new StaffAccount(StaffAccount.CreateId(), "a@example.org", "Anna", [], "stamp");
+        var account = new StaffAccount(
+            StaffAccount.CreateId(),
+            "a@example.org",
+            "Anna",
+            [new(MeetingHost.StaffRole, [])],
+            "stamp"
+        );
         await accounts.TryInviteAsync(account, new([1], now), Cancellation);
         var content = new MeetingDefinition("visio", "form-7", "RDV", [], [], [], null, null, "{}", now, null);
         await list.SaveAsync(id, new(content, "", now, now, "visio", [], [], null), TimeZoneInfo.Utc, Cancellation);

@@ -16,6 +16,13 @@ public sealed partial class UnfinishedBodyTests
         using var excess = await client.PostAsync(route, null, Cancellation);
 
         Assert.Equal(HttpStatusCode.ServiceUnavailable, excess.StatusCode);
+        for (var i = 0; i < 20; i++)
+        {
+            (await client.PostAsync(route, null, Cancellation)).Dispose();
+        }
+
+        var failing = server.Api.Services.GetRequiredService<Actors.Operations.RequestFailures>().ListFailing();
+        Assert.DoesNotContain(failing, operation => operation.Contains("negotiate", StringComparison.Ordinal));
         using var neighbour = server.Api.CreateClientFromIpAddress("192.0.2.1");
         using var served = await neighbour.PostAsync(route, null, Cancellation);
         Assert.Equal(HttpStatusCode.OK, served.StatusCode);

@@ -121,6 +121,9 @@ internal sealed class PermitsFacts : ModuleFacts
             ("report", typeof(MonthlyReport), typeof(DossierCodec)),
         ];
 
+    public override PermissionRecord[] PermissionRecords =>
+        [new(typeof(OfficeDetail), Kept: "Audience", NotKept: "", Other: "Id Name")];
+
     public override string StorageWithoutWithdrawals =>
         """
             permit_earlier_term permit_merged

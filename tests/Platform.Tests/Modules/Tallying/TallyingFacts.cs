@@ -307,6 +307,41 @@ internal sealed class TallyingFacts : ModuleFacts
             ("text", typeof(TextPair), typeof(ColumnTypes)),
         ];
 
+    public override PermissionRecord[] PermissionRecords =>
+        [
+            new(
+                typeof(ReaderInfo),
+                Kept: "ReadableMetadata Tally OfflineRoster ValidityStart ValidityEnd Direction FollowsCampaign Zone Zones "
+                    + "Supervisor WalkIns NameSearch",
+                NotKept: "",
+                Other: "Campaign Name Gate Id PastDirections PastZones CreatedAt ValidityChangedAt"
+            ),
+            new(
+                typeof(DoorSettings),
+                Kept: "ReadableMetadata OfflineRoster OfflineGuessableBarcodes SharesMetadata",
+                NotKept: "",
+                Other: "Gates"
+            ),
+            new(
+                typeof(SignUpSettings),
+                Kept: "IsPublished IsListed AllowsCertificates",
+                NotKept: "Limit MaxPlaces OpensAt ClosesAt HasWaitingList OfferHours MaxUpcomingPlaces Types",
+                Other: "SendsReminder Questions"
+            ),
+            new(
+                typeof(Zone),
+                Kept: "",
+                NotKept: "Policy Max Types Windows Capacity RefuseWhenFull",
+                Other: "Id Name DayEnds WeekStarts CheckOut CheckOutDuringSessions"
+            ),
+            new(
+                typeof(TicketType),
+                Kept: "",
+                NotKept: "Windows Policy Max ValidFor IsPass",
+                Other: "Id Name Colour WeekStarts"
+            ),
+        ];
+
     public override string StorageWithoutWithdrawals =>
         """
             state:bulk-action-intent tally_bulk_action tally_bulk_batch

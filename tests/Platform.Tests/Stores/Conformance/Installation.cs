@@ -61,11 +61,11 @@ public sealed record Installation(string Folder, string? Database)
         return connection;
     }
 
-    /// <summary>Makes a SQLite database look like one of the last release, which has the same tables.</summary>
+    /// <summary>Makes a SQLite database look like one of the last release.</summary>
     public void WriteOlderJournal()
     {
         using var connection = ConnectToSqlite();
-        connection.Execute("DELETE FROM main.schemaversions WHERE scriptname LIKE '%-100-baseline.sql'");
+        connection.Execute("DELETE FROM main.schemaversions; ALTER TABLE tally_certificate DROP COLUMN is_from_desk");
         connection.Execute(
             "INSERT INTO main.schemaversions (scriptname, applied) VALUES (@name, datetime())",
             Enumerable

@@ -223,7 +223,14 @@ public abstract class WithdrawalConformance : IDisposable
         Assert.Equal(0xFF, Convert.FromBase64String(account.PasswordHash!)[0]);
         Assert.Empty(await sample.ListAsync("SELECT id FROM staff_passkey"));
         Assert.Equal(["unchanged"], await sample.ListAsync("SELECT id FROM webhook WHERE enabled"));
-        Assert.Equal(["disabled-printing"], await sample.ListAsync("SELECT name FROM organisation_setting"));
+        Assert.Equal(
+            ["disabled-printing", "profile"],
+            await sample.ListAsync("SELECT name FROM organisation_setting ORDER BY name")
+        );
+        var organisation = await services.GetRequiredService<Organisations.OrganisationStore>().ReadAsync(Cancellation);
+        Assert.Equal("https://b.example", organisation.Details.EmbeddingSites);
+        var details = await services.GetRequiredService<OfficeDetailStore>().ListAsync(Cancellation);
+        Assert.Equal([DetailAudience.Staff, DetailAudience.Office], details.Select(detail => detail.Audience));
     }
 
     private static async Task AssertTicketsAsync(IServiceProvider services, WithdrawalSample sample)
@@ -266,6 +273,7 @@ public abstract class WithdrawalConformance : IDisposable
 
         var demoted = listed.Single(reader => reader.Id == DemotedReader);
         Assert.True(demoted is { Supervisor: false, WalkIns: null, ReadableMetadata: [], OfflineRoster: false });
+        Assert.Equal((Zone.MainId, ReaderDirection.Entry), (demoted.ZoneId, demoted.Direction));
     }
 
     private static async Task AssertOtherModulesAsync(IServiceProvider services, WithdrawalSample sample)

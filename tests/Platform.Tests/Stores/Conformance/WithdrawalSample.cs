@@ -64,7 +64,16 @@ internal sealed class WithdrawalSample(IServiceProvider services)
         await SaveAsync(CreateTicket(WithBarcodes) with { Barcodes = s_barcodes });
         await WriteStateAsync("campaign", $"campaign:{Campaign}", s_campaign);
         await WriteReaderAsync(EndedReader, s_reader);
-        await WriteReaderAsync(DemotedReader, s_reader with { Supervisor = true });
+        await WriteReaderAsync(
+            DemotedReader,
+            s_reader with
+            {
+                Supervisor = true,
+                Zone = "vip",
+                Direction = ReaderDirection.Both,
+            }
+        );
+        await SaveAudiencesAsync("https://a.example https://b.example", DetailAudience.Public, DetailAudience.Office);
         var access = new JsonStateSerializer().Deserialize<ShopAccess>(BinaryData.FromString("""{"Token":"t"}"""));
         await WriteStateAsync("shop", $"campaign:{Campaign}", new ShopState { Access = access });
         await WriteStateAsync("meeting", $"meeting:{Meeting}", CreateMeeting(s_meeting, CreateLink(1), CreateLink(2)));
@@ -137,6 +146,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
         await WriteReaderAsync(EndedReader, s_reader with { ValidityEnd = s_now });
         await WriteReaderAsync(AddedAndEndedReader, s_reader with { ValidityEnd = s_now });
         await WriteReaderAsync(DemotedReader, s_reader with { Supervisor = false, WalkIns = true });
+        await SaveAudiencesAsync("https://b.example https://c.example", DetailAudience.Staff, DetailAudience.Public);
         await WriteStateAsync("shop", $"campaign:{Campaign}", new ShopState());
         await WriteStateAsync(
             "meeting",
@@ -166,7 +176,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             DELETE FROM staff_passkey;
             DELETE FROM webhook WHERE id = 'deleted';
             UPDATE webhook SET enabled = FALSE WHERE id = 'disabled';
-            DELETE FROM organisation_setting;
+            DELETE FROM organisation_setting WHERE name <> 'profile';
             INSERT INTO organisation_setting (name, version, value) VALUES ('disabled-printing', 'v', @bytes);
             UPDATE retention_period SET days = 60;
             INSERT INTO tally_campaign_lifecycle (campaign, stage, is_archived, postponed_until)
@@ -251,6 +261,16 @@ internal sealed class WithdrawalSample(IServiceProvider services)
 
     private static StoredPrintFile CreateFile() =>
         new(Guid.NewGuid(), "a", "web", null, PrintOptions.Default, s_distantFuture, "a.pdf", 1, 1, null, null, null);
+
+    private async Task SaveAudiencesAsync(string sites, DetailAudience address, DetailAudience plate)
+    {
+        await services
+            .GetRequiredService<Organisations.OrganisationStore>()
+            .SaveDetailsAsync(new(EmbeddingSites: sites), Cancellation);
+        await services
+            .GetRequiredService<OfficeDetailStore>()
+            .ChangeAsync(_ => [new("address", "Address", address), new("plate", "Plate", plate)], Cancellation);
+    }
 
     private async Task GrantPlatformAsync()
     {

@@ -72,6 +72,26 @@ public sealed class SessionDoorTests(SharedApiFactory api) : IAsyncLifetime
         Assert.Null((await AddWalkInAsync(new() { ["sessionId"] = today, ["type"] = "season" })).SessionId);
     }
 
+    [Fact]
+    public async Task WalkIn_OutsideASession_IsOnlyForTheTimeOfTheVisit()
+    {
+        var yesterday = await AddSessionAsync(days: -1);
+        var nextMonth = await AddSessionAsync(days: 30);
+
+        CertificateInfo[] unplaced =
+        [
+            await AddWalkInAsync([]),
+            await AddWalkInAsync(new() { ["sessionId"] = null }),
+            await AddWalkInAsync(new() { ["sessionId"] = nextMonth }),
+            await AddWalkInAsync(new() { ["timestamp"] = _now.AddDays(30).ToUnixTimeSeconds() }),
+        ];
+        var late = await AddWalkInAsync(new() { ["timestamp"] = _now.AddDays(-1).ToUnixTimeSeconds() });
+
+        Assert.All(unplaced, ticket => Assert.Null(ticket.SessionId));
+        Assert.All(unplaced, ticket => Assert.InRange(ticket.ValidityEnd!.Value, _now, _now.AddDays(1)));
+        Assert.Equal(yesterday, late.SessionId);
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

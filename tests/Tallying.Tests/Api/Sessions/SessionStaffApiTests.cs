@@ -75,7 +75,7 @@ public sealed class SessionStaffApiTests(SharedApiFactory api)
 
         Assert.Equal(isReported, findings.Contains("sessions_running_out", StringComparison.Ordinal));
         Assert.Equal(isReported, await IsOnTheStatusPageAsync());
-        foreach (var finding in JsonNode.Parse(findings)!["findings"]!.AsArray())
+        foreach (var finding in JsonNode.Parse(findings)!["items"]!.AsArray())
         {
             using var dismissed = await campaign.StaffClient.PutAsJsonAsync(
                 $"/api/campaigns/{campaign.Slug}/readiness/{finding!["id"]}/dismissal",

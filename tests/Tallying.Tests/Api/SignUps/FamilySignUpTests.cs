@@ -7,6 +7,8 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
     private static readonly DateTimeOffset s_start = new(2090, 3, 16, 10, 0, 0, TimeSpan.Zero);
     private readonly PublishedTalk _talk = new(host.Factory);
 
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
     private IScheduleGrain Schedule =>
         host.Factory.Services.GetRequiredService<IGrainFactory>().GetEventScheduleGrain(_talk.Slug);
 
@@ -46,6 +48,65 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
         var question = await places.FollowAsync("Cancel tickets");
         await question.PressAsync("Cancel", ("ticket", question.GetValue("ticket")!));
         Assert.Equal(["2 places left", "Waiting list only"], await ListFreeAsync());
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("/cancel")]
+    [InlineData("/add")]
+    [InlineData("/answers")]
+    public async Task Link_AfterATicketOfItsAddressIsReplaced_EndsAndANewOneIsEmailed(string page)
+    {
+        var weeks = await AddWeeksAsync(2);
+        var otherDate = await _talk.SubmitAsync("Lea", "1", weeks[1]);
+        await _talk.ConfirmAsync(otherDate);
+        var places = await (await _talk.OpenAsync($"{otherDate}/add")).PressAsync("Sign up", weeks[0], ("name", "Tom"));
+        var route = _talk.GetTicketRoute(places.GetLink("Open ticket"));
+        var seen = new List<string> { otherDate };
+
+        for (var round = 0; round < 2; round++)
+        {
+            using var replaced = await host.AdminClient.PostAsync(
+                $"{route}/replace".ToUri(),
+                content: null,
+                Cancellation
+            );
+            route = replaced.Headers.Location!.OriginalString;
+
+            foreach (var ended in seen)
+            {
+                using var refused = await _talk.Visitor.GetAsync((ended + page).ToUri(), Cancellation);
+                Assert.Equal(HttpStatusCode.Gone, refused.StatusCode);
+            }
+
+            seen.Add(Assert.Single((await ListEmailedLinksAsync()).Except(seen)));
+            Assert.Equal(
+                ["Lea", "Tom"],
+                ListTexts(await _talk.OpenAsync(seen[^1]), ".place p > bdi").Order(StringComparer.Ordinal)
+            );
+        }
+    }
+
+    [Theory]
+    [InlineData("sign-up-companion")]
+    [InlineData("attendee")]
+    public async Task Erasure_OfAChildWhoWaitsForOneDate_TakesOnlyHerOffTheList(string kind)
+    {
+        var child = $"Mia{new string([.. Guid.NewGuid().ToByteArray().Select(value => (char)('a' + value % 26))])}";
+        var weeks = await AddWeeksAsync(2, places: 2);
+        await _talk.ConfirmAsync(await _talk.SubmitAsync("Other", "1", weeks[1]));
+        await _talk.ConfirmAsync(await _talk.SubmitAsync("Lea", "2", weeks[0], weeks[1], ("name2", child)));
+        var handler = host
+            .Factory.Services.GetServices<Actors.Privacy.IPersonalDataHandler>()
+            .Single(found => found.Kind == kind);
+
+        var record = Assert.Single(await handler.FindAsync(new(child), Cancellation));
+        var export = JsonSerializer.Serialize(await handler.ExportAsync(record.Id, Cancellation));
+        await Eventually.TrueAsync(() => handler.EraseAsync(record.Id, Cancellation));
+
+        Assert.Contains(child, export, StringComparison.Ordinal);
+        var waiting = Assert.Single(await _talk.ListAsync(), row => row.State < SignUpState.Issuing);
+        Assert.Equal((1, "Lea"), (waiting.Places, Assert.Single(waiting.Names)));
     }
 
     [Fact]
@@ -226,6 +287,28 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
         [.. page.Document.QuerySelectorAll(selector).Select(element => element.TextContent.Trim())];
 
     private async Task<List<string>> ListFreeAsync() => ListTexts(await _talk.OpenAsync(_talk.Path), ".check small");
+
+    private async Task<List<string>> ListEmailedLinksAsync()
+    {
+        var services = host.Factory.Services;
+        var ids = await services
+            .GetRequiredService<Tables>()
+            .ListAsync<string>(
+                "SELECT id FROM mail WHERE id LIKE @pattern",
+                new { pattern = $"sign-up:{_talk.Slug}:%:NewLink:%" },
+                Cancellation
+            );
+        List<string> links = [];
+        foreach (var id in ids)
+        {
+            var mail = await services.GetRequiredService<MailStore>().ReadAsync(id, Cancellation);
+            var text = (string)JsonNode.Parse(mail!.Payload)!["Mail"]!["Text"]!;
+            var start = text.IndexOf(_talk.Path, StringComparison.Ordinal);
+            links.Add(text[start..text.IndexOf('?', start)]);
+        }
+
+        return links;
+    }
 
     private Task<(string Field, string Id)[]> AddWeeksAsync(int count, int places = 2) =>
         AddAsync(Enumerable.Range(0, count).Select(week => s_start.AddDays(7 * week)), places);

@@ -88,12 +88,14 @@ public sealed class AdmissionReaderZoneTests
         Assert.Equal(s_roaming, ReaderZones.Merge(s_roaming, s_reader, s_movedAt));
 
     [Fact]
-    public void Restrict_ZonesChangedAfterTheBackup_OnlyRemoves()
+    public void Restrict_ZonesChangedAfterTheBackup_GivesNoneBack()
     {
         var later = s_reader with { Zone = "bar", Zones = ["bar", "main"] };
 
-        Assert.Equal(["bar"], ReaderZones.Restrict(s_roaming, later, s_movedAt).ZoneIds);
-        Assert.Same(s_reader, ReaderZones.Restrict(s_reader, later, s_movedAt));
+        Assert.Equal(["bar"], ReaderZones.Restrict(s_roaming, later, _ => true, s_movedAt).ZoneIds);
+        Assert.Same(s_reader, ReaderZones.Restrict(s_reader, s_reader, _ => true, s_movedAt));
+        Assert.Equal(["bar"], ReaderZones.Restrict(s_reader, later, _ => true, s_movedAt).ZoneIds);
+        Assert.False(ReaderZones.Restrict(s_reader, later, isZoneRestored: _ => false, s_movedAt).Tally);
     }
 
     [Fact]

@@ -26,6 +26,29 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
     private CampaignLifecycleStore Lifecycles => Storage.GetService<CampaignLifecycleStore>();
 
     [Fact]
+    public async Task Anonymise_CallOffThatReachedNobody_RemovesItsReason()
+    {
+        await Storage
+            .GetService<Tables>()
+            .WriteAsync(
+                """
+                INSERT INTO tally_session (id, campaign, starts_at, ends_at, follow_up_text)
+                VALUES (@id, 'expo', 1, 2, 'Ada is ill');
+                INSERT INTO tally_message (
+                  id, campaign, subject, body, site, audience, is_for_blocked, fingerprint, state, created_at)
+                VALUES (@id, 'expo', '', 'Ada is ill', '', '{}', FALSE, '', 1, 1)
+                """,
+                new { id = Guid.NewGuid() },
+                Cancellation
+            );
+
+        await EraseOtherRowsAsync(CampaignErasure.Anonymisation);
+
+        Assert.Equal(0, await CountAsync("tally_message", Campaign));
+        Assert.Equal(1, await CountAsync("tally_session", Campaign, "AND follow_up_text IS NULL"));
+    }
+
+    [Fact]
     public async Task Anonymise_CampaignWithScans_RemovesNamesAndKeepsEntries()
     {
         var ticket = await CreateAttendeeAsync(Campaign);

@@ -39,7 +39,9 @@ export async function recordWalkIn(
   const stored = await tx.objectStore('certificates').get(details.certificate);
   if (stored) return stored;
   await Promise.all([
-    tx.objectStore('walkIns').add({ ...details, ...choice, reader: reader.uuid }),
+    tx
+      .objectStore('walkIns')
+      .add({ ...details, ...choice, timestamp: Date.now() / 1000, reader: reader.uuid }),
     tx.objectStore('certificates').add(certificate),
     tx.done,
   ]);

@@ -12,6 +12,9 @@ public sealed record EventVisit(
     string Path
 )
 {
+    /// <summary>The generation of the sign-up link that was opened. The links on its page have the same.</summary>
+    public string LinkGeneration { get; init; } = "";
+
     public string EventPath => SignUpPageRules.GetPagePath(Event.Slug);
 
     public string LostTicketPath => $"{EventPath}/lost-ticket";
@@ -25,7 +28,7 @@ public sealed record EventVisit(
     /// <summary>Returns a relative URL that keeps the language. No URL on these pages uses the Host header.</summary>
     public string GetUrl(string path) => QueryHelpers.AddQueryString(path, "language", Language.Code);
 
-    public string GetSignUpPath(Guid id) => SignUpLinks.GetPath(Event.Slug, Context.Secret, id);
+    public string GetSignUpPath(Guid id) => SignUpLinks.GetPath(Event.Slug, Context.Secret, id, LinkGeneration);
 
     public string GetTypeName(string? id) => Context.Rules.FindType(id)?.Name ?? id ?? "";
 

@@ -19,9 +19,16 @@ internal sealed class EventVisitLoader(
     public async Task<(EventVisit Visit, SignUp? SignUp)> LoadSignUpAsync(HttpContext http, string slug, string token)
     {
         var visit = await LoadForLinkAsync(http, slug);
-        var id = SignUpLinks.Resolve(visit.Context.Secret, token) ?? throw new ProblemException(Problem.NotFound);
-        var form = await signUps.ListFormAsync(slug, id, http.RequestAborted);
-        return (visit with { Path = visit.GetSignUpPath(id) }, form.FirstOrDefault());
+        var (id, generation) = SignUpLinks.Resolve(visit.Context.Secret, token)
+            ?? throw new ProblemException(Problem.NotFound);
+        var signUp = (await signUps.ListFormAsync(slug, id, http.RequestAborted)).FirstOrDefault();
+        if (signUp is not null && generation != await signUps.GetLinkGenerationAsync(signUp.Id, http.RequestAborted))
+        {
+            throw new ProblemException(TallyProblems.LinkReplaced);
+        }
+
+        visit = visit with { LinkGeneration = generation };
+        return (visit with { Path = visit.GetSignUpPath(id) }, signUp);
     }
 
     private async Task<EventVisit> LoadAsync(HttpContext http, string slug, bool mustBePublic)

@@ -12,6 +12,7 @@ internal sealed class SignUpMailer(
     EntryRulesCache rules,
     CertificateSecrets secrets,
     EventSessionStore sessions,
+    SignUpStore signUps,
     SignUpPageStore signUpPages,
     MailQueue queue,
     OrganisationProvider organisations,
@@ -113,9 +114,44 @@ internal sealed class SignUpMailer(
                 language,
                 cancellationToken
             );
+            await SendNewLinkAsync(campaign, found.Select(ticket => ticket.Id), isRepeat: true, cancellationToken);
         }
 
         await padding;
+    }
+
+    /// <summary>Sends the current link to the places of an address, if a replacement has ended the earlier ones.</summary>
+    /// <param name="tickets">Tickets of that address.</param>
+    /// <param name="isRepeat">Whether to send it even if this link was sent before.</param>
+    public async Task SendNewLinkAsync(
+        string campaign,
+        IEnumerable<Guid> tickets,
+        bool isRepeat,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var id in tickets)
+        {
+            if (
+                await holders.FindAsync(campaign, id, cancellationToken) is not { Booking: { } booking } ticket
+                || await signUps.FindByBookingAsync(campaign, booking.Id, cancellationToken) is not { } signUp
+                || Recipients.GetKey(signUp.Email) != Recipients.GetKey(ticket.Recipient)
+            )
+            {
+                continue;
+            }
+
+            if (await signUps.GetLinkGenerationAsync(signUp.Id, cancellationToken) is { Length: > 0 } generation)
+            {
+                var notice = await CreateAsync(SignUpNoticeKind.NewLink, [signUp], DefaultExpiry, cancellationToken);
+                await EnqueueAsync(
+                    isRepeat ? notice : notice with { Number = Convert.ToInt64(generation, 16) },
+                    cancellationToken
+                );
+            }
+
+            return;
+        }
     }
 
     private async Task<SignUpNotice> CreateAsync(
@@ -131,7 +167,10 @@ internal sealed class SignUpMailer(
 
         // The form's link works for as long as any of its sessions is left.
         var linked = kind == SignUpNoticeKind.Offer ? first.Id : first.FormId;
-        var path = await secrets.FindAsync(campaign) is { } secret ? SignUpLinks.GetPath(campaign, secret, linked) : "";
+        var generation = await signUps.GetLinkGenerationAsync(first.Id, cancellationToken);
+        var path = await secrets.FindAsync(campaign) is { } secret
+            ? SignUpLinks.GetPath(campaign, secret, linked, generation)
+            : "";
         return new(kind, new(campaign, first.Id, first.Email, first.Language ?? ""), path, until)
         {
             Sessions = [.. found.Values.OrderBy(session => session.Start)],

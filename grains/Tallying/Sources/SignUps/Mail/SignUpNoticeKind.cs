@@ -7,4 +7,5 @@ internal enum SignUpNoticeKind
     Waiting,
     Offer,
     CalledOff,
+    NewLink,
 }

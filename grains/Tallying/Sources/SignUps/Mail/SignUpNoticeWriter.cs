@@ -68,6 +68,14 @@ internal sealed class SignUpNoticeWriter(
                 ),
                 language.L("Go to the event’s page")
             ),
+            SignUpNoticeKind.NewLink => new(
+                language.L("Your new link"),
+                language.L(
+                    "A ticket for {event} was replaced, so the earlier links to your places no longer work.",
+                    eventName
+                ),
+                language.L("View my sign-up")
+            ),
             SignUpNoticeKind.Waiting => new(
                 language.L("You are on the waiting list"),
                 language.L("If a place at {event} becomes available for you, we will offer it by email.", eventName)
