@@ -28,7 +28,7 @@ public static class RunningUndos
         if (running > 0)
         {
             throw new ProblemException(
-                Problem.Unavailable,
+                Problem.Busy,
                 Translatable("An earlier import is still being undone. Import this file when that has finished.")
             );
         }

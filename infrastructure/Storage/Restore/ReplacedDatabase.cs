@@ -47,10 +47,13 @@ internal sealed class ReplacedDatabase : IDisposable
     public bool HoldsRecords(IEnumerable<ModuleSchema> modules)
     {
         var hasRow = false;
-        var tables = modules.SelectMany(module => module.Losses).SelectMany(kind => kind.Tables);
-        foreach (var table in tables.Where(table => table.StateName is null).Distinct().TakeWhile(_ => !hasRow))
+        var tables = modules
+            .SelectMany(module => module.Losses.Concat(module.Withdrawals))
+            .SelectMany(kind => kind.Tables);
+        foreach (var table in tables.Distinct().TakeWhile(_ => !hasRow))
         {
-            TryRead(table.Name, $"SELECT 1 AS found FROM {table.Name} LIMIT 1", parameters: null, _ => hasRow = true);
+            var sql = $"SELECT 1 AS found FROM {table.Source} WHERE {table.Filter} LIMIT 1";
+            TryRead(table.Source, sql, new { backupPosition = 0L }, _ => hasRow = true);
         }
 
         return hasRow;

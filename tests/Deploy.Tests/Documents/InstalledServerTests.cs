@@ -98,6 +98,10 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             actors backup planted/night.backup # fails
             actors restore planted/key # fails
             rm planted
+            install -d -o actors -m 500 locked && ln -s /root/secrets/key locked/erasures.json
+            actors erasures locked/erasures.json # fails
+            actors backup locked/night.backup # fails
+            rm -r locked
             echo "Files: $(echo /root/secrets/* /root/stolen*)"
             """,
             Cancellation

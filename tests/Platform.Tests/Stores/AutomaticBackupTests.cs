@@ -71,9 +71,13 @@ public sealed class AutomaticBackupTests : IDisposable
         Assert.True(Assert.Single(Folder.ListOwn()).IsEmpty);
         Assert.Null(Folder.FindRestorable());
 
-        await Services.GetRequiredService<ITallyLog>().AppendAsync(SampleScanLogRows.Create());
+        await tables.WriteAsync(
+            "INSERT INTO push_topic (id, name, name_key) VALUES ('t', 't', 't')",
+            parameters: null,
+            Cancellation
+        );
         await RunAfterAsync(TimeSpan.FromDays(1));
-        await tables.WriteAsync("DELETE FROM tally_event", parameters: null, Cancellation);
+        await tables.WriteAsync("DELETE FROM push_topic", parameters: null, Cancellation);
         await RunAfterAsync(TimeSpan.FromDays(1));
         File.Move(foreign, foreign.Replace("20270101", "20270103", StringComparison.Ordinal));
         Assert.Equal(2, Folder.FindRestorable()!.MadeAt.Day);

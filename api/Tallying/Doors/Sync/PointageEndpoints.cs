@@ -314,12 +314,10 @@ internal static class PointageEndpoints
                 return TallyProblems.CertificateUnknown.ToResult();
             }
 
-            // Passerelle gives a reader keys of its own, and has no search. That grant is the permission.
-            var hasOwnGrant = opened is { FollowsCampaign: false, NameSearch: not NameSearch.None };
             if (
                 !pairs.IsEmpty
                 && restricted.NameSearch is NameSearch.None
-                && !hasOwnGrant
+                && !ReaderRules.HasOwnMetadataGrant(opened)
                 && !await HasSeenAsync(http, opened, id, scanned)
             )
             {

@@ -82,7 +82,8 @@ internal static class ReaderWithdrawals
             next = RestrictData(
                 next,
                 ReaderRules.ApplyCampaignPermissions(reader, campaign?.Restored?.Doors),
-                ReaderRules.ApplyCampaignPermissions(later, campaign?.Replaced?.Doors)
+                ReaderRules.ApplyCampaignPermissions(later, campaign?.Replaced?.Doors),
+                keepsOwnGrant: ReaderRules.HasOwnMetadataGrant(reader) && ReaderRules.HasOwnMetadataGrant(later)
             );
             if (next != reader)
             {
@@ -141,10 +142,15 @@ internal static class ReaderWithdrawals
     /// <summary>Limits a reader to the attendee data that it could read both before and after the backup.</summary>
     /// <param name="before">The reader with its effective permissions in the backup.</param>
     /// <param name="after">The same in the replaced database.</param>
-    private static ReaderInfo RestrictData(ReaderInfo reader, ReaderInfo before, ReaderInfo after)
+    private static ReaderInfo RestrictData(ReaderInfo reader, ReaderInfo before, ReaderInfo after, bool keepsOwnGrant)
     {
         var search = after.NameSearch < before.NameSearch ? after.NameSearch : before.NameSearch;
-        if (search == before.NameSearch && !before.ReadableMetadata.Except(after.ReadableMetadata).Any())
+        var losesOwnGrant = search is NameSearch.None && !keepsOwnGrant && ReaderRules.HasOwnMetadataGrant(reader);
+        if (
+            search == before.NameSearch
+            && !losesOwnGrant
+            && !before.ReadableMetadata.Except(after.ReadableMetadata).Any()
+        )
         {
             return reader;
         }
@@ -153,7 +159,7 @@ internal static class ReaderWithdrawals
         {
             FollowsCampaign = false,
             ReadableMetadata = [.. before.ReadableMetadata.Intersect(after.ReadableMetadata)],
-            NameSearch = search,
+            NameSearch = search is NameSearch.None && keepsOwnGrant ? NameSearch.OnlyWithRoster : search,
             OfflineRoster = search == NameSearch.Offline,
         };
     }

@@ -11,6 +11,8 @@ public sealed class SignUpStore(Tables tables)
 
     /// <summary>The concatenation makes a query find its rows by ID, not by an index on the campaign.</summary>
     private const string IsOfFormSql = "(s.id = @id OR s.form_id = @id) AND s.campaign || '' = @campaign";
+    private const string HasSameAddressSql =
+        "own.id = @signUp AND s.campaign = own.campaign AND s.mailbox = own.mailbox AND s.recipient = own.recipient";
     private const int MaxPerOwner = 200;
 
     public ValueTask<SignUp?> FindAsync(string campaign, Guid id, CancellationToken cancellationToken) =>
@@ -73,25 +75,21 @@ public sealed class SignUpStore(Tables tables)
         );
 
     /// <summary>Returns a text that changes when a ticket that the sign-up's links lead to is replaced as lost.</summary>
-    /// <remarks>It is a hash and not a count, so that erasing one replaced ticket revives no earlier link.</remarks>
-    public async Task<string> GetLinkGenerationAsync(Guid signUp, CancellationToken cancellationToken)
-    {
-        var lost = await tables.ListAsync<Guid>(
+    public async Task<string> GetLinkGenerationAsync(Guid signUp, CancellationToken cancellationToken) =>
+        await ListLostTicketsAsync(signUp, cancellationToken) is { Length: > 0 } lost
+            ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(lost)), 0, 6)
+            : "";
+
+    /// <summary>Notes an address's lost tickets in its sign-ups, so that erasing one revives no earlier link.</summary>
+    internal async Task NoteLostTicketsAsync(Guid signUp, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
             $"""
-            SELECT c.certificate
-            FROM tally_sign_up own CROSS JOIN tally_sign_up s CROSS JOIN tally_certificate c CROSS JOIN tally_replacement r
-            WHERE own.id = @signUp AND s.campaign = own.campaign AND s.mailbox = own.mailbox
-              AND s.recipient = own.recipient AND c.campaign = s.campaign AND c.booking = s.booking
-              AND lower({CertificateRow.RecipientSql}) = lower(s.email)
-              AND r.certificate = c.certificate AND (r.last_held IS NULL OR r.last_held <> r.certificate)
+            UPDATE tally_sign_up SET lost_tickets = @lost
+            WHERE id IN (SELECT s.id FROM tally_sign_up own CROSS JOIN tally_sign_up s WHERE {HasSameAddressSql})
             """,
-            new { signUp },
+            new { signUp, lost = await ListLostTicketsAsync(signUp, cancellationToken) },
             cancellationToken
         );
-        return lost.IsEmpty
-            ? ""
-            : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(lost.Order()))), 0, 6);
-    }
 
     /// <summary>Returns a waiting sign-up's position in its session's waiting list, from 1.</summary>
     public ValueTask<int> GetPositionAsync(SignUp signUp, CancellationToken cancellationToken)
@@ -186,6 +184,31 @@ public sealed class SignUpStore(Tables tables)
             (SignUpRow row) => row.ToSignUp(),
             cancellationToken
         );
+    }
+
+    /// <summary>Reads the replacements too, so that a link ends at once, even if the note is never written.</summary>
+    private async Task<string> ListLostTicketsAsync(Guid signUp, CancellationToken cancellationToken)
+    {
+        var replaced = await tables.ListAsync<Guid>(
+            $"""
+            SELECT c.certificate FROM tally_sign_up own CROSS JOIN tally_sign_up s CROSS JOIN tally_certificate c
+              CROSS JOIN tally_replacement r
+            WHERE {HasSameAddressSql} AND c.campaign = s.campaign AND c.booking = s.booking
+              AND lower({CertificateRow.RecipientSql}) = lower(s.email)
+              AND r.certificate = c.certificate AND (r.last_held IS NULL OR r.last_held <> r.certificate)
+            """,
+            new { signUp },
+            cancellationToken
+        );
+        var noted = await tables.ListAsync<string>(
+            $"SELECT DISTINCT s.lost_tickets FROM tally_sign_up own CROSS JOIN tally_sign_up s WHERE {HasSameAddressSql}",
+            new { signUp },
+            cancellationToken
+        );
+        var all = noted
+            .SelectMany(text => text.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            .Union(replaced.Select(id => $"{id:N}"));
+        return string.Join(' ', all.Order(StringComparer.Ordinal));
     }
 
     private sealed record AnswersRow(Guid Booking, string Answers);

@@ -217,7 +217,7 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
         var last = LastBackup.Read(data);
         var wasUsed = Path.GetDirectoryName(last?.Path) == FullPath;
         return Directory.Exists(FullPath)
-            ? wasUsed && last!.WasOnOtherDisk && IsOnDataDisk() && List().Count == 0
+            ? wasUsed && last!.WasOnOtherDisk && IsOnDataDisk() && !File.Exists(last.Path)
             : wasUsed || !Directory.Exists(Path.GetDirectoryName(FullPath));
     }
 }

@@ -65,7 +65,13 @@ public sealed record Installation(string Folder, string? Database)
     public void WriteOlderJournal()
     {
         using var connection = ConnectToSqlite();
-        connection.Execute("DELETE FROM main.schemaversions; ALTER TABLE tally_certificate DROP COLUMN is_from_desk");
+        connection.Execute(
+            """
+            DELETE FROM main.schemaversions;
+            ALTER TABLE tally_certificate DROP COLUMN is_from_desk;
+            ALTER TABLE tally_sign_up DROP COLUMN lost_tickets
+            """
+        );
         connection.Execute(
             "INSERT INTO main.schemaversions (scriptname, applied) VALUES (@name, datetime())",
             Enumerable

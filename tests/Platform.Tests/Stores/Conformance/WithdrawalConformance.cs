@@ -273,6 +273,7 @@ public abstract class WithdrawalConformance : IDisposable
 
         var demoted = listed.Single(reader => reader.Id == DemotedReader);
         Assert.True(demoted is { Supervisor: false, WalkIns: null, ReadableMetadata: [], OfflineRoster: false });
+        Assert.True(ReaderRules.HasOwnMetadataGrant(demoted));
         Assert.Equal((Zone.MainId, ReaderDirection.Entry), (demoted.ZoneId, demoted.Direction));
     }
 

@@ -85,6 +85,14 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
                 ListTexts(await _talk.OpenAsync(seen[^1]), ".place p > bdi").Order(StringComparer.Ordinal)
             );
         }
+
+        var attendees = host
+            .Factory.Services.GetServices<Actors.Privacy.IPersonalDataHandler>()
+            .Single(handler => handler.Kind == "attendee");
+        await Eventually.TrueAsync(() => attendees.EraseAsync(route.Split('/')[^1], Cancellation));
+        using var revived = await _talk.Visitor.GetAsync(otherDate.ToUri(), Cancellation);
+        Assert.Equal(HttpStatusCode.Gone, revived.StatusCode);
+        Assert.Equal(["Lea"], ListTexts(await _talk.OpenAsync(seen[^1]), ".place p > bdi"));
     }
 
     [Theory]

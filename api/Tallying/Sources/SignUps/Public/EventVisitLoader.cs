@@ -22,7 +22,8 @@ internal sealed class EventVisitLoader(
         var (id, generation) = SignUpLinks.Resolve(visit.Context.Secret, token)
             ?? throw new ProblemException(Problem.NotFound);
         var signUp = (await signUps.ListFormAsync(slug, id, http.RequestAborted)).FirstOrDefault();
-        if (signUp is not null && generation != await signUps.GetLinkGenerationAsync(signUp.Id, http.RequestAborted))
+        var current = signUp is null ? "" : await signUps.GetLinkGenerationAsync(signUp.Id, http.RequestAborted);
+        if (current.Length > 0 && generation != current)
         {
             throw new ProblemException(TallyProblems.LinkReplaced);
         }

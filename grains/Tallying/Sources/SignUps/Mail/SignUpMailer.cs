@@ -143,6 +143,7 @@ internal sealed class SignUpMailer(
 
             if (await signUps.GetLinkGenerationAsync(signUp.Id, cancellationToken) is { Length: > 0 } generation)
             {
+                await signUps.NoteLostTicketsAsync(signUp.Id, cancellationToken);
                 var notice = await CreateAsync(SignUpNoticeKind.NewLink, [signUp], DefaultExpiry, cancellationToken);
                 await EnqueueAsync(
                     isRepeat ? notice : notice with { Number = Convert.ToInt64(generation, 16) },
