@@ -92,7 +92,7 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
         await Eventually.TrueAsync(() => attendees.EraseAsync(route.Split('/')[^1], Cancellation));
         using var revived = await _talk.Visitor.GetAsync(otherDate.ToUri(), Cancellation);
         Assert.Equal(HttpStatusCode.Gone, revived.StatusCode);
-        Assert.Equal(["Lea"], ListTexts(await _talk.OpenAsync(seen[^1]), ".place p > bdi"));
+        Assert.Matches("<h1[^>]*>This link is no longer valid", await revived.Content.ReadAsStringAsync(Cancellation));
     }
 
     [Theory]
