@@ -80,6 +80,21 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     }
 
     [Fact]
+    public async Task BackupGuide_InAFolderOfRoot_RunsOnThePackage()
+    {
+        Prerequisites.Require(Prerequisite.Gpg);
+        await using var guide = machine.OpenGuide("docs/operate/backup.md");
+        await guide.RunCommandsAsync("install -d -m 700 /root/guide && cd /root/guide", Cancellation);
+
+        await guide.RunUpToSectionAsync("Restore", Cancellation);
+        await guide.RunCommandsAsync("gpgconf --kill all; systemctl stop actors", Cancellation);
+        await guide.RunUpToSectionAsync("From the embedded database to PostgreSQL", Cancellation);
+        await guide.RunSectionAsync("Use other backup tools", Cancellation);
+
+        await guide.RunCommandsAsync($"systemctl start actors\n{WaitUntilReadyCommand}", Cancellation);
+    }
+
+    [Fact]
     public async Task Command_WithLinksThatTheServicePlanted_ReachesNoFileOfRoot()
     {
         await using var guide = machine.OpenGuide("deploy/README.md");
