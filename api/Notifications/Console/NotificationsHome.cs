@@ -33,7 +33,7 @@ internal sealed class NotificationsHome(PushHistory history, TopicStore topics, 
         return new NotificationsToday(lastDates.Items, publicOptions.Zone);
     }
 
-    /// <summary>Those who can extend a series already have an item for it.</summary>
+    /// <summary>Hides the status warning about a series, because the home page has its own item for that.</summary>
     public IEnumerable<Finding> CondenseFindings(IEnumerable<Finding> findings, Today today) =>
         findings.Where(finding => finding.Subject is not SeriesStatusCheck.Subject);
 }

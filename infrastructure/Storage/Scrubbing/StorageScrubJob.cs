@@ -19,7 +19,7 @@ public sealed class StorageScrubJob(
 
     private static readonly TimeSpan s_maxInterval = TimeSpan.FromDays(1);
 
-    /// <summary>A server in use deletes something all the time, and each rebuild writes the database twice.</summary>
+    /// <summary>A busy server deletes rows often, and each rebuild writes the whole database twice.</summary>
     private static readonly TimeSpan s_minInterval = TimeSpan.FromHours(1);
 
     private long _scrubbedDeletions;

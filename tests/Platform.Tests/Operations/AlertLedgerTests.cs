@@ -38,7 +38,7 @@ public sealed class AlertLedgerTests
         Assert.Empty(ledger.Announced);
     }
 
-    /// <param name="steps">Each number lets that many minutes pass. It is negative if the warning is then absent.</param>
+    /// <param name="steps">The minutes before each report. A negative number is a report without the warning.</param>
     [Theory]
     [InlineData(new[] { 1, 4, -1, 1, 4 }, 0)]
     [InlineData(new[] { 1, 5, 60, 9_000 }, 1)]

@@ -3,7 +3,7 @@ using Actors.Api.Operations;
 namespace Actors.Api.Tallying.Reports;
 
 /// <summary>
-/// Repeats the readiness finding of a series that is running out, because nobody opens an event that runs by itself.
+/// Warns before a series of sessions runs out. Unlike the same readiness finding, this warning is emailed.
 /// </summary>
 internal sealed class SessionStatusCheck(EventSessionStore sessions, DismissalStore dismissals, TimeProvider time)
     : StatusCheck(order: 815, TallyingProduct.Module)
