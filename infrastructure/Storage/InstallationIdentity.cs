@@ -59,7 +59,9 @@ public sealed class InstallationIdentity
         _tokens.Select(token => token.Id).Intersect(other._tokens.Select(token => token.Id)).Any();
 
     /// <summary>Returns whether a <see cref="Reference"/> or a <see cref="Mark"/> names this installation.</summary>
-    /// <remarks>Every token counts, because one that was created under a wrong clock can have become the first.</remarks>
+    /// <remarks>
+    /// Every token counts, because one that was created under a wrong clock can have become the first.
+    /// </remarks>
     internal bool IsNamedBy(string name) =>
         name == Mark || _tokens.Exists(token => token.Id == name || GetMark(token) == name);
 

@@ -1,7 +1,9 @@
 namespace Actors.Meetings;
 
 /// <summary>Ties host links to staff accounts, so that a link ends when its holder leaves or loses the role.</summary>
-/// <remarks>A colleague without the role is invited like a host from outside, but still only until they leave.</remarks>
+/// <remarks>
+/// A colleague without the role is invited like a host from outside, but still only until they leave.
+/// </remarks>
 internal sealed class HostAccounts(StaffAccountStore accounts, TimeProvider time)
 {
     /// <summary>Returns the ID of the active account that holds a new link by its role, or null.</summary>

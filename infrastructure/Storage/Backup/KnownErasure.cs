@@ -6,7 +6,9 @@ namespace Actors.Storage;
 /// <param name="RecordId">The record's ID, or null if it could identify a person.</param>
 public sealed record KnownErasure(string Kind, string Fingerprint, DateTimeOffset RequestedAt, string? RecordId = null)
 {
-    /// <summary>The <see cref="InstallationIdentity.Reference"/> of its installation. Lists of version 1.0.0 lack it.</summary>
+    /// <summary>
+    /// The <see cref="InstallationIdentity.Reference"/> of its installation. Lists of version 1.0.0 lack it.
+    /// </summary>
     public string? Installation { get; init; }
 
     /// <summary>Keeps one entry for each record of an installation, with the time of the latest request.</summary>

@@ -32,7 +32,9 @@ public sealed class FormerEmbeddedData(
         return paths;
     }
 
-    /// <summary>Keeps a server from starting empty and healthy while its records are still in the data folder.</summary>
+    /// <summary>
+    /// Keeps a server from starting empty and healthy while its records are still in the data folder.
+    /// </summary>
     /// <param name="openDatabase">Called only if the embedded database has records.</param>
     /// <exception cref="InvalidDataException">The records were not moved.</exception>
     public void ThrowIfNotMoved(Func<PostgresDatabase> openDatabase)

@@ -89,7 +89,9 @@ public class InstalledMachine : IAsyncLifetime
             Cancellation
         );
 
-    /// <summary>Starts a program of the host that the container reaches as localhost. The caller must kill it.</summary>
+    /// <summary>
+    /// Starts a program of the host that the container reaches as localhost. The caller must kill it.
+    /// </summary>
     public Process StartInItsNetwork(params string[] command)
     {
         Prerequisites.Require(s_prerequisites);

@@ -66,7 +66,9 @@ internal abstract class ModuleFacts
     /// </summary>
     public virtual string StorageWithoutWithdrawals => "";
 
-    /// <summary>The stored records with permissions among their properties, and what a restore does about each.</summary>
+    /// <summary>
+    /// The stored records with permissions among their properties, and what a restore does about each.
+    /// </summary>
     public virtual PermissionRecord[] PermissionRecords => [];
 
     /// <summary>The types in JSON columns, each with the class that holds its serializer options.</summary>

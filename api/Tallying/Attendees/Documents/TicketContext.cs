@@ -38,7 +38,9 @@ public sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Cert
         return holder.IsWalkIn ? WithoutTypedText(ticket, type) : ticket;
     }
 
-    /// <summary>Like <see cref="CreateTicket"/>, and the desk role's text is left out too. The ticket's page has it.</summary>
+    /// <summary>
+    /// Like <see cref="CreateTicket"/>, and the desk role's text is left out too. The ticket's page has it.
+    /// </summary>
     public IssuedTicket CreateTicketForEmail(Holder holder, string site)
     {
         var ticket = CreateTicket(holder, site);

@@ -328,7 +328,9 @@ internal static class PointageEndpoints
             return Envelope.Success(CertificateResponses.ToDictionary(pairs));
         });
 
-    /// <summary>Every reader knows all UUIDs, so only the ticket's code or a logged scan shows that it was presented.</summary>
+    /// <summary>
+    /// Every reader knows all UUIDs, so only the ticket's code or a logged scan shows that it was presented.
+    /// </summary>
     /// <param name="scanned">The SHA-256 hash of the QR code's text, in lower-case hexadecimal, or null.</param>
     private static async Task<bool> HasSeenAsync(HttpContext http, ReaderInfo reader, Guid certificate, string? scanned)
     {

@@ -56,8 +56,12 @@ public static class ReaderRules
         };
     }
 
-    /// <summary>Returns whether the reader may read its metadata keys of any ticket, even if it may not search.</summary>
-    /// <remarks>Passerelle has no search, and gives each reader keys of its own. That grant is the permission.</remarks>
+    /// <summary>
+    /// Returns whether the reader may read its metadata keys of any ticket, even if it may not search.
+    /// </summary>
+    /// <remarks>
+    /// Passerelle has no search, and gives each reader keys of its own. That grant is the permission.
+    /// </remarks>
     public static bool HasOwnMetadataGrant(ReaderInfo reader) =>
         reader is { FollowsCampaign: false, NameSearch: not NameSearch.None };
 

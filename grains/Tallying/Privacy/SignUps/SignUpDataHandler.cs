@@ -84,7 +84,9 @@ internal sealed class SignUpDataHandler(
             : [];
 
     /// <summary>Erases the sign-up that an attendee filled in, or whose last ticket the attendee has.</summary>
-    /// <remarks>The attendee also leaves the address's waiting sign-ups, or a free place would bring the name back.</remarks>
+    /// <remarks>
+    /// The attendee also leaves the address's waiting sign-ups, or a free place would bring the name back.
+    /// </remarks>
     public async Task EraseForAttendeeAsync(
         ImmutableArray<AttendeeTicket> chain,
         string partOf,

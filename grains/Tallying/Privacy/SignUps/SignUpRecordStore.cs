@@ -54,7 +54,9 @@ internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
         return !deleted.IsEmpty;
     }
 
-    /// <summary>Removes a companion with their place, unless the sign-up has changed or is getting its tickets.</summary>
+    /// <summary>
+    /// Removes a companion with their place, unless the sign-up has changed or is getting its tickets.
+    /// </summary>
     public async Task<bool> TryRemoveCompanionAsync(SignUp signUp, string name, CancellationToken cancellationToken)
     {
         var kept = signUp.Names.Where((other, index) => index == 0 || other != name).ToList();

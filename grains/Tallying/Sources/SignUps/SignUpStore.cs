@@ -74,7 +74,9 @@ public sealed class SignUpStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns a text that changes when a ticket that the sign-up's links lead to is replaced as lost.</summary>
+    /// <summary>
+    /// Returns a text that changes when a ticket that the sign-up's links lead to is replaced as lost.
+    /// </summary>
     public async Task<string> GetLinkGenerationAsync(Guid signUp, CancellationToken cancellationToken) =>
         await ListLostTicketsAsync(signUp, cancellationToken) is { Length: > 0 } lost
             ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(lost)), 0, 6)

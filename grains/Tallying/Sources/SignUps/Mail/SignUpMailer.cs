@@ -120,7 +120,9 @@ internal sealed class SignUpMailer(
         await padding;
     }
 
-    /// <summary>Sends the current link to the places of an address, if a replacement has ended the earlier ones.</summary>
+    /// <summary>
+    /// Sends the current link to the places of an address, if a replacement has ended the earlier ones.
+    /// </summary>
     /// <param name="tickets">Tickets of that address.</param>
     /// <param name="isRepeat">Whether to send it even if this link was sent before.</param>
     public async Task SendNewLinkAsync(
