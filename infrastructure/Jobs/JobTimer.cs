@@ -1,5 +1,3 @@
-using System.Threading.Channels;
-
 namespace Actors.Jobs;
 
 /// <summary>A periodic timer that can sleep until a signal arrives. Signals never shorten its interval.</summary>
@@ -7,7 +5,7 @@ internal sealed class JobTimer : IDisposable
 {
     private static readonly TimeSpan s_minDelay = TimeSpan.FromMilliseconds(1);
 
-    private readonly Channel<bool> _ticks = Channel.CreateBounded<bool>(1);
+    private readonly WakeUp _tick = new();
     private readonly Lock _lock = new();
     private readonly TimeSpan _interval;
     private readonly TimeProvider _time;
@@ -21,16 +19,18 @@ internal sealed class JobTimer : IDisposable
     {
         _interval = interval;
         _time = time;
-        _timer = time.CreateTimer(_ => _ticks.Writer.TryWrite(true), state: null, firstDelay, Timeout.InfiniteTimeSpan);
+        _timer = time.CreateTimer(_ => _tick.Set(), state: null, firstDelay, Timeout.InfiniteTimeSpan);
         _signals = [.. signals];
         _signals.ForEach(signal => signal.Raised += OnSignal);
     }
 
-    internal bool HasTick => _ticks.Reader.Count > 0;
+    internal bool HasTick => _tick.IsSet;
+
+    internal bool IsIdle => _tick.IsIdle;
 
     public async Task WaitForTickAsync(CancellationToken cancellationToken)
     {
-        await _ticks.Reader.ReadAsync(cancellationToken);
+        await _tick.WaitAsync(cancellationToken);
         lock (_lock)
         {
             _tickedAt = _time.GetTimestamp();

@@ -18,6 +18,7 @@ public abstract partial class PeriodicService(
 
     private volatile JobProblem? _failureStreak;
     private volatile JobProblem? _problemIfStalled;
+    private volatile JobTimer? _timer;
     private DateTimeOffset? _sleepUntil;
 
     /// <summary>Describes a stalled run or repeated failures. Null if the job is healthy.</summary>
@@ -33,6 +34,9 @@ public abstract partial class PeriodicService(
             return _failureStreak is { Count: >= FailuresBeforeReport } failing ? failing : null;
         }
     }
+
+    /// <summary>Whether the job is waiting for its next tick.</summary>
+    internal bool IsIdle => _timer is { IsIdle: true };
 
     protected TimeProvider Time => time;
 
@@ -56,6 +60,7 @@ public abstract partial class PeriodicService(
     {
         WriteWaitTracker.MarkAsBackground();
         using var timer = new JobTimer(initialDelay ?? interval, interval, WakeSignals, time);
+        _timer = timer;
         while (!stoppingToken.IsCancellationRequested)
         {
             await timer.WaitForTickAsync(stoppingToken);

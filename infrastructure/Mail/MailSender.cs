@@ -1,5 +1,5 @@
-using System.Threading.Channels;
 using Actors.Http;
+using Actors.Jobs;
 
 namespace Actors.Mail;
 
@@ -25,11 +25,14 @@ internal sealed partial class MailSender(
 
     private readonly MailClaims _claims = new(store, time, logger);
     private readonly OAuthTokenCache _tokens = new(outbound, time);
-    private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(1);
+    private readonly WakeUp _wakeUp = new();
+
+    /// <summary>Whether the sender is waiting for an email to become due.</summary>
+    internal bool IsIdle => _wakeUp.IsIdle;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        signals[MailQueue.SignalName].Raised += (_, _) => _wakeUps.Writer.TryWrite(true);
+        signals[MailQueue.SignalName].Raised += (_, _) => _wakeUp.Set();
 
         // Touch one mail counter, which creates them all. They are then exported as zero before their first increment.
         MailInstruments.Failed.Add(0);
@@ -180,13 +183,8 @@ internal sealed partial class MailSender(
 
     private async Task WaitForSignalAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
-        await using var timer = time.CreateTimer(
-            _ => _wakeUps.Writer.TryWrite(true),
-            state: null,
-            timeout,
-            Timeout.InfiniteTimeSpan
-        );
-        await _wakeUps.Reader.ReadAsync(cancellationToken);
+        await using var timer = time.CreateTimer(_ => _wakeUp.Set(), state: null, timeout, Timeout.InfiniteTimeSpan);
+        await _wakeUp.WaitAsync(cancellationToken);
     }
 
     [LoggerMessage(EventId = 1, Level = LogLevel.Information, Message = "{Reason}. Mail stays in the queue.")]

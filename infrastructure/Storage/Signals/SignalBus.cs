@@ -17,6 +17,9 @@ public sealed class SignalBus
     /// <summary>Passes a signal's name to the other processes. It is null outside a cluster.</summary>
     internal Action<string>? Forward { get; set; }
 
+    /// <summary>How often any signal has been raised in this process.</summary>
+    internal long RaisedCount => _signals.Sum(signal => signal.Value.Count);
+
     public Signal this[string name] => _signals.GetOrAdd(name, static _ => new Signal());
 
     /// <summary>Raises signals in all processes, without waiting. Call it after the commit.</summary>
