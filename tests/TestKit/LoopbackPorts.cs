@@ -45,6 +45,15 @@ public static class LoopbackPorts
         }
     }
 
+    /// <summary>Hands a port back. Only tests that start thousands of servers need to.</summary>
+    public static void Release(int port)
+    {
+        lock (s_gate)
+        {
+            s_unusedPorts.Enqueue(port);
+        }
+    }
+
     private static void ReserveBlock()
     {
         foreach (

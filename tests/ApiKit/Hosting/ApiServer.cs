@@ -12,13 +12,14 @@ namespace Actors.ApiKit;
 /// </summary>
 public sealed class ApiServer : IAsyncDisposable
 {
-    private const string ClientAddressHeader = "X-Test-Client-Address";
+    internal const string ClientAddressHeader = "X-Test-Client-Address";
 
     private readonly ConcurrentQueue<string> _log = new();
     private readonly Action<IServiceCollection> _configureServices;
     private Factory? _factory;
 
-    private ApiServer(Action<IServiceCollection> configure) => _configureServices = configure;
+    /// <summary>Creates a stopped server, for settings that depend on its address.</summary>
+    internal ApiServer(Action<IServiceCollection> configure) => _configureServices = configure;
 
     /// <summary>The data folder, which a restart keeps.</summary>
     public string DataPath { get; } = Directory.CreateTempSubdirectory("actors-api-").FullName;
