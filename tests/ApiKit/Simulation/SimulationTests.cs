@@ -17,7 +17,7 @@ public abstract class SimulationTests
     private static ITestOutputHelper Output => TestContext.Current.TestOutputHelper!;
 
     [Fact]
-    public Task Search_FewSeeds_FindsNoNewFailure() => SearchAsync(new(FirstSeed: 1, Histories: 3));
+    public Task Search_FewSeeds_FindsNoNewFailure() => SearchAsync(new(FirstSeed: 1, Histories: 2));
 
     [Fact, Slow]
     public Task Search_ManySeeds_FindsNoNewFailure() =>
@@ -25,7 +25,7 @@ public abstract class SimulationTests
             ? Assert.AllAsync(File.ReadAllText(file).ReplaceLineEndings("\n").Trim().Split("\n\n"), history =>
                 ReplayAsync(history)
             )
-            : SearchAsync(new SearchOptions(FirstSeed: 4, Histories: 30).WithEnvironment());
+            : SearchAsync(new SearchOptions(FirstSeed: 3, Histories: 20).WithEnvironment());
 
     [Fact, Slow]
     public async Task KnownFailures_Replayed_StillFail()

@@ -1,0 +1,310 @@
+using Actors.Api.Permits;
+using Actors.ApiKit.Simulation;
+
+namespace Actors.Permits.Tests.Simulation;
+
+/// <summary>Reads every view of the permits once, and compares them.</summary>
+internal sealed class OfficeInvariants(OfficeWorld world)
+{
+    private const string OneAnswer = "permits: every view gives one answer for the day";
+
+    private static readonly string[] s_storedFields =
+    [
+        "firstName",
+        "lastName",
+        "birthDate",
+        "email",
+        "purpose",
+        "terms",
+        "details",
+        "withdrawnAt",
+    ];
+
+    private readonly Dictionary<string, string> _facts = [];
+
+    public async Task<Dictionary<string, string>> CheckAsync()
+    {
+        world.Permits = await world.Staff.ListAsync("/api/permits");
+        world.PermitIds.AddRange(
+            world
+                .Permits.OrderBy(OfficeWorld.GetApplicant)
+                .Select(permit => permit.Text("id"))
+                .Except(world.PermitIds)
+                .ToList()
+        );
+        CheckWithdrawals();
+        CheckStoredValues();
+        await CheckStaffViewsAsync();
+        await CheckSheetsAsync();
+        await CheckCodesAsync();
+        await CheckAlertsAsync();
+        await CheckEmailsAsync();
+        return _facts;
+    }
+
+    private static bool IsValid(JsonNode? permit) => permit?.Text("status") is "valid";
+
+    private static string GetPerson(JsonNode permit) => $"{permit["firstName"]} {permit["lastName"]}";
+
+    private JsonNode? Find(string id) => world.Permits.Find(permit => permit.Text("id") == id);
+
+    private void CheckWithdrawals()
+    {
+        foreach (var permit in world.Permits)
+        {
+            var id = permit.Text("id");
+            Invariant.Holds(
+                "withdrawals: an erased permit stays away",
+                !world.Erased.Contains(id),
+                permit.ToJsonString()
+            );
+            Invariant.Holds(
+                "withdrawals: a withdrawn permit stays withdrawn",
+                !world.Withdrawn.Contains(id) || permit.Text("status") is "withdrawn",
+                permit.ToJsonString()
+            );
+        }
+    }
+
+    private void CheckStoredValues()
+    {
+        var values = world
+            .Permits.SelectMany(permit =>
+                s_storedFields.Select(field =>
+                    KeyValuePair.Create(
+                        new ValueKey(
+                            $"{OfficeWorld.GetApplicant(permit)}",
+                            $"{field} of {world.GetName(permit.Text("id"))}"
+                        ),
+                        permit[field]?.ToJsonString() ?? "null"
+                    )
+                )
+            )
+            .ToDictionary();
+        world.Decisions.Check(values);
+        foreach (var (key, value) in values)
+        {
+            _facts[$"{key}"] = value;
+        }
+    }
+
+    private async Task CheckStaffViewsAsync()
+    {
+        var valid = await world.Staff.ListAsync("/api/permits?status=valid");
+        var exported = await ReadExportAsync();
+        Invariant.Agree(OneAnswer, "permits", ("the list", world.Permits.Count), ("the export", exported.Count));
+        foreach (var permit in world.Permits)
+        {
+            var id = permit.Text("id");
+            var status = permit.Text("status");
+            var page = await world.Staff.GetJsonAsync($"/api/permits/{id}");
+            var filtered = await world.Staff.ListAsync($"/api/permits?status={status}");
+            var warden = await world
+                .Get<WardenService>()
+                .LookUpPermitAsync(world.Clerk, permit.Text("number"), World.Cancellation);
+            var isInTerm = OfficeWorld
+                .GetTerms(permit)
+                .Exists(term => term.Starts <= world.Today && world.Today <= term.Ends);
+            Invariant.Agree(OneAnswer, id, ("the list", permit.ToJsonString()), ("its page", page.ToJsonString()));
+            Invariant.Holds(
+                OneAnswer,
+                filtered.Exists(other => other.Text("id") == id),
+                $"The filter {status} lacks {id}."
+            );
+            Invariant.Agree(
+                OneAnswer,
+                $"{id} is valid",
+                ("the list", IsValid(permit)),
+                ("its terms", isInTerm && permit["withdrawnAt"] is null),
+                ("the filter", valid.Exists(other => other.Text("id") == id)),
+                ("the export", exported.GetValueOrDefault(permit.Text("number")) is "Valid"),
+                ("the warden", warden.Any(found => found.Status is PermitStatus.Valid))
+            );
+            _facts[$"{world.GetName(id)}: reminder"] = permit["reminder"]?.ToJsonString() ?? "none";
+        }
+
+        await CheckReferenceAsync();
+    }
+
+    /// <summary>Returns the status of each permit number.</summary>
+    private async Task<Dictionary<string, string>> ReadExportAsync()
+    {
+        var file = (await world.Staff.GetAsync("/api/permits.xlsx?language=en")).Required();
+        var rows = Workbooks.ReadRows(file.Body);
+        var status = rows[0].IndexOf("Status");
+        return rows.Skip(1).ToDictionary(row => row[0], row => row[status]);
+    }
+
+    /// <summary>The public check also accepts the office's reference, which several permits can share.</summary>
+    private async Task CheckReferenceAsync()
+    {
+        foreach (var permit in world.Permits.Where(permit => permit["reference"] is not null))
+        {
+            var answer = await CheckPubliclyAsync($"ref-{permit["reference"]}/{permit["checkCode"]}");
+            Invariant.Agree(
+                OneAnswer,
+                permit.Text("id"),
+                ("the list", IsValid(permit)),
+                ("the check by reference", IsValid(answer))
+            );
+        }
+    }
+
+    private Task<JsonNode> CheckPubliclyAsync(string numberAndSecret) =>
+        world.NewVisitor().GetJsonAsync($"/api/v1/apt_validity_check/{numberAndSecret}");
+
+    private async Task CheckSheetsAsync()
+    {
+        world.Sheets.UnionWith(
+            world.Permits.Select(permit => new Sheet(permit.Text("checkUrl"), permit.Text("id"), GetPerson(permit)))
+        );
+        foreach (var sheet in world.Sheets.ToList())
+        {
+            var permit = Find(sheet.PermitId);
+            var answer = await CheckPubliclyAsync(sheet.Url.Split('#')[1]);
+            if (permit?.Text("checkUrl") != sheet.Url)
+            {
+                // Each failed check counts as a guess, so an outdated sheet is tried once.
+                Invariant.Holds(
+                    "messages: an outdated sheet is not valid",
+                    !IsValid(answer),
+                    $"{sheet}: {answer.ToJsonString()}"
+                );
+                world.Sheets.Remove(sheet);
+                continue;
+            }
+
+            Invariant.Agree(
+                OneAnswer,
+                sheet.PermitId,
+                ("the list", IsValid(permit)),
+                ("the public check", IsValid(answer))
+            );
+            if (answer.Items("data") is [var shown])
+            {
+                Invariant.Agree(
+                    OneAnswer,
+                    "the last day",
+                    ("the list", permit.Text("ends")),
+                    ("the public check", shown.Text("date_de_fin_apt"))
+                );
+                Invariant.Agree(
+                    "withdrawals: a sheet is valid only for the person who got it",
+                    sheet.PermitId,
+                    ("the sheet", sheet.Person),
+                    ("the list", GetPerson(permit))
+                );
+            }
+        }
+    }
+
+    private async Task CheckCodesAsync()
+    {
+        foreach (var (index, issued) in world.Codes.ToList().Index())
+        {
+            var permit = Find(issued.PermitId);
+            var code = issued with
+            {
+                HasEnded = issued.HasEnded || permit is null || permit["withdrawnAt"] is not null,
+            };
+            world.Codes[index] = code;
+            var reply = await world.Staff.GetAsync($"{OfficeWorld.Campaign}/certificates/{code.Id}");
+            var isValid =
+                reply.IsSuccess
+                && !reply.Json.Flag("revoked")
+                && reply.Json.Time("validityStart") <= world.Now
+                && world.Now < reply.Json.Time("validityEnd");
+            Invariant.Holds(
+                "withdrawals: the code of an ended permit stays revoked",
+                !code.HasEnded || !isValid,
+                reply.ToString()
+            );
+            Invariant.Holds(
+                "permits: a QR code is valid when its permit is",
+                code.HasEnded || isValid == IsValid(permit),
+                $"The permit is {permit?["status"]}. {reply}"
+            );
+            Invariant.Holds(
+                "undo: an expiry, which can be reversed, revokes nothing",
+                code.HasEnded || !reply.Json.Flag("revoked"),
+                reply.ToString()
+            );
+            _facts[$"code {index + 1}"] = $"{isValid}";
+        }
+    }
+
+    private async Task CheckAlertsAsync()
+    {
+        world.Alerts = await world.Staff.ListAsync("/api/alerts?open=true&handled=false&snoozed=false");
+        var dossier = await world.Staff.GetAsync($"/api/dossiers/{OfficeWorld.DossierId}");
+        var own = dossier.IsSuccess ? dossier.Json.Items("alerts") : [];
+        var shown = own.Where(alert =>
+            alert["closedAt"] is null && alert["handledAt"] is null && !(alert.Time("snoozedUntil") > world.Now)
+        );
+        Invariant.Agree(
+            "views: the list has the open alerts of each dossier",
+            "alerts",
+            ("the list", Describe(world.Alerts)),
+            ("the dossier", Describe(shown))
+        );
+        _facts["alerts"] = Describe(own);
+
+        static string Describe(IEnumerable<JsonNode> alerts) =>
+            string.Join(
+                ", ",
+                alerts
+                    .Select(alert =>
+                        $"{alert["code"]} {alert["comment"]} {(alert["closedAt"] is null ? "open" : "closed")}"
+                    )
+                    .Order(StringComparer.Ordinal)
+            );
+    }
+
+    private async Task CheckEmailsAsync()
+    {
+        var areEnabled = (await world.Staff.GetJsonAsync("/api/permits/reminders")).Flag("isEnabled");
+        foreach (var email in world.Mail.All.Skip(world.ReadEmails))
+        {
+            if (email.Subject.StartsWith("Your permit expires", StringComparison.Ordinal))
+            {
+                var isTrue = world.Permits.Exists(permit =>
+                    permit.Text("email") == email.To && permit["withdrawnAt"] is null && Announces(email, permit)
+                );
+                Invariant.Holds("messages: a reminder is true when it is sent", areEnabled && isTrue, $"{email}");
+                var copies = world.Mail.To(email.To).Count(other => other.Text == email.Text);
+                Invariant.Holds(
+                    "messages: a reminder is sent once",
+                    copies <= world.Permits.Count(permit => permit.Text("email") == email.To)
+                        || world.Installation.WasRestored,
+                    $"{email}"
+                );
+            }
+            else if (email.To is "cleo@example.org")
+            {
+                Invariant.Holds(
+                    "messages: an alert is true when it is emailed",
+                    _facts["alerts"].Contains("open", StringComparison.Ordinal),
+                    $"{email}"
+                );
+            }
+        }
+
+        world.ReadEmails = world.Mail.All.Count;
+        var dailyRun = World.At(world.Today, hour: 9);
+        var hasJobRun = world.StepBeganAt < dailyRun && dailyRun.AddMinutes(1) < world.Now;
+        foreach (var permit in world.Permits.Where(permit => permit["reminder"] is not null))
+        {
+            var state = permit["reminder"]!.Text("state");
+            var day = DateOnly.Parse(permit["reminder"]!.Text("day"), CultureInfo.InvariantCulture);
+            var isOverdue = state is "planned" && day <= world.Today && hasJobRun;
+            var isQueued = state is "queued" && !world.Mail.IsDown;
+            Invariant.Holds("messages: a due reminder is sent", !isOverdue && !isQueued, permit.ToJsonString());
+        }
+
+        static bool Announces(Email email, JsonNode permit) =>
+            email.Subject.EndsWith(
+                Language.English.FormatLongDate(OfficeWorld.GetTerms(permit)[^1].Ends),
+                StringComparison.Ordinal
+            );
+    }
+}

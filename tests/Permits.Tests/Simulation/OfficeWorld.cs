@@ -1,0 +1,118 @@
+using Actors.ApiKit.Simulation;
+
+namespace Actors.Permits.Tests.Simulation;
+
+/// <summary>A QR code that a holder was given.</summary>
+/// <param name="HasEnded">Whether its permit has been withdrawn, refused or deleted since, which ends it for good.</param>
+internal sealed record IssuedCode(string Id, string PermitId, bool HasEnded = false);
+
+/// <summary>A link to the public check, as it is printed on a holder's sheet.</summary>
+internal sealed record Sheet(string Url, string PermitId, string Person);
+
+/// <summary>Three applicants, a clerk, a warden, and a scanner for the permits' QR codes.</summary>
+internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay, hour: 8))
+{
+    public const string DossierId = "123-456789";
+    public const string Campaign = "/api/campaigns/permits";
+
+    public PermitOffice Setup => setup;
+
+    /// <summary>The list that staff saw after the last step.</summary>
+    public List<JsonNode> Permits { get; set; } = [];
+
+    /// <summary>The IDs of all permits so far. Their order names them, because assigned numbers differ in a replay.</summary>
+    public List<string> PermitIds { get; } = [];
+
+    /// <summary>The open alerts that staff saw after the last step.</summary>
+    public List<JsonNode> Alerts { get; set; } = [];
+
+    public List<IssuedCode> Codes { get; } = [];
+
+    public HashSet<Sheet> Sheets { get; } = [];
+
+    /// <summary>The permits that staff have withdrawn, and not reinstated or deleted.</summary>
+    public HashSet<string> Withdrawn { get; } = [];
+
+    public HashSet<string> Erased { get; } = [];
+
+    /// <summary>The bodies that were sent for the dossier, oldest first.</summary>
+    public List<string> DossierVersions { get; } = [];
+
+    /// <summary>How many emails have been checked.</summary>
+    public int ReadEmails { get; set; }
+
+    public string Reader { get; private set; } = "";
+
+    /// <remarks>Permits change at midnight, alerts are emailed at 6:30, and reminders at 9:00.</remarks>
+    public override IEnumerable<DateTimeOffset> Boundaries =>
+        [
+            At(Today, hour: 9),
+            At(Today.AddDays(1)),
+            At(Today.AddDays(1), hour: 9),
+            At(Today.AddDays(2)),
+            At(Today.AddDays(3)),
+        ];
+
+    public static Applicant GetApplicant(JsonNode permit) =>
+        Enum.GetValues<Applicant>()
+            .Single(applicant =>
+                permit.Text("email").StartsWith($"{applicant}", StringComparison.OrdinalIgnoreCase)
+                || permit.Text("firstName") == $"{applicant}"
+            );
+
+    public static List<PermitTerm> GetTerms(JsonNode permit) =>
+        permit["terms"].Deserialize<List<PermitTerm>>(JsonSerializerOptions.Web)!;
+
+    /// <summary>Returns an applicant's newest permit.</summary>
+    public JsonNode? FindPermit(Applicant applicant) =>
+        Permits
+            .Where(permit => GetApplicant(permit) == applicant)
+            .MaxBy(permit => PermitIds.IndexOf(permit.Text("id")));
+
+    public string GetId(Applicant applicant) => FindPermit(applicant)!.Text("id");
+
+    public string GetName(string permitId) => $"permit {PermitIds.IndexOf(permitId) + 1}";
+
+    public Task<Reply> SwitchRemindersAsync(bool isEnabled) =>
+        Staff.PutAsync("/api/permits/reminders", new { isEnabled });
+
+    /// <summary>Expects one of an applicant's permits to have a term that the product has acknowledged.</summary>
+    public void ExpectTerm(Applicant applicant, PermitTerm term) =>
+        Expect(() =>
+            Invariant.Holds(
+                "views: an acknowledged term is listed",
+                Permits.Exists(permit => GetApplicant(permit) == applicant && GetTerms(permit).Contains(term)),
+                $"{applicant} lacks {term}"
+            )
+        );
+
+    public override Task<Dictionary<string, string>> CheckAsync(Step? step, Outcome outcome) =>
+        new OfficeInvariants(this).CheckAsync();
+
+    /// <remarks>A restore loses the codes that were issued after the backup, and the emails that were sent.</remarks>
+    public override void OnRestored()
+    {
+        Codes.RemoveAll(code => !code.HasEnded);
+        Sheets.Clear();
+        DossierVersions.Clear();
+    }
+
+    protected override Task<string[]> StartPartnersAsync() =>
+        Task.FromResult<string[]>([
+            "--Permits:MaxReceivedDays=1",
+            "--Permits:MONTHLY_REPORT_EMAIL_RECIPIENT=director@example.org",
+        ]);
+
+    protected override async Task PopulateAsync()
+    {
+        (await Staff.PutAsync("/api/permits/details/plate", new { name = "Plate", audience = "staff" })).Required();
+        (await Staff.PutAsync(Campaign, new { name = "Permits" })).Required();
+        var reader = await Staff.PostAsync($"{Campaign}/readers", new { name = "Patrol" });
+        Reader = reader.Required().Json.Text("url").Split('/')[^1];
+        (await SwitchRemindersAsync(setup.SendsReminders)).Required();
+        foreach (var applicant in new[] { Applicant.Ada, Applicant.Bob }.Where(_ => setup.HasPermits))
+        {
+            await new Enter(applicant, Term.Current, ConfirmsDuplicate: false).RunAsync(this);
+        }
+    }
+}

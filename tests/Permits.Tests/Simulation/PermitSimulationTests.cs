@@ -1,0 +1,62 @@
+using System.Reflection;
+using Actors.Api.Permits;
+using Actors.ApiKit.Simulation;
+
+namespace Actors.Permits.Tests.Simulation;
+
+public sealed class PermitSimulationTests : SimulationTests
+{
+    protected override Type SetupType => typeof(PermitOffice);
+
+    protected override Assembly ApiAssembly => typeof(PermitsApiModule).Assembly;
+
+    protected override Dictionary<string, string[]> OperationsWithoutStep =>
+        new()
+        {
+            ["The simulated office gets its dossiers through the API. DemarcheTests covers a connected source."] =
+            [
+                "PUT /api/permits/source",
+                "POST /api/permits/source/test",
+                "POST /api/permits/source/earlier-dossiers/purge",
+            ],
+            ["work-in-france's names for running a job, which has a step."] =
+            [
+                "POST /api/20190501/alerts/sync-all",
+                "POST /api/20190501/monthly-reports/sync-all",
+            ],
+            ["It resets the alerts on purpose, so they are opened and emailed again."] =
+            [
+                "DELETE /api/alerts",
+                "DELETE /api/20190501/alerts",
+            ],
+            ["It removes a column of every permit, which each later form and file would have to follow."] =
+            [
+                "DELETE /api/permits/details/{id}",
+            ],
+        };
+
+    [Fact]
+    public Task UndoImport_PermitWithdrawnSince_KeepsItWithdrawn() =>
+        ReplayAsync(
+            """
+            PermitOffice(MidJune)
+            Import(Ada, Current, Usual)
+            Withdraw(Ada)
+            UndoImport()
+            Import(Ada, Current, Usual)
+            """
+        );
+
+    [Fact]
+    public Task UndoImport_OfAPastEndDate_MakesTheQrCodeValidAgain() =>
+        ReplayAsync(
+            """
+            PermitOffice(MidJune, HasPermits: true)
+            IssueCode(Ada)
+            Import(Ada, Past, Usual)
+            RunJob(ValidityCleaning)
+            UndoImport()
+            ScanCode(Ada)
+            """
+        );
+}

@@ -1,0 +1,208 @@
+using Actors.ApiKit.Simulation;
+
+namespace Actors.Tallying.Tests.Simulation;
+
+/// <summary>An entry or an exit that a volunteer or a member of staff saw.</summary>
+/// <param name="Chain">See <see cref="TicketView.Chain"/>.</param>
+internal sealed record Passage(Guid Event, string Certificate, int Chain, DateTimeOffset At, bool IsExit)
+{
+    public bool WasOffline { get; init; }
+
+    /// <summary>The end of the ticket's validity at that time.</summary>
+    public DateTimeOffset? ValidUntil { get; init; }
+}
+
+/// <summary>The two scanners and what they saw, with the invariants of presence.</summary>
+internal sealed class Doors(FairWorld world)
+{
+    private const string Figures = "views: list, roll and figures count the same people";
+
+    private List<Passage> _backedUp = [];
+
+    /// <summary>The credential of the supervisor's scanner, which is always online.</summary>
+    public string Online { get; private set; } = "";
+
+    /// <summary>The credential of the scanner that uploads late.</summary>
+    public string Offline { get; private set; } = "";
+
+    /// <summary>The passages that the product knows of, without those that were undone.</summary>
+    public List<Passage> Passages { get; private set; } = [];
+
+    /// <summary>The passages that the offline scanner has yet to upload.</summary>
+    public List<Passage> Backlog { get; } = [];
+
+    /// <summary>Whether a late upload has reported the entry of a ticket that was revoked meanwhile.</summary>
+    public bool HasUploadedRevoked { get; set; }
+
+    /// <summary>When stays would have ended before their session was changed.</summary>
+    public List<DateTimeOffset> FormerEnds { get; } = [];
+
+    public async Task OpenAsync()
+    {
+        Online = await CreateAsync(
+            new
+            {
+                name = "Front",
+                direction = "both",
+                supervisor = true,
+                walkIns = true,
+            }
+        );
+        Offline = await CreateAsync(new { name = "Back", direction = "both" });
+
+        async Task<string> CreateAsync(object reader) =>
+            (await world.Staff.PostAsync($"{FairWorld.Event}/readers", reader)).Required().Json.Text("url").Split('/')[
+                ^1
+            ];
+    }
+
+    public Passage Create(TicketView ticket, bool isExit) =>
+        new(Guid.NewGuid(), ticket.Id, ticket.Chain, world.Now, isExit) { ValidUntil = ticket.ValidUntil };
+
+    public Passage? FindLast(TicketView ticket) =>
+        Passages.Where(passage => passage.Chain == ticket.Chain).MaxBy(passage => passage.At);
+
+    /// <summary>Sends scans, and returns the answer to the last.</summary>
+    /// <param name="answer">What the door said, or <c>ask</c>.</param>
+    /// <param name="waived">The refusal that a supervisor waives.</param>
+    public async Task<string> SendAsync(
+        string reader,
+        IReadOnlyList<Passage> passages,
+        string answer,
+        string? waived = null
+    )
+    {
+        var events = passages.Select(passage => new
+        {
+            certificate = passage.Certificate,
+            @event = passage.Event,
+            timestamp = passage.At.ToUnixTimeSeconds(),
+            type = passage.IsExit ? "exit" : "seen",
+            answer = passage.IsExit && answer is "admitted" ? "left" : answer,
+            offline = reader == Offline,
+            @override = waived is null ? null : new[] { waived },
+        });
+        var reply = await world.Public.PostAsync(
+            $"/pointage/?uuid={reader}",
+            new
+            {
+                protocol = 2,
+                now = world.Now.ToUnixTimeSeconds(),
+                events,
+            }
+        );
+        return reply.Required().Json["data"]!["outcomes"]![$"{passages[^1].Event}"]!.Text("answer");
+    }
+
+    public void OnBackedUp() => _backedUp = [.. Passages];
+
+    /// <remarks>These scanners do not send their scans again, so a restore loses those after the backup.</remarks>
+    public void OnRestored()
+    {
+        Passages = [.. _backedUp];
+        Backlog.Clear();
+    }
+
+    public async Task CheckAsync(Dictionary<string, string> facts)
+    {
+        var tickets = world.Views.Tickets;
+        foreach (var chain in tickets.GroupBy(ticket => ticket.Chain))
+        {
+            var ticket = chain.Last();
+            Invariant.Holds(
+                "views: a person is inside once",
+                chain.Count(code => code.IsInside) <= 1,
+                string.Join('\n', chain)
+            );
+            CheckPresence(ticket, chain.Any(code => code.IsInside));
+            facts[$"status of ticket {ticket.Chain}"] = $"{ticket.Line["status"]}, {ticket.Answer}";
+        }
+
+        var roll = await world.Staff.ListAsync($"{FairWorld.Event}/zones/main/roll");
+        var counters = await world.Staff.GetJsonAsync($"{FairWorld.Event}/statistics");
+        var attendance = await world.Staff.GetJsonAsync($"{FairWorld.Event}/attendance");
+        Invariant.Agree(
+            Figures,
+            "present",
+            ("the list", tickets.Count(ticket => ticket.IsInside)),
+            ("the roll", roll.Count(line => line.Text("status") is "inside")),
+            ("the counter", counters.Number("inside"))
+        );
+        Invariant.Agree(
+            Figures,
+            "entries",
+            ("the doors", Passages.Count(passage => !passage.IsExit)),
+            ("the counter", counters.Number("entries"))
+        );
+        Invariant.Agree(
+            Figures,
+            "arrived",
+            ("the doors", Passages.Where(passage => !passage.IsExit).DistinctBy(passage => passage.Chain).Count()),
+            ("the list", tickets.Count(ticket => ticket.Line["firstEntry"] is not null)),
+            ("the figures", attendance.Number("came"))
+        );
+        CheckMissing(roll);
+    }
+
+    private void CheckPresence(TicketView ticket, bool isInside)
+    {
+        if (FindLast(ticket) is not { IsExit: false } entry)
+        {
+            Invariant.Holds("check-in: only a person who entered is present", !isInside, $"{ticket}");
+            return;
+        }
+
+        // A ticket without a session may be checked out at the end of the day.
+        var isSameStay =
+            ticket.SessionId.Length > 0
+                ? ticket.Covers(entry.At) && ticket.Covers(world.Now) && !ticket.IsRevoked
+                : FairWorld.FormatLocal(entry.At.AddHours(-4), "d")
+                    == FairWorld.FormatLocal(world.Now.AddHours(-4), "d")
+                    && ticket.Covers(world.Now)
+                    && ticket.Covers(entry.At);
+        var occasion =
+            ticket.ValidUntil > entry.ValidUntil && world.Now >= entry.ValidUntil
+                ? "when the session is lengthened"
+                : "during the session";
+        world.CheckSeparately(() =>
+        {
+            Invariant.Holds(
+                $"check-in: a person stays present {occasion}",
+                isInside || !isSameStay,
+                $"{ticket} entered at {entry.At}."
+            );
+            Invariant.Holds(
+                "check-in: the code of a person who is present admits nobody",
+                !isInside || ticket.Answer is not "admitted",
+                $"{ticket}"
+            );
+        });
+    }
+
+    private void CheckMissing(List<JsonNode> roll)
+    {
+        var running = world.Views.Sessions.FindAll(session =>
+            !session.IsCalledOff && session.Times.From <= world.Now && world.Now < session.Times.Until
+        );
+        foreach (var ticket in world.Views.Tickets.Where(ticket => !ticket.IsInside))
+        {
+            var isListed = roll.Exists(line => line.Text("id") == ticket.Id);
+            Invariant.Holds("check-in: a withdrawn ticket is not missing", ticket.IsUsable || !isListed, $"{ticket}");
+
+            // The guide says that, of overlapping sessions, only the one that started last has missing people.
+            var isDue =
+                ticket.IsUsable
+                && running is [var session]
+                && session.Id == ticket.SessionId
+                && ticket.Covers(world.Now);
+            var hasNextOpened = world.Views.Sessions.Exists(next =>
+                next.Times.From > world.Now && next.Times.From.AddHours(-1) <= world.Now
+            );
+            Invariant.Holds(
+                "check-in: a person who is expected now is present or missing",
+                isListed || !isDue || hasNextOpened,
+                $"{ticket}"
+            );
+        }
+    }
+}

@@ -1,0 +1,145 @@
+using System.Reflection;
+using Actors.Api.Tallying;
+using Actors.ApiKit.Simulation;
+
+namespace Actors.Tallying.Tests.Simulation;
+
+public sealed class FairSimulationTests : SimulationTests
+{
+    protected override Type SetupType => typeof(Fair);
+
+    protected override Assembly ApiAssembly => typeof(TallyingApiModule).Assembly;
+
+    protected override Dictionary<string, string[]> OperationsWithoutStep =>
+        new()
+        {
+            ["It changes nothing. It is a preview, a search or a test email."] =
+            [
+                "POST /api/campaigns/{slug}/desk/search",
+                "POST /api/campaigns/{slug}/import/refused.xlsx",
+                "POST /api/campaigns/{slug}/mailing/preview",
+                "POST /api/campaigns/{slug}/mailing/test",
+                "POST /api/campaigns/{slug}/messages/preview",
+                "POST /api/campaigns/{slug}/messages/test",
+                "POST /api/campaigns/{slug}/move/preview",
+                "POST /api/campaigns/{slug}/shop/preview",
+                "POST /api/campaigns/{slug}/sign-up/preview",
+                "POST /pointage/barcode",
+                "POST /pointage/search",
+            ],
+            ["It builds the world, whose setup varies the timetable and the entry rules."] =
+            [
+                "POST /api/campaigns",
+                "PUT /api/campaigns/{slug}",
+                "POST /api/campaigns/{slug}/readers",
+                "POST /api/campaigns/{slug}/sessions",
+                "PUT /api/campaigns/{slug}/zones/{zone}",
+                "POST /api/campaigns/{slug}/presets/{presetId}",
+            ],
+            ["It is another way to a change that has a step."] =
+            [
+                "AttendeeBulkService.ChangeAsync",
+                "AttendeeBulkService.ResendTicketsAsync",
+                "POST /api/campaigns/{slug}/certificates",
+                "POST /api/campaigns/{slug}/certificates/batch",
+                "POST /api/campaigns/{slug}/mailing/resend",
+                "POST /api/campaigns/{slug}/sessions/delete",
+                "POST /api/campaigns/{slug}/early-scans/void",
+                "POST /qrcode/{campaign}/save-certificate",
+                "POST /qrcode/{campaign}/save-certificate/{uuid}",
+                "SignUpSettingsService.UnpublishSignUpAsync",
+            ],
+            ["It is another transport for scans. The convergence properties and the gossip tests cover those."] =
+            [
+                "ReadersHub.Scan",
+                "ReadersHub.Sync",
+                "POST /pointage/peers",
+                "POST /pointage/relay",
+                "POST /qrcode/{campaign}/tally/{reader}",
+            ],
+            ["It changes what a scanner may do. The world's two scanners keep their permissions."] =
+            [
+                "CampaignService.RestrictReadersAsync",
+                "GuessableBarcodeService.SetCheckedOfflineAsync",
+                "PATCH /api/campaigns/{slug}/readers/{readerId}",
+                "POST /api/campaigns/{slug}/readers/{readerId}/end",
+                "POST /api/campaigns/{slug}/readers/{readerId}/reopen",
+                "POST /api/campaigns/{slug}/readers/{readerId}/replace",
+                "POST /api/campaigns/{slug}/keys",
+                "POST /qrcode/{campaign}/save-reader",
+                "POST /qrcode/{campaign}/save-reader/{uuid}",
+            ],
+            ["The world has one zone, and no ticket types, passes or questions."] =
+            [
+                "AttendeeBulkService.ChangeValidityAsync",
+                "EntryRulesService.SetTypeDaysAsync",
+                "PassIssueService.SendNewTicketAsync",
+                "PUT /api/campaigns/{slug}/ticket-types/{type}",
+                "DELETE /api/campaigns/{slug}/ticket-types/{type}",
+                "POST /api/campaigns/{slug}/ticket-types/{type}/apply-period",
+                "PUT /api/campaigns/{slug}/certificates/{certificateId}/pass/extensions/{extensionId}",
+                "POST /api/campaigns/{slug}/certificates/{certificateId}/pass/extensions/{extensionId}/undo",
+                "POST /api/campaigns/{slug}/desk/members",
+                "POST /api/campaigns/{slug}/zones/{zone}/close",
+                "POST /api/campaigns/{slug}/zones/{zone}/reopen",
+                "POST /events/{slug}/sign-ups/{token}/answers",
+            ],
+            ["The world has no ticket shop."] =
+            [
+                "PUT /api/campaigns/{slug}/shop",
+                "PUT /api/campaigns/{slug}/shop/device",
+                "POST /api/campaigns/{slug}/shop/sync",
+                "DELETE /api/campaigns/{slug}/shop",
+            ],
+            ["It ends or copies the whole event, or follows its end."] =
+            [
+                "DELETE /api/campaigns/{slug}",
+                "POST /api/campaigns/{slug}/anonymise",
+                "POST /api/campaigns/{slug}/copy",
+                "PUT /api/campaigns/{slug}/archive",
+                "PUT /api/campaigns/{slug}/postponement",
+                "POST /ticket/{campaign}/{uuid}/name",
+                "SignUpSettingsService.AllowAttendanceCertificatesAsync",
+            ],
+            ["It dismisses a warning for staff, and changes no ticket."] =
+            [
+                "LostTicketService.ClearLostTicketsAsync",
+                "DELETE /api/campaigns/{slug}/readers/{readerId}/speed-warning",
+                "PUT /api/campaigns/{slug}/readiness/{findingId}/dismissal",
+                "DELETE /api/campaigns/{slug}/readiness/{findingId}/dismissal",
+                "POST /api/campaigns/{slug}/conflicts/{conflictId}/resolve",
+            ],
+            [
+                "It changes the wording or the pace of emails. The invariants expect each email once the host has settled."
+            ] =
+            [
+                "DELETE /api/campaigns/{slug}/mailing",
+                "PUT /api/campaigns/{slug}/mailing/message",
+                "POST /api/campaigns/{slug}/messages/{id}/stop",
+                "POST /api/campaigns/{slug}/messages/{id}/resume",
+                "POST /events/{slug}/emails",
+            ],
+        };
+
+    [Fact]
+    public Task Import_IntoPlacesThatAreHeld_WarnsOfOverbooking() =>
+        ReplayAsync(
+            """
+            Fair(Daily, TwoDaysAhead, Empty)
+            SendForm(Dan, First, WithChild)
+            Import(Cleo, First, Usual)
+            """
+        );
+
+    [Fact]
+    public Task UndoImport_WhosePlaceWasTakenSince_WarnsOfOverbooking() =>
+        ReplayAsync(
+            """
+            Fair(Daily, TwoDaysAhead, OneBooked)
+            Import(Bob, First, Usual)
+            Import(Bob, First, CancelledAndRevoked)
+            Book(Cleo, First, Alone)
+            UndoImport()
+            """
+        );
+}

@@ -1,0 +1,385 @@
+using System.Text.RegularExpressions;
+using Actors.ApiKit.Simulation;
+
+namespace Actors.Tallying.Tests.Simulation;
+
+/// <summary>What each person was told by email and has in a calendar, with the invariants of messages.</summary>
+internal sealed partial class Inboxes(FairWorld world)
+{
+    public const string Confirmation = "Confirm your email address";
+    public const string Offer = "A place is available for you";
+
+    private readonly Dictionary<(Person? Person, string Session), string> _toldTimes = [];
+    private readonly HashSet<(Person? Person, string Session)> _toldCallOffs = [];
+    private readonly List<SavedEntry> _calendar = [];
+    private readonly Dictionary<string, string> _checkedPages = [];
+    private readonly HashSet<string> _sentOffers = [];
+    private int _readCount;
+    private int _countAtRestore;
+
+    public bool HasUnread => world.Mail.All.Count > _readCount;
+
+    /// <summary>The link that was emailed for each certificate.</summary>
+    public Dictionary<string, string> TicketLinks { get; } = [];
+
+    /// <summary>The people who have been erased, and have not appeared again.</summary>
+    public HashSet<Person?> Erased { get; } = [];
+
+    private FairViews Views => world.Views;
+
+    private IEnumerable<Email> Emails => world.Mail.All.Skip(_countAtRestore);
+
+    [GeneratedRegex("/ticket/fair/(?<id>[0-9a-f-]{36})[?]", RegexOptions.NonBacktracking)]
+    public static partial Regex TicketLink { get; }
+
+    /// <summary>Returns the sign-up links that a person got with a subject, oldest first.</summary>
+    public IEnumerable<string> ListSignUpLinks(Person person, string subject = "") =>
+        Emails
+            .Where(email =>
+                email.To == person.GetEmail() && email.Subject.StartsWith(subject, StringComparison.Ordinal)
+            )
+            .SelectMany(email => email.Links)
+            .Where(link => link.Contains("/sign-ups/", StringComparison.Ordinal));
+
+    public IEnumerable<SignUpView> ListUnsentOffers() =>
+        Views.SignUps.Where(signUp => signUp.State is "offered" && !_sentOffers.Contains($"{signUp}"));
+
+    public bool GotOfferSince(Person? person, DateTimeOffset time) =>
+        Emails.Any(email =>
+            People.FindByEmail(email.To) == person
+            && email.At >= time
+            && email.Subject.StartsWith(Offer, StringComparison.Ordinal)
+        );
+
+    /// <remarks>A restore loses what happened after the backup, so earlier emails prove nothing.</remarks>
+    public void OnRestored()
+    {
+        _countAtRestore = world.Mail.All.Count;
+        _toldTimes.Clear();
+        _calendar.Clear();
+    }
+
+    /// <summary>Checks that each new email is true.</summary>
+    public async Task ReadAsync()
+    {
+        var unread = world.Mail.All.Skip(_readCount).ToList();
+        _readCount += unread.Count;
+        foreach (var email in unread)
+        {
+            var person = People.FindByEmail(email.To);
+            Invariant.Holds("withdrawals: an erased person gets no email", !Erased.Contains(person), $"{email}");
+            await ReadFormerTimesAsync(email, person);
+            world.CheckSeparately(() => ReadNotice(email, person));
+            foreach (var link in email.Links.Where(link => TicketLink.IsMatch(link)))
+            {
+                await ReadTicketAsync(email, link);
+            }
+        }
+    }
+
+    /// <summary>Checks that the links still tell the truth, and that nobody lacks an email.</summary>
+    public async Task CheckAsync()
+    {
+        foreach (var (id, link) in TicketLinks)
+        {
+            await CheckTicketPageAsync(Views.FindTicket(id), id, link);
+        }
+
+        foreach (var (person, session) in _toldTimes.Keys.ToList())
+        {
+            var hasPlace =
+                Views.Tickets.Exists(ticket => ticket.IsUsable && ticket.Owner == person && ticket.SessionId == session)
+                || Views.ListSignUps(person, "waiting", "offered").Any(signUp => signUp.SessionId == session);
+            if (!hasPlace)
+            {
+                _toldTimes.Remove((person, session));
+            }
+        }
+
+        if (world.Mail.IsDown || world.Installation.WasRestored)
+        {
+            return;
+        }
+
+        // An offer that began in the last moments of a step has its minute in the next one.
+        var unsent = ListUnsentOffers()
+            .IntersectBy(world.Before.SignUps.Select(signUp => $"{signUp}"), offer => $"{offer}");
+        Invariant.Holds("messages: an offer is emailed", !unsent.Any(), string.Join('\n', unsent));
+
+        foreach (var ticket in Views.LiveTickets.Where(ticket => ticket.IsUsable && ticket.SessionId.Length > 0))
+        {
+            var session = Views.FindSession(ticket.SessionId)!;
+            var hasMoved =
+                world.Before.FindSession(session.Id)?.Times != session.Times && world.Now < session.Times.Until;
+            var isTold = _toldTimes.GetValueOrDefault((ticket.Owner, session.Id)) == await FormatAsync(session.Times);
+            Invariant.Holds(
+                "messages: a holder is told of a move",
+                !hasMoved || isTold || !TicketLinks.ContainsKey(ticket.Id),
+                $"{ticket}"
+            );
+        }
+
+        CheckCallOffs();
+        _calendar.ForEach(saved => world.CheckSeparately(() => CheckCalendar(saved)));
+    }
+
+    public void CheckCancelled(TicketView ticket) =>
+        Invariant.Holds(
+            "messages: cancelling a ticket cancels its calendar entry",
+            world.Mail.IsDown
+                || _calendar.Find(entry => entry.Certificate == ticket.Id) is not { } saved
+                || GetShown(saved).IsCancelled,
+            $"{ticket}"
+        );
+
+    private static bool Mentions(Email email, DateTimeOffset time) =>
+        email.Text.Contains(FairWorld.FormatLocal(time, "HH:mm"), StringComparison.Ordinal);
+
+    private async Task<string> FormatAsync(TimeWindow times)
+    {
+        var rules = await world.Get<EntryRulesLookup>().GetCurrentAsync(FairWorld.Slug);
+        return SessionTexts.FormatName(Language.English, times, rules.Event);
+    }
+
+    private async Task ReadFormerTimesAsync(Email email, Person? person)
+    {
+        var replaced = email.Text.Split("This replaces the session of ") is [_, var rest] ? rest : null;
+        foreach (var session in Views.Sessions)
+        {
+            var start = FairWorld.FormatLocal(session.Times.From, "d MMMM yyyy, HH:mm");
+            var name = await FormatAsync(session.Times);
+            if (
+                !email.Text.Contains(start, StringComparison.Ordinal)
+                || replaced?.StartsWith(name, StringComparison.Ordinal) is true
+            )
+            {
+                continue;
+            }
+
+            // Staff who add or move a ticket without an email have told its holder in another way.
+            var known = _toldTimes.GetValueOrDefault((person, session.Id));
+            var isInStep =
+                replaced is null
+                || known is null
+                || known == name
+                || replaced.StartsWith(known, StringComparison.Ordinal);
+            var hasTicket = Views.LiveTickets.Any(ticket => ticket.Owner == person && ticket.SessionId == session.Id);
+            if (hasTicket || Views.SignUps.Exists(signUp => signUp.Owner == person && signUp.SessionId == session.Id))
+            {
+                world.CheckSeparately(() =>
+                    Invariant.Holds(
+                        "messages: a move names the times that its recipient knew",
+                        isInStep,
+                        $"Knew {known}. {email}"
+                    )
+                );
+                _toldTimes[(person, session.Id)] = name;
+            }
+        }
+    }
+
+    private void ReadNotice(Email email, Person? person)
+    {
+        bool Has(params string[] states) =>
+            Views
+                .ListSignUps(person, states)
+                .Any(signUp => Mentions(email, Views.FindSession(signUp.SessionId)!.Times.From));
+
+        if (email.Subject.StartsWith(Offer, StringComparison.Ordinal))
+        {
+            var offers = Views
+                .ListSignUps(person, "offered")
+                .Where(offer => Mentions(email, offer.Line.Time("expiresAt")!.Value))
+                .ToList();
+            _sentOffers.UnionWith(offers.Select(offer => $"{offer}"));
+            var isTrue = Has("offered") && offers.Count > 0;
+            Invariant.Holds("messages: an offer is true when it is sent", isTrue, $"{email}");
+        }
+        else if (email.Subject.StartsWith("You are on the waiting list", StringComparison.Ordinal))
+        {
+            Invariant.Holds(
+                "messages: a waiting list notice is true when it is sent",
+                Has("waiting", "offered"),
+                $"{email}"
+            );
+        }
+        else if (email.Subject.StartsWith(Confirmation, StringComparison.Ordinal))
+        {
+            Invariant.Holds(
+                "messages: a request to confirm is true when it is sent",
+                Has("held", "unconfirmed"),
+                $"{email}"
+            );
+        }
+        else if (email.Text.Contains("has been called off", StringComparison.Ordinal))
+        {
+            var calledOff = Views.Sessions.FindAll(session => session.IsCalledOff);
+            Invariant.Holds("messages: a call-off is true when it is sent", calledOff.Count > 0, $"{email}");
+            _toldCallOffs.UnionWith(calledOff.Select(session => (person, session.Id)));
+        }
+    }
+
+    private async Task ReadTicketAsync(Email email, string link)
+    {
+        var id = TicketLink.Match(link).Groups["id"].Value;
+        var ticket = Views.FindTicket(id);
+        var session = Views.FindSession(ticket?.SessionId ?? "");
+        world.CheckSeparately(() =>
+        {
+            Invariant.Holds(
+                "messages: a ticket is valid when it is sent",
+                ticket is { IsUsable: true },
+                $"{ticket}\n{email}"
+            );
+            Invariant.Holds(
+                "messages: a ticket goes to its holder",
+                ticket.Recipient == email.To,
+                $"{ticket}\n{email}"
+            );
+            Invariant.Holds(
+                "messages: a ticket is sent with its current times",
+                session is null || Mentions(email, session.Times.From),
+                $"{session}\n{email}"
+            );
+            var isReminder = email.Text.Contains("We look forward to seeing you", StringComparison.Ordinal);
+            Invariant.Holds(
+                "messages: a reminder comes before the start",
+                !isReminder || session is null || world.Now < session.Times.From,
+                $"{email}"
+            );
+        });
+        TicketLinks[id] = link;
+
+        // A person adds a ticket to the calendar once, and then relies on the emails.
+        if (
+            ticket is { IsUsable: true }
+            && session is not null
+            && !_calendar.Exists(saved => saved.Chain == ticket.Chain && saved.Owner == ticket.Owner)
+        )
+        {
+            var file = await world.NewVisitor().GetAsync(link.Replace("?", "/event.ics?", StringComparison.Ordinal));
+            var entry = CalendarEntry.Parse(file.Required().Text).Single();
+            Invariant.Agree(
+                "views: a calendar entry has its session's times",
+                $"{ticket}",
+                ("the entry", (entry.Start, entry.End)),
+                ("the session", (session.Times.From, session.Times.Until))
+            );
+            _calendar.Add(new(id, ticket.Chain, ticket.Owner, session.Id, entry));
+        }
+    }
+
+    private async Task CheckTicketPageAsync(TicketView? ticket, string id, string link)
+    {
+        var session = Views.FindSession(ticket?.SessionId ?? "");
+        var state = $"{ticket?.Page.ToJsonString()} {session?.Times} {session?.IsCalledOff}";
+        if (_checkedPages.GetValueOrDefault(id) == state)
+        {
+            return;
+        }
+
+        _checkedPages[id] = state;
+        var page = await world.NewVisitor().GetAsync(link);
+        var text = page.Html.Body!.TextContent;
+        var showsCode = page.Html.GetElementById("qr-code") is not null;
+        Invariant.Agree(
+            "views: a ticket's link shows its code while it is valid",
+            $"{ticket}: {text}",
+            ("the page", showsCode),
+            ("staff", ticket is { IsUsable: true } && session is not { IsCalledOff: true })
+        );
+        var hasTimes =
+            session is null
+            || text.Contains(FairWorld.FormatLocal(session.Times.From, "HH:mm"), StringComparison.Ordinal);
+
+        // A name that was typed at the door is not shown, because anyone could have it sent to any address.
+        var hasName =
+            ticket?.Line["walkInReaderName"] is not null || text.Contains(ticket?.Name ?? "", StringComparison.Ordinal);
+        Invariant.Holds(
+            "views: a ticket's link shows its name and times",
+            !showsCode || (hasTimes && hasName),
+            $"{ticket}: {text}"
+        );
+    }
+
+    private void CheckCallOffs()
+    {
+        foreach (
+            var session in Views.Sessions.Where(session =>
+                session.IsCalledOff && world.Before.FindSession(session.Id) is { IsCalledOff: false }
+            )
+        )
+        {
+            var holders = world
+                .Before.LiveTickets.Where(ticket => ticket.SessionId == session.Id && ticket.IsUsable)
+                .Select(ticket => ticket.Owner);
+            var waiting = world
+                .Before.SignUps.Where(signUp => signUp.SessionId == session.Id && signUp.IsQueued)
+                .Select(signUp => signUp.Owner);
+            var untold = holders
+                .Concat(waiting)
+                .Where(person => person is not null && !_toldCallOffs.Contains((person, session.Id)))
+                .ToList();
+            Invariant.Holds(
+                "messages: holders and the waiting list are told of a call-off",
+                untold.Count == 0,
+                string.Join(", ", untold)
+            );
+        }
+    }
+
+    /// <summary>Returns the version of an entry that its calendar shows (RFC 5546, section 2.1.5).</summary>
+    private CalendarEntry GetShown(SavedEntry saved) =>
+        Emails
+            .Where(email => People.FindByEmail(email.To) == saved.Owner)
+            .SelectMany(email => email.CalendarEntries)
+            .Where(entry => entry.Uid == saved.Entry.Uid)
+            .Prepend(saved.Entry)
+            .OrderBy(entry => entry.Sequence)
+            .Last();
+
+    private void CheckCalendar(SavedEntry saved)
+    {
+        var shown = GetShown(saved);
+        var before = world.Before.LiveTickets.FirstOrDefault(ticket =>
+            ticket.Chain == saved.Chain && ticket.Owner == saved.Owner
+        );
+        var ticket = Views.LiveTickets.FirstOrDefault(ticket =>
+            ticket.Chain == saved.Chain && ticket.Owner == saved.Owner
+        );
+        if (
+            before is not { IsUsable: true }
+            || before.SessionId != saved.SessionId
+            || Views.FindSession(saved.SessionId) is not { } session
+        )
+        {
+            return;
+        }
+
+        Invariant.Holds(
+            $"messages: a call-off cancels the calendar entry{(before.Id == saved.Certificate ? "" : " of a replaced ticket")}",
+            !session.IsCalledOff || ticket is not null || shown.IsCancelled,
+            $"{shown}"
+        );
+        Invariant.Holds(
+            "messages: the calendar entry of a valid ticket is not cancelled",
+            ticket is null || !shown.IsCancelled,
+            $"{shown}"
+        );
+        var hasMoved = saved.SessionId.Length > 0 && world.Before.FindSession(session.Id)!.Times != session.Times;
+        Invariant.Holds(
+            "messages: a move updates the calendar entry",
+            !hasMoved || (shown.Start, shown.End) == (session.Times.From, session.Times.Until),
+            $"{shown}"
+        );
+    }
+
+    /// <summary>An entry that a person has added to a calendar.</summary>
+    private sealed record SavedEntry(
+        string Certificate,
+        int Chain,
+        Person? Owner,
+        string SessionId,
+        CalendarEntry Entry
+    );
+}
