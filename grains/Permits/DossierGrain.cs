@@ -131,7 +131,14 @@ internal sealed partial class DossierGrain(
         var now = time.GetUtcNow();
         await ChangeAsync(old =>
         {
-            var changed = StoredDossier.From(old with { WithdrawnAt = isWithdrawn ? now : null }, old.Record, now);
+            var changed = StoredDossier.From(
+                old.WithoutCreation() with
+                {
+                    WithdrawnAt = isWithdrawn ? now : null,
+                },
+                old.Record,
+                now
+            );
             return old.WithdrawnAt.HasValue == isWithdrawn ? old : ApplyAlertRules(changed);
         });
         await SyncCertificateAsync();
@@ -143,6 +150,13 @@ internal sealed partial class DossierGrain(
     {
         if (_dossier is not { Imports: [.. var earlier, var last] } stored || last.ImportId != importId)
         {
+            return false;
+        }
+
+        // A restore, or version 2.1, has withdrawn the permit without touching its imports.
+        if (last.Replaced is null && stored.WithdrawnAt is not null)
+        {
+            await ChangeAsync(old => old.WithoutCreation());
             return false;
         }
 
@@ -306,8 +320,9 @@ internal sealed partial class DossierGrain(
 
     /// <summary>
     /// Updates the permit's certificate (signed QR code) after the dossier has changed. Revokes the certificate if the
-    /// permit is no longer valid. If either fails, a retry is scheduled.
+    /// permit is withdrawn or refused. If either fails, a retry is scheduled.
     /// </summary>
+    /// <remarks>An expired permit keeps its certificate, because a renewal or an undo can make it valid again.</remarks>
     private async Task SyncCertificateAsync()
     {
         if (_dossier is not { Certificate: { IsStale: true } certificate } stored)
@@ -318,7 +333,7 @@ internal sealed partial class DossierGrain(
         try
         {
             DossierCertificate? updated = null;
-            if (permitCertificates.GetValidPermit(stored) is not { } permit)
+            if (PermitCertificates.FindGranted(stored) is not { } permit)
             {
                 await permitCertificates.RevokeAllAsync(stored);
             }

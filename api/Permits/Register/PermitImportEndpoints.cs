@@ -25,7 +25,7 @@ internal static class PermitImportEndpoints
             .WithName("undoPermitImport")
             .WithSummary(
                 "Deletes the permits that an import created, and restores those that it changed. Permits that"
-                    + " were corrected since are kept."
+                    + " were corrected since are kept, and a withdrawn one is not deleted."
             );
     }
 

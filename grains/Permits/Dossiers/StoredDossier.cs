@@ -81,6 +81,11 @@ internal sealed record StoredDossier(
         return (this with { Imports = Imports.Add(step) }).KeepLastImports(MaxImportSteps);
     }
 
+    /// <summary>
+    /// Keeps an undo from deleting the permit. That would delete its withdrawal, and the next import would make it valid.
+    /// </summary>
+    public StoredDossier WithoutCreation() => KeepLastImports(Imports.Count(step => step.Replaced is not null));
+
     public StoredDossier WithoutDetail(string id)
     {
         return this with

@@ -13,8 +13,15 @@ internal sealed class PermitCertificates(
     /// <summary>The metadata key under which a permit's certificate names its dossier.</summary>
     public const string MetadataKey = "dossier";
 
+    /// <summary>Returns the permit unless it has been withdrawn or refused. It may have expired.</summary>
+    /// <remarks>The record is the source, because a job deletes the stored copy of an expired permit.</remarks>
+    public static Permit? FindGranted(StoredDossier stored) =>
+        stored.WithdrawnAt is null && !ManualPermits.IsSampleKey(stored.Record.Key)
+            ? PermitRules.CreatePermit(stored.Record)
+            : null;
+
     public Permit? GetValidPermit(StoredDossier stored) =>
-        stored.Permit is { IsWithdrawn: false } permit
+        FindGranted(stored) is { } permit
         && (permit.IsIntroduction || permit.Ends >= calendar.GetLocalDate(time.GetUtcNow()))
             ? permit
             : null;

@@ -23,7 +23,8 @@ public sealed class PermitRenewalTests
         world.Advance(TimeSpan.FromDays(2));
         await world.AdvanceUntilAsync(() => HasValidityAsync(5, 10));
         await grain.RemoveTermAsync(today.AddDays(5));
-        Assert.True((await grains.GetCertificateGrain(id).GetAsync())!.Revoked);
+        Assert.True(await HasValidityAsync(0, 2));
+        Assert.False((await grains.GetCertificateGrain(id).GetAsync())!.Revoked);
 
         async Task<bool> HasValidityAsync(int fromDay, int untilDay)
         {
