@@ -15,4 +15,8 @@ public sealed record SignUpPlaces(SignUpPhase Phase, PlaceCount Total, Immutable
 /// <param name="Tickets">The unrevoked tickets from all sources, and revoked ones that turned out to be used.</param>
 /// <param name="Free">What a newcomer can get, or null if there is no limit.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.place-count")]
-public sealed record PlaceCount(string? Type, int? Limit, int Tickets, int Held, int Offered, int Waiting, int? Free);
+public sealed record PlaceCount(string? Type, int? Limit, int Tickets, int Held, int Offered, int Waiting, int? Free)
+{
+    /// <summary>Counts the places that become tickets when people confirm, whatever staff add meanwhile.</summary>
+    public int CountPromised() => Held + Offered;
+}

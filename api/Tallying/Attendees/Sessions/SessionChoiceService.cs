@@ -2,6 +2,7 @@ namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>Lists the sessions that staff can choose in a form or a filter.</summary>
 internal sealed class SessionChoiceService(
+    IGrainFactory grains,
     EventSessionStore sessions,
     EntryRulesLookup rules,
     CampaignActions actions,
@@ -47,12 +48,14 @@ internal sealed class SessionChoiceService(
 
         if (await sessions.FindAsync(slug, chosenId, cancellationToken) is not { } chosen)
         {
-            return new(details, listed, isPartial, Chosen: null, ChosenTickets: 0);
+            return new(details, listed, isPartial, Chosen: null, TakenPlaces: 0);
         }
 
         var tickets = await sessions.CountTicketsAsync([chosen], cancellationToken);
+        var places = await grains.GetSignUpGrain(slug).GetSessionPlacesAsync([chosen.Id]);
+        var promised = places.GetValueOrDefault(chosen.Id)?.Total.CountPromised() ?? 0;
         var withChosen = listed.Contains(chosen) ? listed : listed.Insert(0, chosen);
-        return new(details, withChosen, isPartial, chosen, tickets.GetValueOrDefault(chosen.Id));
+        return new(details, withChosen, isPartial, chosen, tickets.GetValueOrDefault(chosen.Id) + promised);
     }
 
     /// <summary>Returns the day of the current or next session if many sessions have passed, or else null.</summary>
@@ -74,11 +77,11 @@ internal sealed class SessionChoiceService(
 }
 
 /// <param name="IsPartial">Whether the event has too many sessions to list them all.</param>
-/// <param name="ChosenTickets">The chosen session's tickets that are not revoked.</param>
+/// <param name="TakenPlaces">The chosen session's tickets that are not revoked, and its held or offered places.</param>
 internal sealed record SessionChoices(
     EventDetails Details,
     ImmutableArray<EventSession> Sessions,
     bool IsPartial,
     EventSession? Chosen,
-    int ChosenTickets
+    int TakenPlaces
 );

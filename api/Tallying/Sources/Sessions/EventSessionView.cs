@@ -31,7 +31,7 @@ public sealed record EventSessionView(
             free,
             tickets,
             session.IsCalledOff,
-            Held: (places?.Total.Held + places?.Total.Offered) ?? 0,
+            Held: places?.Total.CountPromised() ?? 0,
             Waiting: places?.Total.Waiting ?? 0
         );
     }

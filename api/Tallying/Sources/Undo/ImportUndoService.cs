@@ -52,9 +52,11 @@ internal sealed class ImportUndoService(
         await access.RecordReadAsync();
         var items = new List<BulkItem>();
         var leaving = new Dictionary<string, int>(StringComparer.Ordinal);
+        var moves = new List<(Guid? Left, Guid? Joined)>();
         await foreach (var step in undoer.PlanAllAsync(slug, id, cancellationToken))
         {
             items.Add(step.ToItem());
+            moves.Add(step.FindSessionChange());
             if (step.FindLostType() is { } type)
             {
                 leaving[type] = leaving.GetValueOrDefault(type) + 1;
@@ -67,9 +69,10 @@ internal sealed class ImportUndoService(
             type => leaving.GetValueOrDefault(type),
             cancellationToken
         );
-        return await CreateReportAsync(access, await DescribeAsync(access, import), items, type =>
+        var report = await CreateReportAsync(access, await DescribeAsync(access, import), items, type =>
             unusedTypes.Contains(type)
         );
+        return report with { Overbooked = await ListOverbookedAsync(slug, moves, cancellationToken) };
     }
 
     /// <summary>Undoes the import and waits for the result. The undo finishes even after a crash.</summary>
@@ -195,6 +198,40 @@ internal sealed class ImportUndoService(
             [.. typesByRemoval[false]],
             import.RestoresBarcodeSetting
         );
+    }
+
+    /// <summary>Other people may have taken the places that the import freed.</summary>
+    private async Task<List<OverbookedSession>> ListOverbookedAsync(
+        string slug,
+        List<(Guid? Left, Guid? Joined)> moves,
+        CancellationToken cancellationToken
+    )
+    {
+        var left = moves.ToLookup(move => move.Left);
+        var gains = moves
+            .Select(move => move.Joined)
+            .OfType<Guid>()
+            .CountBy(id => id)
+            .Select(joined => (Session: joined.Key, Count: joined.Value - left[joined.Key].Count()))
+            .Where(gain => gain.Count > 0)
+            .ToDictionary();
+        if (gains.Count == 0)
+        {
+            return [];
+        }
+
+        var places = await grains.GetSignUpGrain(slug).GetSessionPlacesAsync([.. gains.Keys]);
+        var found = await sessions.FindManyAsync(slug, places.Keys.Cast<Guid?>(), cancellationToken);
+        var timeZone = TimeZones.Find((await GetRulesAsync(slug)).Event.TimeZone);
+        return
+        [
+            .. from session in found.Values
+            let count = places[session.Id].Total
+            let excess = count.Tickets + count.CountPromised() + gains[session.Id] - count.Limit
+            where excess > 0
+            orderby session.Start
+            select new OverbookedSession(session.Id, SessionTexts.FormatCell(session, timeZone), excess.Value),
+        ];
     }
 
     private async Task<EntryRules> GetRulesAsync(string slug) =>

@@ -18,4 +18,13 @@ public sealed record UndoReport(
     IReadOnlyList<string> RemovedTypes,
     IReadOnlyList<string> KeptTypes,
     bool? RestoresBarcodeSetting
-);
+)
+{
+    /// <summary>In a preview, the sessions whose places the returning tickets would exceed. Otherwise empty.</summary>
+    public IReadOnlyList<OverbookedSession> Overbooked { get; init; } = [];
+}
+
+/// <summary>A session that would have too many tickets.</summary>
+/// <param name="Session">Its local times, such as <c>2027-01-13 14:30–15:00</c>.</param>
+/// <param name="Excess">The number of places that it lacks, including those that are held or offered.</param>
+public sealed record OverbookedSession(Guid SessionId, string Session, int Excess);

@@ -95,6 +95,31 @@ public sealed class ImportPlanLoader(
             used.UnionWith(found.Keys.Where(id => found[id].Passages > 0));
         }
 
-        return used.Count == 0 ? plan : ImportPlanner.Plan(file, known with { Used = used });
+        var promised = await CountPromisedAsync(slug, plan, known);
+        return used.Count + promised.Count == 0
+            ? plan
+            : ImportPlanner.Plan(file, known with { Used = used, Promised = promised });
+    }
+
+    private async Task<Dictionary<Guid, int>> CountPromisedAsync(string slug, ImportPlan plan, EventTickets known)
+    {
+        var limited = plan
+            .Rows.Where(row => row.JoinsSession)
+            .Select(row => row.SessionId)
+            .OfType<Guid>()
+            .Distinct()
+            .Where(id =>
+                known.Sessions.GetValueOrDefault(id) is { Places: not null } session && session.End > known.Now
+            )
+            .ToImmutableArray();
+        if (limited.IsEmpty)
+        {
+            return [];
+        }
+
+        var places = await grains.GetSignUpGrain(slug).GetSessionPlacesAsync(limited);
+        return places
+            .Where(pair => pair.Value.Total.CountPromised() > 0)
+            .ToDictionary(pair => pair.Key, pair => pair.Value.Total.CountPromised());
     }
 }

@@ -8,11 +8,17 @@ public sealed record UndoStep(Guid Imported, UndoOutcome Outcome, CertificateInf
 {
     public bool IsKept => Outcome >= UndoOutcome.Scanned;
 
+    private bool IsChange => !IsKept && Outcome is not UndoOutcome.Unchanged;
+
     /// <summary>Returns the type that has one valid ticket fewer after the step, or null.</summary>
-    public string? FindLostType()
+    public string? FindLostType() =>
+        IsChange && !Ticket.Revoked && Ticket.Type != Before?.Usage.Ticket.Type ? Ticket.Type : null;
+
+    /// <summary>Returns the session that the step frees a place in, and the one in which it takes a place.</summary>
+    public (Guid? Left, Guid? Joined) FindSessionChange()
     {
-        var isChanged = !IsKept && Outcome is not UndoOutcome.Unchanged;
-        return isChanged && !Ticket.Revoked && Ticket.Type != Before?.Usage.Ticket.Type ? Ticket.Type : null;
+        var left = Ticket.Revoked ? null : Ticket.SessionId;
+        return IsChange ? (left, Before?.Usage.Ticket.SessionId) : (null, null);
     }
 
     /// <summary>Returns the result without its personal data.</summary>

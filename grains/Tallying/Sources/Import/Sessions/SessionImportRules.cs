@@ -97,13 +97,13 @@ internal static class SessionImportRules
                 return s_over;
             }
 
-            var tickets = ticketsAfterwards[session.Id];
-            return tickets > session.Places
+            var taken = ticketsAfterwards[session.Id] + known.Promised.GetValueOrDefault(session.Id);
+            return taken > session.Places
                 ? new(
                     "session_overbooked",
                     Translatable(
                         "This session will be overbooked: {taken} taken out of {limit}.",
-                        tickets,
+                        taken,
                         session.Places
                     )
                 )
