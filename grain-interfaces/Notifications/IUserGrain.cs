@@ -19,6 +19,11 @@ public interface IUserGrain : IWatchedGrain
     [Alias("has-device"), Idempotent]
     Task<bool> HasDeviceAsync(string device);
 
+    /// <summary>Returns when a device may get a message that is not urgent, or null if its sender is muted.</summary>
+    /// <remarks>It interleaves, because the queue that asks can be one that an erasure is waiting for.</remarks>
+    [Alias("delivery-time"), Idempotent, AlwaysInterleave]
+    Task<DateTimeOffset?> FindDeliveryTimeAsync(string device, string origin, DateTimeOffset now);
+
     /// <summary>Updates a device. Switching it off cancels its pending deliveries.</summary>
     /// <returns>The updated device, or null if it is unknown.</returns>
     [Alias("change-device"), Idempotent]

@@ -11,6 +11,9 @@ public sealed class PushOptions : ISettings
     /// <remarks>Not a setting. Only tests change it.</remarks>
     public TimeSpan RetryDelay { get; internal set; } = TimeSpan.FromSeconds(15);
 
+    /// <summary>Returns a number from 0 to 1 that spreads the retries. Only tests change it.</summary>
+    internal Func<double> GetRetryJitter { get; set; } = Random.Shared.NextDouble;
+
     /// <summary>How often to check for scheduled or interrupted work. A scheduled message can be this late.</summary>
     /// <remarks>Not a setting. Only tests change it.</remarks>
     public TimeSpan SweepInterval { get; internal set; } = TimeSpan.FromSeconds(5);

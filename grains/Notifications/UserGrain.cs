@@ -56,6 +56,11 @@ internal sealed class UserGrain(
 
     public Task<bool> HasDeviceAsync(string device) => Task.FromResult(Devices.Find(device) is not null);
 
+    public Task<DateTimeOffset?> FindDeliveryTimeAsync(string device, string origin, DateTimeOffset now) =>
+        Task.FromResult(
+            Devices.Find(device) is { } known ? DeliveryPlan.FindDeliveryTime(state.State, known, origin, now) : null
+        );
+
     public Task<TestNotificationOutcome> SendTestNotificationAsync(string device, NotificationContent content) =>
         Inbox.SendTestAsync(Devices.Find(device), content);
 

@@ -16,6 +16,9 @@ internal sealed partial class DeliveryAttempts(
     ILogger logger
 )
 {
+    /// <summary>Quiet hours are given in minutes, so a shorter delay does not matter.</summary>
+    private static readonly TimeSpan s_onTime = TimeSpan.FromMinutes(1);
+
     private List<(DueDelivery Due, DeliveryResult Result, PushResponse Response)> _unsavedResults = [];
 
     public bool HasUnsavedResults => _unsavedResults.Count > 0;
@@ -25,17 +28,20 @@ internal sealed partial class DeliveryAttempts(
         try
         {
             var delivery = due.Delivery;
+            var wantedFrom = await FindWantedTimeAsync(due);
             var now = time.GetUtcNow();
             var pausedUntil = circuitBreaker.GetDevicePausedUntil(delivery.Target.Endpoint);
-            var sendAt = pausedUntil > now ? pausedUntil : now;
+            var sendAt = new[] { now, pausedUntil, wantedFrom ?? delivery.ExpiresAt }.Max();
             var isExpired = sendAt >= delivery.ExpiresAt;
             if (isExpired || sendAt > now)
             {
+                var isUntried = due.Attempts == 0 && pausedUntil <= now;
+                var waiting = isUntried ? DeliveryState.Pending : DeliveryState.Retrying;
                 var unsent = new DeliveryResult(
                     delivery.Notification,
                     delivery.Device,
                     delivery.Kind,
-                    isExpired ? DeliveryState.Expired : DeliveryState.Retrying,
+                    isExpired ? DeliveryState.Expired : waiting,
                     WasAttempted: false,
                     Status: 0,
                     now,
@@ -112,13 +118,34 @@ internal sealed partial class DeliveryAttempts(
         );
     }
 
+    /// <summary>
+    /// Returns from when the user wants a delivery, or null if the sender is muted. One that is on time was planned
+    /// with the current preferences, so only one that has waited costs a call.
+    /// </summary>
+    private async ValueTask<DateTimeOffset?> FindWantedTimeAsync(DueDelivery due)
+    {
+        var delivery = due.Delivery;
+        var now = time.GetUtcNow();
+        var hasWaited = delivery.DueAt > delivery.QueuedAt || now - delivery.QueuedAt > s_onTime;
+        var isForUser = delivery is { Kind: DeliveryKind.Show, User: not PublicDeviceStore.NoUser };
+        if (!hasWaited || !isForUser || now >= delivery.ExpiresAt)
+        {
+            return now;
+        }
+
+        var content = NotificationContentCodec.Decode(due.Content);
+        return content.Urgency is Urgency.High
+            ? now
+            : await grains.GetUserGrain(delivery.User).FindDeliveryTimeAsync(delivery.Device, content.Origin, now);
+    }
+
     private void HandleResponse(DueDelivery due, PushResponse response)
     {
         var now = time.GetUtcNow();
         _unsavedResults.Add(
             (
                 due,
-                DeliveryRules.GetAttemptResult(due, response, options.Value, now, Random.Shared.NextDouble()),
+                DeliveryRules.GetAttemptResult(due, response, options.Value, now, options.Value.GetRetryJitter()),
                 response
             )
         );

@@ -30,9 +30,8 @@ internal static class DeliveryPlan
         return
         [
             .. from device in state.Devices
-            let isMuted = IsMuted(state.Preferences, content.Origin) || IsMuted(device.Preferences, content.Origin)
-            where !device.IsOff && (isUrgent || !isMuted)
-            let due = isUrgent ? now : GetQuietHoursEnd(state, device, now)
+            let due = isUrgent ? now : FindDeliveryTime(state, device, content.Origin, now)
+            where !device.IsOff && due is not null
             select new QueuedDelivery(
                 command.Id,
                 user,
@@ -42,11 +41,22 @@ internal static class DeliveryPlan
                 priority,
                 GetTarget(user, device),
                 now,
-                due,
+                due.Value,
                 expires
             ),
         ];
     }
+
+    /// <summary>Returns when a device may get a message that is not urgent, or null if its sender is muted.</summary>
+    public static DateTimeOffset? FindDeliveryTime(
+        UserState state,
+        StoredDevice device,
+        string origin,
+        DateTimeOffset now
+    ) =>
+        IsMuted(state.Preferences, origin) || IsMuted(device.Preferences, origin)
+            ? null
+            : GetQuietHoursEnd(state, device, now);
 
     /// <summary>
     /// Describes each device for the staff message history, including why its delivery was skipped or deferred. The
@@ -140,9 +150,10 @@ internal static class DeliveryPlan
 
     private static DateTimeOffset GetQuietHoursEnd(UserState state, StoredDevice device, DateTimeOffset now)
     {
+        // The user's quiet hours can end within the device's, and the other way round.
         var userEnd = QuietHoursRules.GetEarliestDeliveryTime(state.Preferences?.Quiet, now);
-        var deviceEnd = QuietHoursRules.GetEarliestDeliveryTime(device.Preferences?.Quiet, now);
-        return deviceEnd > userEnd ? deviceEnd : userEnd;
+        var deviceEnd = QuietHoursRules.GetEarliestDeliveryTime(device.Preferences?.Quiet, userEnd);
+        return QuietHoursRules.GetEarliestDeliveryTime(state.Preferences?.Quiet, deviceEnd);
     }
 
     private static bool IsMuted(PushPreferences? preferences, string origin) =>
