@@ -11,6 +11,15 @@ public sealed class PublicDeviceStore(Tables tables)
     /// <summary>The user ID in a delivery to a public device. No portal user can have it.</summary>
     internal const string NoUser = "";
 
+    /// <summary>Cancels the waiting deliveries of topics that devices have left. A condition can follow.</summary>
+    internal static readonly string CancelUnsubscribedSql = $"""
+        UPDATE push_delivery SET state = {(int)DeliveryState.Gone}
+        WHERE user_id = '' AND {DeliveryStore.IsWaitingSql} AND EXISTS (
+          SELECT 1 FROM push_message m JOIN push_topic t ON t.id = m.audience
+          WHERE m.id = push_delivery.message AND NOT EXISTS (
+            SELECT 1 FROM push_topic_device s WHERE s.topic_id = t.id AND s.device = push_delivery.device))
+        """;
+
     /// <summary>How many of a device's messages are searched for the latest one of each topic.</summary>
     private const int MaxSearchedNews = 1_000;
 
@@ -25,7 +34,9 @@ public sealed class PublicDeviceStore(Tables tables)
     public static int GetNetworkGroup(string network) =>
         BinaryPrimitives.ReadUInt16BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(network)));
 
-    /// <summary>Adds a device or replaces its topics. Unknown topics are ignored.</summary>
+    /// <summary>
+    /// Adds a device or replaces its topics, and cancels what waits for it in the others. Unknown topics are ignored.
+    /// </summary>
     /// <param name="networkGroup">From <see cref="GetNetworkGroup"/>. A known device stays in its first group.</param>
     /// <returns>False if the endpoint is stored with another secret.</returns>
     public async Task<bool> TrySaveAsync(
@@ -45,7 +56,8 @@ public sealed class PublicDeviceStore(Tables tables)
             DELETE FROM push_topic_device WHERE device = @id;
             INSERT INTO push_topic_device (topic_id, device)
             SELECT t.id, d.id FROM push_topic t, push_public_device d
-            WHERE d.id = @id AND t.id IN {tables.JsonValuesSql("@topics")}
+            WHERE d.id = @id AND t.id IN {tables.JsonValuesSql("@topics")};
+            {CancelUnsubscribedSql} AND device = @id
             """,
             new
             {
