@@ -32,7 +32,8 @@ internal static class NotificationsRestoreKinds
         RestoreKind.FromDeletions(
             "unsubscribed-topics",
             Translatable("ended subscriptions to a topic"),
-            new("push_topic_device", "topic_id, device")
+            new("push_topic_device", "topic_id, device"),
+            PublicDeviceStore.CancelUnsubscribedSql
         ),
         RestoreKind.FromDeletions(
             "removed-group-members",
@@ -48,6 +49,14 @@ internal static class NotificationsRestoreKinds
               withdrawn = own.withdrawn OR other.withdrawn
             FROM replaced.push_message other
             WHERE other.id = own.id AND (other.stopped > own.stopped OR other.withdrawn > own.withdrawn)
+            """,
+            // A message that was withdrawn after its last delivery was not stopped, but has work left in the backup.
+            $"""
+            UPDATE push_message SET stopped = TRUE
+            WHERE withdrawn AND (NOT done OR EXISTS (
+              SELECT 1 FROM push_delivery d
+              WHERE d.message = push_message.id AND d.kind = {(int)DeliveryKind.Show}
+                AND d.{DeliveryStore.IsWaitingSql}))
             """
         ),
         RestoreKind.FromSql(
