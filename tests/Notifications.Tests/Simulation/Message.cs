@@ -1,0 +1,71 @@
+namespace Actors.Notifications.Tests.Simulation;
+
+/// <summary>A message or one date of a series, as its author wrote it and was told.</summary>
+internal sealed record Message(string Reference, Audience To, Senders Sender, string Title, DateTimeOffset Due)
+{
+    /// <summary>The order of writing. It names the message, because some references differ in a replay.</summary>
+    public int Number { get; init; }
+
+    /// <summary>The ID, if the portal chose it.</summary>
+    public string? Id { get; init; }
+
+    public string? TopicId { get; init; }
+
+    /// <summary>The name that the topic had when the message was sent.</summary>
+    public string? TopicName { get; init; }
+
+    public string Body { get; init; } = "";
+
+    public string? Link { get; init; }
+
+    public bool IsUrgent { get; init; }
+
+    public DateTimeOffset? ValidTo { get; init; }
+
+    public TimeSpan TimeToLive { get; init; } = TimeSpan.FromDays(1);
+
+    public DateTimeOffset WrittenAt { get; init; }
+
+    /// <summary>The recipients that the message names, without those who were erased.</summary>
+    public ImmutableArray<Person> Users { get; init; } =
+        To switch
+        {
+            Audience.ToAda => [Person.Ada],
+            Audience.ToBob => [Person.Bob],
+            Audience.ToBoth => [Person.Ada, Person.Bob],
+            _ => [],
+        };
+
+    /// <summary>The only device of a test notification.</summary>
+    public string? TestedDevice { get; init; }
+
+    public bool IsFromPublik { get; init; }
+
+    public string? Series { get; init; }
+
+    /// <summary>Whether staff changed the text of only this date.</summary>
+    public bool HasOwnText { get; init; }
+
+    public bool HasStarted { get; init; }
+
+    public bool IsStopped { get; init; }
+
+    public bool IsWithdrawn { get; init; }
+
+    /// <summary>Whether it was sent after the restored backup, which therefore lacks its outcome.</summary>
+    public bool IsOutcomeLost { get; init; }
+
+    public bool IsPublic => To is Audience.ToEveryone or Audience.ToBins or Audience.ToRoads;
+
+    public bool IsScheduled => !HasStarted && !IsStopped;
+
+    /// <summary>The end of the attempts to deliver it.</summary>
+    public DateTimeOffset ExpiresAt => ValidTo < Due + TimeToLive ? ValidTo.Value : Due + TimeToLive;
+
+    /// <summary>A series reaches the group's members of each date. Another message gains no recipients.</summary>
+    public DateTimeOffset MembersAsOf => Series is null ? WrittenAt : Due;
+
+    public bool IsValidAt(DateTimeOffset time) => ValidTo is null || time < ValidTo;
+
+    public override string ToString() => $"message {Number} ({Title} {To}, due {Due:u})";
+}

@@ -1,0 +1,116 @@
+using System.Reflection;
+using Actors.Api.Notifications;
+using Actors.ApiKit.Simulation;
+
+namespace Actors.Notifications.Tests.Simulation;
+
+public sealed class NotificationSimulationTests : SimulationTests
+{
+    protected override Type SetupType => typeof(Town);
+
+    protected override Assembly ApiAssembly => typeof(NotificationsApiModule).Assembly;
+
+    protected override Dictionary<string, string[]> OperationsWithoutStep =>
+        new()
+        {
+            ["The hub calls the same grain method as the routes, which have a step."] =
+            [
+                "NotificationsHub.Acknowledge",
+                "NotificationsHub.Forget",
+            ],
+            ["It stores nothing. The world gets each user's token from the same service."] =
+            [
+                "POST /api/users/{id}/tokens",
+            ],
+            ["It ends the tokens of pages and devices on purpose. UserTokenKeysTests covers it."] =
+            [
+                "POST /api/settings/secrets/user-token-key",
+                "SecretsService.RotateUserTokenKeyAsync",
+            ],
+            ["The administrator's form of a device's test, which has a step. It waits for the result."] =
+            [
+                "POST /api/settings/tests/push",
+                "PushTestService.CreateTestLinkAsync",
+                "PushTestService.TestPushAsync",
+            ],
+            ["Only the sample's simulated device uses it."] = ["POST /sample/device/{key}/{id}/{verb}"],
+        };
+
+    [Fact]
+    public Task ChooseTopics_PushOfALeftTopicWaits_CancelsIt() =>
+        ReplayAsync(
+            """
+            Town(MidJune, IsUnreliable: true)
+            Send(ToBins, Now, Lasting)
+            ChooseTopics(Desktop, OnlyRoads)
+            RepairPushService()
+            Wait(AnHour)
+            """
+        );
+
+    [Fact]
+    public Task QuietHours_OfTheUserEndWithinTheDevices_HoldThePushForBoth() =>
+        ReplayAsync(
+            """
+            Town(MidJune)
+            SetPreferences(Ada, QuietEvening, None)
+            SetUpDevice(Phone, QuietAtNight)
+            Send(ToAda, Now, Lasting)
+            Wait(ADay)
+            """
+        );
+
+    [Fact]
+    public Task Mute_WhileAPushWaits_DropsIt() =>
+        ReplayAsync(
+            """
+            Town(MidJune)
+            SetPreferences(Ada, QuietEvening, None)
+            Send(ToAda, Now, Lasting)
+            SetPreferences(Ada, QuietEvening, Library)
+            Wait(ADay)
+            """
+        );
+
+    [Fact]
+    public Task QuietHours_BeginWhileAPushIsRetried_HoldIt() =>
+        ReplayAsync(
+            """
+            Town(MidJune, IsUnreliable: true)
+            Send(ToBob, Now, Lasting)
+            SetPreferences(Bob, QuietEvening, None)
+            Wait(TenMinutes)
+            RepairPushService()
+            Wait(ADay)
+            """
+        );
+
+    [Fact]
+    public Task Restore_MessageWasWithdrawnAfterItsLastPush_DoesNotPushItAgain() =>
+        ReplayAsync(
+            """
+            Town(MidJune, IsUnreliable: true)
+            Send(ToRoads, Now, Lasting)
+            BackUp()
+            RepairPushService()
+            Wait(AnHour)
+            Withdraw(First)
+            Restore()
+            Wait(AnHour)
+            """
+        );
+
+    [Fact]
+    public Task Restore_TopicWasLeftWhileAPushWaited_DoesNotPushIt() =>
+        ReplayAsync(
+            """
+            Town(MidJune, IsUnreliable: true)
+            Send(ToBins, Now, Lasting)
+            BackUp()
+            ChooseTopics(Desktop, OnlyRoads)
+            Restore()
+            RepairPushService()
+            Wait(AnHour)
+            """
+        );
+}
