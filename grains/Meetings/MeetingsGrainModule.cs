@@ -49,6 +49,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddScoped<ConferenceTracker>()
             .AddScoped<AttendanceRecorder>()
             .AddScoped<InvitationOutbox>()
+            .AddScoped<WaitingInvitations>()
             .AddScoped<PushReminders>()
             .AddScoped<MeetingIndexer>()
             .AddScoped<RecordingRemover>()

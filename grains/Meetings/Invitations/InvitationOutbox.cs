@@ -8,6 +8,7 @@ namespace Actors.Meetings;
 internal sealed class InvitationOutbox(
     SavedMeeting saved,
     InvitationSender invitations,
+    WaitingInvitations waiting,
     OrganisationProvider organisations,
     SkippedItemTracker skipped
 )
@@ -47,8 +48,30 @@ internal sealed class InvitationOutbox(
         }
     }
 
+    /// <summary>Takes back the waiting emails of a link that has been revoked without a cancellation.</summary>
+    public Task RecallAsync(StoredLink link) => waiting.RecallDuringOutageAsync(link, link.Sequence + 1);
+
+    /// <summary>Takes back the hosts' waiting invitations, which name guests, and makes new ones pending.</summary>
+    public async Task RecallHostInvitationsAsync()
+    {
+        foreach (var host in saved.Links.Where(link => link.Content.Role is MeetingRole.Agent))
+        {
+            // The latest email of a revoked link may be its cancellation, which names no guest.
+            var emails = await waiting.FindAsync(host, host.Revoked is null ? host.Sequence + 1 : host.Sequence);
+            if (emails.Ids.Count > 0 && host.Revoked is null)
+            {
+                var rescheduled = emails.IncludesFirst ? null : host.Rescheduled;
+                await saved.StoreLinkAsync(host with { Sequence = host.Sequence + 1, Rescheduled = rescheduled });
+            }
+
+            await waiting.RecallAsync(emails);
+        }
+    }
+
     private async Task EnqueueInvitationAsync(StoredMeeting meeting, StoredLink link)
     {
+        // A cancellation is sent even if the invitation is recalled, because a failed attempt may have delivered that.
+        var recalled = await waiting.RecallDuringOutageAsync(link, link.Sequence);
         var site = link.GetSite(meeting, organisations.Current);
         var url = $"{meeting.Content.GetUrl(site, saved.Id)}join/link/{await saved.Keys.DeriveLinkKeyAsync(link)}/";
         var invitesHost = link is { Content.Role: MeetingRole.Agent, Revoked: null };
@@ -62,7 +85,7 @@ internal sealed class InvitationOutbox(
             link.Created,
             link.Revoked ?? link.Rescheduled ?? link.Invited!.Value,
             url,
-            IsUpdate: link.Rescheduled is not null,
+            IsUpdate: link.Rescheduled is not null && !recalled.IncludesFirst,
             IsOneOfMany: saved.Links.Count(other => other.HasToNotify && other.Content.Role == link.Content.Role) > 1,
             HostNames: ParticipantNames.ListHostsFor(link, meeting.Content, saved.Links),
             IsRenewed: link.Renewals > 0,

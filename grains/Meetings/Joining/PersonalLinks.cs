@@ -161,6 +161,11 @@ internal sealed class PersonalLinks(
         await RevokeFormerHostsAsync();
         var updateHost = PlanHostUpdates(meeting, saved.GetLinksWithReplacement(revoked));
         await StoreChangeAsync(meeting, added: null, old => old.Number == link.Number ? revoked : updateHost(old));
+        if (!notifies)
+        {
+            await outbox.RecallAsync(revoked);
+        }
+
         return new(LinkStatus.Done, await ToInfoAsync(revoked));
     }
 
@@ -201,6 +206,11 @@ internal sealed class PersonalLinks(
         var links = await GetEffectiveLinksAsync();
         if (!links.SequenceEqual(saved.Links))
         {
+            foreach (var ended in links.Except(saved.Links))
+            {
+                await outbox.RecallAsync(ended);
+            }
+
             await saved.StoreAsync(saved.State with { Links = links });
             await indexer.UpdateAppointmentAsync();
         }
