@@ -4,6 +4,7 @@ namespace Actors.Meetings;
 internal sealed class MeetingEraser(
     ConferenceManager conferences,
     ConferenceTracker tracker,
+    InvitationOutbox outbox,
     PushReminders pushReminders,
     MeetingIndexer indexer,
     RecordingRemover recordings,
@@ -28,6 +29,11 @@ internal sealed class MeetingEraser(
                 await recordings.QueueDeletionAsync(meeting, time.GetUtcNow(), isErasure: true);
             }
 
+            if (link is { Content.Role: MeetingRole.User })
+            {
+                await outbox.RecallHostInvitationsAsync();
+            }
+
             var attendeeKey = link is null ? $"{recordId}" : await saved.Keys.DeriveUserIdAsync(link);
             var erasedAttendees = (saved.State.ErasedAttendees ?? []).Append(attendeeKey);
             var next = saved.State with
@@ -44,6 +50,11 @@ internal sealed class MeetingEraser(
             }
 
             await saved.StoreAsync(next);
+        }
+
+        if (saved.Meeting is { } kept)
+        {
+            await outbox.SendAllPendingAsync(kept);
         }
 
         await indexer.UpdateAppointmentAsync();

@@ -68,15 +68,10 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
             return RecordTraces.None;
         }
 
-        // The hosts' invitations name the guests, and may still be in the mail queue.
-        var links = await grains.GetMeetingGrain(record.Meeting).GetLinksAsync() ?? [];
-        var prefixes = links
-            .Where(other => link.Content.Role is MeetingRole.User && other.Content.Role is MeetingRole.Agent)
-            .Append(link)
-            .Select(other => InvitationSender.GetMailIdPrefix(record.Meeting, other.GetNumber(), other.Created));
+        // The grain replaces the hosts' waiting invitations, which name the guests.
         return new RecordTraces
         {
-            MailIdPrefixes = [.. prefixes],
+            MailIdPrefixes = [InvitationSender.GetMailIdPrefix(record.Meeting, link.GetNumber(), link.Created)],
             MailRecipients = link.Content.Email is { } address ? [address] : [],
             Audit = [MeetingAuditTraces.ForLink(link.Content)],
         };

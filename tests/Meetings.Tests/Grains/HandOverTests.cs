@@ -58,26 +58,24 @@ public sealed class HandOverTests
     }
 
     [Fact]
-    public async Task HostsInvitation_IsUpdatedForTheFirstGuestsOnly_AndErasedWithAGuest()
+    public async Task HostsInvitation_IsUpdatedForTheFirstGuestsOnly_AndReplacedIfAGuestIsErased()
     {
         await using var world = await MeetingWorld.StartAsync();
         await world.Meeting.AssignHostAsync(await AddColleagueAsync(world, "Anna"));
-        var host = await world.GetOnlyLinkAsync();
         foreach (var name in (string[])["Marie", "Omar", "Paul", "Rita", "Sam", "Tom"])
         {
             await world.AddLinkAsync(s_guest with { Id = name, Name = name });
         }
 
-        Assert.Equal(5, (await world.DequeueInvitationMailsAsync()).Length);
         var handler = world
             .Cluster.Services.GetServices<IPersonalDataHandler>()
             .OfType<ParticipantDataHandler>()
             .First();
         var record = Assert.Single(await handler.FindAsync(new("Marie"), Cancellation));
-        var traces = await handler.FindTracesAsync(record.Id, Cancellation);
         await handler.EraseAsync(record.Id, Cancellation);
 
-        Assert.Contains(InvitationSender.GetMailIdPrefix(world.MeetingId, 1, host.Created), traces.MailIdPrefixes);
+        // The invitation and its four updates, which had the sequences 0 to 4, were still waiting.
+        Assert.Equal(["PUBLISH 5"], await world.DequeueInvitationMailsAsync());
         Assert.Equal("Omar, Paul, Rita…", (await ReadAsync(world)).GuestNames);
     }
 
