@@ -40,7 +40,7 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("assign-host"), Idempotent]
     Task<LinkStatus> AssignHostAsync(AssignHost command);
 
-    /// <summary>Writes the meeting's row and its hosts to the list of meetings again.</summary>
+    /// <summary>Revokes the links of hosts who have left, and writes the meeting and its hosts to the list.</summary>
     [Alias("update-list"), Idempotent]
     Task UpdateListAsync();
 

@@ -54,8 +54,17 @@ internal sealed class MeetingGrain(
 
     public Task<LinkStatus> AssignHostAsync(AssignHost command) => hostAssignment.AssignAsync(command);
 
-    public Task UpdateListAsync() =>
-        saved.Meeting is null ? indexer.RemoveRowsAsync() : indexer.UpdateMeetingListAsync();
+    public async Task UpdateListAsync()
+    {
+        if (saved.Meeting is null)
+        {
+            await indexer.RemoveRowsAsync();
+            return;
+        }
+
+        await personalLinks.RevokeFormerHostsAsync();
+        await indexer.UpdateMeetingListAsync();
+    }
 
     public Task<ImmutableArray<LinkInfo>?> GetLinksAsync() => personalLinks.ListAsync();
 

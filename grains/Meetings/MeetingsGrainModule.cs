@@ -31,6 +31,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddInstruments<MeetingInstruments>()
             .AddHostedService<MeetingCleanUp>()
             .AddHostedService<AppointmentBackfill>()
+            .AddHostedService<FormerHostSweep>()
             .AddHostedService<RecordingDeletionJob>()
             .AddHostedService<ServerWatch>()
             .AddHostedService<ConferenceEndPoller>();

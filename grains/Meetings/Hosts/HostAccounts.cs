@@ -6,6 +6,11 @@ namespace Actors.Meetings;
 /// </remarks>
 internal sealed class HostAccounts(StaffAccountStore accounts, TimeProvider time)
 {
+    public static bool HasRole(StaffAccount account, DateTimeOffset now) =>
+        account.Roles.Any(role =>
+            role.Role is MeetingHost.StaffRole or StaffAccount.AdminRole && !(role.ExpiresAt <= now)
+        );
+
     /// <summary>Returns the ID of the active account that holds a new link by its role, or null.</summary>
     public async Task<string?> FindHolderAsync(AddLink command) =>
         await FindAsync(command.Content, command.Account) is { IsActive: true } account && HasRole(account)
@@ -73,10 +78,7 @@ internal sealed class HostAccounts(StaffAccountStore accounts, TimeProvider time
             _ => null,
         };
 
-    private bool HasRole(StaffAccount account) =>
-        account.Roles.Any(role =>
-            role.Role is MeetingHost.StaffRole or StaffAccount.AdminRole && !(role.ExpiresAt <= time.GetUtcNow())
-        );
+    private bool HasRole(StaffAccount account) => HasRole(account, time.GetUtcNow());
 
     private async Task<StaffAccount?> FindAsync(LinkDefinition link, string? accountId) =>
         link switch

@@ -86,6 +86,27 @@ public sealed class MeetingList(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns the GUIDs of the open meetings in which one of these staff members may have a link.</summary>
+    internal ValueTask<ImmutableArray<Guid>> ListOpenIdsAsync(
+        IReadOnlyList<StaffAccount> staff,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT {Columns} FROM meeting WHERE closed IS NULL AND {UuidSql} IN (
+              SELECT person.meeting FROM meeting_record person
+              WHERE person.email IN {tables.JsonValuesSql("@emails")}
+                OR person.link_id IN {tables.JsonValuesSql("@ownIds")})
+            """,
+            new
+            {
+                emails = ColumnTypes.ToJson(staff.Select(account => account.Email.ToLowerInvariant())),
+                ownIds = ColumnTypes.ToJson(staff.Select(account => LinkDefinition.GetOwnHostId(account.Name))),
+            },
+            (MeetingRow row) => Guid.Parse(row.Id),
+            cancellationToken
+        );
+
     public ValueTask<ListedMeeting?> FindAsync(long number, CancellationToken cancellationToken) =>
         tables.FindAsync(
             $"SELECT {Columns} FROM meeting WHERE number = @number",
