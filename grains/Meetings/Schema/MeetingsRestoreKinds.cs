@@ -62,13 +62,18 @@ internal static class MeetingsRestoreKinds
                 continue;
             }
 
-            var links = state.Links.ConvertAll(link => Withdraw(link, later, comparison.Now));
+            var announced = state.Links.ConvertAll(link => KeepSequence(link, later));
+            var links = announced.ConvertAll(link => Withdraw(link, later, comparison.Now));
             var isInvitationOnly = state.IsInvitationOnly || later.IsInvitationOnly;
-            if (!links.SequenceEqual(state.Links) || isInvitationOnly != state.IsInvitationOnly)
+            var hasWithdrawals = !links.SequenceEqual(announced) || isInvitationOnly != state.IsInvitationOnly;
+            if (hasWithdrawals || !links.SequenceEqual(state.Links))
             {
                 var next = state with { Links = links, IsInvitationOnly = isInvitationOnly };
                 await comparison.WriteStateAsync(s_meetings, pair.Key, next);
+            }
 
+            if (hasWithdrawals)
+            {
                 // AppointmentBackfill then removes the revoked hosts and guests from the list.
                 await comparison.ExecuteAsync("UPDATE meeting SET guest_names = NULL WHERE id = @Id", new { pair.Id });
                 count++;
@@ -78,6 +83,24 @@ internal static class MeetingsRestoreKinds
         return count;
     }
 
+    /// <summary>
+    /// Remembers the emails that were sent after the backup. A calendar ignores an update or a cancellation whose
+    /// sequence is lower than one that it has seen.
+    /// </summary>
+    private static StoredLink KeepSequence(StoredLink link, MeetingState later) =>
+        FindLater(link, later) is { Invited: not null } current
+        && (link.Invited is null || current.Sequence > link.Sequence)
+            ? link with
+            {
+                Invited = current.Invited,
+                Sequence = current.Sequence,
+                Mailed = current.Sequence + 1,
+            }
+            : link;
+
+    private static StoredLink? FindLater(StoredLink link, MeetingState later) =>
+        later.Links.Find(other => other.Number == link.Number && other.Created == link.Created);
+
     /// <summary>Revokes silently, because the holder has already got the cancellation.</summary>
     private static StoredLink Withdraw(StoredLink link, MeetingState later, DateTimeOffset now)
     {
@@ -86,7 +109,7 @@ internal static class MeetingsRestoreKinds
             return link;
         }
 
-        if (later.Links.Find(other => other.Number == link.Number && other.Created == link.Created) is not { } current)
+        if (FindLater(link, later) is not { } current)
         {
             // Only an erased or a revoked link leaves the list.
             return later.LastLink >= link.Number ? link.RevokeSilently(now) : link;
