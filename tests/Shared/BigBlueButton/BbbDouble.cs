@@ -94,6 +94,9 @@ public sealed class BbbDouble : IAsyncDisposable
         }
     }
 
+    /// <summary>Drops all conferences without a callback or a recording, as a crash does.</summary>
+    public void LoseConferences() => _conferences.Clear();
+
     /// <summary>Removes empty conferences without a callback, as BigBlueButton does after a few minutes.</summary>
     public void RemoveEmptyConferences()
     {
@@ -108,6 +111,9 @@ public sealed class BbbDouble : IAsyncDisposable
 
     /// <summary>How far the server's clock is ahead of real time.</summary>
     public TimeSpan ClockSkew { get; set; }
+
+    /// <summary>The clock that dates conferences and their recordings.</summary>
+    public TimeProvider Clock { get; set; } = TimeProvider.System;
 
     /// <summary>The only checksum length to accept, in hex digits, or 0 to accept every algorithm.</summary>
     public int RequiredChecksumLength { get; set; }
@@ -505,7 +511,7 @@ public sealed class BbbDouble : IAsyncDisposable
 
     private long NextCreateTime()
     {
-        var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
+        var now = Clock.GetUtcNow().ToUnixTimeMilliseconds();
         while (true)
         {
             var last = Volatile.Read(ref _lastCreateTime);

@@ -1,0 +1,86 @@
+using System.Reflection;
+using Actors.Api.Meetings;
+using Actors.ApiKit.Simulation;
+
+namespace Actors.Meetings.Tests.Simulation;
+
+public sealed class MeetingSimulationTests : SimulationTests
+{
+    protected override Type SetupType => typeof(AdviceCentre);
+
+    protected override Assembly ApiAssembly => typeof(MeetingsApiModule).Assembly;
+
+    protected override Dictionary<string, string[]> OperationsWithoutStep =>
+        new()
+        {
+            ["The world's servers are in the configuration, which cannot be changed at run time."] =
+            [
+                "POST /api/meetings/servers",
+                "PATCH /api/meetings/servers/{name}",
+                "DELETE /api/meetings/servers/{name}",
+                "DELETE /api/meetings/removed-servers/{name}",
+            ],
+            ["It creates and ends a conference of its own, and changes no meeting."] =
+            [
+                "POST /api/meetings/servers/{name}/test",
+                "BbbTestService.TestBbbAsync",
+            ],
+            ["It belongs to the room of the sample data, which no citizen is invited to."] =
+            [
+                "POST /sample/room/{person}/end",
+                "POST /sample/room/{person}/leave",
+            ],
+        };
+
+    [Fact]
+    public Task HostLinks_AccessGrantedAgain_StayEnded() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll)
+            TakeOwnLink(Housing, Iris)
+            Dismiss(Hugo, LosesRole)
+            Dismiss(Iris, IsDeactivated)
+            Reinstate(Hugo)
+            Reinstate(Iris)
+            """
+        );
+
+    [Fact]
+    public Task Invitations_OutdatedDuringAnOutage_AreNotSent() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll)
+            StopMailServer()
+            Invite(Housing, Bob, ByEmail)
+            Invite(Housing, Otto, ByEmail)
+            Move(Housing, AnHourLater)
+            Revoke(Housing, Bob, Silently)
+            StartMailServer()
+            """
+        );
+
+    [Fact]
+    public Task HostsInvitation_GuestErasedDuringAnOutage_StillArrives() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll)
+            StopMailServer()
+            Move(Housing, AnHourLater)
+            ErasePerson(Ada)
+            StartMailServer()
+            """
+        );
+
+    [Fact]
+    public Task Calendars_MovedAfterARestore_AreUpdated() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll)
+            BackUp()
+            Move(Housing, AnHourLater)
+            Move(Housing, AnHourLater)
+            Restore()
+            Move(Housing, Tomorrow)
+            """
+        );
+}

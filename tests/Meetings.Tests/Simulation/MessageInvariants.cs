@@ -1,0 +1,207 @@
+using Actors.ApiKit.Simulation;
+
+namespace Actors.Meetings.Tests.Simulation;
+
+/// <summary>Checks the emails, the calendars that follow from them, and the push reminders.</summary>
+internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, string> facts)
+{
+    private const string IsTrue = "messages: an email is true when it is sent";
+
+    /// <param name="wereDelayed">Whether the new emails have waited for the mail server.</param>
+    public async Task CheckAsync(bool wereDelayed)
+    {
+        var emails = world.Mail.All.Skip(world.ReadEmails).ToList();
+        world.ReadEmails += emails.Count;
+        foreach (var email in emails)
+        {
+            CheckEmail(email, wereDelayed);
+        }
+
+        if (!world.Mail.IsDown)
+        {
+            world.Announced.Clear();
+            world.HasRestoredQueue = false;
+            world.Links.FindAll(link => link.IsAnnounced).ForEach(CheckCalendar);
+        }
+
+        foreach (var person in Enum.GetValues<Person>().Where(person => person.GetUser() is not null))
+        {
+            await CheckRemindersAsync(person);
+        }
+    }
+
+    private static string FormatClock(DateTimeOffset time) =>
+        Language.English.FormatTime(TimeOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, World.Zone).DateTime));
+
+    private static bool Says(Email email, string text) => email.Text.Contains(text, StringComparison.Ordinal);
+
+    private void CheckEmail(Email email, bool wereDelayed)
+    {
+        Invariant.Holds("messages: an email has one calendar entry", email.CalendarEntries.Count == 1, $"{email}");
+        var entry = email.CalendarEntries[0];
+        var link = world.Links.Find(held =>
+            entry.IsCancelled ? held.CalendarUid == entry.Uid : held.Urls.Contains(entry.Url, StringComparer.Ordinal)
+        );
+        var isFirst = link?.CalendarUid is null;
+        link?.CalendarUid ??= entry.Uid;
+
+        // "Emails and webhooks that were queued are sent again" (docs/operate/backup.md), and later ones are lost.
+        if (world.HasRestoredQueue || (world.RestoredAt is not null && link is null))
+        {
+            return;
+        }
+
+        Invariant.Holds("messages: an email refers only to what its recipient was told", link is not null, $"{email}");
+        Invariant.Holds(
+            "messages: an email goes to the invited holder of its link",
+            link.InvitedAt is not null && link.Person.GetEmail() == email.To,
+            $"{link}: {email}"
+        );
+        Invariant.Holds("messages: an email has a reason", world.Announced.Contains(link.Topic), $"{email}");
+        Invariant.Holds("messages: a link keeps its calendar entry", link.CalendarUid == entry.Uid, $"{email}");
+        Invariant.Holds(
+            "messages: an email refers only to what its recipient was told",
+            !isFirst || !email.Subject.StartsWith("Changed", StringComparison.Ordinal) || world.RestoredAt is not null,
+            $"{email}"
+        );
+        var booking = world.Bookings[link.Topic];
+        if (booking.State is BookingState.Expired)
+        {
+            return;
+        }
+
+        Invariant.Holds("withdrawals: an erased person gets no email", link.Ending is not Ending.Erased, $"{email}");
+        if (entry.IsCancelled)
+        {
+            Invariant.Holds(IsTrue, !link.IsActive && (link.IsAnnounced || wereDelayed), $"{link}: {email}");
+            return;
+        }
+
+        // An account's links are withdrawn from the queue within a minute (docs/operate/accounts.md).
+        var hasJustLeft =
+            wereDelayed && link.Person.IsStaff() && !link.IsAnnounced && world.Now < link.EndedAt + World.Margin;
+        if (!hasJustLeft)
+        {
+            CheckInvitation(email, link, booking, wereDelayed);
+        }
+    }
+
+    private void CheckInvitation(Email email, HeldLink link, Booking booking, bool wereDelayed)
+    {
+        var entry = email.CalendarEntries[0];
+        var isTrue =
+            link.IsActive
+            && (entry.Start, entry.End, entry.Url) == (booking.Start, booking.End, link.Url)
+            && email.Links.Contains(link.Url, StringComparer.Ordinal)
+            && Says(email, $"“{booking.Subject}”")
+            && Says(email, $"at {FormatClock(booking.Start)}")
+            && Says(email, booking.Place)
+            && Says(email, "may record") == booking.AllowsRecording;
+        Invariant.Holds(IsTrue, isTrue, $"{link} for {booking.Subject} at {booking.Start:u}: {email}");
+
+        foreach (
+            var person in Enum.GetValues<Person>()
+                .Where(person => person != link.Person && Says(email, person.GetName()))
+        )
+        {
+            Invariant.Holds(
+                "messages: a guest's email names no other guest",
+                !link.Person.IsGuest() || !person.IsGuest(),
+                $"{email}"
+            );
+
+            // Only a hand-over updates the names of the hosts (docs/how-to/meetings.md), so a waiting email keeps them.
+            var isCurrent = world.GetActiveLinks(link.Topic, person).Any() || (wereDelayed && !person.IsGuest());
+            Invariant.Holds(
+                "messages: an email names only current hosts and guests",
+                isCurrent || (wereDelayed && booking.End < world.Now) || !booking.IsOpen,
+                $"{email}"
+            );
+        }
+    }
+
+    private void CheckCalendar(HeldLink link)
+    {
+        var shown = CalendarEntry
+            .ShownAfter(world.Mail.To(link.Person.GetEmail()!))
+            .FirstOrDefault(entry => entry.Uid == link.CalendarUid);
+        if (!link.IsActive)
+        {
+            Invariant.Holds("messages: a cancelled appointment leaves the calendar", shown is null, $"{link}: {shown}");
+            return;
+        }
+
+        var booking = world.Bookings[link.Topic];
+        Invariant.Holds(
+            "messages: an invitee's calendar shows the appointment",
+            shown is not null && (shown.Start, shown.End, shown.Url) == (booking.Start, booking.End, link.Url),
+            $"{link} is for {booking.Start:u} to {booking.End:u}: {shown}"
+        );
+        if (!link.Person.IsGuest() && booking.IsOpen && booking.End > world.Now && world.RestoredAt is null)
+        {
+            CheckGuestsOfHost(link);
+        }
+    }
+
+    private void CheckGuestsOfHost(HeldLink host)
+    {
+        var latest = world.Mail.All.Last(email => email.CalendarEntries[0].Uid == host.CalendarUid);
+        foreach (var guest in Enum.GetValues<Person>().Where(People.IsGuest))
+        {
+            // An erasure sends nothing, and cannot reach a delivered email (docs/reference/personal-data.md).
+            var isErased = world.Links.Exists(link => link.Person == guest && link.Ending is Ending.Erased);
+            var isRight = Says(latest, guest.GetName()) == world.GetActiveLinks(host.Topic, guest).Any();
+            Invariant.Holds("messages: a host knows who the guests are", isRight || isErased, $"{guest}: {latest}");
+        }
+    }
+
+    private async Task CheckRemindersAsync(Person person)
+    {
+        var user = world.Get<IGrainFactory>().GetUserGrain(person.GetUser()!);
+        var reminders = (await user.ListNotificationsAsync(new(IsNew: true, Before: null, 50))).Items;
+        facts[$"reminders of {person}"] = string.Join(" | ", reminders.Select(reminder => reminder.Content.Body));
+        var links = world.Links.FindAll(link => link.Person == person);
+        foreach (var reminder in reminders)
+        {
+            var link = links.Find(held => Leads(reminder, held));
+            Invariant.Holds("messages: a reminder goes to the holder of its link", link is not null, $"{reminder}");
+            Invariant.Holds(
+                "withdrawals: an erased link leaves no reminder",
+                link.Ending is not Ending.Erased,
+                $"{reminder}"
+            );
+            var booking = world.Bookings[link.Topic];
+            var isTrue =
+                booking.State is BookingState.Open or BookingState.Closed or BookingState.Expired
+                && !(link.EndedAt < reminder.Created)
+                && reminder.Created >= booking.Start - CentreWorld.ReminderLead
+                && reminder.Created <= booking.Start
+                && reminder.Content.Body.Contains(FormatClock(booking.Start), StringComparison.Ordinal);
+            Invariant.Holds(
+                "messages: a reminder is true",
+                isTrue || (world.RestoredAt is not null && !link.IsActive),
+                $"{link} for {booking.Start:u}, {booking.State}: {reminder}"
+            );
+        }
+
+        foreach (var link in links.Where(link => link.IsActive))
+        {
+            var booking = world.Bookings[link.Topic];
+            var isDue =
+                booking.IsOpen
+                && world.Now > booking.Start - CentreWorld.ReminderLead + TimeSpan.FromMinutes(1)
+                && world.Now < booking.Start;
+            var count = reminders.Count(reminder => Leads(reminder, link));
+            Invariant.Holds(
+                "messages: a due reminder is sent once",
+                isDue ? count == 1 : count <= 1,
+                $"{link} has {count}."
+            );
+        }
+
+        static bool Leads(NotificationInfo reminder, HeldLink link) =>
+            link.Urls.Exists(url =>
+                reminder.Content.Url!.EndsWith($"#link={HeldLink.GetKey(url)}", StringComparison.Ordinal)
+            );
+    }
+}
