@@ -43,7 +43,11 @@ internal sealed class QrTokenRotator(
     public void StartTimers()
     {
         StopTimers();
-        _rotationTimer = saved.Grain.RegisterGrainTimer(RotateAsync, QrTokenDisplayDuration, QrTokenDisplayDuration);
+
+        // After a reactivation, the QR token on the screen has only the rest of its time.
+        var rest = GetDisplayed()?.ShownUntil - time.GetUtcNow();
+        var dueTime = rest > TimeSpan.Zero ? rest.Value : QrTokenDisplayDuration;
+        _rotationTimer = saved.Grain.RegisterGrainTimer(RotateAsync, dueTime, QrTokenDisplayDuration);
         ScheduleQrTokenCleanup();
     }
 

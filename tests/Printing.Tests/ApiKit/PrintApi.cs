@@ -9,7 +9,7 @@ namespace Actors.ApiKit;
 public class PrintApi : PrintFixture, IAsyncLifetime
 {
     // No other timer may have these durations, because TriggerClock identifies a timer by its duration.
-    private static readonly TimeSpan s_qrTokenLifetime = TimeSpan.FromSeconds(3_607);
+    private static readonly TimeSpan s_qrTokenLifetime = TimeSpan.FromSeconds(5_407);
     private static readonly TimeSpan s_pingTimeout = TimeSpan.FromSeconds(59);
 
     private readonly TriggerClock _clock = new();
@@ -120,7 +120,9 @@ public class PrintApi : PrintFixture, IAsyncLifetime
     }
 
     /// <summary>Makes every connected terminal rotate its QR token now.</summary>
-    public Task RotateQrTokensAsync() => _clock.FireTimersAsync(s_qrTokenLifetime);
+    /// <remarks>A connection's first timer has only the time that its QR token has left.</remarks>
+    public Task RotateQrTokensAsync() =>
+        _clock.FireTimersAsync(due => due <= s_qrTokenLifetime && due > s_qrTokenLifetime - Poll.Timeout);
 
     /// <summary>
     /// Makes the ping to a terminal's old connection time out now, so that the terminal's new connection takes over.
