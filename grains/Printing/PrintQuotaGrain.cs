@@ -29,6 +29,12 @@ internal sealed class PrintQuotaGrain(
         var (fits, allowance) = await CheckLimitsAsync(demand);
         if (allowance is null)
         {
+            // Staff may set a limit while the prints wait. A sender without one is never refused.
+            if (held.Length + added.Length <= MaxReservations)
+            {
+                await AddReservationsAsync(held, added);
+            }
+
             return new(IsReserved: true, long.MaxValue);
         }
 
