@@ -12,6 +12,16 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
     public const string OverLimitFilter = "over-limit";
 
     private const string OverLimitSql = "over_limit_at > @recently";
+
+    /// <summary>
+    /// Only a new print sets a row's sheets. The options may have changed since a known one began, and a release must
+    /// cover the current ones.
+    /// </summary>
+    private const string IsNewPrintSql = """
+        print_file.state IS NULL OR print_file.at < item.at
+        OR (print_file.at = item.at AND print_file.job IS DISTINCT FROM item.job)
+        """;
+
     private const string Columns =
         "id, pin, name, owner, sheets, expires_at, at, stage, state, reason, terminal, job, over_limit_at";
 
@@ -77,7 +87,9 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             await tables.WriteAsync(
                 $"""
                 UPDATE print_file SET terminal = item.terminal, job = item.job, at = item.at, stage = item.stage,
-                  state = item.state, reason = item.reason, sheets = coalesce(item.sheets, print_file.sheets),
+                  state = item.state, reason = item.reason,
+                  sheets = CASE WHEN {IsNewPrintSql} THEN coalesce(item.sheets, print_file.sheets)
+                    ELSE print_file.sheets END,
                   over_limit_at = CASE WHEN over_limit_at > item.at THEN over_limit_at END
                 FROM {items}
                 WHERE print_file.id = item.file AND (print_file.state IS NULL
