@@ -4,6 +4,9 @@ namespace Actors.Printing;
 /// <param name="Files">The number of files in the job.</param>
 /// <param name="FileIds">The IDs of the job's files, or null in a snapshot of a single file.</param>
 /// <param name="FileSheets">The sheets of each of these files, or null in a snapshot of a single file.</param>
+/// <param name="FileStates">
+/// The state of each of these files, if a print-api terminal has downloaded some of them. Otherwise null.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.printing.job-info")]
 public sealed record PrintJobInfo(
     Guid Id,
@@ -12,7 +15,8 @@ public sealed record PrintJobInfo(
     PrintProgress Progress,
     DateTimeOffset QueuedAt,
     ImmutableArray<Guid>? FileIds = null,
-    ImmutableArray<int>? FileSheets = null
+    ImmutableArray<int>? FileSheets = null,
+    ImmutableArray<PrintState>? FileStates = null
 )
 {
     /// <summary>Returns whether the job is known to be waiting or printing. A terminal can lose a taken job.</summary>
@@ -35,6 +39,7 @@ public sealed record PrintJobInfo(
         var sheetsBefore = allSheets.Take(index).Sum();
         var progress = Progress with
         {
+            State = FileStates?[index] ?? Progress.State,
             Sheet = CountOwn(Progress.Sheet),
             Of = Progress.Of is null ? null : sheets,
             Printed = CountOwn(Progress.Printed),

@@ -14,11 +14,14 @@ internal sealed record FileProgress(
     int? Sheets = null
 )
 {
-    public static FileProgress From(Guid file, string terminal, PrintJobInfo job) =>
-        new(file, terminal, job.Id, job.QueuedAt, job.Progress.State, job.Progress.Reason)
+    public static FileProgress From(Guid file, string terminal, PrintJobInfo job)
+    {
+        var own = job.ForFile(file);
+        return new(file, terminal, job.Id, job.QueuedAt, own.Progress.State, own.Progress.Reason)
         {
-            Sheets = job.FileSheets is null ? null : job.ForFile(file).Sheets,
+            Sheets = job.FileSheets is null ? null : own.Sheets,
         };
+    }
 
     public static FileProgress From(PrintLogEntry print) =>
         new(print.File, print.Terminal, Job: null, print.At, PrintState.Taken, Sheets: print.Sheets);

@@ -74,8 +74,20 @@ internal sealed record StoredQueueItem(
             Progress,
             QueuedAt,
             listed.Select(file => file.File).ToImmutableArray(),
-            listed.Select(file => file.Sheets).ToImmutableArray()
+            listed.Select(file => file.Sheets).ToImmutableArray(),
+            Fetched.IsEmpty ? null : listed.Select(GetState).ToImmutableArray()
         );
+    }
+
+    /// <summary>A downloaded file is printed, whatever becomes of the job. The others still wait for theirs.</summary>
+    private PrintState GetState(QueuedFile file)
+    {
+        if (Fetched.Contains(file.Print))
+        {
+            return PrintState.Taken;
+        }
+
+        return Progress.State is PrintState.Taken && !IsTaken ? PrintState.Queued : Progress.State;
     }
 
     private int CountFetchedSheets() => Item.Files.Where(file => Fetched.Contains(file.Print)).Sum(file => file.Sheets);
