@@ -176,7 +176,8 @@ internal sealed class PrintFileGrain(
             return CancelStatus.Unknown;
         }
 
-        foreach (var (terminal, job) in await ListOpenJobsAsync(file))
+        var open = await ListOpenJobsAsync(file);
+        foreach (var (terminal, job) in open)
         {
             if (force)
             {
@@ -196,8 +197,10 @@ internal sealed class PrintFileGrain(
             return CancelStatus.Taken;
         }
 
-        // The latest job has ended by now, so this only reports how it ended.
-        return await GrainFactory.GetTerminalGrain(latest.Terminal).CancelJobAsync(latest.Job);
+        // The jobs have ended by now, so this only reports how. The latest one may have been printed at another
+        // terminal while an earlier one waited.
+        var ended = open is [var first, ..] ? new PrintJobLocation(first.Job.Id, first.Terminal) : latest;
+        return await GrainFactory.GetTerminalGrain(ended.Terminal).CancelJobAsync(ended.Job);
     }
 
     public async Task<bool> AddToHelpDeskListAsync()
