@@ -79,7 +79,7 @@ internal static class PrintingRestoreKinds
         {
             IsInferred = true,
         },
-        new("deleted-files", Translatable("deleted print files"), [s_files], KeepDeletedFilesAsync)
+        new("deleted-files", Translatable("deleted print files"), [s_files, s_terminals], KeepDeletedFilesAsync)
         {
             IsInferred = true,
         },
@@ -144,7 +144,7 @@ internal static class PrintingRestoreKinds
     private static async Task<int> KeepDeletedFilesAsync(RestoreComparison comparison)
     {
         var now = comparison.Now;
-        var count = 0;
+        var deleted = new HashSet<Guid>();
         foreach (var pair in await comparison.ReadStatesAsync<PrintFileState>(s_files))
         {
             var later = pair.Replaced?.File;
@@ -175,9 +175,34 @@ internal static class PrintingRestoreKinds
                     now,
                 }
             );
-            count++;
+            deleted.Add(file.Id);
         }
 
-        return count;
+        await ExpireQueuedFilesAsync(comparison, deleted);
+        return deleted.Count;
+    }
+
+    /// <summary>A job has its own copy of each file's expiry time, which decides whether it is delivered.</summary>
+    private static async Task ExpireQueuedFilesAsync(RestoreComparison comparison, HashSet<Guid> files)
+    {
+        foreach (var pair in await comparison.ReadStatesAsync<TerminalState>(s_terminals))
+        {
+            var terminal = pair.Restored?.WithInitializedArrays();
+            if (terminal is not null && terminal.Items.Any(job => job.Item.Files.Any(IsDeleted)))
+            {
+                var expired = terminal with { Items = [.. terminal.Items.Select(ExpireFiles)] };
+                await comparison.WriteStateAsync(s_terminals, pair.Key, expired);
+            }
+        }
+
+        bool IsDeleted(QueuedFile file) => files.Contains(file.File);
+
+        StoredQueueItem ExpireFiles(StoredQueueItem job)
+        {
+            var queued = job.Item.Files.Select(file =>
+                IsDeleted(file) ? file with { ExpiresAt = comparison.Now } : file
+            );
+            return job with { Item = job.Item with { Files = [.. queued] } };
+        }
     }
 }
