@@ -143,6 +143,12 @@ internal sealed class CentreWorld(AdviceCentre setup) : World(setup.FirstStart.A
     /// <remarks>Follows "What stays withdrawn" in <c>docs/operate/backup.md</c>.</remarks>
     public override void OnRestored()
     {
+        // "Changes after the backup are lost", and so is a conference's move to another server of the pool.
+        foreach (var server in Servers.All.Where(_ => setup.HasPool))
+        {
+            server.LoseConferences();
+        }
+
         RestoredAt = Now;
         HasRestoredQueue = _backup!.HasQueuedEmails;
         Bookings = _backup.Bookings.ToDictionary(booking => booking.Topic, Restore);

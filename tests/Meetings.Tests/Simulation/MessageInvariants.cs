@@ -45,6 +45,14 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
         var isFirst = link?.CalendarUid is null;
         link?.CalendarUid ??= entry.Uid;
 
+        // After an outage, an invitee gets the latest email "even if that is a cancellation" (docs/how-to/meetings.md).
+        if (wereDelayed && entry.IsCancelled && link is null)
+        {
+            var hasEnded = world.Links.Exists(held => !held.IsActive && held.Person.GetEmail() == email.To);
+            Invariant.Holds(IsTrue, hasEnded, $"{email}");
+            return;
+        }
+
         // "Emails and webhooks that were queued are sent again" (docs/operate/backup.md), and later ones are lost.
         if (world.HasRestoredQueue || (world.RestoredAt is not null && link is null))
         {
