@@ -54,7 +54,7 @@ public sealed class ImportPlanLoader(
                 cancellationToken
             );
             var needsAnswers = mayShowTickets && !table.MetadataColumns.IsEmpty;
-            return new(secret, await GetRulesAsync(slug, table, hasSessions: !all.IsEmpty), known, stored)
+            return new(secret, await grains.GetEntryRulesGrain(slug).GetAsync(), known, stored)
             {
                 MayBeShown = mayShowTickets,
                 Sessions = all.ToDictionary(session => session.Id),
@@ -62,18 +62,6 @@ public sealed class ImportPlanLoader(
                 Now = time.GetUtcNow(),
             };
         }
-    }
-
-    /// <summary>A file without sessions, dates, types and balances is planned alike under any rules.</summary>
-    private async Task<EntryRulesHistory> GetRulesAsync(string slug, ImportTable table, bool hasSessions)
-    {
-        var needsRules = table.Columns.Any(pair =>
-            pair.Value > 0
-            && (pair.Key.IsDate || pair.Key == AttendeeFields.Type || pair.Key == AttendeeFields.EntriesLeft)
-        );
-        return needsRules || hasSessions
-            ? await grains.GetEntryRulesGrain(slug).GetAsync()
-            : new(Revision: 0, [EntryRules.CreateDefault(TimeZoneInfo.Utc.Id)], HighestLimit: 1);
     }
 
     private async Task<ImportPlan> CreatePlanAsync(

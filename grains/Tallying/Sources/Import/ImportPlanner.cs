@@ -57,6 +57,7 @@ public static class ImportPlanner
         TransferRules.AskAboutRemainingNames,
         TransferRules.KeepOutOfFormerBookings,
         OutcomeRules.DecideOutcomes,
+        SessionImportRules.RefuseNewTicketsAfterCallOff,
         TransferRules.WarnAboutTransfers,
         WarningRules.WarnAboutDoubtfulRows,
         WarningRules.WarnIfSkippedRowKeepsTicket,

@@ -59,6 +59,14 @@ internal static class SessionImportRules
         return pairs.Where((_, index) => answers[index] == Move);
     }
 
+    /// <summary>A row for a called-off session is refused when it is read. This covers the whole event.</summary>
+    public static IEnumerable<PlannedRow> RefuseNewTicketsAfterCallOff(PlanDraft draft) =>
+        draft.Known.Rules.GetCurrent().Event.IsCalledOff
+            ? draft
+                .Rows.Where(row => row is { IsImported: true, Ticket: null })
+                .Select(row => row.Refuse(AttendeeRowProblems.SessionCalledOff))
+            : [];
+
     public static IEnumerable<PlannedRow> WarnAboutSessions(PlanDraft draft)
     {
         var known = draft.Known;
