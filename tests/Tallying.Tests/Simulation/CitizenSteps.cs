@@ -147,7 +147,7 @@ internal sealed record Book(Person Person, Slot Slot, Party Party, bool AndNext)
 }
 
 /// <summary>A person accepts the place that was offered by email.</summary>
-[Step(StepAttribute.Basics, "POST /events/{slug}/sign-ups/{token}", Weight = 30)]
+[Step(StepAttribute.Basics, "POST /events/{slug}/sign-ups/{token}", Weight = 80)]
 internal sealed record AcceptOffer(Person Person) : PersonalStep(Person)
 {
     protected override bool IsPossibleIn(FairWorld world) =>
@@ -261,7 +261,7 @@ internal sealed record Cancel(Person Person, bool WithOldLink) : PersonalStep(Pe
             .NewVisitor()
             .PostFormAsync(world.Inboxes.TicketLinks[ticket.Id].Replace("?", "/cancel?", StringComparison.Ordinal));
         var mayCancel =
-            ticket.IsUsable
+            ticket is { IsUsable: true, Recipient.Length: > 0 }
             && ticket.Line["firstEntry"] is null
             && world.Now < world.Views.FindSession(ticket.SessionId)?.Times.Until;
         Invariant.Holds(
@@ -363,4 +363,51 @@ internal sealed record JoinQueue(Person Person, Slot Slot, Party Party) : Person
 
     protected override Task<Outcome> ActAsync(FairWorld world) =>
         new Book(Person, Slot, Party, AndNext: false).RunAsync(world);
+}
+
+/// <summary>A person presses the button of an old request to confirm, long after it has been dealt with.</summary>
+[Step("sign-up", "POST /events/{slug}/sign-ups/{token}")]
+internal sealed record ConfirmAgain(Person Person) : PersonalStep(Person)
+{
+    protected override bool IsPossibleIn(FairWorld world) =>
+        !world.Views.ListSignUps(Person, "held", "unconfirmed", "offered").Any()
+        && world.Inboxes.ListSignUpLinks(Person, Inboxes.Confirmation).Any();
+
+    protected override async Task<Outcome> ActAsync(FairWorld world)
+    {
+        await world.NewVisitor().PostFormAsync(world.Inboxes.ListSignUpLinks(Person, Inboxes.Confirmation).First());
+        return Outcome.NoEffect;
+    }
+}
+
+/// <summary>A person looks up a position with the link of the one notice about the waiting list.</summary>
+[Step("waiting list", Weight = 15)]
+internal sealed record LookAtQueue(Person Person) : PersonalStep(Person)
+{
+    protected override bool IsPossibleIn(FairWorld world) =>
+        world.Inboxes.ListSignUpLinks(Person, Inboxes.Waiting).Count() == 1
+        && !world.Views.Tickets.Exists(ticket => ticket.Owner == Person && ticket.IsRevoked)
+        && !world.Mail.IsDown
+        && Find(world) is not null;
+
+    protected override async Task<Outcome> ActAsync(FairWorld world)
+    {
+        var signUp = Find(world)!;
+        var position = world.Views.Queue.FindAll(other => other.SessionId == signUp.SessionId).IndexOf(signUp) + 1;
+        var page = await world.NewVisitor().GetAsync(world.Inboxes.ListSignUpLinks(Person, Inboxes.Waiting).Single());
+        var text = page.Html.Body!.TextContent;
+        Invariant.Holds(
+            "messages: a sign-up link shows the position that staff see",
+            text.Contains($"You are number {position} ", StringComparison.Ordinal),
+            $"{position}: {text}"
+        );
+        return Outcome.Done;
+    }
+
+    private SignUpView? Find(FairWorld world) =>
+        world.Views.Queue.Find(signUp =>
+            signUp.Owner == Person
+            && world.Views.FindSession(signUp.SessionId) is { IsCalledOff: false } session
+            && world.Now < session.Times.From
+        );
 }

@@ -141,6 +141,12 @@ internal sealed class Doors(FairWorld world)
             ("the list", tickets.Count(ticket => ticket.Line["firstEntry"] is not null)),
             ("the figures", attendance.Number("came"))
         );
+        Invariant.Agree(
+            Figures,
+            "not arrived",
+            ("the list", tickets.Count(ticket => ticket.IsUsable && ticket.Line["firstEntry"] is null)),
+            ("the figures", attendance.Number("notArrived"))
+        );
         CheckMissing(roll);
     }
 

@@ -9,7 +9,7 @@ internal sealed class FairReader(FairWorld world)
 
     private readonly List<string> _ids = [];
     private readonly Dictionary<string, int> _chains = [];
-    private readonly Dictionary<string, Person> _owners = [];
+    private readonly Dictionary<string, Person?> _owners = [];
     private int _chainCount;
 
     public async Task<FairViews> ReadAsync()
@@ -75,12 +75,12 @@ internal sealed class FairReader(FairWorld world)
             var line = lines.Find(line => line.Text("id") == id) ?? new JsonObject { ["id"] = id, ["revoked"] = true };
             var answer = (await world.Staff.GetJsonAsync($"{Event}/certificates/{id}/admission")).Text("answer");
             var ticket = new TicketView(id, _chains[id], Owner: null, line, page.Json, answer);
-            if (People.FindByEmail(ticket.Recipient) is { } owner)
-            {
-                _owners[id] = owner;
-            }
 
-            tickets.Add(ticket with { Owner = _owners.TryGetValue(id, out var known) ? known : null });
+            // A ticket keeps its owner when an erasure removes the address.
+            var formerOwner = _owners.GetValueOrDefault(id)
+                ?? tickets.FindLast(other => other.Chain == ticket.Chain)?.Owner;
+            _owners[id] = People.FindByEmail(ticket.Recipient) ?? formerOwner;
+            tickets.Add(ticket with { Owner = _owners[id] });
         }
 
         return tickets;

@@ -132,6 +132,16 @@ public sealed class FairSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Import_AfterTheEventWasCalledOff_IsRefusedInItsPreviewToo() =>
+        ReplayAsync(
+            """
+            Fair(NoSessions, TwoDaysAhead, Empty)
+            CallOff(First)
+            Import(Ada, First, Usual)
+            """
+        );
+
+    [Fact]
     public Task UndoImport_WhosePlaceWasTakenSince_WarnsOfOverbooking() =>
         ReplayAsync(
             """

@@ -35,9 +35,9 @@ internal sealed record Import(Person Person, Slot Slot, Row Row) : PersonalStep(
         var url = $"{FairWorld.Event}/import?suggestions=true&revoke={Row is Row.CancelledAndRevoked}";
         var preview = await world.Staff.PostAsync($"{url}&preview=true", new StringContent(file));
         var reply = await world.Staff.PostAsync(url, new StringContent(file));
-        if (!reply.IsSuccess || reply.Json["id"] is null)
+        if (!reply.IsSuccess)
         {
-            return reply.IsSuccess ? Outcome.NoEffect : reply.Outcome;
+            return reply.Outcome;
         }
 
         Invariant.Agree(
@@ -46,6 +46,11 @@ internal sealed record Import(Person Person, Slot Slot, Row Row) : PersonalStep(
             ("the preview", preview.Json.Text("counts")),
             ("the import", reply.Json.Text("counts"))
         );
+        if (reply.Json["id"] is null)
+        {
+            return Outcome.NoEffect;
+        }
+
         var formerHolders = world
             .Views.Tickets.Where(ticket => ticket.Line.Text("reference") == Number)
             .Select(ticket => $"{ticket.Owner}");

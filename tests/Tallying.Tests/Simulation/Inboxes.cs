@@ -7,7 +7,10 @@ namespace Actors.Tallying.Tests.Simulation;
 internal sealed partial class Inboxes(FairWorld world)
 {
     public const string Confirmation = "Confirm your email address";
+    public const string Waiting = "You are on the waiting list";
     public const string Offer = "A place is available for you";
+
+    private const string Reminder = "We look forward to seeing you";
 
     private readonly Dictionary<(Person? Person, string Session), string> _toldTimes = [];
     private readonly HashSet<(Person? Person, string Session)> _toldCallOffs = [];
@@ -106,7 +109,11 @@ internal sealed partial class Inboxes(FairWorld world)
             .IntersectBy(world.Before.SignUps.Select(signUp => $"{signUp}"), offer => $"{offer}");
         Invariant.Holds("messages: an offer is emailed", !unsent.Any(), string.Join('\n', unsent));
 
-        foreach (var ticket in Views.LiveTickets.Where(ticket => ticket.IsUsable && ticket.SessionId.Length > 0))
+        foreach (
+            var ticket in Views.LiveTickets.Where(ticket =>
+                ticket is { IsUsable: true, SessionId.Length: > 0, Recipient.Length: > 0 }
+            )
+        )
         {
             var session = Views.FindSession(ticket.SessionId)!;
             var hasMoved =
@@ -119,6 +126,16 @@ internal sealed partial class Inboxes(FairWorld world)
             );
         }
 
+        foreach (var signUp in Views.Queue.Where(signUp => signUp.SessionId.Length > 0))
+        {
+            var session = Views.FindSession(signUp.SessionId)!;
+            var hasMoved =
+                world.Before.FindSession(session.Id)?.Times != session.Times && world.Now < session.Times.From;
+            var isTold = _toldTimes.GetValueOrDefault((signUp.Owner, session.Id)) == await FormatAsync(session.Times);
+            Invariant.Holds("messages: the waiting list is told of a move", !hasMoved || isTold, $"{signUp}");
+        }
+
+        CheckReminders();
         CheckCallOffs();
         _calendar.ForEach(saved => world.CheckSeparately(() => CheckCalendar(saved)));
     }
@@ -195,7 +212,7 @@ internal sealed partial class Inboxes(FairWorld world)
             var isTrue = Has("offered") && offers.Count > 0;
             Invariant.Holds("messages: an offer is true when it is sent", isTrue, $"{email}");
         }
-        else if (email.Subject.StartsWith("You are on the waiting list", StringComparison.Ordinal))
+        else if (email.Subject.StartsWith(Waiting, StringComparison.Ordinal))
         {
             Invariant.Holds(
                 "messages: a waiting list notice is true when it is sent",
@@ -241,7 +258,7 @@ internal sealed partial class Inboxes(FairWorld world)
                 session is null || Mentions(email, session.Times.From),
                 $"{session}\n{email}"
             );
-            var isReminder = email.Text.Contains("We look forward to seeing you", StringComparison.Ordinal);
+            var isReminder = email.Text.Contains(Reminder, StringComparison.Ordinal);
             Invariant.Holds(
                 "messages: a reminder comes before the start",
                 !isReminder || session is null || world.Now < session.Times.From,
@@ -302,6 +319,34 @@ internal sealed partial class Inboxes(FairWorld world)
         );
     }
 
+    private void CheckReminders()
+    {
+        foreach (
+            var ticket in world.Before.Tickets.Where(ticket =>
+                ticket.IsUsable && ticket.Recipient.Length > 0 && Views.IsPublished
+            )
+        )
+        {
+            var session = Views.FindSession(ticket.SessionId);
+            var due = session?.Times.From.AddDays(-1);
+            if (world.StepBeganAt < due && due + World.Margin <= world.Now)
+            {
+                var count = Emails.Count(email =>
+                    email.At >= world.StepBeganAt
+                    && email.Text.Contains(Reminder, StringComparison.Ordinal)
+                    && email.Text.Contains(ticket.Id, StringComparison.Ordinal)
+                );
+                world.CheckSeparately(() =>
+                    Invariant.Holds(
+                        "messages: a holder gets one reminder the day before",
+                        count == 1,
+                        $"{count} for {ticket}"
+                    )
+                );
+            }
+        }
+    }
+
     private void CheckCallOffs()
     {
         foreach (
@@ -311,7 +356,9 @@ internal sealed partial class Inboxes(FairWorld world)
         )
         {
             var holders = world
-                .Before.LiveTickets.Where(ticket => ticket.SessionId == session.Id && ticket.IsUsable)
+                .Before.LiveTickets.Where(ticket =>
+                    ticket.SessionId == session.Id && ticket is { IsUsable: true, Recipient.Length: > 0 }
+                )
                 .Select(ticket => ticket.Owner);
             var waiting = world
                 .Before.SignUps.Where(signUp => signUp.SessionId == session.Id && signUp.IsQueued)
@@ -348,7 +395,7 @@ internal sealed partial class Inboxes(FairWorld world)
             ticket.Chain == saved.Chain && ticket.Owner == saved.Owner
         );
         if (
-            before is not { IsUsable: true }
+            before is not { IsUsable: true, Recipient.Length: > 0 }
             || before.SessionId != saved.SessionId
             || Views.FindSession(saved.SessionId) is not { } session
         )

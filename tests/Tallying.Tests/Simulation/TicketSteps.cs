@@ -485,3 +485,20 @@ internal sealed record FreePlace(Person Person) : TicketStep(Person)
     protected override async Task<Outcome> ActAsync(FairWorld world, TicketView ticket, string url) =>
         (await world.Staff.PostAsync($"{url}/revoke")).Required().Outcome;
 }
+
+/// <summary>A client sends the request that created a ticket again, after the ticket was withdrawn or passed on.</summary>
+[Step("holders", "PUT /api/campaigns/{slug}/certificates/{certificateId}", Weight = 6)]
+internal sealed record CreateAgain(Person Person) : TicketStep(Person)
+{
+    protected override TicketView? Find(FairWorld world) =>
+        world.Views.Tickets.FindLast(ticket => ticket.Owner == Person && ticket.IsRevoked);
+
+    protected override async Task<Outcome> ActAsync(FairWorld world, TicketView ticket, string url)
+    {
+        await world.Staff.PutAsync(
+            url,
+            new { data = new { name = Person.GetName() }, metadata = new { email = Person.GetEmail() } }
+        );
+        return Outcome.NoEffect;
+    }
+}

@@ -69,7 +69,7 @@ internal sealed record Restore : Step
 }
 
 /// <summary>The mail server fails, so emails wait while the facts that they state can change.</summary>
-[Step("mail server", Weight = 6)]
+[Step("mail server", Weight = 25)]
 internal sealed record StopMailServer : Step
 {
     public override bool IsPossible(World world) => !world.Mail.IsDown;
@@ -82,7 +82,7 @@ internal sealed record StopMailServer : Step
 }
 
 /// <summary>The mail server returns, and the operator resumes sending.</summary>
-[Step("mail server", Weight = 40)]
+[Step("mail server", Weight = 45)]
 internal sealed record StartMailServer : Step
 {
     public override bool IsPossible(World world) => world.Mail.IsDown;

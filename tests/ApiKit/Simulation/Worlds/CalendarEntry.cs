@@ -17,8 +17,8 @@ internal sealed record CalendarEntry(
             entry.Uid!,
             entry.Sequence,
             calendar.Method is "CANCEL" || entry.Status is "CANCELLED",
-            entry.Start!.AsUtc,
-            entry.End?.AsUtc,
+            new DateTimeOffset(entry.Start!.AsUtc),
+            entry.End is null ? null : new DateTimeOffset(entry.End.AsUtc),
             entry.Url?.ToString()
         ));
     }

@@ -102,6 +102,7 @@ internal abstract class World : IAsyncDisposable
             ["--Public:Language=en", "--Limits:Exports=1000", .. Mail.Settings, .. await StartPartnersAsync()]
         );
         await Installation.StartAsync(ConfigureServices);
+        StepBeganAt = Now;
         await PopulateAsync();
         await SettleAsync();
     }
