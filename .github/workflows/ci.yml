@@ -90,3 +90,23 @@ jobs:
           init-shell: none
       - run: sudo apt-get update && sudo apt-get install --yes libfaketime
       - run: tests/other-machine.sh
+
+  # Random histories with new seeds. A failure prints its shortest history.
+  simulation:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends postgresql
+      - run: tests/simulate.sh 300
+      - run: tests/simulate.sh --postgres 30
+        if: success() || failure()

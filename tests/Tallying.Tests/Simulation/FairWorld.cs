@@ -143,7 +143,13 @@ internal sealed class FairWorld : World
 
     /// <remarks>These are the reminder, the opening of the doors, the start, the end and the end of validity.</remarks>
     private static DateTimeOffset[] ListBoundaries(TimeWindow times) =>
-        [times.From.AddDays(-1), times.From.AddHours(-1), times.From, times.Until, times.Until.AddMinutes(15)];
+        [
+            times.From.AddDays(-1) + Inboxes.ReminderDelay,
+            times.From.AddHours(-1),
+            times.From,
+            times.Until,
+            times.Until.AddMinutes(15),
+        ];
 
     private TicketView? Choose(IEnumerable<TicketView> tickets) =>
         tickets.OrderBy(ticket => ticket.Covers(Now)).LastOrDefault();

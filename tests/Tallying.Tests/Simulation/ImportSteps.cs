@@ -108,26 +108,31 @@ internal sealed record UndoImport : Step<FairWorld>
         world.Decisions.Undo(id);
         foreach (var kept in reply.Json["kept"]!.Items("items"))
         {
-            CheckReason(world, world.Views.FindTicket(kept.Text("certificateId")), kept.Text("reason"));
+            CheckReason(world, id, world.Views.FindTicket(kept.Text("certificateId")), kept.Text("reason"));
         }
 
         return Outcome.Done;
     }
 
     /// <summary>Scans and emails are obstacles. So is a new code, which changes none of the values.</summary>
-    private static void CheckReason(FairWorld world, TicketView? ticket, string reason)
+    private static void CheckReason(FairWorld world, string importId, TicketView? ticket, string reason)
     {
         var codes = world.Views.Tickets.FindAll(other => other.Chain == ticket?.Chain);
-        var isJustified = reason switch
-        {
-            "scanned" => world.Doors.FindLast(ticket!) is not null,
-            "mailed" => world.Mail.IsDown || codes.Exists(code => world.Inboxes.TicketLinks.ContainsKey(code.Id)),
-            "edited" => codes.Count > 1,
-            _ => true,
-        };
-        if (isJustified)
+        var wasScanned = ticket is not null && world.Doors.FindLast(ticket) is not null;
+        var wasMailed = world.Mail.IsDown || codes.Exists(code => world.Inboxes.TicketLinks.ContainsKey(code.Id));
+        if (wasScanned || wasMailed || codes.Count > 1 || reason is "erased")
         {
             world.KeptByUndo.UnionWith(codes.Select(code => $"{code.Owner}"));
         }
+
+        var wasEdited = codes.Count > 1 || world.Decisions.WasDecidedSince(importId, $"{ticket?.Owner}");
+        var hasMoved = world.Doors.FormerEnds.Count > 0;
+        world.CheckSeparately(() =>
+            Invariant.Holds(
+                "undo: following a session is no edit",
+                reason is not "edited" || wasEdited || !hasMoved,
+                $"{ticket}"
+            )
+        );
     }
 }

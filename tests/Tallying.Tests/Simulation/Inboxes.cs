@@ -20,6 +20,9 @@ internal sealed partial class Inboxes(FairWorld world)
     private int _readCount;
     private int _countAtRestore;
 
+    /// <summary>The job that requests reminders runs every five minutes.</summary>
+    public static TimeSpan ReminderDelay { get; } = TimeSpan.FromMinutes(6);
+
     public bool HasUnread => world.Mail.All.Count > _readCount;
 
     /// <summary>The link that was emailed for each certificate.</summary>
@@ -329,7 +332,7 @@ internal sealed partial class Inboxes(FairWorld world)
         {
             var session = Views.FindSession(ticket.SessionId);
             var due = session?.Times.From.AddDays(-1);
-            if (world.StepBeganAt < due && due + World.Margin <= world.Now)
+            if (world.StepBeganAt < due && due + ReminderDelay <= world.Now)
             {
                 var count = Emails.Count(email =>
                     email.At >= world.StepBeganAt

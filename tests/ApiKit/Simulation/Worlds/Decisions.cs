@@ -34,6 +34,12 @@ internal sealed class Decisions
     /// <summary>Says that the current step has undone an earlier one.</summary>
     public void Undo(string id) => _undone = _log.Single(decision => decision.UndoId == id);
 
+    /// <summary>Returns whether a value of a subject has changed after an action that can be undone.</summary>
+    public bool WasDecidedSince(string undoId, string subject) =>
+        _log.SkipWhile(decision => decision.UndoId != undoId)
+            .Skip(1)
+            .Any(decision => decision.Changes.Exists(change => change.Key.Subject == subject));
+
     /// <summary>Forgets everything, as after a restore.</summary>
     public void Clear()
     {

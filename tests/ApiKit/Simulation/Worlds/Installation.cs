@@ -34,6 +34,7 @@ internal sealed class Installation(HostClock clock, string[] settings) : IAsyncD
         _server = new ApiServer(services =>
         {
             clock.AddTo(services);
+            _database.AddTo(services);
             services.AddLogging(logging => logging.ClearProviders().AddProvider(new ErrorRecorder(Errors)));
             services.AddSingleton<IStartupFilter>(new RouteRecorder(Routes));
             configure(services);
@@ -47,8 +48,7 @@ internal sealed class Installation(HostClock clock, string[] settings) : IAsyncD
             .GetGrain<IManagementGrain>(0)
             .ForceActivationCollection(TimeSpan.Zero);
 
-    public Task RestartAsync() =>
-        _server!.RestartAsync([$"--Public:Url={BaseAddress}", .. _database.Settings, .. settings]);
+    public Task RestartAsync() => _server!.RestartAsync([$"--Public:Url={BaseAddress}", .. settings]);
 
     public async Task BackUpAsync()
     {

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Npgsql;
 
 namespace Actors.ApiKit.Simulation;
@@ -17,7 +18,28 @@ internal sealed class SimulatedDatabase : IAsyncDisposable
     /// <summary>Null for SQLite.</summary>
     public string? ConnectionString => IsPostgres ? $"{s_server};Database={_name}" : null;
 
-    public string[] Settings => IsPostgres ? [$"--ConnectionStrings:Actors={ConnectionString}"] : [];
+    /// <summary>
+    /// Replaces the database of a host that has its own silo. With a connection string, the API would only be the client
+    /// of a cluster, whose silos the clock cannot settle.
+    /// </summary>
+    public void AddTo(IServiceCollection services)
+    {
+        if (ConnectionString is null)
+        {
+            return;
+        }
+
+        Type[] replaced = [typeof(PostgresDatabase), typeof(OrleansDatabase), typeof(Tables), typeof(StorageScrubber)];
+        var postgres = new ServiceCollection().AddPostgresStorage(
+            ConnectionString,
+            services.GetSettings<DataOptions>().FullPath,
+            canUpgrade: true
+        );
+        foreach (var service in postgres.Where(service => replaced.Contains(service.ServiceType)))
+        {
+            services.Replace(service);
+        }
+    }
 
     public Task CreateAsync() => ExecuteAsync($"CREATE DATABASE {_name}");
 
