@@ -322,7 +322,9 @@ internal sealed partial class DossierGrain(
     /// Updates the permit's certificate (signed QR code) after the dossier has changed. Revokes the certificate if the
     /// permit is withdrawn or refused. If either fails, a retry is scheduled.
     /// </summary>
-    /// <remarks>An expired permit keeps its certificate, because a renewal or an undo can make it valid again.</remarks>
+    /// <remarks>
+    /// An expired permit keeps its certificate, because a renewal or an undo can make it valid again.
+    /// </remarks>
     private async Task SyncCertificateAsync()
     {
         if (_dossier is not { Certificate: { IsStale: true } certificate } stored)

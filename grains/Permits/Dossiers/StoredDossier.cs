@@ -82,7 +82,8 @@ internal sealed record StoredDossier(
     }
 
     /// <summary>
-    /// Keeps an undo from deleting the permit. That would delete its withdrawal, and the next import would make it valid.
+    /// Keeps an undo from deleting the permit. That would delete its withdrawal, and the next import would make it
+    /// valid.
     /// </summary>
     public StoredDossier WithoutCreation() => KeepLastImports(Imports.Count(step => step.Replaced is not null));
 

@@ -4,7 +4,9 @@ namespace Actors.ApiKit;
 /// Delivers the ticks of the stored reminders. Orleans' service still validates and stores them, but it cannot say
 /// whether it has delivered all that are due.
 /// </summary>
-/// <remarks>As in Orleans, ticks before the host's start are lost, and several missed ticks are delivered once.</remarks>
+/// <remarks>
+/// As in Orleans, ticks before the host's start are lost, and several missed ticks are delivered once.
+/// </remarks>
 internal sealed class DueReminders(IReminderTable table, IGrainFactory grains, TimeProvider time)
 {
     private readonly DateTime _startedAt = time.GetUtcNow().UtcDateTime;

@@ -81,7 +81,9 @@ internal static class ChangingOperations
 
         public bool IsEndpoint => Type.Contains("Endpoint", StringComparison.Ordinal);
 
-        /// <summary>Attributes a lambda or a state machine to its method, which the compiler names in angle brackets.</summary>
+        /// <summary>
+        /// Attributes a lambda or a state machine to its method, which the compiler names in angle brackets.
+        /// </summary>
         public static Method Of(MethodReference method)
         {
             var type = method.DeclaringType;

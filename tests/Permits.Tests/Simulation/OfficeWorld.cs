@@ -3,7 +3,9 @@ using Actors.ApiKit.Simulation;
 namespace Actors.Permits.Tests.Simulation;
 
 /// <summary>A QR code that a holder was given.</summary>
-/// <param name="HasEnded">Whether its permit has been withdrawn, refused or deleted since, which ends it for good.</param>
+/// <param name="HasEnded">
+/// Whether its permit has been withdrawn, refused or deleted since, which ends it for good.
+/// </param>
 internal sealed record IssuedCode(string Id, string PermitId, bool HasEnded = false);
 
 /// <summary>A link to the public check, as it is printed on a holder's sheet.</summary>
@@ -20,7 +22,9 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
     /// <summary>The list that staff saw after the last step.</summary>
     public List<JsonNode> Permits { get; set; } = [];
 
-    /// <summary>The IDs of all permits so far. Their order names them, because assigned numbers differ in a replay.</summary>
+    /// <summary>
+    /// The IDs of all permits so far. Their order names them, because assigned numbers differ in a replay.
+    /// </summary>
     public List<string> PermitIds { get; } = [];
 
     /// <summary>The open alerts that staff saw after the last step.</summary>

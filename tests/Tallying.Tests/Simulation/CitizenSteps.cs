@@ -88,7 +88,9 @@ internal sealed record Confirm(Person Person) : PersonalStep(Person)
     }
 }
 
-/// <summary>A person fills in the form and confirms at once, which gives tickets or a place on the waiting list.</summary>
+/// <summary>
+/// A person fills in the form and confirms at once, which gives tickets or a place on the waiting list.
+/// </summary>
 [Step(StepAttribute.Basics, Weight = 35)]
 internal sealed record Book(Person Person, Slot Slot, Party Party, bool AndNext) : PersonalStep(Person)
 {
@@ -156,7 +158,9 @@ internal sealed record AcceptOffer(Person Person) : PersonalStep(Person)
         && world.Views.ListSignUps(Person, "offered").Any(offer => offer.Line.Time("expiresAt") > world.Now)
         && world.Inboxes.ListSignUpLinks(Person, Inboxes.Offer).Any();
 
-    /// <remarks>A replacement ends the links of an address, and sends a new one. The latest link therefore counts.</remarks>
+    /// <remarks>
+    /// A replacement ends the links of an address, and sends a new one. The latest link therefore counts.
+    /// </remarks>
     protected override async Task<Outcome> ActAsync(FairWorld world)
     {
         var before = world.Views;

@@ -257,7 +257,9 @@ internal sealed record WalkIn(Person Person) : PersonalStep(Person)
     }
 }
 
-/// <summary>Staff download the export, and a scanner its snapshot. These cost too much to be read after each step.</summary>
+/// <summary>
+/// Staff download the export, and a scanner its snapshot. These cost too much to be read after each step.
+/// </summary>
 [Step(StepAttribute.Basics, Weight = 10)]
 internal sealed record Download : Step<FairWorld>
 {

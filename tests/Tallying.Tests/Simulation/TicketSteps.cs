@@ -486,7 +486,9 @@ internal sealed record FreePlace(Person Person) : TicketStep(Person)
         (await world.Staff.PostAsync($"{url}/revoke")).Required().Outcome;
 }
 
-/// <summary>A client sends the request that created a ticket again, after the ticket was withdrawn or passed on.</summary>
+/// <summary>
+/// A client sends the request that created a ticket again, after the ticket was withdrawn or passed on.
+/// </summary>
 [Step("holders", "PUT /api/campaigns/{slug}/certificates/{certificateId}", Weight = 6)]
 internal sealed record CreateAgain(Person Person) : TicketStep(Person)
 {

@@ -2,7 +2,9 @@ using System.Reflection;
 
 namespace Actors.ApiKit.Simulation;
 
-/// <summary>Reads and writes a step or a setup as one line, such as <c>Book(Ada, Monday, WithChild: true)</c>.</summary>
+/// <summary>
+/// Reads and writes a step or a setup as one line, such as <c>Book(Ada, Monday, WithChild: true)</c>.
+/// </summary>
 internal static class Notation
 {
     public static ParameterInfo[] GetParameters(Type record) => record.GetConstructors().Single().GetParameters();
@@ -27,7 +29,9 @@ internal static class Notation
         return $"{record.GetType().Name}({string.Join(", ", arguments)})";
     }
 
-    /// <summary>Parses a line. Missing arguments get their plainest value, so that a step can gain parameters.</summary>
+    /// <summary>
+    /// Parses a line. Missing arguments get their plainest value, so that a step can gain parameters.
+    /// </summary>
     public static T Parse<T>(string line, IEnumerable<Type> records)
     {
         var words = line.Split(['(', ',', ')'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);

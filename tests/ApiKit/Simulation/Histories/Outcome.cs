@@ -11,6 +11,8 @@ internal enum Outcome
     /// <summary>The step succeeded, and no view may change.</summary>
     NoEffect,
 
-    /// <summary>The step did not succeed, but may leave a trace, as a refused scan or a partner's failure does.</summary>
+    /// <summary>
+    /// The step did not succeed, but may leave a trace, as a refused scan or a partner's failure does.
+    /// </summary>
     Failed,
 }

@@ -8,7 +8,9 @@ namespace Actors.ApiKit.Simulation;
 [AttributeUsage(AttributeTargets.Class, Inherited = false)]
 internal sealed class StepAttribute(string feature, params string[] operations) : Attribute
 {
-    /// <summary>The feature of the steps that every history may use, because the others have no work without them.</summary>
+    /// <summary>
+    /// The feature of the steps that every history may use, because the others have no work without them.
+    /// </summary>
     public const string Basics = "basics";
 
     public string Feature => feature;

@@ -32,7 +32,9 @@ internal sealed class StepChooser
 
     public Setup Setup { get; }
 
-    /// <summary>Yields 15 to 30 steps. Each is chosen when the one before has run, among those that are possible.</summary>
+    /// <summary>
+    /// Yields 15 to 30 steps. Each is chosen when the one before has run, among those that are possible.
+    /// </summary>
     public IEnumerable<Step> Choose(World world)
     {
         var remaining = _random.Next(15, 31);

@@ -24,8 +24,8 @@ internal sealed record CalendarEntry(
     }
 
     /// <summary>
-    /// Returns what a calendar shows after receiving these emails. For each UID, the highest sequence wins, and then the
-    /// later email (RFC 5546, section 2.1.5).
+    /// Returns what a calendar shows after receiving these emails. For each UID, the highest sequence wins, and then
+    /// the later email (RFC 5546, section 2.1.5).
     /// </summary>
     public static IEnumerable<CalendarEntry> ShownAfter(IEnumerable<Email> emails) =>
         emails

@@ -1,6 +1,8 @@
 namespace Actors.ApiKit.Simulation;
 
-/// <summary>Sends a world's HTTP requests with one set of headers. It follows no redirect and keeps no cookie.</summary>
+/// <summary>
+/// Sends a world's HTTP requests with one set of headers. It follows no redirect and keeps no cookie.
+/// </summary>
 internal sealed class Client(World world, HttpClient http, ImmutableDictionary<string, string> headers)
 {
     public Client With(string header, string value) => new(world, http, headers.SetItem(header, value));

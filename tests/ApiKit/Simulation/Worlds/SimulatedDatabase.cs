@@ -19,8 +19,8 @@ internal sealed class SimulatedDatabase : IAsyncDisposable
     public string? ConnectionString => IsPostgres ? $"{s_server};Database={_name}" : null;
 
     /// <summary>
-    /// Replaces the database of a host that has its own silo. With a connection string, the API would only be the client
-    /// of a cluster, whose silos the clock cannot settle.
+    /// Replaces the database of a host that has its own silo. With a connection string, the API would only be the
+    /// client of a cluster, whose silos the clock cannot settle.
     /// </summary>
     public void AddTo(IServiceCollection services)
     {

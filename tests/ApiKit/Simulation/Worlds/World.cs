@@ -167,10 +167,14 @@ internal abstract class World : IAsyncDisposable
             : (await Staff.PostAsync("/api/privacy/erasures", new { records })).Required().Outcome;
     }
 
-    /// <summary>Offers a request to <see cref="Repeat"/>. A client and <see cref="UseConsoleAsync"/> do so already.</summary>
+    /// <summary>
+    /// Offers a request to <see cref="Repeat"/>. A client and <see cref="UseConsoleAsync"/> do so already.
+    /// </summary>
     public void RememberRequest(Func<Task>? send) => _requestOfStep = send;
 
-    /// <summary>Calls a service of the console, for an action that has no route. A repeat calls the function again.</summary>
+    /// <summary>
+    /// Calls a service of the console, for an action that has no route. A repeat calls the function again.
+    /// </summary>
     public async Task<Outcome> UseConsoleAsync<TService>(Func<TService, Task> call)
         where TService : notnull
     {
@@ -205,7 +209,9 @@ internal abstract class World : IAsyncDisposable
     /// <summary>Waits until nothing is due. A world with connected devices also waits for those.</summary>
     public virtual Task SettleAsync() => Clock.SettleAsync();
 
-    /// <summary>Reads the product's views, and checks the module's invariants. It changes nothing in the product.</summary>
+    /// <summary>
+    /// Reads the product's views, and checks the module's invariants. It changes nothing in the product.
+    /// </summary>
     /// <param name="step">The step that has just run, or null at the start.</param>
     /// <returns>
     /// What a step without effect must leave as it is. A key names a fact with the world's names, and no generated ID.
