@@ -156,7 +156,12 @@ internal sealed class OfficeInvariants(OfficeWorld world)
     private async Task CheckSheetsAsync()
     {
         world.Sheets.UnionWith(
-            world.Permits.Select(permit => new Sheet(permit.Text("checkUrl"), permit.Text("id"), GetPerson(permit)))
+            world.Permits.Select(permit => new Sheet(
+                permit.Text("checkUrl"),
+                permit.Text("id"),
+                GetPerson(permit),
+                permit.Text("birthDate")
+            ))
         );
         foreach (var sheet in world.Sheets.ToList())
         {
@@ -164,6 +169,12 @@ internal sealed class OfficeInvariants(OfficeWorld world)
             var answer = await CheckPubliclyAsync(sheet.Url.Split('#')[1]);
             if (permit?.Text("checkUrl") != sheet.Url)
             {
+                Invariant.Holds(
+                    "messages: a sheet ends only with its permit or its date of birth",
+                    permit?.Text("birthDate") != sheet.BirthDate,
+                    $"{sheet}"
+                );
+
                 // Each failed check counts as a guess, so an outdated sheet is tried once.
                 Invariant.Holds(
                     "messages: an outdated sheet is not valid",
@@ -217,6 +228,11 @@ internal sealed class OfficeInvariants(OfficeWorld world)
             Invariant.Holds(
                 "withdrawals: the code of an ended permit stays revoked",
                 !code.HasEnded || !isValid,
+                reply.ToString()
+            );
+            Invariant.Holds(
+                "permits: a replaced QR code follows its permit",
+                !code.IsReplacement || code.HasEnded || !reply.Json.Flag("revoked"),
                 reply.ToString()
             );
             Invariant.Holds(

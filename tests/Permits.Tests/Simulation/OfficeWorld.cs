@@ -6,10 +6,10 @@ namespace Actors.Permits.Tests.Simulation;
 /// <param name="HasEnded">
 /// Whether its permit has been withdrawn, refused or deleted since, which ends it for good.
 /// </param>
-internal sealed record IssuedCode(string Id, string PermitId, bool HasEnded = false);
+internal sealed record IssuedCode(string Id, string PermitId, bool HasEnded = false, bool IsReplacement = false);
 
 /// <summary>A link to the public check, as it is printed on a holder's sheet.</summary>
-internal sealed record Sheet(string Url, string PermitId, string Person);
+internal sealed record Sheet(string Url, string PermitId, string Person, string BirthDate);
 
 /// <summary>Three applicants, a clerk, a warden, and a scanner for the permits' QR codes.</summary>
 internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay, hour: 8))

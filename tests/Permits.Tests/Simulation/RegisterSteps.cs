@@ -286,7 +286,7 @@ internal sealed record ReplaceCode(Applicant Applicant) : PermitStep(Applicant)
     {
         var index = world.Codes.FindLastIndex(code => code.PermitId == id && !code.HasEnded);
         var reply = await world.Staff.PostAsync($"{OfficeWorld.Campaign}/certificates/{world.Codes[index].Id}/replace");
-        world.Codes.Add(new(reply.Required().Json.Text("id"), id));
+        world.Codes.Add(new(reply.Required().Json.Text("id"), id, IsReplacement: true));
         world.Codes[index] = world.Codes[index] with { HasEnded = true };
         return Outcome.Done;
     }

@@ -69,7 +69,7 @@ public sealed class FairSimulationTests : SimulationTests
                 "POST /qrcode/{campaign}/save-reader",
                 "POST /qrcode/{campaign}/save-reader/{uuid}",
             ],
-            ["The world has one zone, and no ticket types, passes or questions."] =
+            ["The world has one zone, and no rules for ticket types, no passes and no questions."] =
             [
                 "AttendeeBulkService.ChangeValidityAsync",
                 "EntryRulesService.SetTypeDaysAsync",

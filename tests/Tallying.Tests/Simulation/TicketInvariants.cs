@@ -45,6 +45,7 @@ internal sealed class TicketInvariants(FairWorld world)
             ("name", ticket.Name),
             ("recipient", ticket.Recipient),
             ("session", world.GetSessionName(ticket.SessionId)),
+            ("type", ticket.Type),
             ("block", $"{ticket.IsBlocked}"),
             ("note", ticket.Page.Text("note")),
         ];

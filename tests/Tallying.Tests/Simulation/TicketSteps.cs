@@ -57,6 +57,7 @@ internal sealed record AddAttendee(Person Person, Slot Slot, bool ForAllDates, b
         {
             data = new { name = Person.GetName() },
             metadata = new { email = Person.GetEmail() },
+            type = "guest",
             sessionId,
         };
         var reply = await world.Staff.PutAsync($"{FairWorld.Event}/certificates/{id}", ticket);
@@ -112,7 +113,8 @@ internal sealed record Replace(Person Person, bool Revoked) : TicketStep(Person)
         return Expect(world, reply, ticket, current =>
             current.Id != ticket.Id
             && !current.IsRevoked
-            && (current.Name, current.Recipient, current.SessionId) == (ticket.Name, ticket.Recipient, ticket.SessionId)
+            && (current.Name, current.Recipient, current.SessionId, current.Type, current.Page.Text("note"))
+                == (ticket.Name, ticket.Recipient, ticket.SessionId, ticket.Type, ticket.Page.Text("note"))
         );
     }
 }
@@ -135,7 +137,7 @@ internal sealed record Transfer(Person Person, Person To) : TicketStep(Person)
             current.Id != ticket.Id
             && current.Owner == To
             && current.Name == To.GetName()
-            && current.SessionId == ticket.SessionId
+            && (current.SessionId, current.Type) == (ticket.SessionId, ticket.Type)
         );
     }
 }
