@@ -22,7 +22,10 @@ public sealed class HostClock : TimeProvider
     /// <summary>The product's shortest time-outs would expire on a busy machine.</summary>
     private static readonly TimeSpan s_minTimeout = TimeSpan.FromSeconds(20);
 
-    /// <summary>How long a delay lets other work finish. If a grain or job delays, the host is never idle.</summary>
+    /// <summary>
+    /// How long a delay really waits. Without that, a loop that polls beside slow work, such as the check of an upload,
+    /// would move the clock by minutes.
+    /// </summary>
     private static readonly TimeSpan s_maxRealDelay = TimeSpan.FromMilliseconds(200);
 
     private static readonly TimeSpan s_checkInterval = TimeSpan.FromMilliseconds(1);
@@ -130,7 +133,7 @@ public sealed class HostClock : TimeProvider
         timer.Change(dueTime, period);
         if (state is Task delay && dueTime <= s_round)
         {
-            SkipAsync(delay, GetUtcNow() + dueTime).Ignore();
+            SkipAsync(delay, dueTime).Ignore();
         }
 
         return timer;
@@ -147,15 +150,12 @@ public sealed class HostClock : TimeProvider
         );
     }
 
-    private async Task SkipAsync(Task delay, DateTimeOffset end)
+    private async Task SkipAsync(Task delay, TimeSpan length)
     {
         using var pending = _delays.Begin("a delay");
-        var startedAt = System.GetTimestamp();
-        do
-        {
-            await Task.Delay(s_checkInterval, System).ConfigureAwait(false);
-        } while (!delay.IsCompleted && _host?.IsIdle() is false && System.GetElapsedTime(startedAt) < s_maxRealDelay);
-
+        var end = GetUtcNow() + length;
+        var realDelay = Task.Delay(length < s_maxRealDelay ? length : s_maxRealDelay, System);
+        await Task.WhenAny(delay, realDelay).ConfigureAwait(false);
         if (!delay.IsCompleted)
         {
             JumpTo(end);
