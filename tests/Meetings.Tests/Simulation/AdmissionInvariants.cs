@@ -10,7 +10,7 @@ internal enum Admission
     Refuses,
 }
 
-/// <summary>Opens every link that was ever given out, as a link preview does, which joins nobody.</summary>
+/// <summary>Opens every link that was ever issued, as a link preview does, without joining.</summary>
 internal sealed class AdmissionInvariants(CentreWorld world, Dictionary<string, string> facts)
 {
     public const string CurrentPeople = "meetings: exactly the current hosts and guests can join";

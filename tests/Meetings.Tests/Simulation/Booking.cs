@@ -42,7 +42,7 @@ internal sealed record Booking(Topic Topic, string Id, DateTimeOffset FirstStart
     /// <summary>The names of the people who have joined and are not erased, and whether each is a guest.</summary>
     public ImmutableDictionary<string, bool> Attendees { get; set; } = [];
 
-    /// <summary>How many of its recordings somebody had a reason to delete.</summary>
+    /// <summary>How many of its recordings a step had a reason to delete.</summary>
     public int DeletableRecordings { get; set; }
 
     /// <summary>How many of its recordings must be deleted once BigBlueButton allows it.</summary>

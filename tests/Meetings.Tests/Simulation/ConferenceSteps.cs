@@ -15,7 +15,7 @@ internal enum Outage
     Rebooted,
 }
 
-/// <summary>A step in which somebody follows a link into the conference.</summary>
+/// <summary>A step in which a person follows a link into the conference.</summary>
 internal abstract record JoinStep(Topic Topic) : MeetingStep(Topic)
 {
     protected static async Task<Outcome> JoinAsync(
@@ -105,7 +105,7 @@ internal sealed record Knock(Topic Topic, Person Person) : JoinStep(Topic)
         );
 }
 
-/// <summary>Somebody uses a shared link.</summary>
+/// <summary>A person uses a shared link.</summary>
 [Step(
     "conference",
     "POST /bbb/{slug}/meeting/{guid}/join/user/{key}",

@@ -83,7 +83,7 @@ internal sealed partial class Inboxes(FairWorld world)
         }
     }
 
-    /// <summary>Checks that the links still tell the truth, and that nobody lacks an email.</summary>
+    /// <summary>Checks that the links show the current state, and that each due email has arrived.</summary>
     public async Task CheckAsync()
     {
         foreach (var (id, link) in TicketLinks)
