@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Actors.Http;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Messaging;
 using StackExchange.Redis;
@@ -28,27 +29,16 @@ public static partial class ClusterHosting
     ];
 
     /// <summary>
-    /// Configures a silo that runs alone inside the API process. It has no gateway and accepts no connections.
+    /// Configures a silo that runs alone inside the API process. It opens no port, so its address is only a name.
     /// </summary>
-    public static ISiloBuilder UseSingleNode(this ISiloBuilder silo) =>
-        silo.UseLocalhostClustering(
-                FindFreePort(),
-                serviceId: OrleansDatabase.ServiceId,
-                clusterId: OrleansDatabase.ServiceId
-            )
+    public static ISiloBuilder UseSingleNode(this ISiloBuilder silo)
+    {
+        silo.UseLocalhostClustering(serviceId: OrleansDatabase.ServiceId, clusterId: OrleansDatabase.ServiceId)
             .UseSteadyClock([.. s_durationAreas, TimeProviderNames.Membership])
-            .Configure<EndpointOptions>(endpoints => endpoints.GatewayPort = 0)
-            .Configure<SiloConnectionOptions>(connections =>
-                connections.ConfigureSiloInboundConnection(inbound =>
-                    inbound.Use(_ =>
-                        connection =>
-                        {
-                            connection.Abort();
-                            return Task.CompletedTask;
-                        }
-                    )
-                )
-            );
+            .Configure<EndpointOptions>(endpoints => endpoints.GatewayPort = 0);
+        silo.Services.ReplaceListeners(_ => new ClosedListener());
+        return silo;
+    }
 
     public static ISiloBuilder JoinCluster(this ISiloBuilder silo, Settings.ClusterOptions options, string? redis)
     {
@@ -75,21 +65,8 @@ public static partial class ClusterHosting
                     connections.ConfigureGatewayInboundConnection(inbound => inbound.UseServerTls(certificate.Tls));
                 }
             );
-        silo.Configure<EndpointOptions>(endpoints =>
-        {
-            var advertised = ResolveEndpoint(options.Endpoint);
-            endpoints.AdvertisedIPAddress = advertised.Address;
-            endpoints.SiloPort = advertised.Port;
-            endpoints.GatewayPort = options.Gateway ?? FindFreePort();
-            if (options.Listen is not null)
-            {
-                endpoints.SiloListeningEndpoint = IPEndPoint.Parse(options.Listen);
-                endpoints.GatewayListeningEndpoint = new IPEndPoint(
-                    endpoints.SiloListeningEndpoint.Address,
-                    endpoints.GatewayPort
-                );
-            }
-        });
+        silo.Services.AddOptions<EndpointOptions>()
+            .Configure<ReservedPorts>((endpoints, ports) => SetEndpoints(endpoints, options, ports));
         silo.AddStartupTask(CheckClockAsync, ServiceLifecycleStage.RuntimeInitialize + 1);
         silo.AddStartupTask(ConnectToMembersAsync, ServiceLifecycleStage.RuntimeGrainServices + 1);
         silo.AddOutgoingGrainCallFilter<ExpiredCallFilter>();
@@ -246,16 +223,44 @@ public static partial class ClusterHosting
     /// Replaces the Orleans socket listeners with Kestrel's, which bind their port exclusively. With the Orleans
     /// listeners, a second process can bind the same port, and each process then receives some of the other's messages.
     /// </summary>
-    private static void UseExclusiveListeners(this IServiceCollection services)
+    private static void UseExclusiveListeners(this IServiceCollection services) =>
+        services
+            .AddSingleton<ReservedPorts>()
+            .ReplaceListeners(provider => new SocketTransportFactory(
+                Options.Create(
+                    new SocketTransportOptions
+                    {
+                        CreateBoundListenSocket = provider.GetRequiredService<ReservedPorts>().Bind,
+                    }
+                ),
+                provider.GetRequiredService<ILoggerFactory>()
+            ));
+
+    /// <summary>Replaces the listeners of Orleans, which are keyed. Kestrel's own has no key, and stays.</summary>
+    private static void ReplaceListeners(
+        this IServiceCollection services,
+        Func<IServiceProvider, IConnectionListenerFactory> create
+    )
     {
-        var listeners = services.Where(service => service.ServiceType == typeof(IConnectionListenerFactory)).ToList();
+        var listeners = services
+            .Where(service => service.IsKeyedService && service.ServiceType == typeof(IConnectionListenerFactory))
+            .ToList();
         foreach (var listener in listeners)
         {
             services.Remove(listener);
-            services.AddKeyedSingleton<IConnectionListenerFactory>(listener.ServiceKey, (provider, _) =>
-                ActivatorUtilities.CreateInstance<SocketTransportFactory>(provider)
-            );
+            services.AddKeyedSingleton(listener.ServiceKey, (provider, _) => create(provider));
         }
+    }
+
+    private static void SetEndpoints(EndpointOptions endpoints, Settings.ClusterOptions options, ReservedPorts ports)
+    {
+        var advertised = options.Endpoint is null ? ports.Reserve(IPAddress.Loopback) : ResolveEndpoint(options.Endpoint);
+        var listening = options.Listen is null ? advertised : IPEndPoint.Parse(options.Listen);
+        endpoints.AdvertisedIPAddress = advertised.Address;
+        endpoints.SiloPort = advertised.Port;
+        endpoints.GatewayPort = options.Gateway ?? ports.Reserve(listening.Address).Port;
+        endpoints.SiloListeningEndpoint = listening;
+        endpoints.GatewayListeningEndpoint = new IPEndPoint(listening.Address, endpoints.GatewayPort);
     }
 
     /// <summary>
@@ -350,13 +355,8 @@ public static partial class ClusterHosting
     /// <summary>
     /// Resolves <c>Cluster:Endpoint</c> to an IP endpoint, because Orleans does not accept host names.
     /// </summary>
-    private static IPEndPoint ResolveEndpoint(string? configured)
+    private static IPEndPoint ResolveEndpoint(string configured)
     {
-        if (configured is null)
-        {
-            return new IPEndPoint(IPAddress.Loopback, FindFreePort());
-        }
-
         if (IPEndPoint.TryParse(configured, out var endpoint))
         {
             return endpoint;
@@ -369,13 +369,6 @@ public static partial class ClusterHosting
             .ThenBy(candidate => candidate.AddressFamily is not AddressFamily.InterNetwork)
             .First();
         return new IPEndPoint(address, int.Parse(configured.AsSpan(colon + 1), CultureInfo.InvariantCulture));
-    }
-
-    private static int FindFreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Silo} is active.")]
