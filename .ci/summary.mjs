@@ -13,8 +13,8 @@ const reports = readdirSync(folder)
 let passed = 0;
 const failures = [];
 for (const [project, namespaces] of expected.map((argument) => argument.split(':'))) {
-  const report = reports.find((text) => text.toLowerCase().includes(`actors.${project}.tests.dll`.toLowerCase()));
-  const results = parseResults(report ?? '');
+  const assembly = `actors.${project}.tests.dll`.toLowerCase();
+  const results = reports.filter((text) => text.toLowerCase().includes(assembly)).flatMap(parseResults);
   const notPassed = results.filter(({ outcome }) => outcome !== 'Passed');
   console.log(`${project}.Tests: ${results.length - notPassed.length} of ${results.length}`);
   passed += results.length - notPassed.length;

@@ -1,6 +1,7 @@
 namespace Actors.ApiKit;
 
 /// <summary>Each test project runs this, so that a module's own tests report a route that breaks the rules.</summary>
+[Slow]
 public sealed class ApiConventionTests
 {
     [Fact]

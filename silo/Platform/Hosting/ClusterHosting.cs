@@ -254,7 +254,9 @@ public static partial class ClusterHosting
 
     private static void SetEndpoints(EndpointOptions endpoints, Settings.ClusterOptions options, ReservedPorts ports)
     {
-        var advertised = options.Endpoint is null ? ports.Reserve(IPAddress.Loopback) : ResolveEndpoint(options.Endpoint);
+        var advertised = options.Endpoint is null
+            ? ports.Reserve(IPAddress.Loopback)
+            : ResolveEndpoint(options.Endpoint);
         var listening = options.Listen is null ? advertised : IPEndPoint.Parse(options.Listen);
         endpoints.AdvertisedIPAddress = advertised.Address;
         endpoints.SiloPort = advertised.Port;

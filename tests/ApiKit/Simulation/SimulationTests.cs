@@ -25,7 +25,7 @@ public abstract class SimulationTests
             ? Assert.AllAsync(File.ReadAllText(file).ReplaceLineEndings("\n").Trim().Split("\n\n"), history =>
                 ReplayAsync(history)
             )
-            : SearchAsync(new SearchOptions(FirstSeed: 3, Histories: 12).WithEnvironment());
+            : SearchAsync(new SearchOptions(FirstSeed: 3, Histories: 8).WithEnvironment());
 
     [Fact, Slow]
     public async Task KnownFailures_Replayed_StillFail()

@@ -11,6 +11,7 @@ namespace Actors.Platform.Tests.Auth;
 /// Checks the authorization of every route and hub method for every kind of caller. Routes and hub methods are
 /// discovered at run time, so adding one without a row in <see cref="AccessRuleTable"/> fails the tests.
 /// </summary>
+[Slow]
 public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFixture<AccessTests.ApiWithoutRateLimits>
 {
     /// <summary>

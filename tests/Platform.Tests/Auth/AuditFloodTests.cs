@@ -43,7 +43,7 @@ public sealed class AuditFloodTests(AuditFloodTests.Fixture server) : IClassFixt
         Assert.InRange(guesses.Count, 2, 300);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task IssueManyTickets_WithAnApiToken_WritesAnAuditSummaryAtShutdown()
     {
         var api = server.Api;

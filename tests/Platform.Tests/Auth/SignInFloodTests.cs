@@ -8,6 +8,7 @@ namespace Actors.Platform.Tests.Auth;
 /// <summary>
 /// Fills the queue of password checks with wrong sign-ins, while a gate holds the checks that are running.
 /// </summary>
+[Slow]
 public sealed class SignInFloodTests
 {
     private const string Email = "ada@example.org";

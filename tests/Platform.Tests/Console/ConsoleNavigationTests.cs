@@ -25,7 +25,7 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
                 .Select(route => route.Template),
         ];
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(RouteTemplates))]
     public async Task Page_ForAnAdministrator_RendersInEnglishAndFrench(string template)
     {
@@ -47,7 +47,7 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
         );
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("en")]
     [InlineData("fr")]
     public async Task EveryMenuEntryAndTab_IsTheTitleOfItsPage(string language)
@@ -67,7 +67,7 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
         }
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task UserWithoutConsoleScopes_CanOpenOnlyTheStartPageAndTheirAccount()
     {
         var samples = await host.GetSampleDataAsync();
@@ -86,7 +86,7 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
         Assert.Equal(["/console", "/console/account"], unrestricted.Order(StringComparer.Ordinal));
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("privacy", "Data protection")]
     [InlineData("auditor", "Audit log")]
     [MemberData(nameof(RoleMenus))]

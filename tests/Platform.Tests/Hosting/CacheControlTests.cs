@@ -1,5 +1,6 @@
 namespace Actors.Platform.Tests.Hosting;
 
+[Slow]
 public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
 {
     /// <summary>Routes whose responses are the same for every caller and contain no personal data.</summary>

@@ -3,6 +3,7 @@ namespace Actors.Platform.Tests.Limits;
 /// <summary>
 /// Tests that requests for IDs that do not exist do not fill the silo's memory with grain activations.
 /// </summary>
+[Slow]
 public sealed class UnknownKeyTests(UnknownKeyTests.ApiWithoutRateLimit api)
     : IClassFixture<UnknownKeyTests.ApiWithoutRateLimit>
 {

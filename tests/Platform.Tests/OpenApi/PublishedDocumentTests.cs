@@ -17,7 +17,7 @@ public sealed class PublishedDocumentTests
         Assert.Equal(isForeign, Find(contract.Foreign, route) is not null);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Parts_Together_HaveEachOperationOfTheWholeDocumentOnce()
     {
         await using var api = new ApiFactory();

@@ -8,7 +8,7 @@ public sealed class PoisonItemTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    [Fact]
+    [Fact, Slow]
     public async Task Message_WhenOneRecipientFails_StillReachesTheRemainingRecipients()
     {
         await using var api = new ApiFactory();
@@ -31,7 +31,7 @@ public sealed class PoisonItemTests
         await client.WaitForStatusProblemAsync("MessageGrain");
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task FetchDossiers_WhenOneDossierFails_StillSavesTheOthers()
     {
         await using var kinto = await KintoDouble.StartAsync();

@@ -101,7 +101,7 @@ public sealed class LeftoverCopyTests(MailErasureTests.MailApi api)
                 INSERT INTO print_mail_code (printer, member, address, recipient, caller, code, attempts, created_at)
                 VALUES ('printer', 1, @Address, @Address, '', '123456', 0, @now)
                 """,
-                new { Address, now = TimeProvider.System.GetUtcNow() },
+                new { Address, now = api.Clock.GetUtcNow() },
                 Cancellation
             );
 
@@ -123,10 +123,8 @@ public sealed class LeftoverCopyTests(MailErasureTests.MailApi api)
         Assert.Contains(marker, export.ToJsonString(), StringComparison.OrdinalIgnoreCase);
 
         await PostAsync("/api/privacy/erasures", new { records });
-        await Poll.UntilAsync(
-            async () => !(bool)(await PostAsync("/api/privacy/erasures/status", new { records }))["pending"]!,
-            Cancellation
-        );
+        await api.Clock.SettleAsync();
+        Assert.False((bool)(await PostAsync("/api/privacy/erasures/status", new { records }))["pending"]!);
 
         MarkerAssert.Gone(await StoredData.ReadDataFolderAsync(api.DataPath), new MarkedPerson(marker));
     }

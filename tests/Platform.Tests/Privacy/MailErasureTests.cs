@@ -37,10 +37,8 @@ public sealed class MailErasureTests(MailErasureTests.MailApi api) : IClassFixtu
 
         var selection = new { records = new[] { new { kind, id } } };
         await PostAsync(campaign, "/api/privacy/erasures", selection);
-        await Poll.UntilAsync(
-            async () => !(bool)(await PostAsync(campaign, "/api/privacy/erasures/status", selection))["pending"]!,
-            Cancellation
-        );
+        await api.Clock.SettleAsync();
+        Assert.False((bool)(await PostAsync(campaign, "/api/privacy/erasures/status", selection))["pending"]!);
 
         var after = await StoredData.ReadDataFolderAsync(api.DataPath);
         Assert.Multiple(() => MarkerAssert.Gone(after, person), () => MarkerAssert.HashesGone(before, after, person));
@@ -93,7 +91,7 @@ public sealed class MailErasureTests(MailErasureTests.MailApi api) : IClassFixtu
     }
 
     /// <summary>An API whose emails stay in the queue.</summary>
-    public sealed class MailApi : TallyApi
+    public sealed class MailApi : SettlingApi
     {
         public MailApi()
         {

@@ -7,6 +7,7 @@ using Microsoft.Extensions.Hosting;
 namespace Actors.Platform.Tests.Privacy;
 
 /// <summary>Plants a marker in every personal field, moves the clock three years ahead, and searches.</summary>
+[Slow]
 public sealed class RetentionMarkerTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

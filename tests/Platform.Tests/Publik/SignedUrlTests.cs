@@ -218,7 +218,7 @@ public sealed class SignedUrlTests(SignedUrlApi api) : IClassFixture<SignedUrlAp
         Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task EveryRoute_WithAnInterceptedUrl_IsRefusedUnlessPublikNeedsIt()
     {
         string[] needed = [.. ModuleFacts.All.SelectMany(module => module.SignedRoutes)];

@@ -63,7 +63,7 @@ public sealed class BuiltInPhotoTests(PrintApi api)
         return AssertRefusedAsync(jpeg, "photo_too_large");
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(SKEncodedImageFormat.Jpeg)]
     [InlineData(SKEncodedImageFormat.Png)]
     public async Task Upload_PhotoOf48Megapixels_IsReducedTo300Dpi(SKEncodedImageFormat format)

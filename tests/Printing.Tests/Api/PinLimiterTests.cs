@@ -27,7 +27,7 @@ public sealed class PinLimiterTests
         );
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(12, 365)]
     [InlineData(25, 225)]
     public async Task BruteForce_FromManyAddressesAndTerminals_NeedsMonthsToFindAPin(int terminals, int days)

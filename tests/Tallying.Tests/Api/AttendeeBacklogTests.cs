@@ -1,5 +1,6 @@
 namespace Actors.Tallying.Tests.Api;
 
+[Slow]
 public sealed class AttendeeBacklogTests
 {
     private const int BacklogSize = AttendanceIndex.MaxCatchUpBacklog + 1;

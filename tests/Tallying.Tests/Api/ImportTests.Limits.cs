@@ -13,7 +13,7 @@ public sealed partial class ImportTests
     private const string HeaderRow = """<row><c t="inlineStr"><is><t>Name</t></is></c></row>""";
     private const string AdaRow = """<row><c t="inlineStr"><is><t>Ada</t></is></c></row>""";
 
-    [Fact]
+    [Fact, Slow]
     public async Task Import_WithAValueInExcelsLastRow_IsRefusedWithTheCellPosition()
     {
         using var response = await PostImportFileAsync(

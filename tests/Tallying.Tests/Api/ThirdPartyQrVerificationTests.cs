@@ -1,6 +1,7 @@
 namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Decodes and verifies a certificate's QR code image with third-party libraries.</summary>
+[Slow]
 public sealed class ThirdPartyQrVerificationTests(SharedApiFactory api) : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-independent-").FullName;

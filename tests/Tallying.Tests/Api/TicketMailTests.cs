@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests ticket emails end to end, from adding the attendees to delivery at a real SMTP server.</summary>
-public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixture<TicketMailTests.Fixture>
+public sealed class TicketMailTests(MailFixture shared) : IClassFixture<MailFixture>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -9,14 +9,14 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
     public async Task Mailing_WithAnAccentedDomainWithoutSmtpUtf8_DeliversAllEmails()
     {
         await using var smtp = await MailServer.StartAsync(settings: new { hideSMTPUTF8 = true });
-        await using var api = CreateApi(smtp.Port);
+        await using var api = MailFixture.CreateApi(smtp.Port);
         using var campaign = await api.NewCampaignAsync();
         await AddAttendeesAsync(campaign, "ada@example.org", "jo@müller.example", "zoe@example.org");
 
-        Assert.Equal((3, 0), await RunMailingAsync(campaign));
+        Assert.Equal((3, 0), await RunMailingAsync(api, campaign));
 
         // The recipient appears in Unicode, because the test mail server decodes punycode domains.
-        Assert.Contains("jo@müller.example", await ReadRecipientsAsync(smtp, 3));
+        Assert.Contains("jo@müller.example", await ReadRecipientsAsync(smtp.WaitForNextMailAsync, 3));
     }
 
     [Fact]
@@ -27,9 +27,9 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
         await campaign.NewCertificateAsync(new { data = new { name = "Ann" }, metadata });
         await campaign.NewCertificateAsync(new { data = new { nom = "Zoé", courriel = " zoe@example.org" } });
 
-        Assert.Equal((2, 0), await RunMailingAsync(campaign));
+        Assert.Equal((2, 0), await RunMailingAsync(shared.Api, campaign));
 
-        var recipients = await ReadRecipientsAsync(shared.Smtp, 2);
+        var recipients = await ReadRecipientsAsync(shared.ReadMailAsync, 2);
         Assert.Equal(["ann@example.org", "zoe@example.org"], recipients.Order(StringComparer.Ordinal));
     }
 
@@ -55,7 +55,7 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
             Assert.Equal(expected, (int)(await response.ReadJsonAsync())["sentTickets"]!);
         }
 
-        Assert.Equal(["jo@example.org"], await ReadRecipientsAsync(shared.Smtp, 1));
+        Assert.Equal(["jo@example.org"], await ReadRecipientsAsync(shared.ReadMailAsync, 1));
     }
 
     [Fact]
@@ -73,7 +73,7 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
         };
 
         using var added = await desk.PostAsJsonAsync(GetCampaignPath(campaign, "desk/members"), member, Cancellation);
-        var first = await shared.Smtp.WaitForNextMailAsync();
+        var first = await shared.ReadMailAsync();
         var id = (string)(await added.ReadJsonAsync())["certificateId"]!;
         using var replaced = await campaign.StaffClient.PostAsync(
             GetCampaignPath(campaign, $"certificates/{id}/replace").ToUri(),
@@ -81,8 +81,8 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
             Cancellation
         );
         replaced.EnsureSuccessStatusCode();
-        await RunMailingAsync(campaign);
-        var second = await shared.Smtp.WaitForNextMailAsync();
+        await RunMailingAsync(shared.Api, campaign);
+        var second = await shared.ReadMailAsync();
 
         Assert.All([first, second], mail => Assert.DoesNotMatch(@"scam\.example|\bScam\b", mail.ToJsonString()));
     }
@@ -160,7 +160,7 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
 
         await grain.SubmitAsync(form);
 
-        var confirmation = await shared.Smtp.WaitForNextMailAsync();
+        var confirmation = await shared.ReadMailAsync();
         Assert.StartsWith("Confirmez", (string?)confirmation["subject"], StringComparison.Ordinal);
         Assert.Contains("expire le", (string?)confirmation["text"], StringComparison.Ordinal);
         Assert.DoesNotContain(form.Name, confirmation.ToJsonString(), StringComparison.Ordinal);
@@ -173,7 +173,7 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
 
         await grain.ConfirmAsync(form.Id);
 
-        var ticket = await shared.Smtp.WaitForNextMailAsync();
+        var ticket = await shared.ReadMailAsync();
         Assert.Contains("billet", (string?)ticket["subject"], StringComparison.Ordinal);
         Assert.Contains("/cancel?key=", (string?)ticket["text"], StringComparison.Ordinal);
         Assert.Contains("https://town.example/ticket/", (string?)ticket["text"], StringComparison.Ordinal);
@@ -211,11 +211,11 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
             await campaign.NewCertificateAsync(new { data, metadata = new { email } });
         }
 
-        Assert.Equal((deliverable.Length, invalid.Length), await RunMailingAsync(campaign));
+        Assert.Equal((deliverable.Length, invalid.Length), await RunMailingAsync(shared.Api, campaign));
 
         Assert.Equal(
             ["a@müller.example", "b@müller.example", "c@пример.example", "d@example.org", "e'e@example.org"],
-            await ReadRecipientsAsync(shared.Smtp, deliverable.Length)
+            await ReadRecipientsAsync(shared.ReadMailAsync, deliverable.Length)
         );
         var failures = await campaign.StaffClient.GetFromJsonAsync<JsonNode>(
             GetCampaignPath(campaign, "mails?failed=true"),
@@ -244,7 +244,7 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
                 Cancellation
             )
         );
-        var mails = new List<JsonNode> { await shared.Smtp.WaitForNextMailAsync() };
+        var mails = new List<JsonNode> { await shared.ReadMailAsync() };
         var pages = new List<string> { await ReadPageAsync(walkIn.certificate) };
 
         var lost = shared
@@ -252,7 +252,7 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
             .GetTicketReplacementGrain(Guid.Parse(walkIn.certificate));
         pages.Add(await ReadPageAsync($"{await lost.ReplaceAsync(campaign.Slug)}"));
         await StartMailingAsync(campaign);
-        mails.Add(await shared.Smtp.WaitForNextMailAsync());
+        mails.Add(await shared.ReadMailAsync());
 
         var texts = mails.Select(mail =>
             $"{mail["subject"]} {mail["text"]} {mail["html"]} {mail["recipients"]![0]!["name"]}"
@@ -276,9 +276,9 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
         await AddAttendeesAsync(campaign, "bad@example.org", "good@example.org");
         await api.RejectInsertsAsync("mail", "NEW.id LIKE '%>bad@example.org'");
 
-        Assert.Equal((1, 1), await RunMailingAsync(campaign));
+        Assert.Equal((1, 1), await RunMailingAsync(shared.Api, campaign));
 
-        Assert.Equal(["good@example.org"], await ReadRecipientsAsync(shared.Smtp, 1));
+        Assert.Equal(["good@example.org"], await ReadRecipientsAsync(shared.ReadMailAsync, 1));
         var failures = await campaign.StaffClient.GetFromJsonAsync<JsonNode>(
             GetCampaignPath(campaign, "mails?failed=true"),
             Cancellation
@@ -298,60 +298,47 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
         var due = api.Services.GetRequiredService<TimeProvider>().GetUtcNow().AddMinutes(-1);
         await queue.EnqueueAsync("bad", "{}"u8.ToArray(), due, Cancellation);
 
-        Assert.Equal((1, 0), await RunMailingAsync(campaign));
+        Assert.Equal((1, 0), await RunMailingAsync(shared.Api, campaign));
 
-        Assert.Equal(["good@example.org"], await ReadRecipientsAsync(shared.Smtp, 1));
+        Assert.Equal(["good@example.org"], await ReadRecipientsAsync(shared.ReadMailAsync, 1));
         Assert.Equal(MailState.Failed, (await queue.ReadAsync("bad", Cancellation))!.State);
     }
 
     [Fact]
     public async Task Mailing_TicketBlockedWhileItsEmailAwaitsARetry_CancelsTheEmail()
     {
-        await using var api = CreateApi(port: 1);
+        await using var api = MailFixture.CreateApi(smtpPort: 1);
         using var campaign = await api.NewCampaignAsync();
         var ticket = await TestTicket.IssueAsync(campaign, "Ada", "ada@example.org");
         await StartMailingAsync(campaign);
-        await campaign.StaffClient.GetUntilAsync(GetCampaignPath(campaign, "mails?failed=true"), failures =>
-            (int)failures["total"]! == 1
-        );
+        await api.Clock.SettleAsync();
+        Assert.Equal(1, (int)(await campaign.GetAsync("/mails?failed=true"))["total"]!);
 
         var path = GetCampaignPath(campaign, $"certificates/{ticket.Uuid}");
         using var blocked = await campaign.StaffClient.PatchAsJsonAsync(path, new { blocked = true }, Cancellation);
 
+        await api.Clock.SettleAsync();
         var tables = api.Services.GetRequiredService<Tables>();
-        await Eventually.TrueAsync(async () =>
-            await tables.FindAsync<long>("SELECT count(*) FROM mail", parameters: null, Cancellation) == 0
-        );
+        Assert.Equal(0, await tables.FindAsync<long>("SELECT count(*) FROM mail", parameters: null, Cancellation));
     }
 
     [Fact]
     public async Task StatusPage_WhenTicketEmailsAreStuck_ReportsAProblem()
     {
-        await using var api = CreateApi(port: 25);
+        await using var api = MailFixture.CreateApi(smtpPort: 25);
         api.Settings["Mail:Enabled"] = "false";
         using var campaign = await api.NewCampaignAsync();
         await AddAttendeesAsync(campaign, "ada@example.org");
         await StartMailingAsync(campaign);
 
+        await api.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
         var status = await campaign.StaffClient.GetUntilAsync("/api/status", report => report["stored"] is not null);
         Assert.Equal(1, (int?)status["stored"]!["ticketMails"]?["waiting"]);
         Assert.Equal(0, (int?)status["stored"]!["ticketMails"]?["overdue"]);
 
-        await api.ExecuteSqlAsync($"UPDATE tally_letter SET revised_at = revised_at - {TimeSpan.TicksPerHour}");
+        await api.Clock.AdvanceAsync(TimeSpan.FromHours(1));
         await campaign.StaffClient.WaitForStatusProblemAsync("Ticket emails");
     }
-
-    private static TallyApi CreateApi(int port) =>
-        new()
-        {
-            Settings =
-            {
-                ["Mail:Host"] = "127.0.0.1",
-                ["Mail:Port"] = $"{port}",
-                ["Mail:Security"] = "none",
-                ["Mail:From"] = "desk@example.org",
-            },
-        };
 
     private static string GetCampaignPath(TallyCampaign campaign, string path) =>
         $"/api/campaigns/{campaign.Slug}/{path}";
@@ -375,12 +362,12 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
         ordered.EnsureSuccessStatusCode();
     }
 
-    private static async Task<(int Sent, int Failed)> RunMailingAsync(TallyCampaign campaign)
+    private static async Task<(int Sent, int Failed)> RunMailingAsync(SettlingApi api, TallyCampaign campaign)
     {
         await StartMailingAsync(campaign);
-        var mailing = await campaign.StaffClient.GetUntilAsync(GetCampaignPath(campaign, "mailing"), response =>
-            (int)response["counts"]!["queued"]! == 0
-        );
+        await api.Clock.SettleAsync();
+        var mailing = await campaign.GetAsync("/mailing");
+        Assert.Equal(0, (int)mailing["counts"]!["queued"]!);
         return ((int)mailing["counts"]!["sent"]!, (int)mailing["counts"]!["failed"]!);
     }
 
@@ -396,42 +383,19 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
         };
         using var added = await client.PostAsJsonAsync(GetCampaignPath(campaign, "desk/members"), member, Cancellation);
         added.EnsureSuccessStatusCode();
-        return (string)(await shared.Smtp.WaitForNextMailAsync())["text"]!;
+        return (string)(await shared.ReadMailAsync())["text"]!;
     }
 
-    private static async Task<List<string>> ReadRecipientsAsync(MailServer smtp, int count)
+    private static async Task<List<string>> ReadRecipientsAsync(Func<Task<JsonNode>> readMail, int count)
     {
         var recipients = new List<string>();
         while (recipients.Count < count)
         {
-            var mail = await smtp.WaitForNextMailAsync();
+            var mail = await readMail();
             recipients.Add((string)Assert.Single(mail["to"]!.AsArray())!);
         }
 
         recipients.Sort(StringComparer.Ordinal);
         return recipients;
-    }
-
-    /// <summary>
-    /// The API and SMTP server that these tests share. Each test must read all the emails that it sends, or the next
-    /// test would receive them.
-    /// </summary>
-    public sealed class Fixture : IAsyncLifetime
-    {
-        public MailServer Smtp { get; private set; } = null!;
-
-        public TallyApi Api { get; private set; } = null!;
-
-        public async ValueTask InitializeAsync()
-        {
-            Smtp = await MailServer.StartAsync();
-            Api = CreateApi(Smtp.Port);
-        }
-
-        public async ValueTask DisposeAsync()
-        {
-            await Api.DisposeAsync();
-            await Smtp.DisposeAsync();
-        }
     }
 }

@@ -3,7 +3,7 @@ namespace Actors.Tallying.Tests.Grains;
 /// <summary>Tests the occupancy counters and their pushes to connected pages.</summary>
 public sealed class CounterTests
 {
-    [Fact]
+    [Fact, Slow]
     public async Task Counters_AfterManyScans_AreExactAndSurviveARestart()
     {
         await using var world = await TallyWorld.StartOnTwoSilosAsync();

@@ -279,7 +279,7 @@ public sealed class ReadinessCheckTests
         Assert.Empty(Summarise());
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Run_HundredThousandDifferentValidities_IsOneFinding()
     {
         var ends = Enumerable.Range(1, 100_000).Select(minutes => At(16, 7).AddMinutes(minutes));

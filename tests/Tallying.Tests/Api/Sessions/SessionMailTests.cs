@@ -3,9 +3,7 @@ using Actors.Privacy;
 namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests what attendees and the waiting list read about a session that has two places.</summary>
-public sealed class SessionMailTests(TicketMessageTests.Fixture shared)
-    : IClassFixture<TicketMessageTests.Fixture>,
-        IAsyncLifetime
+public sealed class SessionMailTests(MailFixture shared) : IClassFixture<MailFixture>, IAsyncLifetime
 {
     private const string FirstDate = "Wednesday 9 January 2036, 14:30–15:30";
     private const string SecondDate = "Wednesday 16 January 2036, 14:30–15:30";
@@ -53,7 +51,7 @@ public sealed class SessionMailTests(TicketMessageTests.Fixture shared)
             Cancellation
         );
 
-        var mail = await shared.Smtp.WaitForNextMailAsync();
+        var mail = await shared.ReadMailAsync();
         Assert.Equal($"{FirstDate} · {SecondDate} (Europe/Paris)", (string?)mail["subject"]);
         AssertSays(mail, FirstDate, SecondDate);
         var page = (await OpenAsync(ticket.Page.AbsoluteUri)).Document.Body!.TextContent;
@@ -112,9 +110,9 @@ public sealed class SessionMailTests(TicketMessageTests.Fixture shared)
         var form = SignUpForms.Create(email: "eve@example.org") with { Places = 2, Language = "en" };
 
         await SignUps.SubmitAsync(form with { Sessions = [_first, _second, .. later.Sessions.Select(row => row.Id)] });
-        var mixed = await shared.Smtp.WaitForNextMailAsync();
+        var mixed = await shared.ReadMailAsync();
         await SignUps.SubmitAsync(form with { Id = Guid.NewGuid(), Sessions = [_first] });
-        var full = await shared.Smtp.WaitForNextMailAsync();
+        var full = await shared.ReadMailAsync();
 
         AssertSays(
             mixed,
@@ -133,7 +131,7 @@ public sealed class SessionMailTests(TicketMessageTests.Fixture shared)
 
         await notices.RequestAsync(_campaign.Slug, new(ScheduleNoticeKind.Reminder, _first, 0, ""), Cancellation);
 
-        var mail = await shared.Smtp.WaitForNextMailAsync();
+        var mail = await shared.ReadMailAsync();
         Assert.Equal($"Reminder – Clay, {FirstDate}", (string?)mail["subject"]);
         var link = ((string)mail["text"]!).Split().Single(word => word.Contains("/cancel", StringComparison.Ordinal));
         await (await OpenAsync(link)).PressAsync("");
@@ -156,7 +154,7 @@ public sealed class SessionMailTests(TicketMessageTests.Fixture shared)
         Assert.Equal(HttpStatusCode.Conflict, await WriteAsync("Hello", new(SessionId: _second)));
         Assert.Equal(HttpStatusCode.Accepted, await WriteAsync("{name} waits for {date}", waiting));
 
-        AssertSays(await shared.Smtp.WaitForNextMailAsync(), $"bob waits for {FirstDate}");
+        AssertSays(await shared.ReadMailAsync(), $"bob waits for {FirstDate}");
         var handler = shared.Api.Services.GetServices<IPersonalDataHandler>().OfType<SignUpDataHandler>().Single();
         Assert.True(await handler.EraseAsync($"{_campaign.Slug}:{bob:N}", Cancellation));
         Assert.Empty((await _campaign.GetAsync("/messages"))["items"]!.AsArray());
@@ -195,15 +193,15 @@ public sealed class SessionMailTests(TicketMessageTests.Fixture shared)
             Sessions = [_first],
         };
         await SignUps.SubmitAsync(form);
-        await shared.Smtp.WaitForNextMailAsync();
+        await shared.ReadMailAsync();
         await SignUps.ConfirmAsync(form.Id);
-        await shared.Smtp.WaitForNextMailAsync();
+        await shared.ReadMailAsync();
         return form.Id;
     }
 
     private async Task<(JsonNode Ada, JsonNode Bob)> ReadTwoMailsAsync()
     {
-        JsonNode[] mails = [await shared.Smtp.WaitForNextMailAsync(), await shared.Smtp.WaitForNextMailAsync()];
+        JsonNode[] mails = [await shared.ReadMailAsync(), await shared.ReadMailAsync()];
         var byAddress = mails.ToDictionary(mail => (string)mail["to"]![0]!, StringComparer.Ordinal);
         return (byAddress["ada@example.org"], byAddress["bob@example.org"]);
     }

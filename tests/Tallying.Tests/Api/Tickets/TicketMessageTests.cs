@@ -1,12 +1,9 @@
 namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the content of ticket emails, and how staff preview and test them.</summary>
-public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
-    : IClassFixture<TicketMessageTests.Fixture>,
-        IAsyncLifetime
+public sealed class TicketMessageTests(MailFixture shared) : IClassFixture<MailFixture>, IAsyncLifetime
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-ticket-").FullName;
-    private readonly MailServer _smtp = shared.Smtp;
     private readonly TallyApi _api = shared.Api;
     private TallyCampaign _campaign = null!;
 
@@ -48,7 +45,7 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
 
         Assert.Equal(HttpStatusCode.Accepted, (await PostAsync("mailing", message)).Status);
 
-        var mail = await _smtp.WaitForNextMailAsync();
+        var mail = await shared.ReadMailAsync();
         var html = (string)mail["html"]!;
         Assert.Equal("The fair by Montclair", (string?)mail["subject"]);
         Assert.Equal("Montclair", (string?)mail["sender"]!["name"]);
@@ -85,7 +82,7 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
 
         await PostAsync("mailing", new TicketMessage("Ticket", "See you on {date}", "en"));
 
-        var text = (string)(await _smtp.WaitForNextMailAsync())["text"]!;
+        var text = (string)(await shared.ReadMailAsync())["text"]!;
         Assert.Contains("See you on 16 March 2036", text, StringComparison.Ordinal);
         Assert.Equal(isGerman, text.Contains("16. März 2036", StringComparison.Ordinal));
         Assert.Equal(isGerman, text.Contains("&language=", StringComparison.Ordinal));
@@ -101,7 +98,7 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
             (await PostAsync("mailing", new TicketMessage("{company}", "Hello"))).Status
         );
 
-        Assert.Equal("The fair", (string?)(await _smtp.WaitForNextMailAsync())["subject"]);
+        Assert.Equal("The fair", (string?)(await shared.ReadMailAsync())["subject"]);
     }
 
     [Theory]
@@ -141,7 +138,7 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
 
         Assert.Equal([HttpStatusCode.OK, HttpStatusCode.TooManyRequests], statuses.Distinct());
         var mails = await Task.WhenAll(
-            statuses.Where(status => status is HttpStatusCode.OK).Select(_ => _smtp.WaitForNextMailAsync())
+            statuses.Where(status => status is HttpStatusCode.OK).Select(_ => shared.ReadMailAsync())
         );
         var mail = mails[0];
         Assert.NotEqual(0, await VerifyQrCodeAsync(mail));
@@ -161,7 +158,7 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         var (status, queued) = await PostAsync("mailing/resend", new { certificateIds = new[] { ada.Uuid } });
 
         Assert.Equal((HttpStatusCode.Accepted, 1), (status, (int)queued["count"]!));
-        Assert.Equal("For Ada", (string?)(await _smtp.WaitForNextMailAsync())["subject"]);
+        Assert.Equal("For Ada", (string?)(await shared.ReadMailAsync())["subject"]);
         var listed = Assert.Single((await _campaign.GetAsync("/mails"))["items"]!.AsArray())!;
         Assert.Equal(ada.Uuid, (string?)listed["certificateId"]);
     }
@@ -179,7 +176,7 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
 
         var (_, queued) = await PostAsync("mailing", new TicketMessage("Tickets", "Hello {name}", "en"));
 
-        var mail = await _smtp.WaitForNextMailAsync();
+        var mail = await shared.ReadMailAsync();
         Assert.Equal((count, 1), ((int)queued["count"]!, (int)queued["emails"]!));
         Assert.Equal(count, ((string)mail["text"]!).AsSpan().Count("/ticket/"));
         Assert.Contains("Town hall", (string)mail["text"]!, StringComparison.Ordinal);
@@ -202,8 +199,7 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         );
         await TestTicket.IssueAsync(_campaign, "Ada", "ada@example.org");
         await PostAsync("mailing", new TicketMessage("Ticket", "Hello", "en"));
-        Assert.Equal("Ticket", (string?)(await _smtp.WaitForNextMailAsync())["subject"]);
-        await _campaign.StaffClient.GetUntilAsync(GetPath("mailing"), mailing => (int)mailing["counts"]!["sent"]! == 1);
+        Assert.Equal("Ticket", (string?)(await shared.ReadMailAsync())["subject"]);
 
         Assert.Equal(0, (int)(await _campaign.GetAsync("/mailing"))["counts"]!["outdated"]!);
         await _campaign.PutAsync(
@@ -220,7 +216,7 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         Assert.Equal(1, (int)(await PostAsync("mailing/outdated", new { })).Body["count"]!);
         Assert.Equal(0, (int)(await PostAsync("mailing/outdated", new { })).Body["count"]!);
 
-        var mail = await _smtp.WaitForNextMailAsync();
+        var mail = await shared.ReadMailAsync();
         Assert.Equal("New date, time or place – Ticket", (string?)mail["subject"]);
         Assert.Contains("Jul", (string)mail["text"]!, StringComparison.Ordinal);
     }
@@ -231,15 +227,14 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         var ada = await TestTicket.IssueAsync(_campaign, "Ada", "ada@example.org");
         var bo = await TestTicket.IssueAsync(_campaign, "Bo", "nobody@example.org");
         await PostAsync("mailing", new TicketMessage("Ticket", "Hello", "en"));
-        await _smtp.WaitForNextMailAsync();
-        await _campaign.StaffClient.GetUntilAsync(GetPath("mailing"), body => (int)body["counts"]!["queued"]! == 0);
+        await shared.ReadMailAsync();
 
         await _campaign.PutAsync("", new { name = "The fair", place = "Town hall" });
 
         Assert.Equal(ada.Uuid, await FindAsync("tickets_outdated"));
         Assert.Equal(bo.Uuid, await FindAsync("tickets_undelivered"));
         await PostAsync("mailing/outdated", new { });
-        Assert.Matches("(?s)still work.*Town hall", (string?)(await _smtp.WaitForNextMailAsync())["text"]);
+        Assert.Matches("(?s)still work.*Town hall", (string?)(await shared.ReadMailAsync())["text"]);
 
         async Task<string?> FindAsync(string finding)
         {
@@ -264,7 +259,7 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         Assert.Equal(HttpStatusCode.Accepted, await PutAsync(request));
         Assert.Equal(HttpStatusCode.Conflict, await PutAsync(request with { Audience = null }));
 
-        var mail = await _smtp.WaitForNextMailAsync();
+        var mail = await shared.ReadMailAsync();
         Assert.Equal("For Ada Roy, Bo Roy", (string?)mail["subject"]);
         Assert.DoesNotContain("/ticket/", (string)mail["html"]!, StringComparison.Ordinal);
         Assert.Equal(1, (int)(await _campaign.GetAsync($"/{path}"))["counts"]!["total"]!);
@@ -295,33 +290,5 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         await File.WriteAllBytesAsync(picturePath, picture, Cancellation);
         await File.WriteAllTextAsync(keysPath, keys, Cancellation);
         return (await Node.RunAsync("web/tests/independent/verify.mjs", [picturePath, keysPath], Cancellation)).Code;
-    }
-
-    /// <summary>
-    /// The API and SMTP server that these tests share. Each test must read all the emails that it sends, or the next
-    /// test would receive them.
-    /// </summary>
-    public sealed class Fixture : IAsyncLifetime
-    {
-        public MailServer Smtp { get; private set; } = null!;
-
-        public TallyApi Api { get; } = new();
-
-        public async ValueTask InitializeAsync()
-        {
-            Smtp = await MailServer.StartAsync();
-            Api.Settings["Mail:Host"] = "127.0.0.1";
-            Api.Settings["Mail:Port"] = $"{Smtp.Port}";
-            Api.Settings["Mail:Security"] = "none";
-            Api.Settings["Mail:From"] = "desk@example.org";
-            Api.Settings["Organisation:Name"] = "Montclair";
-            Api.Settings["Organisation:ContactEmail"] = "hello@example.org";
-        }
-
-        public async ValueTask DisposeAsync()
-        {
-            await Api.DisposeAsync();
-            await Smtp.DisposeAsync();
-        }
     }
 }

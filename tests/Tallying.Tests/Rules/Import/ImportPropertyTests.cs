@@ -7,6 +7,7 @@ using static Actors.Tallying.Tests.Rules.ImportGenerators;
 namespace Actors.Tallying.Tests.Rules;
 
 /// <summary>Checks imports on generated histories. Set <c>IMPORT_RUNS</c> for more runs, with a random seed.</summary>
+[Slow]
 public sealed class ImportPropertyTests
 {
     private const int DefaultRuns = 100;

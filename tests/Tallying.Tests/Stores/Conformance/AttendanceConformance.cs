@@ -85,7 +85,7 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
         Assert.Equal(certificates.Order(), (await ExportAsync()).Select(attendee => attendee.Uuid).Order());
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task TryCatchUp_LargeBacklog_IndexesAPartUnlessTheJobIsMakingProgress()
     {
         const int ScanCount = 10_500;
