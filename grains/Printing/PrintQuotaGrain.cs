@@ -112,7 +112,9 @@ internal sealed class PrintQuotaGrain(
             return false;
         }
 
-        await releases.SetAsync(file, total, fileExpiresAt, CancellationToken.None);
+        // A job can begin in the file's last moment, and its reservation then lasts for another lifetime.
+        var heldUntil = fileExpiresAt + await fileLifetime.GetAsync(IsGuestAccount, CancellationToken.None);
+        await releases.SetAsync(file, total, heldUntil, CancellationToken.None);
         return true;
     }
 

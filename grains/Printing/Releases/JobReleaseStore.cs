@@ -10,7 +10,7 @@ public sealed class JobReleaseStore(Tables tables, TimeProvider time)
           WHERE used.file = print_release.file AND NOT used.is_refunded)
         """;
 
-    /// <summary>How long after a file's expiry a terminal may still report its print.</summary>
+    /// <summary>How long after the end of a reservation a terminal may still report its print.</summary>
     private static readonly TimeSpan s_reportMargin = TimeSpan.FromDays(1);
 
     public ValueTask<ImmutableArray<JobRelease>> ListAsync(
@@ -66,10 +66,11 @@ public sealed class JobReleaseStore(Tables tables, TimeProvider time)
         );
     }
 
+    /// <param name="heldUntil">The latest time until which a job of the file can have sheets reserved.</param>
     internal async Task SetAsync(
         Guid file,
         int sheets,
-        DateTimeOffset fileExpiresAt,
+        DateTimeOffset heldUntil,
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
@@ -81,7 +82,7 @@ public sealed class JobReleaseStore(Tables tables, TimeProvider time)
             {
                 file,
                 sheets,
-                until = fileExpiresAt + s_reportMargin,
+                until = heldUntil + s_reportMargin,
             },
             cancellationToken
         );

@@ -169,6 +169,25 @@ public sealed class TerminalOutcomeTests
         Assert.Equal(new(1, Left: 0, IsDaily: true, Released: 0), await world.Quota.GetAllowanceAsync(file.Id));
     }
 
+    [Fact]
+    public async Task ReleasedJob_ThatOutlastsItsFile_HoldsNoReleasedSheet()
+    {
+        await using var world = await PrintWorld.StartAsync();
+        var file = (await world.File.GetAsync())!;
+        var almostALifetime = file.ExpiresAt - world.Cluster.Clock.GetUtcNow() - TimeSpan.FromMinutes(1);
+        await world.Quota.SetLimitAsync(monthlySheets: null, dailySheets: 1);
+        await world.Quota.ReleaseJobAsync(file.Id, file.Sheets, total: 2, file.ExpiresAt);
+        world.Cluster.Clock.Advance(almostALifetime);
+        await world.Quota.ReserveAsync([new(Guid.NewGuid(), file.Sheets, File: file.Id)]);
+
+        world.Cluster.Clock.Advance(almostALifetime);
+        await world
+            .Cluster.Services.GetRequiredService<JobReleaseStore>()
+            .DeleteExpiredAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(file.Sheets - 2, await world.Quota.GetReservedSheetsAsync());
+    }
+
     private static async Task<PrintState> GetStateAsync(ITerminalGrain terminal, QueuePrintJob job) =>
         (await terminal.GetJobAsync(job.Id))!.Progress.State;
 

@@ -116,7 +116,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         var releases = Storage.GetService<JobReleaseStore>();
         var now = Storage.Clock.GetUtcNow();
         var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), Member: 7, "hall", now, Sheets: 3);
-        await releases.SetAsync(print.File, sheets: 4, fileExpiresAt: now, Cancellation);
+        await releases.SetAsync(print.File, sheets: 4, heldUntil: now, Cancellation);
         await releases.DeleteExpiredAsync(Cancellation);
 
         await PrintLog.AddAsync(print, Cancellation);
