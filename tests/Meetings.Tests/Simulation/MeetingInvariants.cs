@@ -229,12 +229,13 @@ internal sealed class MeetingInvariants(CentreWorld world, Dictionary<string, st
             ("the console", (appointment.GuestNames, appointment.GuestLinks))
         );
 
-        // The list learns within a minute that a role has expired (docs/operate/accounts.md).
-        if (
-            world.Team.Values.Any(colleague =>
-                colleague.RoleEndsAt <= world.Now && world.Now < colleague.RoleEndsAt + World.Margin
-            )
-        )
+        // The list learns within a minute that a role has expired, or that a host who was invited without the role has
+        // been deactivated (docs/operate/accounts.md). The links themselves end at once.
+        var ends = world
+            .Links.Where(link => !link.EndsWithRole && world.Team.ContainsKey(link.Person))
+            .Select(link => world.Team[link.Person].DeactivatedAt)
+            .Concat(world.Team.Values.Select(colleague => (DateTimeOffset?)colleague.RoleEndsAt));
+        if (ends.Any(end => end <= world.Now && world.Now - end < World.Margin))
         {
             return;
         }

@@ -12,6 +12,9 @@ internal sealed class BadgeDoor(ShopWorld world)
 
     public string Reader { get; private set; } = "";
 
+    /// <summary>When the scanner was created, or last uploaded a scan.</summary>
+    public DateTimeOffset LastOnlineAt { get; set; }
+
     public Dictionary<Person, string> Tickets { get; } = [];
 
     /// <summary>Where staff have told the scanner to print.</summary>
@@ -24,6 +27,7 @@ internal sealed class BadgeDoor(ShopWorld world)
     {
         (await world.Staff.PutAsync(Campaign, new { name = "Fair" })).Required();
         Reader = await SaveAsync("reader", new { name = "Door", enable_tallying = true });
+        LastOnlineAt = world.Now;
         foreach (var person in Enum.GetValues<Person>())
         {
             Tickets[person] = await SaveAsync("certificate", new { data = new { name = $"Visitor {(int)person}" } });

@@ -52,6 +52,7 @@ internal sealed record CheckIn(Person Person, bool ArrivesLate) : Step<ShopWorld
         (
             await world.Public.PostAsync($"/pointage/?uuid={world.Door.Reader}", new { events = new[] { scan } })
         ).Required();
+        world.Door.LastOnlineAt = world.Now;
         var ledger = world.Ledger;
         var isFirst = !ledger.CheckedIn.Contains(Person) && !ledger.Badges.Exists(badge => badge.Person == Person);
         if (isFirst && !ArrivesLate && world.Door.PairedWith is { } terminal)
@@ -63,9 +64,9 @@ internal sealed record CheckIn(Person Person, bool ArrivesLate) : Step<ShopWorld
         return Outcome.Done;
     }
 
-    // A scan cannot be older than its scanner.
+    // The reader protocol says that a scan cannot be older than its scanner, or than that scanner's last upload.
     protected override bool IsPossibleIn(ShopWorld world) =>
-        !ArrivesLate || world.Now > World.At(world.Setup.FirstDay, ShopWorld.FirstHour).AddMinutes(10);
+        !ArrivesLate || world.Now > world.Door.LastOnlineAt.AddMinutes(10);
 }
 
 /// <summary>Staff print a badge, in the console or on the scanner.</summary>

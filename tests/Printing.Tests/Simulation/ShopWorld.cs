@@ -11,7 +11,7 @@ internal sealed record OwnPrinter(string Account, string Page, string Address, b
 internal sealed class ShopWorld : World
 {
     public const int MaxSheets = 10;
-    public const int FirstHour = 15;
+    private const int FirstHour = 15;
 
     private const int StorageHours = 30;
 
