@@ -25,11 +25,12 @@ internal static class PassageMoves
             .Select(row => row.Scan.RelatedEventId)
             .ToHashSet();
         var revocation = replacedRows.FirstOrDefault(row => row.IsRevocation);
-        var passages = AdmissionFold
-            .GetPassages([.. replacedRows.Select(row => row.Scan)])
-            .Select(passage => rowsById[passage.EventId])
-            .Where(row => IsBeforeRevocation(row, revocation))
-            .ToList();
+        var passages = SelectHoldersPassages(
+            AdmissionFold
+                .GetPassages([.. replacedRows.Select(row => row.Scan)])
+                .Select(passage => rowsById[passage.EventId]),
+            revocation
+        );
 
         // Copying the oldest first and undoing the newest first opens no conflicts along the way.
         var copies = passages
@@ -79,6 +80,29 @@ internal static class PassageMoves
                 yield return new Step(replacement, CreateUndo(CreateId($"cancelled:{copy.EventId}"), copy, now));
             }
         }
+    }
+
+    /// <summary>
+    /// After a revocation, an entry may be that of a person who found the ticket. An exit is still the holder's if it
+    /// ends the holder's stay.
+    /// </summary>
+    /// <param name="passages">The passages, oldest first.</param>
+    /// <param name="revocation">See <see cref="IsBeforeRevocation"/>.</param>
+    private static List<TallyRow> SelectHoldersPassages(IEnumerable<TallyRow> passages, TallyRow? revocation)
+    {
+        List<TallyRow> own = [];
+        HashSet<string> occupiedZones = [];
+        foreach (var row in passages)
+        {
+            var endsStay = row.Scan.Type == TallyEventType.Exit && occupiedZones.Remove(row.Scan.ZoneId);
+            if (endsStay || IsBeforeRevocation(row, revocation))
+            {
+                own.Add(row);
+                occupiedZones.UnionWith(row.Scan.Type == TallyEventType.Seen ? [row.Scan.ZoneId] : []);
+            }
+        }
+
+        return own;
     }
 
     /// <param name="revocation">The row of the revocation, or null if retention has deleted it.</param>
