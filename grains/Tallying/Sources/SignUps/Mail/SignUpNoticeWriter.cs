@@ -44,7 +44,7 @@ internal sealed class SignUpNoticeWriter(
         return body.Build(notice.MailId, to, $"{wording.Title} – {language.Isolate(eventName)}") with
         {
             DefaultPrivacyUrl = $"{site}/privacy",
-            ExpiresAt = notice.Until,
+            ExpiresAt = GetExpiry(notice),
         };
     }
 
@@ -138,12 +138,27 @@ internal sealed class SignUpNoticeWriter(
             );
     }
 
+    /// <summary>An email that waits for the mail server is not sent after what it offers has ended.</summary>
+    private DateTimeOffset GetExpiry(SignUpNotice notice) =>
+        notice.Kind switch
+        {
+            SignUpNoticeKind.Confirmation or SignUpNoticeKind.Offer => LimitDeadline(notice, notice.Until),
+            SignUpNoticeKind.Waiting => LimitDeadline(
+                notice with
+                {
+                    Sessions = [.. notice.Sessions.TakeLast(1)],
+                },
+                notice.Until
+            ),
+            _ => notice.Until,
+        };
+
+    private DateTimeOffset LimitDeadline(SignUpNotice notice, DateTimeOffset deadline) =>
+        notice.Sessions.Select(session => session.End).Append(SignUpRules.LimitToEvent(deadline, rules)).Min();
+
     private string FormatDeadline(SignUpNotice notice, DateTimeOffset deadline, Language language)
     {
-        var time = notice
-            .Sessions.Select(session => session.End)
-            .Append(SignUpRules.LimitToEvent(deadline, rules))
-            .Min();
+        var time = LimitDeadline(notice, deadline);
         return $"{new RuleSentences(rules, language).FormatDateTime(time)} ({rules.Event.TimeZone})";
     }
 
