@@ -44,6 +44,7 @@ internal sealed record SendForm(Person Person, Slot Slot, Party Party, bool AndN
 
     protected override async Task<Outcome> ActAsync(FairWorld world)
     {
+        world.WithErasedChild.ExceptWith(Party is Party.WithChild ? [Person] : []);
         var next = AndNext ? world.FindUpcoming((Slot)(((int)Slot + 1) % 3)) : null;
         var sessions = new[] { world.FindSession(Slot), next }
             .OfType<SessionView>()
@@ -323,6 +324,7 @@ internal sealed record AddChild(Person Person, Slot Slot) : PersonalStep(Person)
     protected override async Task<Outcome> ActAsync(FairWorld world)
     {
         var link = world.Inboxes.ListSignUpLinks(Person).Last().Replace("?", "/add?", StringComparison.Ordinal);
+        world.WithErasedChild.Remove(Person);
         (string, string)[] session = world.Setup.HasSessions ? [("session", world.FindSession(Slot)!.Id)] : [];
         var reply = await world
             .NewVisitor()

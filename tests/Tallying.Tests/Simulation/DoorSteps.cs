@@ -228,7 +228,9 @@ internal sealed record WalkIn(Person Person) : PersonalStep(Person)
 {
     protected override bool IsPossibleIn(FairWorld world) =>
         world.Views.Sessions.Exists(session =>
-            !session.IsCalledOff && session.Times.From.AddHours(-1) <= world.Now && world.Now < session.Times.Until
+            !session.IsCalledOff
+            && world.Now < session.Times.Until
+            && (world.Setup.HasSessions || session.Times.From.AddHours(-1) <= world.Now)
         );
 
     protected override async Task<Outcome> ActAsync(FairWorld world)
@@ -253,6 +255,15 @@ internal sealed record WalkIn(Person Person) : PersonalStep(Person)
                 $"{reply}"
             )
         );
+        world.Expect(() =>
+        {
+            var ticket = world.Views.FindTicket(walkIn.certificate)!;
+            Invariant.Holds(
+                "check-in: a walk-in between sessions is valid for 12 hours",
+                !world.Setup.HasSessions || ticket.SessionId.Length > 0 || ticket.ValidUntil <= world.Now.AddHours(12),
+                $"{ticket} ends at {ticket.ValidUntil}."
+            );
+        });
         return reply.Required().Outcome;
     }
 }

@@ -57,19 +57,18 @@ public sealed class FairSimulationTests : SimulationTests
                 "POST /pointage/relay",
                 "POST /qrcode/{campaign}/tally/{reader}",
             ],
-            ["It changes what a scanner may do. The world's two scanners keep their permissions."] =
+            ["It changes what scanners may do. The world changes only the rights and the end of one of them."] =
             [
                 "CampaignService.RestrictReadersAsync",
                 "GuessableBarcodeService.SetCheckedOfflineAsync",
-                "PATCH /api/campaigns/{slug}/readers/{readerId}",
-                "POST /api/campaigns/{slug}/readers/{readerId}/end",
-                "POST /api/campaigns/{slug}/readers/{readerId}/reopen",
                 "POST /api/campaigns/{slug}/readers/{readerId}/replace",
                 "POST /api/campaigns/{slug}/keys",
                 "POST /qrcode/{campaign}/save-reader",
                 "POST /qrcode/{campaign}/save-reader/{uuid}",
             ],
-            ["The world has one zone, and no rules for ticket types, no passes and no questions."] =
+            [
+                "The world has no questions, and the rules of its ticket types and a ticket's own dates stay as they are."
+            ] =
             [
                 "AttendeeBulkService.ChangeValidityAsync",
                 "EntryRulesService.SetTypeDaysAsync",
@@ -77,11 +76,6 @@ public sealed class FairSimulationTests : SimulationTests
                 "PUT /api/campaigns/{slug}/ticket-types/{type}",
                 "DELETE /api/campaigns/{slug}/ticket-types/{type}",
                 "POST /api/campaigns/{slug}/ticket-types/{type}/apply-period",
-                "PUT /api/campaigns/{slug}/certificates/{certificateId}/pass/extensions/{extensionId}",
-                "POST /api/campaigns/{slug}/certificates/{certificateId}/pass/extensions/{extensionId}/undo",
-                "POST /api/campaigns/{slug}/desk/members",
-                "POST /api/campaigns/{slug}/zones/{zone}/close",
-                "POST /api/campaigns/{slug}/zones/{zone}/reopen",
                 "POST /events/{slug}/sign-ups/{token}/answers",
             ],
             ["The world has no ticket shop."] =
@@ -150,6 +144,35 @@ public sealed class FairSimulationTests : SimulationTests
             Import(Bob, First, CancelledAndRevoked)
             Book(Cleo, First, Alone)
             UndoImport()
+            """
+        );
+
+    [Fact]
+    public Task RequestToConfirm_MailServerReturnsAfterTheSession_IsNotSent() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, Empty)
+            StopMailServer()
+            SendForm(Ada, First, Alone)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            StartMailServer()
+            """
+        );
+
+    [Fact]
+    public Task Replace_RevokedTicketWhoseHolderHasLeftSince_KeepsTheExit() =>
+        ReplayAsync(
+            """
+            Fair(NoSessions, DoorsOpen, OneBooked)
+            CheckIn(Ada, Desk)
+            Revoke(Ada)
+            CheckEverybodyOut()
+            Replace(Ada, Revoked: true)
+            Replace(Ada)
+            CheckIn(Ada, Scanner)
             """
         );
 }

@@ -2,7 +2,7 @@ using Actors.ApiKit.Simulation;
 
 namespace Actors.Tallying.Tests.Simulation;
 
-/// <summary>An organiser, four people and two doors at one event.</summary>
+/// <summary>An organiser, four people and two doors at one event. A club runs beside it.</summary>
 internal sealed class FairWorld : World
 {
     public const string Slug = "fair";
@@ -21,6 +21,8 @@ internal sealed class FairWorld : World
         Places = new(this);
         Doors = new(this);
         Inboxes = new(this);
+        Lent = new(this);
+        Club = new(this);
     }
 
     public Fair Setup { get; }
@@ -36,6 +38,13 @@ internal sealed class FairWorld : World
     public Doors Doors { get; }
 
     public Inboxes Inboxes { get; }
+
+    public LentScanner Lent { get; }
+
+    public Club Club { get; }
+
+    /// <summary>The people whose child has been erased, and has not been named again.</summary>
+    public HashSet<Person> WithErasedChild { get; } = [];
 
     /// <summary>The ID of each <see cref="Slot"/>. It is empty without sessions.</summary>
     public List<string> SessionIds { get; } = [];
@@ -108,22 +117,31 @@ internal sealed class FairWorld : World
         Places.Check(step, facts);
         await Doors.CheckAsync(facts);
         await Inboxes.CheckAsync();
+        await Lent.CheckAsync();
+        await Club.CheckAsync(facts);
         Before = Views;
         return facts;
     }
 
-    public override void OnBackedUp() => Doors.OnBackedUp();
+    public override void OnBackedUp()
+    {
+        Doors.OnBackedUp();
+        Club.OnBackedUp();
+    }
 
     public override void OnRestored()
     {
         Doors.OnRestored();
         Inboxes.OnRestored();
+        Club.OnRestored();
     }
 
     protected override async Task PopulateAsync()
     {
         await CreateEventAsync();
         await Doors.OpenAsync();
+        await Lent.OpenAsync();
+        await Club.OpenAsync();
         (await SaveSignUpPageAsync(isPublished: true, Fair.Places)).Required();
         Step[] crowd =
         [

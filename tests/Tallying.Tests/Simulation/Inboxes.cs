@@ -19,6 +19,7 @@ internal sealed partial class Inboxes(FairWorld world)
     private readonly HashSet<string> _sentOffers = [];
     private int _readCount;
     private int _countAtRestore;
+    private bool _wasMailDown;
 
     /// <summary>The job that requests reminders runs every five minutes.</summary>
     public static TimeSpan ReminderDelay { get; } = TimeSpan.FromMinutes(6);
@@ -86,6 +87,7 @@ internal sealed partial class Inboxes(FairWorld world)
     /// <summary>Checks that the links show the current state, and that each due email has arrived.</summary>
     public async Task CheckAsync()
     {
+        _wasMailDown = world.Mail.IsDown;
         foreach (var (id, link) in TicketLinks)
         {
             await CheckTicketPageAsync(Views.FindTicket(id), id, link);
@@ -198,38 +200,51 @@ internal sealed partial class Inboxes(FairWorld world)
         }
     }
 
+    /// <summary>Checks an email that asks for a confirmation, offers a place or announces the waiting list.</summary>
+    private void CheckSignUpNotice(Email email, Person? person, params string[] states)
+    {
+        var named = Views.Sessions.FindAll(session =>
+            email.Text.Contains(
+                FairWorld.FormatLocal(session.Times.From, "d MMMM yyyy, HH:mm"),
+                StringComparison.Ordinal
+            )
+        );
+        Invariant.Holds(
+            "messages: no sign-up notice is sent for what has ended",
+            named.Count == 0 || named.Exists(session => email.At < session.Times.Until),
+            $"{email}"
+        );
+
+        var own = Views
+            .ListSignUps(person, states)
+            .Where(signUp => Mentions(email, Views.FindSession(signUp.SessionId)!.Times.From))
+            .ToList();
+        if (states is ["offered"])
+        {
+            own.RemoveAll(offer => !Mentions(email, offer.Line.Time("expiresAt")!.Value));
+            _sentOffers.UnionWith(own.Select(offer => $"{offer}"));
+        }
+
+        Invariant.Holds(
+            $"messages: a sign-up notice is true when it is sent{(_wasMailDown ? " after an outage" : "")}",
+            own.Count > 0,
+            $"{email}"
+        );
+    }
+
     private void ReadNotice(Email email, Person? person)
     {
-        bool Has(params string[] states) =>
-            Views
-                .ListSignUps(person, states)
-                .Any(signUp => Mentions(email, Views.FindSession(signUp.SessionId)!.Times.From));
-
         if (email.Subject.StartsWith(Offer, StringComparison.Ordinal))
         {
-            var offers = Views
-                .ListSignUps(person, "offered")
-                .Where(offer => Mentions(email, offer.Line.Time("expiresAt")!.Value))
-                .ToList();
-            _sentOffers.UnionWith(offers.Select(offer => $"{offer}"));
-            var isTrue = Has("offered") && offers.Count > 0;
-            Invariant.Holds("messages: an offer is true when it is sent", isTrue, $"{email}");
+            CheckSignUpNotice(email, person, "offered");
         }
         else if (email.Subject.StartsWith(Waiting, StringComparison.Ordinal))
         {
-            Invariant.Holds(
-                "messages: a waiting list notice is true when it is sent",
-                Has("waiting", "offered"),
-                $"{email}"
-            );
+            CheckSignUpNotice(email, person, "waiting", "offered");
         }
         else if (email.Subject.StartsWith(Confirmation, StringComparison.Ordinal))
         {
-            Invariant.Holds(
-                "messages: a request to confirm is true when it is sent",
-                Has("held", "unconfirmed"),
-                $"{email}"
-            );
+            CheckSignUpNotice(email, person, "held", "unconfirmed");
         }
         else if (email.Text.Contains("has been called off", StringComparison.Ordinal))
         {

@@ -18,6 +18,11 @@ internal sealed class TicketInvariants(FairWorld world)
         {
             CheckViews(ticket, items.FindLast(item => item.Text("certificate") == ticket.Id));
             CheckWithdrawals(ticket, step);
+            Invariant.Holds(
+                "withdrawals: an erased child gets no ticket",
+                !world.WithErasedChild.Any(parent => ticket.Name == parent.GetChildName()),
+                $"{ticket}"
+            );
             facts[$"certificates of ticket {ticket.Chain}"] =
                 $"{world.Views.Tickets.Count(other => other.Chain == ticket.Chain)}";
         }

@@ -395,6 +395,32 @@ internal sealed record Erase(Person Person) : PersonalStep(Person)
     }
 }
 
+/// <summary>A parent asks for a child's data to be erased, and keeps the own places.</summary>
+[Step("holders", Weight = 12)]
+internal sealed record EraseChild(Person Person) : PersonalStep(Person)
+{
+    protected override bool IsPossibleIn(FairWorld world) =>
+        world.Views.Tickets.Exists(ticket => ticket.Name == Person.GetChildName())
+        || world.Views.ListSignUps(Person, "held", "waiting", "offered").Any(signUp => signUp.Places > 1);
+
+    protected override async Task<Outcome> ActAsync(FairWorld world)
+    {
+        var own = world.Views.LiveTickets.Where(ticket => ticket.Name == Person.GetName()).ToList();
+        var queued = world.Views.Queue.FindAll(signUp => signUp.Line.Text("name") == Person.GetName());
+        var outcome = await world.EraseAsync(Person.GetChildName());
+        world.WithErasedChild.Add(Person);
+        world.Expect(() =>
+            Invariant.Holds(
+                "bystanders: erasing a child leaves the parent's places",
+                own.TrueForAll(ticket => world.Views.FindTicket(ticket.Id) is { IsRevoked: false })
+                    && queued.TrueForAll(signUp => world.Views.SignUps.Exists(other => other.Id == signUp.Id)),
+                string.Join('\n', own.Concat<object>(queued))
+            )
+        );
+        return outcome;
+    }
+}
+
 /// <summary>Staff correct the spelling of a name in its booking, which keeps the code.</summary>
 [Step("edits", "POST /api/campaigns/{slug}/bookings", Weight = 6)]
 internal sealed record CorrectName(Person Person) : TicketStep(Person)
