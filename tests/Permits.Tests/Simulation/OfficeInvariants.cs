@@ -22,7 +22,7 @@ internal sealed class OfficeInvariants(OfficeWorld world)
 
     private readonly Dictionary<string, string> _facts = [];
 
-    public async Task<Dictionary<string, string>> CheckAsync()
+    public async Task<Dictionary<string, string>> CheckAsync(Step? step)
     {
         world.Permits = await world.Staff.ListAsync("/api/permits");
         world.PermitIds.AddRange(
@@ -38,7 +38,7 @@ internal sealed class OfficeInvariants(OfficeWorld world)
         await CheckSheetsAsync();
         await CheckCodesAsync();
         await CheckAlertsAsync();
-        await CheckEmailsAsync();
+        await CheckEmailsAsync(step);
         return _facts;
     }
 
@@ -276,9 +276,10 @@ internal sealed class OfficeInvariants(OfficeWorld world)
             );
     }
 
-    private async Task CheckEmailsAsync()
+    private async Task CheckEmailsAsync(Step? step)
     {
         var areEnabled = (await world.Staff.GetJsonAsync("/api/permits/reminders")).Flag("isEnabled");
+        var occasion = step is StartMailServer ? " after an outage" : "";
         foreach (var email in world.Mail.All.Skip(world.ReadEmails))
         {
             if (email.Subject.StartsWith("Your permit expires", StringComparison.Ordinal))
@@ -297,10 +298,12 @@ internal sealed class OfficeInvariants(OfficeWorld world)
             }
             else if (email.To is "cleo@example.org")
             {
-                Invariant.Holds(
-                    "messages: an alert is true when it is emailed",
-                    _facts["alerts"].Contains("open", StringComparison.Ordinal),
-                    $"{email}"
+                world.CheckSeparately(() =>
+                    Invariant.Holds(
+                        $"messages: an alert is true when it is emailed{occasion}",
+                        _facts["alerts"].Contains("open", StringComparison.Ordinal),
+                        $"{email}"
+                    )
                 );
             }
         }

@@ -91,7 +91,7 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
         );
 
     public override Task<Dictionary<string, string>> CheckAsync(Step? step, Outcome outcome) =>
-        new OfficeInvariants(this).CheckAsync();
+        new OfficeInvariants(this).CheckAsync(step);
 
     /// <remarks>A restore loses the codes that were issued after the backup, and the emails that were sent.</remarks>
     public override void OnRestored()

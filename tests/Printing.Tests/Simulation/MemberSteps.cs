@@ -188,7 +188,10 @@ internal abstract record ErasureStep(Person Person) : Step<ShopWorld>
         var ledger = world.Ledger;
         world.Decisions.About(Person);
         world.Erased.Add(account);
-        ledger.Cancel(order => ledger.Get(order.Upload).Account == account);
+
+        // A job is cancelled as a whole, also if the terminal already has this member's part of it.
+        var erased = ledger.Orders.FindAll(order => ledger.Get(order.Upload).Account == account);
+        ledger.Cancel(order => erased.Exists(own => own.Job == order.Job));
         ledger.Uploads = ledger.Uploads.ConvertAll(upload =>
             upload.Account == account ? upload with { IsDeleted = true } : upload
         );

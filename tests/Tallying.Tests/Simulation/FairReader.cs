@@ -65,9 +65,10 @@ internal sealed class FairReader(FairWorld world)
         var tickets = new List<TicketView>();
         foreach (var id in _ids)
         {
-            // A restore can lose a certificate.
+            // A restore can lose a certificate. The next replacement of its predecessor then gets its ID.
             if (await world.Staff.GetAsync($"{Event}/certificates/{id}") is not { IsSuccess: true } page)
             {
+                _owners.Remove(id);
                 continue;
             }
 
