@@ -46,9 +46,17 @@ internal sealed class MeetingGrain(
         return await lifecycle.RescheduleAsync(command);
     }
 
-    public Task<MeetingStatus> EndConferenceAsync(bool close) => lifecycle.EndConferenceAsync(close);
+    public async Task<MeetingStatus> EndConferenceAsync(bool close)
+    {
+        await personalLinks.RevokeFormerHostsAsync();
+        return await lifecycle.EndConferenceAsync(close);
+    }
 
-    public Task<MeetingStatus> CancelAsync() => lifecycle.CancelAsync();
+    public async Task<MeetingStatus> CancelAsync()
+    {
+        await personalLinks.RevokeFormerHostsAsync();
+        return await lifecycle.CancelAsync();
+    }
 
     public Task<LinkOutcome> AddLinkAsync(AddLink command) => personalLinks.AddAsync(command);
 

@@ -83,4 +83,14 @@ public sealed class MeetingSimulationTests : SimulationTests
             Move(Housing, Tomorrow)
             """
         );
+
+    [Fact]
+    public Task Close_RightAfterItsHostWasDeactivated_SendsThatHostNothing() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll)
+            Dismiss(Hugo, IsDeactivated)
+            Close(Housing)
+            """
+        );
 }
