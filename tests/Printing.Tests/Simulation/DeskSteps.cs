@@ -54,8 +54,17 @@ internal sealed record Release(Document Document) : FileStep(Document)
                 : Outcome.Refused;
         }
 
-        // ADR 137: a release belongs to a file. If the limit was lowered below a waiting job, that job takes it first.
-        var goesToWaitingJob = world.Allowances.GetHolds(upload).Any() && world.Allowances.GetLeft(upload.Account) < 0;
+        // ADR 137: a release belongs to a file, whose waiting job takes it first. The sheets that this frees may be
+        // missing already because the limit was lowered, or go to another file of a refused job.
+        var isOtherOverLimit = world.Ledger.Uploads.Exists(other =>
+            other.Account == upload.Account
+            && other.Name != upload.Name
+            && world.IsLive(other)
+            && world.Desk[other.Name].Release.Number("excess") > 0
+        );
+        var goesToWaitingJob =
+            world.Allowances.GetHolds(upload).Any()
+            && (world.Allowances.GetLeft(upload.Account) < 0 || isOtherOverLimit);
         world.Ledger.Update(upload with { Released = released });
         var after = await world.Staff.GetJsonAsync(path);
         world.CheckSeparately(() =>
