@@ -66,9 +66,7 @@ public sealed class FairSimulationTests : SimulationTests
                 "POST /qrcode/{campaign}/save-reader",
                 "POST /qrcode/{campaign}/save-reader/{uuid}",
             ],
-            [
-                "The world has no questions, and the rules of its ticket types and a ticket's own dates stay as they are."
-            ] =
+            ["The world has no questions, and changes neither a ticket type nor a ticket's own dates."] =
             [
                 "AttendeeBulkService.ChangeValidityAsync",
                 "EntryRulesService.SetTypeDaysAsync",
