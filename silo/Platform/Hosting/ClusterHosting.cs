@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using Actors.Http;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
-using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Messaging;
 using StackExchange.Redis;
