@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Actors.ApiKit.Simulation;
 
 namespace Actors.Tallying.Tests.Simulation;
