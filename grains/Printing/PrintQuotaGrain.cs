@@ -112,7 +112,7 @@ internal sealed class PrintQuotaGrain(
             return false;
         }
 
-        // A job can begin in the file's last moment, and its reservation then lasts for another lifetime.
+        // A job can begin just before its file expires, and then reserves sheets for as long as a new file is kept.
         var heldUntil = fileExpiresAt + await fileLifetime.GetAsync(IsGuestAccount, CancellationToken.None);
         await releases.SetAsync(file, total, heldUntil, CancellationToken.None);
         return true;

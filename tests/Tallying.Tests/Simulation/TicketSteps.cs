@@ -395,7 +395,7 @@ internal sealed record Erase(Person Person) : PersonalStep(Person)
     }
 }
 
-/// <summary>A parent asks for a child's data to be erased, and keeps the own places.</summary>
+/// <summary>A parent asks for a child's data to be erased. The parent's own places must stay.</summary>
 [Step("holders", Weight = 12)]
 internal sealed record EraseChild(Person Person) : PersonalStep(Person)
 {
