@@ -9,7 +9,10 @@ public sealed partial class MarkupTests
     [
         ("api/Platform/OpenApi/ApiDocs.cs", "Swagger UI takes the constant link to our icon as a string."),
         ("api/Platform/Pages/PublicStartPage.cs", "It searches the built start page for a comment."),
-        ("infrastructure/Mail/MailBuilder.cs", "It writes the HTML of emails, also in silos, which have no Razor."),
+        (
+            "infrastructure/Mail/Writing/MailBuilder.cs",
+            "It writes the HTML of emails, also in silos, which have no Razor."
+        ),
     ];
 
     /// <summary>Matches tags and hand-written render trees, but no type arguments or named groups.</summary>

@@ -1,4 +1,4 @@
-// Keyboard support for the side panel of a list (api/Platform/Console/Components/SidePanel.razor).
+// Keyboard support for the side panel of a list (api/Platform/Console/Components/Lists/SidePanel.razor).
 
 const panelSelector = '.list .panel';
 
