@@ -2,9 +2,11 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Platform.Tests.Architecture;
 
-/// <summary>Checks that each top-level class is in a file with the same name.</summary>
+/// <summary>Checks that a class can be found by its name, and that a folder can be surveyed.</summary>
 public sealed partial class SourceLayoutTests
 {
+    private const int MaxFilesPerFolder = 30;
+
     [GeneratedRegex(
         @"^(?:public|internal) (?:[a-z]+ )*?(?<!record )(?:class|interface) (?<name>\w+)",
         RegexOptions.Multiline,
@@ -31,5 +33,23 @@ public sealed partial class SourceLayoutTests
 
         Assert.NotEmpty(classes);
         Assert.All(classes, found => Assert.StartsWith($"{found.Name}.", found.File, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("infrastructure")]
+    [InlineData("grain-interfaces")]
+    [InlineData("grains")]
+    [InlineData("silo")]
+    [InlineData("api")]
+    public void Folder_HasFewEnoughFilesToSurvey(string layer)
+    {
+        var folders = Directory
+            .EnumerateFiles(Repository.PathOf(layer), "*", SearchOption.AllDirectories)
+            .Where(file => Path.GetExtension(file) is ".cs" or ".razor")
+            .CountBy(file => Path.GetDirectoryName(file)!)
+            .ToList();
+
+        Assert.NotEmpty(folders);
+        Assert.DoesNotContain(folders, folder => folder.Value > MaxFilesPerFolder);
     }
 }

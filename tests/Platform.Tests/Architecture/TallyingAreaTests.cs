@@ -11,7 +11,6 @@ namespace Actors.Platform.Tests.Architecture;
 /// </summary>
 public sealed partial class TallyingAreaTests
 {
-    private const int MaxFilesPerFolder = 30;
     private const string ConsoleNamespace = "Actors.Api.StaffConsole.Tallying";
 
     private static readonly (string Folder, string Namespace)[] s_layers =
@@ -85,12 +84,14 @@ public sealed partial class TallyingAreaTests
         });
     }
 
+    /// <summary>The contracts share one namespace, so only their folders show the areas.</summary>
     [Fact]
-    public void Folder_HasFewEnoughFilesToSurvey()
+    public void ContractFolder_IsNamedAfterAnArea()
     {
-        var folders = ListSourceFiles().CountBy(file => Path.GetDirectoryName(file)!);
+        var folders = Directory.GetDirectories(Repository.PathOf("grain-interfaces/Tallying"));
 
-        Assert.DoesNotContain(folders, folder => folder.Value > MaxFilesPerFolder);
+        Assert.NotEmpty(folders);
+        Assert.All(folders, folder => Assert.Contains(Path.GetFileName(folder), s_areas));
     }
 
     private static void AssertNoneLeadsUpwards(IEnumerable<Use> uses)
