@@ -10,8 +10,8 @@ public static class PermitsGrainKeys
     public static IPermitUndoGrain GetPermitUndoGrain(this IGrainFactory grains, Guid importId) =>
         grains.GetGrainCached<IPermitUndoGrain>($"import:{importId:N}");
 
-    public static IScheduleGrain GetScheduleGrain(this IGrainFactory grains, string name) =>
-        grains.GetGrainCached<IScheduleGrain>("schedule:" + name);
+    public static IPermitJobGrain GetPermitJobGrain(this IGrainFactory grains, string name) =>
+        grains.GetGrainCached<IPermitJobGrain>("schedule:" + name);
 
     public static IReportGrain GetReportGrain(this IGrainFactory grains, ReportKey key) =>
         grains.GetGrainCached<IReportGrain>(key.ToString());

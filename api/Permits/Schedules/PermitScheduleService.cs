@@ -15,7 +15,7 @@ internal sealed class PermitScheduleService(IGrainFactory grains, ScheduleRunSto
         return await Task.WhenAll(
             PermitJobs.AllJobNames.Select(async name =>
             {
-                var info = await grains.GetScheduleGrain(name).GetAsync();
+                var info = await grains.GetPermitJobGrain(name).GetAsync();
                 return new ScheduleResponse(
                     name,
                     info.Cron,
@@ -44,7 +44,7 @@ internal sealed class PermitScheduleService(IGrainFactory grains, ScheduleRunSto
     public Task<Guid> RunScheduleAsync(Caller caller, string name) =>
         actions.RunAsync(caller, PermitScopes.Admin, name, () =>
             PermitJobs.AllJobNames.Contains(name)
-                ? grains.GetScheduleGrain(name).RunNowAsync()
+                ? grains.GetPermitJobGrain(name).RunNowAsync()
                 : throw new ProblemException(
                     PermitProblems.ScheduleUnknown,
                     Translatable("Use one of: {names}.", string.Join(", ", PermitJobs.AllJobNames))

@@ -59,7 +59,7 @@ internal sealed class DossierSourceService(
             await store.SaveAsync(connection, request.Mapping, CancellationToken.None);
 
             // Without a source, the run does nothing but clear the warnings about the one that was disconnected.
-            await grains.GetScheduleGrain(PermitJobs.FetchDossiersJob).RunNowAsync();
+            await grains.GetPermitJobGrain(PermitJobs.FetchDossiersJob).RunNowAsync();
 
             return await GetDossierSourceAsync(caller, CancellationToken.None);
         });

@@ -43,7 +43,7 @@ internal sealed class PermitScheduler(
     private Task WakeSchedulesAsync(List<DateTimeOffset?> dueTimes, CancellationToken cancellationToken) =>
         FanOut.ForEachSequentiallyAsync(
             PermitJobs.AllJobNames,
-            async job => dueTimes.Add(await grains.GetScheduleGrain(job).WakeAsync().WaitAsync(cancellationToken)),
+            async job => dueTimes.Add(await grains.GetPermitJobGrain(job).WakeAsync().WaitAsync(cancellationToken)),
             cancellationToken
         );
 

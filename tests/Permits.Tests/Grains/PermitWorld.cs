@@ -64,7 +64,7 @@ internal sealed class PermitWorld : IAsyncDisposable
 
     public IDossierGrain GetDossierGrain(SampleDossier dossier) => Cluster.Grains.GetDossierGrain(dossier.Key);
 
-    public IScheduleGrain GetScheduleGrain(string name) => Cluster.Grains.GetScheduleGrain(name);
+    public IPermitJobGrain GetPermitJobGrain(string name) => Cluster.Grains.GetPermitJobGrain(name);
 
     /// <summary>Saves a dossier as if it had just been imported.</summary>
     public async Task<SaveDossierStatus> SaveDossierAsync(SampleDossier dossier)
@@ -119,12 +119,12 @@ internal sealed class PermitWorld : IAsyncDisposable
     /// <summary>Runs a schedule and waits for the run to finish.</summary>
     public async Task<ScheduleRun> RunScheduleAsync(string schedule)
     {
-        var id = await GetScheduleGrain(schedule).RunNowAsync();
+        var id = await GetPermitJobGrain(schedule).RunNowAsync();
         ScheduleRun? run = null;
         await AdvanceUntilAsync(async () =>
         {
             run = (await GetFinishedRunsAsync(schedule)).FirstOrDefault(ended => ended.Id == id);
-            return run is not null && !(await GetScheduleGrain(schedule).GetAsync()).IsRunning;
+            return run is not null && !(await GetPermitJobGrain(schedule).GetAsync()).IsRunning;
         });
         return run!;
     }

@@ -36,7 +36,7 @@ public sealed class ScheduleTests
         Assert.Equal(2, (await world.GetFinishedRunsAsync(PermitJobs.MailAlertsJob)).Count);
         Assert.Equal(
             new DateTimeOffset(2026, 1, 16, 5, 30, 0, TimeSpan.Zero),
-            (await world.GetScheduleGrain(PermitJobs.MailAlertsJob).GetAsync()).Next
+            (await world.GetPermitJobGrain(PermitJobs.MailAlertsJob).GetAsync()).Next
         );
     }
 
@@ -44,7 +44,7 @@ public sealed class ScheduleTests
     public async Task Schedule_PlannedWhileTheClockWasAhead_IsPlannedAgain()
     {
         await using var world = await PermitWorld.StartAsync();
-        var schedule = world.GetScheduleGrain(PermitJobs.MailAlertsJob);
+        var schedule = world.GetPermitJobGrain(PermitJobs.MailAlertsJob);
         var now = world.Cluster.Clock.GetUtcNow();
         world.Cluster.Clock.AdjustTime(now.AddYears(5));
         await world.RunScheduleAsync(PermitJobs.MailAlertsJob);
@@ -64,9 +64,9 @@ public sealed class ScheduleTests
             options.CleaningCron = "0 0 * * * *";
         });
         var organisation = world.Cluster.Services.GetRequiredService<IOptions<PublicOptions>>().Value;
-        var morning = world.GetScheduleGrain(PermitJobs.MailAlertsJob);
-        var noon = world.GetScheduleGrain(PermitJobs.EvaluateAlertsJob);
-        var hourly = world.GetScheduleGrain(PermitJobs.CleanupJob);
+        var morning = world.GetPermitJobGrain(PermitJobs.MailAlertsJob);
+        var noon = world.GetPermitJobGrain(PermitJobs.EvaluateAlertsJob);
+        var hourly = world.GetPermitJobGrain(PermitJobs.CleanupJob);
         await Task.WhenAll(morning.WakeAsync(), noon.WakeAsync(), hourly.WakeAsync());
 
         // It is 3:00 in New York, but today's run of 6:30 is over.
@@ -91,9 +91,9 @@ public sealed class ScheduleTests
         await using var world = await PermitWorld.StartAsync();
         var (calls, gate) = (0, new TaskCompletionSource<long>());
         world.DossierSource.OnSync = _ => Interlocked.Increment(ref calls) == 1 ? gate.Task : Task.FromResult(7L);
-        var first = await world.GetScheduleGrain(PermitJobs.FetchDossiersJob).RunNowAsync();
+        var first = await world.GetPermitJobGrain(PermitJobs.FetchDossiersJob).RunNowAsync();
         await world.AdvanceUntilAsync(() => Task.FromResult(Volatile.Read(ref calls) == 1));
-        Assert.Equal(first, await world.GetScheduleGrain(PermitJobs.FetchDossiersJob).RunNowAsync());
+        Assert.Equal(first, await world.GetPermitJobGrain(PermitJobs.FetchDossiersJob).RunNowAsync());
 
         await world.Cluster.RestartAsync(graceful: false);
 
@@ -111,7 +111,7 @@ public sealed class ScheduleTests
     {
         var storage = new RunResultWriteBlocker(PermitJobs.FetchDossiersJob);
         await using var world = await PermitWorld.StartAsync(storage: storage);
-        var schedule = world.GetScheduleGrain(PermitJobs.FetchDossiersJob);
+        var schedule = world.GetPermitJobGrain(PermitJobs.FetchDossiersJob);
         var first = await schedule.RunNowAsync();
         await world.AdvanceUntilAsync(() => Task.FromResult(storage.IsHoldingWrite));
 

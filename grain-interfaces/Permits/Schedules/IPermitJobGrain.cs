@@ -5,7 +5,7 @@ namespace Actors.Permits;
 /// job runs only once to catch up.
 /// </summary>
 [Alias("actors.permits.schedule")]
-public interface IScheduleGrain : IGrainWithStringKey
+public interface IPermitJobGrain : IGrainWithStringKey
 {
     /// <summary>Starts the job if it is due, or restarts a run that was interrupted when its process stopped.</summary>
     /// <returns>When to call again: now while the job runs, and null if it is not scheduled.</returns>

@@ -7,14 +7,15 @@ namespace Actors.Permits;
 /// Each run is saved in the grain state before it starts, so that it can be restarted after a crash. If the grain is
 /// ever activated twice, only one activation can save the state, and only that one starts the job.
 /// </remarks>
-internal sealed partial class ScheduleGrain(
+[GrainType("schedule")]
+internal sealed partial class PermitJobGrain(
     [PersistentState("schedule")] IPersistentState<ScheduleState> state,
     PermitJobs jobs,
     ScheduleRunStore runs,
     WorkCalendar calendar,
     TimeProvider time,
-    ILogger<ScheduleGrain> logger
-) : Grain, IScheduleGrain
+    ILogger<PermitJobGrain> logger
+) : Grain, IPermitJobGrain
 {
     private const int MaxErrorLength = 1_000;
     private const int MaxBackoffDoublings = 6;
