@@ -13,8 +13,8 @@ public static class TallyingGrainKeys
     public static IEventMoveGrain GetEventMoveGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IEventMoveGrain>(GrainId.Create("eventmove", "campaign:" + slug));
 
-    public static IScheduleGrain GetEventScheduleGrain(this IGrainFactory grains, string slug) =>
-        grains.GetGrain<IScheduleGrain>(GrainId.Create("eventschedule", "campaign:" + slug));
+    public static IEventSessionsGrain GetEventSessionsGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrain<IEventSessionsGrain>(GrainId.Create("eventschedule", "campaign:" + slug));
 
     public static IShopGrain GetShopGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IShopGrain>(GrainId.Create("shop", "campaign:" + slug));

@@ -95,7 +95,7 @@ internal sealed class CampaignCopyGrain(
                 .Where(window => SessionRules.Validate([window], group.Key) is null);
             foreach (var chunk in times.Chunk(SessionsPerCall))
             {
-                await GrainFactory.GetEventScheduleGrain(Slug).AddAsync([.. chunk], group.Key);
+                await GrainFactory.GetEventSessionsGrain(Slug).AddAsync([.. chunk], group.Key);
             }
         }
     }

@@ -73,7 +73,7 @@ public sealed class OverbookingTests
         for (var hour = 0; hour < sessionCount; hour++)
         {
             var times = new TimeWindow(start.AddHours(hour), start.AddHours(hour + 1));
-            await grains.GetEventScheduleGrain(Slug).AddAsync([times], Places / sessionCount);
+            await grains.GetEventSessionsGrain(Slug).AddAsync([times], Places / sessionCount);
         }
 
         await grains

@@ -164,7 +164,7 @@ public sealed class CampaignLifecycleTests
         var start = DateTimeOffset.FromUnixTimeSeconds(world.Now.ToUnixTimeSeconds());
         int[] days = [10, 20, period.Days + 100];
         var added = await world
-            .Cluster.Grains.GetEventScheduleGrain(Slug)
+            .Cluster.Grains.GetEventSessionsGrain(Slug)
             .AddAsync(
                 [.. days.Select(day => new TimeWindow(start.AddDays(day), start.AddDays(day).AddHours(1)))],
                 places: null

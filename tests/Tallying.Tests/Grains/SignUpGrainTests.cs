@@ -65,7 +65,7 @@ public sealed class SignUpGrainTests(SharedCluster shared) : IClassFixture<Share
     public async Task Confirm_SessionCalledOffBeforeTheTicketsExist_EndsTheSignUpAndSaysSo()
     {
         var start = new DateTimeOffset(2090, 3, 16, 12, 0, 0, TimeSpan.Zero);
-        var schedule = _world.Cluster.Grains.GetEventScheduleGrain(Slug);
+        var schedule = _world.Cluster.Grains.GetEventSessionsGrain(Slug);
         var session = (await schedule.AddAsync([new(start, start.AddHours(1))], places: 1)).Sessions[0].Id;
         var form = SignUpForms.Create() with { Sessions = [session] };
         await Grain.SubmitAsync(form);

@@ -22,7 +22,7 @@ internal sealed class ScheduleService(
         actions.RunAsync(caller, slug, ToChange, async _ =>
         {
             var times = request.ToTimes(await rules.GetTimeZoneAsync(slug));
-            var outcome = await grains.GetEventScheduleGrain(slug).AddAsync(times, request.Places);
+            var outcome = await grains.GetEventSessionsGrain(slug).AddAsync(times, request.Places);
             ScheduleProblems.ThrowIfRejected(outcome.Status);
             return await ToViewsAsync(slug, new(outcome.Sessions, outcome.Sessions.Length), CancellationToken.None);
         });
@@ -37,7 +37,7 @@ internal sealed class ScheduleService(
         {
             var change = request.ToChange(await GetSessionAsync(slug, id), await rules.GetTimeZoneAsync(slug));
             var site = await sites.ChooseAsync(caller, slug, TallyScopes.Admin);
-            var grain = grains.GetEventScheduleGrain(slug);
+            var grain = grains.GetEventSessionsGrain(slug);
             var outcome = await grain.ChangeAsync(id, change with { Site = site });
             ScheduleProblems.ThrowIfRejected(outcome.Status);
             await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);
@@ -54,7 +54,7 @@ internal sealed class ScheduleService(
         actions.RunAsync(caller, slug, ToChange, $"{id}", async _ =>
         {
             var session = await GetSessionAsync(slug, id);
-            var count = await grains.GetEventScheduleGrain(slug).DeleteUnusedAsync(new(session.Start, session.End), id);
+            var count = await grains.GetEventSessionsGrain(slug).DeleteUnusedAsync(new(session.Start, session.End), id);
             return count > 0 ? new DeletedSessions(count) : throw new ProblemException(ScheduleProblems.InUse);
         });
 
@@ -63,7 +63,7 @@ internal sealed class ScheduleService(
         {
             ProblemException.ThrowIfInvalid(request);
             var period = await ParsePeriodAsync(slug, request.From, request.To);
-            return new DeletedSessions(await grains.GetEventScheduleGrain(slug).DeleteUnusedAsync(period, id: null));
+            return new DeletedSessions(await grains.GetEventSessionsGrain(slug).DeleteUnusedAsync(period, id: null));
         });
 
     /// <summary>Returns how many sessions <see cref="DeleteUnusedSessionsAsync"/> would delete.</summary>
@@ -107,7 +107,7 @@ internal sealed class ScheduleService(
     public async Task<WorkProgress> GetProgressAsync(Caller caller, string slug)
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
-        return await grains.GetEventScheduleGrain(slug).GetProgressAsync();
+        return await grains.GetEventSessionsGrain(slug).GetProgressAsync();
     }
 
     /// <summary>Returns the sessions of the series' last weeks, which are enough to recognise its pattern.</summary>
@@ -144,7 +144,7 @@ internal sealed class ScheduleService(
     {
         ProblemException.ThrowIfInvalid(request);
         var site = await sites.ChooseAsync(caller, slug, TallyScopes.Admin);
-        var grain = grains.GetEventScheduleGrain(slug);
+        var grain = grains.GetEventSessionsGrain(slug);
         var outcome = await grain.CallOffAsync(id, site, request.GetPlainText());
         ScheduleProblems.ThrowIfRejected(outcome.Status);
         return await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);

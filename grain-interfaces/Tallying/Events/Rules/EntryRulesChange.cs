@@ -9,8 +9,8 @@ namespace Actors.Tallying;
 /// The event's new time zone, dates and place, or null to keep them. An event with sessions keeps its schedule.
 /// </param>
 /// <param name="MainCapacity">A new capacity for the main zone, 0 to remove it, or null to keep it.</param>
-/// <param name="CallOff">Whether to mark the event as called off. Only <see cref="IScheduleGrain"/> sets it.</param>
-/// <param name="Sessions">The span of the sessions, or null. Only <see cref="IScheduleGrain"/> sets it.</param>
+/// <param name="CallOff">Whether the event is called off. Only <see cref="IEventSessionsGrain"/> sets it.</param>
+/// <param name="Sessions">The span of the sessions, or null. Only <see cref="IEventSessionsGrain"/> sets it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.entry-rules-change")]
 public sealed record EntryRulesChange(
     Zone[]? Zones = null,

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Events;
 
-/// <summary>Reads the sessions of events, in order of time. Only <see cref="IScheduleGrain"/> writes them.</summary>
+/// <summary>Reads events' sessions, in order of time. Only <see cref="IEventSessionsGrain"/> writes them.</summary>
 public sealed class EventSessionStore(Tables tables)
 {
     private const string Columns = "s.id, s.starts_at, s.ends_at, s.places, s.is_called_off, s.revision";

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>Changes sessions for <see cref="IScheduleGrain"/>, and finds the work that the changes leave.</summary>
+/// <summary>Changes sessions for <see cref="IEventSessionsGrain"/>, and finds the work that is left.</summary>
 public sealed class ScheduleStore(Tables tables, EventSessionStore sessions)
 {
     private const int FirstPass = 0;
@@ -24,7 +24,7 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions)
             cancellationToken
         );
 
-    /// <inheritdoc cref="IScheduleGrain.DeleteUnusedAsync"/>
+    /// <inheritdoc cref="IEventSessionsGrain.DeleteUnusedAsync"/>
     internal async Task<int> DeleteUnusedAsync(
         string campaign,
         TimeWindow period,

@@ -18,7 +18,7 @@ public sealed class SessionMailTests(MailFixture shared) : IClassFixture<MailFix
 
     private IGrainFactory Grains => shared.Api.Services.GetRequiredService<IGrainFactory>();
 
-    private IScheduleGrain Schedule => Grains.GetEventScheduleGrain(_campaign.Slug);
+    private IEventSessionsGrain Schedule => Grains.GetEventSessionsGrain(_campaign.Slug);
 
     private ISignUpGrain SignUps => Grains.GetSignUpGrain(_campaign.Slug);
 

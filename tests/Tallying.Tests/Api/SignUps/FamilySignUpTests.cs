@@ -9,8 +9,8 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    private IScheduleGrain Schedule =>
-        host.Factory.Services.GetRequiredService<IGrainFactory>().GetEventScheduleGrain(_talk.Slug);
+    private IEventSessionsGrain Schedule =>
+        host.Factory.Services.GetRequiredService<IGrainFactory>().GetEventSessionsGrain(_talk.Slug);
 
     public async ValueTask InitializeAsync() =>
         await _talk.PublishAsync(PublishedTalk.Defaults with { Questions = [new("Allergies")] });

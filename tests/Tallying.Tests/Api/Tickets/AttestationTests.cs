@@ -53,7 +53,7 @@ public sealed class AttestationTests(SharedApiFactory api)
         await ConfigureAsync(campaign, "2020-03-16", isAllowed: true);
         var past = new DateTimeOffset(2020, 3, 16, 14, 0, 0, TimeSpan.Zero);
         var future = past.AddYears(100);
-        var schedule = api.Services.GetRequiredService<IGrainFactory>().GetEventScheduleGrain(campaign.Slug);
+        var schedule = api.Services.GetRequiredService<IGrainFactory>().GetEventSessionsGrain(campaign.Slug);
         var added = await schedule.AddAsync([new(past, past.AddHours(1)), new(future, future.AddHours(1))], null);
         var id = await campaign.NewCertificateAsync();
         var ticket = await TestTicket.LoadAsync(campaign, id);

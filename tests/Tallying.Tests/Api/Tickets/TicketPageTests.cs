@@ -250,7 +250,7 @@ public sealed class TicketPageTests(SharedApiFactory api)
         using var campaign = await signing.NewCampaignAsync();
         await campaign.PutAsync("", new { name = "Clay", timeZone = "Europe/Paris" });
         var start = new DateTimeOffset(2036, 1, 9, 13, 30, 0, TimeSpan.Zero);
-        var schedule = signing.Services.GetRequiredService<IGrainFactory>().GetEventScheduleGrain(campaign.Slug);
+        var schedule = signing.Services.GetRequiredService<IGrainFactory>().GetEventSessionsGrain(campaign.Slug);
         var added = await schedule.AddAsync([new(start, start.AddHours(1))], places: 2);
         var id = Guid.NewGuid();
         await campaign.PutAsync($"/certificates/{id}", new { sessionId = added.Sessions[0].Id });

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Tests.Grains;
 
-public sealed class ScheduleGrainTests(SharedCluster shared) : IClassFixture<SharedCluster>, IAsyncLifetime
+public sealed class EventSessionsGrainTests(SharedCluster shared) : IClassFixture<SharedCluster>, IAsyncLifetime
 {
     private const string Site = "https://town.example";
 
@@ -14,7 +14,7 @@ public sealed class ScheduleGrainTests(SharedCluster shared) : IClassFixture<Sha
 
     private IGrainFactory Grains => _world.Cluster.Grains;
 
-    private IScheduleGrain Schedule => Grains.GetEventScheduleGrain(Slug);
+    private IEventSessionsGrain Schedule => Grains.GetEventSessionsGrain(Slug);
 
     public async ValueTask InitializeAsync()
     {

@@ -1,13 +1,13 @@
 namespace Actors.Tallying;
 
-/// <inheritdoc cref="IScheduleGrain"/>
+/// <inheritdoc cref="IEventSessionsGrain"/>
 /// <remarks>
 /// A command stores the intent, changes the sessions in one write, and answers. A pass over the affected tickets
 /// follows. It is repeated a minute later, for the saves that had read a session before it changed (ADR 119).
 /// </remarks>
 [CampaignPlacement]
 [GrainType("eventschedule")]
-internal sealed class ScheduleGrain(
+internal sealed class EventSessionsGrain(
     [PersistentState("event-schedule-intent")] IPersistentState<ScheduleIntent> state,
     EventSessionStore sessions,
     ScheduleStore store,
@@ -16,8 +16,8 @@ internal sealed class ScheduleGrain(
     ScheduleNotices notices,
     CertificateSecrets secrets,
     TimeProvider time,
-    ILogger<ScheduleGrain> logger
-) : DurableWorkGrain<ScheduleIntent>(state, logger), IScheduleGrain
+    ILogger<EventSessionsGrain> logger
+) : DurableWorkGrain<ScheduleIntent>(state, logger), IEventSessionsGrain
 {
     private const int TicketsPerStep = 200;
 

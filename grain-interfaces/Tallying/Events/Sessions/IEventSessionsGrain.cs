@@ -2,7 +2,7 @@ namespace Actors.Tallying;
 
 /// <summary>Makes every change to a campaign's sessions. They are read from the database, without this grain.</summary>
 [Alias("actors.tallying.schedule")]
-public interface IScheduleGrain : IGrainWithStringKey
+public interface IEventSessionsGrain : IGrainWithStringKey
 {
     /// <summary>Adds all sessions or none. Safe to retry: a session with the same times is kept as it is.</summary>
     /// <param name="places">The places of each new session, or null for no limit.</param>
