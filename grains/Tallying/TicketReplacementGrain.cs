@@ -241,7 +241,7 @@ internal sealed class TicketReplacementGrain(
         {
             await attendance.SaveTransferAsync(Id, replacementId, CancellationToken.None);
             var booking = await bookings.ChooseBookingAsync(old, replacementId, newHolder, CancellationToken.None);
-            ticket = TicketCommands.CompleteTransfer(change, old, booking);
+            ticket = TicketCommands.CompleteTransfer(change, old, replacementId, booking);
         }
 
         var content = newHolder ?? TicketCommands.Copy(old);

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Tallying;
 
 /// <summary>The current content of a certificate and the text of its QR code.</summary>
@@ -17,6 +19,7 @@ namespace Actors.Tallying;
 /// <param name="Pass">The top-ups, renewals and period, or null if the certificate has never had any.</param>
 /// <param name="Deleted">Whether the ticket, which is then revoked and erased, is ignored by lists and imports.</param>
 /// <param name="SessionId">The session that the ticket is for, or null.</param>
+/// <param name="Lineage">The ticket that the certificate continues, or null if it is the ticket's first.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(
     Guid Id,
@@ -38,9 +41,18 @@ public sealed record CertificateInfo(
     Booking? Booking = null,
     Pass? Pass = null,
     bool Deleted = false,
-    Guid? SessionId = null
+    Guid? SessionId = null,
+    TicketLineage? Lineage = null
 )
 {
+    /// <summary>The ID that the ticket keeps through all replacements and transfers.</summary>
+    [JsonIgnore]
+    public Guid TicketId => Lineage?.TicketId ?? Id;
+
+    /// <summary>The ID that the holder keeps through replacements. A transfer starts another.</summary>
+    [JsonIgnore]
+    public Guid HolderId => Lineage?.HolderId ?? Id;
+
     public TicketTerms GetCurrentTerms() =>
         new(Type, ValidityStart, ValidityEnd, Revoked, Blocked, Pass?.ExtraEntries ?? 0, SessionId);
 

@@ -9,6 +9,7 @@ namespace Actors.Tallying;
 /// <param name="OpeningEntries">The extra entries of a new certificate. An existing one ignores them.</param>
 /// <param name="SessionId">The new session, or <see cref="Guid.Empty"/> to leave the current one.</param>
 /// <param name="IsReplacement">Whether the certificate continues an existing ticket.</param>
+/// <param name="Lineage">The ticket that a new certificate continues. An existing one ignores it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-change")]
 public sealed record TicketChange(
     string? Type = null,
@@ -19,7 +20,8 @@ public sealed record TicketChange(
     Pass? Pass = null,
     int OpeningEntries = 0,
     Guid? SessionId = null,
-    bool IsReplacement = false
+    bool IsReplacement = false,
+    TicketLineage? Lineage = null
 )
 {
     public const int MaxNoteLength = 200;
@@ -32,7 +34,8 @@ public sealed record TicketChange(
             certificate.Note,
             Booking: certificate.Booking,
             SessionId: certificate.SessionId,
-            IsReplacement: true
+            IsReplacement: true,
+            Lineage: TicketLineage.After(certificate, certificate.HolderId)
         );
 
     /// <summary>Applies everything but the barcodes, which must first be checked for uniqueness.</summary>

@@ -28,7 +28,12 @@ internal static class TicketCommands
         Create(campaign, current.WithoutPerson().Content, newHolder);
 
     /// <summary>A transferred ticket keeps its type, block and session, unless the transfer states others.</summary>
-    public static TicketChange CompleteTransfer(TicketChange stated, CertificateInfo old, Booking booking) =>
+    public static TicketChange CompleteTransfer(
+        TicketChange stated,
+        CertificateInfo old,
+        Guid replacement,
+        Booking booking
+    ) =>
         stated with
         {
             Type = stated.Type ?? old.Type,
@@ -36,10 +41,11 @@ internal static class TicketCommands
             Booking = booking,
             SessionId = stated.SessionId ?? old.SessionId,
             IsReplacement = true,
+            Lineage = stated.Lineage ?? TicketLineage.After(old, holderId: replacement),
         };
 
     /// <summary>The former holder gets everything back, but only the barcodes that never stopped working.</summary>
-    public static SaveCertificate TransferBack(CertificateInfo current, CertificateInfo former)
+    public static SaveCertificate TransferBack(CertificateInfo current, CertificateInfo former, Guid holderId)
     {
         var edit = new TicketEdit(
             former.Type ?? "",
@@ -50,7 +56,8 @@ internal static class TicketCommands
             Expected: current.GetContent(),
             SessionId: former.SessionId ?? Guid.Empty
         );
-        return Create(former.Campaign, former.GetContent(), edit, former.Pass ?? Pass.Empty);
+        var command = Create(former.Campaign, former.GetContent(), edit, former.Pass ?? Pass.Empty);
+        return command with { Ticket = command.Ticket! with { Lineage = TicketLineage.After(current, holderId) } };
     }
 
     /// <summary>Returns the command that saves a certificate's content and pass as they are.</summary>

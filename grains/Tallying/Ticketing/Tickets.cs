@@ -142,12 +142,12 @@ public sealed class Tickets(IGrainFactory grains, HolderStore holders, Certifica
     internal async Task<SaveCertificateOutcome> TransferBackAsync(CertificateInfo current, CertificateInfo former)
     {
         // The former holder may have been erased since the caller read the certificate.
-        if (await GetCertificateGrain(former.Campaign, former.Id).GetAsync() is not { Erased: false })
+        if (await GetCertificateGrain(former.Campaign, former.Id).GetAsync() is not { Erased: false } stored)
         {
             return new(SaveCertificateStatus.Revoked, Certificate: null, IsErased: true);
         }
 
-        var command = TicketCommands.TransferBack(current, former);
+        var command = TicketCommands.TransferBack(current, former, stored.HolderId);
         return await GetReplacementGrain(current.Campaign, current.Id).TransferAsync(command);
     }
 

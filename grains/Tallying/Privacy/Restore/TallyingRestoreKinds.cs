@@ -8,7 +8,8 @@ internal static class TallyingRestoreKinds
         "certificate",
         "campaign, code, version, revoked, validity_start, validity_end, data, metadata, qr_text, revision, "
             + "ticket_type, blocked, note, past_terms, barcodes, erased, booking, booking_reference, buyer_name, "
-            + "buyer_email, holder_email, pass, extra_entries, deleted, is_self_cancelled, session_id"
+            + "buyer_email, holder_email, pass, extra_entries, deleted, is_self_cancelled, session_id, "
+            + "ticket_id, holder_id, ordinal"
     );
     public static readonly ComparedTable Readers = ComparedTable.ForState("reader");
     public static readonly ComparedTable Campaigns = ComparedTable.ForState("campaign");

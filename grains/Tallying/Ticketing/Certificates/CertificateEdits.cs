@@ -35,7 +35,8 @@ internal static class CertificateEdits
             ValidityEnd: null,
             Version: 0,
             Revoked: false,
-            QrText: ""
+            QrText: "",
+            Lineage: command.Ticket?.Lineage
         );
         return current with
         {
@@ -112,6 +113,7 @@ internal static class CertificateEdits
             Version = keepsCode ? current.Version : GetNextVersion(current, now),
             QrText = current.QrText,
             Barcodes = current.Barcodes,
+            Lineage = current.Lineage,
         };
     }
 
@@ -121,7 +123,16 @@ internal static class CertificateEdits
         return Serialize(first) == Serialize(second);
 
         static string Serialize(CertificateInfo certificate) =>
-            ColumnTypes.ToJson(certificate with { Version = 0, QrText = "", Revision = 0, PastTerms = null });
+            ColumnTypes.ToJson(
+                certificate with
+                {
+                    Version = 0,
+                    QrText = "",
+                    Revision = 0,
+                    PastTerms = null,
+                    Lineage = null,
+                }
+            );
     }
 
     /// <summary>Truncates the validity to seconds, as in the QR code, so that offline readers agree on it.</summary>

@@ -5,7 +5,7 @@ public record CertificateRow : ReaderCertificateRow
 {
     public const string Columns =
         $"{ReaderColumns}, deleted, campaign, metadata, qr_text, past_terms, pass, "
-        + "booking_reference, buyer_name, buyer_email";
+        + "booking_reference, buyer_name, buyer_email, ticket_id, holder_id, ordinal";
 
     /// <summary>The columns of the alias <c>c</c>, without the UUID, with placeholders if there is no row.</summary>
     public const string OuterJoinColumns = """
@@ -15,7 +15,8 @@ public record CertificateRow : ReaderCertificateRow
         coalesce(c.revision, 0) AS revision, c.ticket_type, coalesce(c.blocked, FALSE) AS blocked, c.note,
         c.pass, coalesce(c.extra_entries, 0) AS extra_entries,
         c.past_terms, c.barcodes, coalesce(c.erased, FALSE) AS erased, coalesce(c.deleted, FALSE) AS deleted,
-        c.booking, c.booking_reference, c.buyer_name, c.buyer_email, c.session_id
+        c.booking, c.booking_reference, c.buyer_name, c.buyer_email, c.session_id,
+        c.ticket_id, c.holder_id, c.ordinal
         """;
 
     /// <summary>The SQL form of <see cref="Holder.Recipient"/> for the alias <c>c</c>, but NULL if empty.</summary>
@@ -52,6 +53,12 @@ public record CertificateRow : ReaderCertificateRow
 
     public required string? Pass { get; init; }
 
+    public required Guid? TicketId { get; init; }
+
+    public required Guid? HolderId { get; init; }
+
+    public required int? Ordinal { get; init; }
+
     public CertificateInfo ToCertificate() =>
         new(
             Certificate,
@@ -73,7 +80,8 @@ public record CertificateRow : ReaderCertificateRow
             Deleted: Deleted,
             Booking: ToBooking(BookingReference, BuyerName, BuyerEmail),
             Pass: ColumnTypes.FromJsonOrNull<Pass>(Pass),
-            SessionId: SessionId
+            SessionId: SessionId,
+            Lineage: ToLineage(TicketId, HolderId, Ordinal)
         );
 
     /// <summary>Returns the values of <see cref="OverwrittenColumnDefinitions"/>, and then the barcodes.</summary>

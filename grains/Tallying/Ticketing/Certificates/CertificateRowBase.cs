@@ -25,6 +25,9 @@ public abstract record CertificateRowBase
 
     public required Guid? SessionId { get; init; }
 
+    protected static TicketLineage? ToLineage(Guid? ticketId, Guid? holderId, int? ordinal) =>
+        ticketId is { } ticket ? new(ticket, holderId!.Value, ordinal!.Value) : null;
+
     protected Booking? ToBooking(string? reference, string? buyerName, string? buyerEmail) =>
         Booking is { } id ? new(id, reference ?? "", buyerName ?? "", buyerEmail ?? "") : null;
 }

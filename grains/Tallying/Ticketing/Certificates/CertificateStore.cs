@@ -202,6 +202,9 @@ public class CertificateStore : IDisposable
         return [.. CertificateRow.ToColumnValues(certificate, code), signedUntil, signedUntil];
     }
 
+    private static object?[] ToLineageValues(TicketLineage? lineage) =>
+        [lineage?.TicketId, lineage?.HolderId, lineage?.Ordinal];
+
     private async Task<StoredCertificate[]> ReadAsync(List<Guid> certificates)
     {
         var found = await _tables
@@ -229,7 +232,7 @@ public class CertificateStore : IDisposable
                 LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
                 "tally_certificate",
                 "change",
-                SavedColumnDefinitions,
+                $"{SavedColumnDefinitions}, ticket_id uuid, holder_id uuid, ordinal integer",
                 $"""
                 ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change),
                   import_baseline = CASE WHEN NOT excluded.erased THEN tally_certificate.import_baseline
@@ -250,7 +253,9 @@ public class CertificateStore : IDisposable
                       AND (excluded.revoked OR (tally_certificate.revision < excluded.revision
                         AND tally_certificate.version <= excluded.version)) END
                 """,
-                [.. rows.Select(row => ToSavedValues(row.Certificate, row.Code))],
+                rows.ConvertAll<object?[]>(row =>
+                    [.. ToSavedValues(row.Certificate, row.Code), .. ToLineageValues(row.Certificate.Lineage)]
+                ),
                 BarcodeStore.CreateIndexUpdate(_tables, withBarcodes)
             )
         );

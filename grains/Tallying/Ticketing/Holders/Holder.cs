@@ -36,6 +36,15 @@ public sealed record Holder(
     public const string CategoryField = "category";
     public const string ReferenceField = "reference";
 
+    /// <summary>See <see cref="CertificateInfo.Lineage"/>.</summary>
+    public TicketLineage? Lineage { get; init; }
+
+    /// <inheritdoc cref="CertificateInfo.TicketId"/>
+    public Guid TicketId => Lineage?.TicketId ?? Id;
+
+    /// <inheritdoc cref="CertificateInfo.HolderId"/>
+    public Guid HolderId => Lineage?.HolderId ?? Id;
+
     /// <summary>See <see cref="CertificateInfo.Deleted"/>.</summary>
     public bool Deleted { get; init; }
 

@@ -27,6 +27,12 @@ internal record HolderRow : CertificateRowBase
 
     public required DateTimeOffset? SessionEnd { get; init; }
 
+    public required Guid? TicketId { get; init; }
+
+    public required Guid? HolderId { get; init; }
+
+    public required int? Ordinal { get; init; }
+
     public Holder ToHolder() =>
         new(
             Certificate,
@@ -47,6 +53,7 @@ internal record HolderRow : CertificateRowBase
             SessionId: SessionId
         )
         {
+            Lineage = ToLineage(TicketId, HolderId, Ordinal),
             Deleted = Deleted,
             IsFromDesk = IsFromDesk,
             SessionTimes = SessionTimesSql.ToWindow(SessionStart, SessionEnd),

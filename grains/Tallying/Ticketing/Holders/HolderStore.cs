@@ -9,6 +9,7 @@ public sealed class HolderStore(Tables tables)
     public const string Columns =
         "c.certificate, c.data, c.metadata, c.validity_start, c.validity_end, c.revoked, c.code, c.qr_text, c.change, "
         + "c.ticket_type, c.blocked, c.barcodes, c.erased, c.deleted, c.session_id, "
+        + "c.ticket_id, c.holder_id, c.ordinal, "
         + $"c.booking, c.booking_reference, c.buyer_name, c.buyer_email, {SessionTimesSql.Columns}, "
         + "(EXISTS (SELECT 1 FROM tally_walk_in walk_in WHERE walk_in.certificate = c.certificate) "
         + "OR EXISTS (SELECT 1 FROM tally_replacement lost CROSS JOIN tally_walk_in walk_in "

@@ -69,6 +69,10 @@ public sealed record Installation(string Folder, string? Database)
             """
             DELETE FROM main.schemaversions;
             ALTER TABLE tally_certificate DROP COLUMN is_from_desk;
+            DROP INDEX tally_certificate_ticket;
+            ALTER TABLE tally_certificate DROP COLUMN ticket_id;
+            ALTER TABLE tally_certificate DROP COLUMN holder_id;
+            ALTER TABLE tally_certificate DROP COLUMN ordinal;
             ALTER TABLE tally_sign_up DROP COLUMN lost_tickets
             """
         );

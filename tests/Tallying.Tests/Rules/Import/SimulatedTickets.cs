@@ -41,7 +41,7 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
         Transfer(this[id], TicketCommands.Transfer(Campaign, ToHolder(this[id]), newHolder));
 
     public void TransferBack(CertificateInfo current, CertificateInfo former) =>
-        Transfer(current, TicketCommands.TransferBack(current, former));
+        Transfer(current, TicketCommands.TransferBack(current, former, former.HolderId));
 
     /// <remarks>The text of the QR code only shows whether the certificate would have been signed again.</remarks>
     private static Holder ToHolder(CertificateInfo ticket) =>
@@ -76,7 +76,8 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
         var next = new TicketOwner(person.Name.Full, person.Email, change.Booking);
         var former = List().Where(holder => FindCurrent(holder.Id).Id == old.Id).Select(TicketOwner.From);
         var booking = BookingRules.Transfer(next, [.. former], isSignUp: false);
-        return Reissue(old.Id, newHolder with { Ticket = TicketCommands.CompleteTransfer(change, old, booking) });
+        var ticket = TicketCommands.CompleteTransfer(change, old, secret.GetReplacementId(old.Id), booking);
+        return Reissue(old.Id, newHolder with { Ticket = ticket });
     }
 
     private Guid Reissue(Guid id, SaveCertificate content)
