@@ -12,9 +12,8 @@ namespace Actors.Storage;
 /// <param name="Columns">The other columns with their PostgreSQL types, such as <c>surname text, id bigint</c>.</param>
 /// <param name="OnConflict">The <c>ON CONFLICT</c> clause for rows that already exist.</param>
 /// <param name="Values">The column values of each row. An object in a text column is stored as JSON.</param>
-/// <param name="FollowUp">
-/// Statements to run after the rows are written, in the same transaction. They must not return rows, and their
-/// parameters must not be named <c>now</c>, <c>count</c> or like a column.
+/// <param name="FollowUps">
+/// Statements to run after the rows are written, in the same transaction. They must not return rows.
 /// </param>
 public sealed record AppendBatch(
     LogPositionCounter Counter,
@@ -24,7 +23,7 @@ public sealed record AppendBatch(
     string Columns,
     string OnConflict,
     IReadOnlyList<object?[]> Values,
-    SqlStatements? FollowUp = null
+    params IReadOnlyList<SqlStatement> FollowUps
 )
 {
     /// <summary>

@@ -18,6 +18,10 @@ namespace Actors.Storage;
 /// column can instead be read as a number, enum, boolean, string, byte array, UUID or time. If the columns do not match
 /// the type, the query throws <see cref="InvalidOperationException"/>.
 /// </para>
+/// <para>
+/// Only a table's owner writes it. For a transaction that crosses owners, ask each owner for a
+/// <see cref="SqlStatement"/>, and pass the list to a write method. The statements run in order, in one round trip.
+/// </para>
 /// </remarks>
 public abstract class Tables(StorageHealth health)
 {
@@ -89,9 +93,12 @@ public abstract class Tables(StorageHealth health)
 
     /// <summary>
     /// Returns a statement that takes an advisory lock until the end of the transaction. Start a write with it to
-    /// serialize all writes that use the same lock id.
+    /// serialize all writes that use the same lock.
     /// </summary>
-    public abstract string AdvisoryLockSql(int lockId);
+    public abstract string AdvisoryLockSql(AdvisoryLock advisoryLock);
+
+    /// <summary>Returns <see cref="AdvisoryLockSql"/> as the first of a list of statements.</summary>
+    public SqlStatement Lock(AdvisoryLock advisoryLock) => new(AdvisoryLockSql(advisoryLock));
 
     /// <summary>
     /// Throws to report that the database was restored from a backup. Call it when rows that this process wrote have
@@ -194,6 +201,41 @@ public abstract class Tables(StorageHealth health)
         {
             Signals.Publish(signals);
         }
+    }
+
+    /// <summary>Executes a list of statements in a single transaction, which is durable on return.</summary>
+    /// <returns>The number of rows that all the statements affected.</returns>
+    public ValueTask<int> WriteAsync(IEnumerable<SqlStatement> statements, CancellationToken cancellationToken) =>
+        WriteAndSignalAsync([], statements, cancellationToken);
+
+    /// <summary>Executes a list of statements in a single transaction and returns the rows that they produce.</summary>
+    public ValueTask<ImmutableArray<T>> WriteAsync<T>(
+        IEnumerable<SqlStatement> statements,
+        CancellationToken cancellationToken
+    ) => WriteAndSignalAsync<T>([], statements, cancellationToken);
+
+    /// <summary>Executes a list of statements in a single transaction, and then publishes signals.</summary>
+    /// <returns>The number of rows that all the statements affected.</returns>
+    public async ValueTask<int> WriteAndSignalAsync(
+        string[] signals,
+        IEnumerable<SqlStatement> statements,
+        CancellationToken cancellationToken
+    )
+    {
+        var (sql, parameters) = SqlStatement.Join(statements);
+        return sql.Length == 0 ? 0 : await WriteAndSignalAsync(signals, sql, parameters, cancellationToken);
+    }
+
+    /// <summary>Executes a list of statements in a single transaction, and then publishes signals.</summary>
+    /// <returns>The rows that the statements produce.</returns>
+    public async ValueTask<ImmutableArray<T>> WriteAndSignalAsync<T>(
+        string[] signals,
+        IEnumerable<SqlStatement> statements,
+        CancellationToken cancellationToken
+    )
+    {
+        var (sql, parameters) = SqlStatement.Join(statements);
+        return sql.Length == 0 ? [] : await WriteAndSignalAsync<T>(signals, sql, parameters, cancellationToken);
     }
 
     /// <summary>Appends a batch of rows in a single transaction and assigns each row a log position.</summary>

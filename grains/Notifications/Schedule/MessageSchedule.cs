@@ -22,7 +22,7 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
         "message text, new_reference text, new_content bytea, new_key text, new_due bigint, new_valid_to bigint";
 
     /// <summary>Orders the writes, so that a series cannot be added to a topic while the topic is removed.</summary>
-    private string LockSql => tables.AdvisoryLockSql(TopicStore.AdvisoryLockId);
+    private string LockSql => tables.AdvisoryLockSql(AdvisoryLock.Topics);
 
     /// <summary>Adds dates to a new or existing series, except at the times that it already has.</summary>
     /// <param name="key">The secret from which the message IDs are derived. A retry must use the same one.</param>

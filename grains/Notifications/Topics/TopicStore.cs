@@ -8,8 +8,6 @@ public sealed partial class TopicStore(Tables tables)
     /// <summary>All topics are shown on one page. The limit also bounds the rows of each device.</summary>
     public const int MaxTopics = 50;
 
-    internal const int AdvisoryLockId = 99;
-
     private const string SelectCountedSql = """
         SELECT id, name, (SELECT count(*) FROM push_topic_device WHERE topic_id = t.id) AS devices FROM push_topic t
         """;
@@ -55,7 +53,7 @@ public sealed partial class TopicStore(Tables tables)
     {
         await tables.WriteAsync(
             $"""
-            {tables.AdvisoryLockSql(AdvisoryLockId)}
+            {tables.AdvisoryLockSql(AdvisoryLock.Topics)}
             DELETE FROM push_topic WHERE id = @id;
             {MessageSchedule.BuildEndSql("audience = @id")}
             """,
@@ -93,7 +91,7 @@ public sealed partial class TopicStore(Tables tables)
 
     private async Task<bool> TryWriteAsync(string sql, PublicTopic topic, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            $"{tables.AdvisoryLockSql(AdvisoryLockId)} {sql}",
+            $"{tables.AdvisoryLockSql(AdvisoryLock.Topics)} {sql}",
             new
             {
                 topic.Id,

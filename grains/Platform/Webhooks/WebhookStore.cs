@@ -19,7 +19,6 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher, IWebhookFee
     public const string ResetBackoffSql =
         "version = version + 1, failures = CASE WHEN enabled THEN 0 ELSE failures END, retry_at = NULL";
 
-    private const int AdvisoryLockId = 16;
     private const string SelectWebhooksSql = """
         SELECT id, name, url, events, email, secret, site, enabled, version, failures, retry_at,
           previous_secret, previous_secret_expires_at
@@ -51,7 +50,7 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher, IWebhookFee
         var changed = await tables.WriteAndSignalAsync(
             [WebhookOutbox.SignalName],
             $"""
-            {tables.AdvisoryLockSql(AdvisoryLockId)}
+            {tables.AdvisoryLockSql(AdvisoryLock.Webhooks)}
             {BuildSkipFeedSql(canAddSql)}
             INSERT INTO webhook (id, name, url, events, email, secret, site)
             SELECT @Id, @Name, @Url, @Events, @Email, @Secret, @Site WHERE {canAddSql}

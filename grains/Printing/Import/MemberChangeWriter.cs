@@ -125,7 +125,7 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
         // The limits of removed members go last, because the journal copies the daily ones.
         var written = await tables.WriteAsync<int>(
             $"""
-            {tables.AdvisoryLockSql(MemberDirectory.ReplaceLockId)}
+            {tables.AdvisoryLockSql(AdvisoryLock.PrintMembers)}
             UPDATE print_import SET etag = @etag, saved = saved + @saved, remaining = @remaining
             WHERE id = @importId AND NOT ({HasConflictSql});
             {ApplySql};

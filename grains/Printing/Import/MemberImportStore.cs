@@ -180,7 +180,7 @@ public sealed class MemberImportStore(
         {
             await tables.WriteAsync(
                 $"""
-                {tables.AdvisoryLockSql(MemberDirectory.ReplaceLockId)} UPDATE print_member SET used_at = @now
+                {tables.AdvisoryLockSql(AdvisoryLock.PrintMembers)} UPDATE print_member SET used_at = @now
                 WHERE id IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id bigint")})
                 """,
                 new { rows = ColumnTypes.ToJson(batch.Select(id => new { id })), now = time.GetUtcNow() },

@@ -5,7 +5,6 @@ namespace Actors.Printing;
 public sealed class MemberDirectory(Tables tables, TimeProvider time)
 {
     private const string SelectSql = "SELECT id, surname, union_number, student_number FROM print_member";
-    internal const int ReplaceLockId = 2;
 
     private string ExactNumberMatchSql =>
         $"union_number IN {tables.JsonValuesSql("@numbers")} OR student_number IN {tables.JsonValuesSql("@numbers")}";
@@ -62,7 +61,7 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
 
         var updated = await tables.WriteAsync<long>(
             $"""
-            {tables.AdvisoryLockSql(ReplaceLockId)} UPDATE print_member
+            {tables.AdvisoryLockSql(AdvisoryLock.PrintMembers)} UPDATE print_member
             SET surname = @Surname, union_number = @UnionNumber, student_number = @StudentNumber, search_key = @key
             WHERE id = @Id AND NOT EXISTS (SELECT 1 FROM print_member other
               WHERE other.id <> @Id AND (other.union_number = @UnionNumber OR other.student_number = @StudentNumber))
@@ -125,7 +124,9 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
         const string needsNewIdSql = "(id IS NULL OR id IN (SELECT id FROM print_deleted_member))";
         await tables.WriteAsync(
             $"""
-            {tables.AdvisoryLockSql(ReplaceLockId)} DELETE FROM print_member WHERE id IN (SELECT id FROM {replacedRows})
+            {tables.AdvisoryLockSql(
+                AdvisoryLock.PrintMembers
+            )} DELETE FROM print_member WHERE id IN (SELECT id FROM {replacedRows})
               OR union_number IN (SELECT union_number FROM {items})
               OR student_number IN (SELECT student_number FROM {items});
             INSERT INTO print_member (id, surname, union_number, student_number, search_key, used_at)
@@ -265,7 +266,7 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
     {
         var deleted = await tables.WriteAsync<long>(
             $"""
-            {tables.AdvisoryLockSql(ReplaceLockId)} INSERT INTO print_deleted_member
+            {tables.AdvisoryLockSql(AdvisoryLock.PrintMembers)} INSERT INTO print_deleted_member
               (id, surname, union_number, student_number) {SelectSql} WHERE id = @id ON CONFLICT (id) DO NOTHING;
             DELETE FROM print_import_change WHERE (import_id, unit) IN (
               SELECT import_id, unit FROM print_import_change WHERE member = @id);
@@ -288,7 +289,7 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
     ) =>
         tables.WriteAsync<long>(
             $"""
-            {tables.AdvisoryLockSql(ReplaceLockId)} DELETE FROM print_member
+            {tables.AdvisoryLockSql(AdvisoryLock.PrintMembers)} DELETE FROM print_member
             WHERE used_at < @before AND id IN (SELECT id FROM print_member WHERE used_at < @before LIMIT @limit)
             RETURNING id
             """,

@@ -16,8 +16,6 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
     /// <summary>The sliding window of the rate limits per recipient, per member and per IP address.</summary>
     public static readonly TimeSpan RateLimitWindow = TimeSpan.FromDays(1);
 
-    private const int LockId = 36;
-
     private const string ValidCodeSql = """
         id = (SELECT max(id) FROM print_mail_code WHERE printer = @printer)
         AND attempts < @MaxAttempts AND created_at > @since
@@ -40,7 +38,7 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
         var recipient = RemovePlusTag(address);
         var added = await tables.WriteAsync<int>(
             $"""
-            {tables.AdvisoryLockSql(LockId)}
+            {tables.AdvisoryLockSql(AdvisoryLock.PrintMailCodes)}
             INSERT INTO print_mail_code (printer, member, address, recipient, caller, code, attempts, created_at)
             SELECT @Id, @Member, @address, @recipient, @caller, @code, 0, @now
             WHERE {CountSql("recipient = @recipient")} < {MaxCodesPerRecipient}

@@ -12,7 +12,6 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     /// </summary>
     public static readonly TimeSpan JobTimeout = TimeSpan.FromMinutes(20);
 
-    private const int AddPrinterLockId = 20;
     private const string SelectPrintersSql = "SELECT id, member, surname, language, mail FROM print_printer";
 
     // Join jobs to files by file ID, not by PIN. A PIN may have been reused for another member's file.
@@ -32,7 +31,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     {
         var added = await tables.WriteAsync<int>(
             $"""
-            {tables.AdvisoryLockSql(AddPrinterLockId)}
+            {tables.AdvisoryLockSql(AdvisoryLock.Printers)}
             INSERT INTO print_printer (id, member, surname, language, created_at)
             SELECT @Id, @Member, @Surname, @Language, @now
             WHERE (SELECT count(*) FROM print_printer WHERE member = @Member AND surname = @Surname) < {MaxPrintersPerMember}

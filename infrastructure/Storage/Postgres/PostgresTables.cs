@@ -1,6 +1,5 @@
 using System.Data.Common;
 using System.Net.Sockets;
-using Dapper;
 using Npgsql;
 
 namespace Actors.Storage;
@@ -57,19 +56,16 @@ internal sealed class PostgresTables : Tables, IDisposable
     internal static string BuildJsonRowsSql(string parameter, string columns) =>
         $"json_to_recordset(CAST({parameter} AS json)) AS item ({columns})";
 
-    public override string AdvisoryLockSql(int lockId) =>
-        $"DO 'BEGIN PERFORM pg_advisory_xact_lock({AdvisoryLockNamespace}, {lockId}); END';";
+    public override string AdvisoryLockSql(AdvisoryLock advisoryLock) =>
+        $"DO 'BEGIN PERFORM pg_advisory_xact_lock({AdvisoryLockNamespace}, {(int)advisoryLock}); END';";
 
     /// <summary>Inserts the batch with one statement, which has one array parameter per column.</summary>
     public override async ValueTask<AppendResult> InsertAsync(AppendBatch rows)
     {
         _database.LastAppendTimestamp = TimeProvider.System.GetTimestamp();
         var names = GetColumnNames(rows.Columns);
-        var parameters = new DynamicParameters(new { now = rows.Now, count = (long)rows.Values.Count });
-        if (rows.FollowUp is { } followUp)
-        {
-            parameters.AddDynamicParams(followUp.Parameters);
-        }
+        var (followUpSql, parameters) = SqlStatement.Join(rows.FollowUps);
+        parameters.AddDynamicParams(new { now = rows.Now, count = (long)rows.Values.Count });
 
         var arrays = new List<string>();
         foreach (var (index, column) in rows.Columns.Split(", ").Index())
@@ -96,7 +92,7 @@ internal sealed class PostgresTables : Tables, IDisposable
               FROM head CROSS JOIN unnest({arrayList}) WITH ORDINALITY AS item ({names}, ordinal)
               {rows.OnConflict} RETURNING {rows.PositionColumn} AS place)
             SELECT place, previous FROM head UNION ALL SELECT place, NULL FROM stored;
-            {rows.FollowUp?.Sql}
+            {followUpSql}
             """;
         var results = await WriteAsync<LogPositionRow>(sql, parameters, CancellationToken.None);
 

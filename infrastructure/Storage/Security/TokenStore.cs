@@ -17,7 +17,6 @@ public sealed class TokenStore(Tables tables, SecretCipher cipher, TimeProvider 
     private const string ActiveWithScopeSql =
         "revoked_at IS NULL AND (expires_at IS NULL OR expires_at > @now) "
         + "AND replace(' ' || scopes || ' ', ' ' || @scope || ' ', '') <> ' ' || scopes || ' '";
-    private const int FirstTokenLockId = 1;
 
     public bool EncryptsSigningKeys => cipher.IsEncrypting;
 
@@ -106,7 +105,7 @@ public sealed class TokenStore(Tables tables, SecretCipher cipher, TimeProvider 
     )
     {
         var inserted = await tables.WriteAsync<int>(
-            $"{tables.AdvisoryLockSql(FirstTokenLockId)} INSERT INTO api_token ({Columns}) SELECT {ValueParameters} "
+            $"{tables.AdvisoryLockSql(AdvisoryLock.FirstToken)} INSERT INTO api_token ({Columns}) SELECT {ValueParameters} "
                 + $"WHERE NOT EXISTS (SELECT 1 FROM api_token WHERE {ActiveWithScopeSql}) ON CONFLICT DO NOTHING RETURNING 1",
             ToParameters(token, scope),
             cancellationToken

@@ -87,7 +87,7 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
     }
 
     /// <summary>Returns an empty statement, because SQLite writes are already serialized.</summary>
-    public override string AdvisoryLockSql(int lockId) => "";
+    public override string AdvisoryLockSql(AdvisoryLock advisoryLock) => "";
 
     /// <summary>
     /// Inserts the rows one by one with a prepared statement. This is much faster than passing them as one JSON array.
@@ -110,7 +110,7 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
             var insert = GetOrPrepareInsert(rows);
             var firstPosition = end - rows.Values.Count + 1;
             bool[] stored = [.. rows.Values.Select((row, index) => insert.Execute(row, firstPosition + index))];
-            if (rows.FollowUp is { } followUp)
+            foreach (var followUp in rows.FollowUps.Where(statement => statement != SqlStatement.None))
             {
                 await connection.ExecuteAsync(followUp.Sql, followUp.Parameters);
             }

@@ -13,7 +13,7 @@ internal sealed class UnavailableTables() : Tables(new StorageHealth())
 
     public override string JsonRowsSql(string parameter, string columns) => "";
 
-    public override string AdvisoryLockSql(int lockId) => "";
+    public override string AdvisoryLockSql(AdvisoryLock advisoryLock) => "";
 
     public override ValueTask<AppendResult> InsertAsync(AppendBatch rows) => throw CreateException();
 

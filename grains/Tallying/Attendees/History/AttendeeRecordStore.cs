@@ -115,7 +115,7 @@ public sealed class AttendeeRecordStore(Tables tables)
         var name = TicketHolder.None.GetDisplayName(certificate, buyerName: null);
         await tables.WriteAsync(
             $"""
-            {tables.AdvisoryLockSql(TallyLog.ListsLockId)}
+            {tables.AdvisoryLockSql(AdvisoryLock.TallyLists)}
             UPDATE tally_attendee
             SET name = @name, email = NULL, reference = NULL, name_key = @nameKey, surname_key = @nameKey,
               search_key = @nameKey

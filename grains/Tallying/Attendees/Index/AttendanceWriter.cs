@@ -65,7 +65,7 @@ internal sealed class AttendanceWriter(Tables tables)
     /// <summary>Returns the statements that a batch needs. Ordinary scans need only a few.</summary>
     private IEnumerable<string> GetStatements(List<AttendeeChange> changes, AttendanceCursor from)
     {
-        yield return tables.AdvisoryLockSql(TallyLog.ListsLockId);
+        yield return tables.AdvisoryLockSql(AdvisoryLock.TallyLists);
         if (from.Change == 0)
         {
             yield return $"""

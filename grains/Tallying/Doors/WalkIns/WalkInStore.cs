@@ -6,8 +6,6 @@ internal sealed class WalkInStore(Tables tables, TimeProvider time)
 {
     public const int MaxVoidedPerPage = 100;
 
-    private const int AdvisoryLockId = 29;
-
     public ValueTask<WalkIn?> FindAsync(Guid certificate, CancellationToken cancellationToken) =>
         tables.FindAsync<WalkIn>(
             "SELECT certificate, reader_id, state, has_mail FROM tally_walk_in WHERE certificate = @certificate",
@@ -29,7 +27,7 @@ internal sealed class WalkInStore(Tables tables, TimeProvider time)
     {
         await tables.WriteAsync(
             $"""
-            {tables.AdvisoryLockSql(AdvisoryLockId)}
+            {tables.AdvisoryLockSql(AdvisoryLock.WalkIns)}
             INSERT INTO tally_walk_in (certificate, campaign, reader_id, reader_name, added_at, state, has_mail)
             SELECT @certificate, @campaign, @readerId, @readerName, @now, {(int)WalkInState.Claimed}, mails < @maxMails
             FROM (

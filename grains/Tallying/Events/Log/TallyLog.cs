@@ -6,9 +6,6 @@ namespace Actors.Tallying.Events;
 /// <inheritdoc cref="ITallyLog"/>
 internal sealed class TallyLog : ITallyLog, IDisposable
 {
-    /// <summary>The advisory lock of the tables that are derived from the log, such as the attendee list.</summary>
-    public const int ListsLockId = 10;
-
     private const int MaxPageSize = 1_000;
     private const int DeleteBatchSize = 1_000;
 
@@ -302,7 +299,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         var isExpired = $"event_id IN (SELECT wanted FROM {_tables.JsonRowsSql("@ids", "wanted uuid")})";
         await _tables.WriteAsync(
             $"""
-            {_tables.AdvisoryLockSql(ListsLockId)}
+            {_tables.AdvisoryLockSql(AdvisoryLock.TallyLists)}
             DELETE FROM tally_entry WHERE {isExpired};
             DELETE FROM tally_open_conflict WHERE {isExpired};
             DELETE FROM tally_event WHERE {isExpired}

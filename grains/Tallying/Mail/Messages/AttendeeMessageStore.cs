@@ -10,7 +10,7 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
         $"campaign = @campaign AND state <> {(int)MessageState.Preparing} "
         + $"AND (notice IS NULL OR notice <> {(int)ScheduleNoticeKind.Reminder})";
 
-    private string LockSql => tables.AdvisoryLockSql(OutboxSql.AdvisoryLockId);
+    private string LockSql => tables.AdvisoryLockSql(AdvisoryLock.TallyOutbox);
 
     /// <summary>Returns the tickets of an attendee list that may be written to, even without an address.</summary>
     /// <param name="certificate">The certificate to filter by, or null for all.</param>

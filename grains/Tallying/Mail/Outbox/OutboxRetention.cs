@@ -37,7 +37,7 @@ internal sealed class OutboxRetention(Tables tables, TimeProvider time)
         var batch = $"FROM tally_outbox WHERE id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted bigint")})";
         await tables.WriteAsync(
             $"""
-            {tables.AdvisoryLockSql(OutboxSql.AdvisoryLockId)}
+            {tables.AdvisoryLockSql(AdvisoryLock.TallyOutbox)}
             {OutboxSql.Recall($"(SELECT mail {batch})")}
             DELETE {batch};
             DELETE FROM tally_message AS l

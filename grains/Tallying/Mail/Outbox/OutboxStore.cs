@@ -22,7 +22,7 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
         {OutboxSql.IncrementRevision} = @Campaign;
         """;
 
-    private string LockSql => tables.AdvisoryLockSql(OutboxSql.AdvisoryLockId);
+    private string LockSql => tables.AdvisoryLockSql(AdvisoryLock.TallyOutbox);
 
     private string ListedSql => tables.JsonRowsSql("@rows", "row_id bigint, change bigint, times text");
 

@@ -14,7 +14,7 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
         + "VALUES (@Campaign, @Subject, @Text, @Site, @Language)";
 
     private string BeginWriteSql =>
-        $"{tables.AdvisoryLockSql(OutboxSql.AdvisoryLockId)} {OutboxSql.IncrementRevision} = @campaign;";
+        $"{tables.AdvisoryLockSql(AdvisoryLock.TallyOutbox)} {OutboxSql.IncrementRevision} = @campaign;";
 
     public async Task SaveTemplateAsync(AttendeeMailTemplate template, CancellationToken cancellationToken) =>
         await tables.WriteAsync(

@@ -160,7 +160,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         await tables.WriteAsync(
             $"""
             {TallyCounters.Certificates.AdvanceSql};
-            {tables.AdvisoryLockSql(TallyLog.ListsLockId)}
+            {tables.AdvisoryLockSql(AdvisoryLock.TallyLists)}
             UPDATE tally_certificate
             SET {CertificateRow.ErasePersonalDataSql}, barcodes = NULL, erased = TRUE,
               import_baseline = NULL,
@@ -216,7 +216,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
     public async Task StopIndexingAsync(string campaign, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
-            {tables.AdvisoryLockSql(TallyLog.ListsLockId)}
+            {tables.AdvisoryLockSql(AdvisoryLock.TallyLists)}
             DELETE FROM tally_attendee_cursor WHERE campaign = @campaign
             """,
             new { campaign },
@@ -249,7 +249,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         var batch = $"FROM tally_outbox WHERE id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted bigint")})";
         await tables.WriteAsync(
             $"""
-            {tables.AdvisoryLockSql(OutboxSql.AdvisoryLockId)}
+            {tables.AdvisoryLockSql(AdvisoryLock.TallyOutbox)}
             UPDATE tally_message SET state = {(int)MessageState.Stopped} WHERE campaign = @campaign;
             DELETE FROM mail WHERE id IN (SELECT mail {batch});
             DELETE {batch};

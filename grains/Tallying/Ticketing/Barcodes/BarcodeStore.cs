@@ -56,18 +56,18 @@ public sealed class BarcodeStore : IDisposable
     }
 
     /// <summary>
-    /// Returns the statements that update the index after certificates were written, or null if there are none. They
-    /// violate the primary key if another certificate has one of the barcodes.
+    /// Returns the statements that update the index after certificates were written. They violate the primary key
+    /// if another certificate has one of the barcodes.
     /// </summary>
     /// <remarks>
     /// The write of a certificate is skipped if its revision is stale. The statements therefore apply only to those
     /// certificates whose stored barcodes are the requested ones.
     /// </remarks>
-    internal static SqlStatements? CreateIndexUpdate(Tables tables, List<CertificateInfo> certificates)
+    internal static SqlStatement CreateIndexUpdate(Tables tables, List<CertificateInfo> certificates)
     {
         if (certificates.Count == 0)
         {
-            return null;
+            return SqlStatement.None;
         }
 
         var written = certificates.ConvertAll(certificate => new
@@ -89,7 +89,7 @@ public sealed class BarcodeStore : IDisposable
             "@added",
             "certificate uuid, barcodes text, hash text, is_guessable boolean"
         );
-        return new SqlStatements(
+        return new SqlStatement(
             $"""
             DELETE FROM tally_barcode WHERE certificate IN (
               SELECT c.certificate FROM {writtenRows} JOIN tally_certificate c ON c.certificate = item.certificate

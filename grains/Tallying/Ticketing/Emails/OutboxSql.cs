@@ -7,9 +7,6 @@ namespace Actors.Tallying.Ticketing;
 /// </remarks>
 internal static class OutboxSql
 {
-    /// <summary>Every write to the outbox takes this lock.</summary>
-    public const int AdvisoryLockId = 11;
-
     /// <summary>The <see cref="TicketMailState"/> of a certificate without a recipient. It is never stored.</summary>
     public const int NoAddress = -2;
 

@@ -30,7 +30,7 @@ public sealed class PasskeyStore(Tables tables, TimeProvider time)
     {
         var added = await tables.WriteAsync<string>(
             $"""
-            {tables.AdvisoryLockSql(StaffAccountStore.AdvisoryLockId)}
+            {tables.AdvisoryLockSql(AdvisoryLock.StaffAccounts)}
             INSERT INTO staff_passkey (id, account_id, name, credential, created_at)
             SELECT @passkeyId, @id, @Name, @Credential, @CreatedAt
             WHERE {StaffAccountStore.HasStampSql}

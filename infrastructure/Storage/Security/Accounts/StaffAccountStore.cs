@@ -13,8 +13,6 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
     public const int MaxFailures = 10;
     public const int LockoutMinutes = 15;
 
-    internal const int AdvisoryLockId = 3600;
-
     /// <summary>True if the account <c>@id</c> has the stamp <c>@stamp</c>.</summary>
     internal const string HasStampSql = "EXISTS (SELECT 1 FROM staff_account WHERE id = @id AND stamp = @stamp)";
 
@@ -50,7 +48,7 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
         """;
     private const string SelectIfStampedSql = "SELECT id FROM staff_account WHERE id = @id AND stamp = @stamp";
 
-    private string LockSql => tables.AdvisoryLockSql(AdvisoryLockId);
+    private string LockSql => tables.AdvisoryLockSql(AdvisoryLock.StaffAccounts);
 
     public ValueTask<StaffAccount?> FindAsync(string id, CancellationToken cancellationToken) =>
         FindWhereAsync("id = @id", new { id = ColumnText.Truncate(id) }, cancellationToken);

@@ -10,8 +10,6 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
     internal const int MaxPerCampaign = 3;
     internal const int MaxInTotal = 6;
 
-    private const int AdvisoryLockId = 47;
-
     private DateTimeOffset WindowStart => time.GetUtcNow().AddDays(-1);
 
     /// <summary>Counts an email about a sign-up, once for each ID.</summary>
@@ -112,7 +110,7 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
         const string FromRecent = "FROM tally_mailbox_quota WHERE mailbox = @mailbox AND created_at > @WindowStart";
         var keys = await tables.WriteAsync<Guid>(
             $"""
-            {tables.AdvisoryLockSql(AdvisoryLockId)}
+            {tables.AdvisoryLockSql(AdvisoryLock.MailboxQuotas)}
             INSERT INTO tally_mailbox_quota (mailbox, mail, campaign, reserve, reset_key, created_at)
             SELECT @mailbox, @mail, @campaign, @reserve, @key, @now
             WHERE EXISTS (SELECT 1 {FromRecent} AND mail = @mail)
