@@ -10,7 +10,10 @@ namespace Actors.Storage;
 /// same transaction as those of other owners (see <see cref="Tables"/>).
 /// </summary>
 /// <param name="Sql">The statement, or several that share the parameters. The last semicolon is optional.</param>
-/// <param name="Parameters">An object that has a public property for each parameter of the SQL.</param>
+/// <param name="Parameters">
+/// An object that has a public property for each parameter of the SQL. A value that is itself a statement must be one
+/// whole query, and becomes a subquery in parentheses: write <c>id IN @ids</c> or <c>EXISTS @condition</c>.
+/// </param>
 public sealed partial record SqlStatement(string Sql, object? Parameters = null)
 {
     /// <summary>The statement of an owner that has nothing to write. It is skipped.</summary>
@@ -31,7 +34,7 @@ public sealed partial record SqlStatement(string Sql, object? Parameters = null)
         var parameters = new DynamicParameters();
         foreach (var (index, statement) in statements.Where(part => !string.IsNullOrWhiteSpace(part.Sql)).Index())
         {
-            var text = ParameterPattern.Replace(statement.Sql, match => statement.Bind(match, index, parameters));
+            var text = statement.Bind(index.ToString(CultureInfo.InvariantCulture), parameters);
             sql.Append(text.AsSpan().TrimEnd().TrimEnd(';')).Append(";\n");
         }
 
@@ -51,7 +54,10 @@ public sealed partial record SqlStatement(string Sql, object? Parameters = null)
             _ => null,
         };
 
-    private string Bind(Match match, int index, DynamicParameters parameters)
+    private string Bind(string suffix, DynamicParameters parameters) =>
+        ParameterPattern.Replace(Sql, match => Bind(match, suffix, parameters));
+
+    private string Bind(Match match, string suffix, DynamicParameters parameters)
     {
         if (match.Groups["name"] is not { Success: true, Value: var name })
         {
@@ -61,7 +67,12 @@ public sealed partial record SqlStatement(string Sql, object? Parameters = null)
         var property = Parameters?.GetType().GetProperty(name, BindingFlags.Public | BindingFlags.Instance)
             ?? throw new ArgumentException($"The statement has no value for @{name}: {Sql}", nameof(match));
         var value = property.GetValue(Parameters);
-        var uniqueName = string.Create(CultureInfo.InvariantCulture, $"{name}_{index}");
+        var uniqueName = $"{name}_{suffix}";
+        if (value is SqlStatement query)
+        {
+            return $"({query.Bind(uniqueName, parameters)})";
+        }
+
         parameters.Add(uniqueName, value, value is null ? GetNullType(property.PropertyType) : null);
         return "@" + uniqueName;
     }

@@ -36,6 +36,14 @@ public sealed class RestoreComparison
     /// <returns>The number of affected rows.</returns>
     public Task<int> ExecuteAsync(string sql, object? parameters = null) => _copy.ExecuteAsync(sql, parameters);
 
+    /// <summary>Runs the statements that the owners of several tables supply, in order.</summary>
+    /// <returns>The number of affected rows.</returns>
+    public Task<int> ExecuteAsync(IEnumerable<SqlStatement> statements)
+    {
+        var (sql, parameters) = SqlStatement.Join(statements);
+        return ExecuteAsync(sql, parameters);
+    }
+
     /// <summary>Returns the rows of a query, mapped as <see cref="Tables"/> describes.</summary>
     public Task<ImmutableArray<T>> ListAsync<T>(string sql, object? parameters = null) =>
         _copy.QueryRowsAsync<T>(sql, parameters, CancellationToken.None);

@@ -26,6 +26,21 @@ public abstract class StatementListConformance<THarness> : StorageConformance<TH
     }
 
     [Fact]
+    public async Task Write_QueryAsAParameter_RunsItWithItsOwnParameters()
+    {
+        await CreateTableAsync();
+        var names = new SqlStatement("SELECT name FROM sample WHERE name > @name", new { name = "a" });
+        var delete = new SqlStatement(
+            "DELETE FROM sample WHERE name IN @names AND name <> @name",
+            new { names, name = "c" }
+        );
+
+        await Tables.WriteAsync([Insert("a"), Insert("b"), Insert("c"), Insert("d"), delete], Cancellation);
+
+        Assert.Equal(["a", "c"], await ListAsync());
+    }
+
+    [Fact]
     public async Task Write_LastStatementRefused_StoresNothing()
     {
         await CreateTableAsync();
