@@ -124,6 +124,28 @@ public sealed class FairSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Offer_ToAPersonWhoGotATicketMeanwhile_IsMadeOnlyOnceThatIsGone() =>
+        ReplayAsync(
+            """
+            Fair(Daily, TwoDaysAhead, OneWaiting)
+            Transfer(Dan, Cleo)
+            Revoke(Ada)
+            Revoke(Cleo)
+            AcceptOffer(Cleo)
+            """
+        );
+
+    [Fact]
+    public Task GivePlace_ToAPersonWhoGotATicketMeanwhile_GivesNoSecond() =>
+        ReplayAsync(
+            """
+            Fair(Daily, TwoDaysAhead, OneWaiting)
+            Transfer(Dan, Cleo)
+            GivePlace(Cleo)
+            """
+        );
+
+    [Fact]
     public Task Import_AfterTheEventWasCalledOff_IsRefusedInItsPreviewToo() =>
         ReplayAsync(
             """

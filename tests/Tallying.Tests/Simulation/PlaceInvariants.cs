@@ -32,7 +32,7 @@ internal sealed class PlaceInvariants(FairWorld world)
             var hasTicket = Views.LiveTickets.Any(ticket =>
                 ticket.Owner == offer.Owner
                 && ticket.Name == offer.Line.Text("name")
-                && ticket.SessionId == offer.SessionId
+                && (ticket.SessionId == offer.SessionId || (ticket.IsBlocked && IsUpcoming(ticket.SessionId)))
             );
             var isNew = !world.Before.SignUps.Exists(earlier => earlier.Id == offer.Id && earlier.State is "offered");
             world.CheckSeparately(() =>
@@ -55,6 +55,18 @@ internal sealed class PlaceInvariants(FairWorld world)
 
         MayOverbook = false;
     }
+
+    /// <summary>ADR 148 passes over a party that is blocked or already has its tickets.</summary>
+    private bool CannotAccept(SignUpView signUp)
+    {
+        var own = Views.LiveTickets.Where(ticket => ticket.Owner == signUp.Owner).ToList();
+        var inSession = own.FindAll(ticket => ticket.SessionId == signUp.SessionId);
+        var hasItsTickets =
+            inSession.Count >= signUp.Places && inSession.Exists(ticket => ticket.Name == signUp.Line.Text("name"));
+        return hasItsTickets || own.Exists(ticket => ticket.IsBlocked);
+    }
+
+    private bool IsUpcoming(string session) => world.Now < Views.FindSession(session)?.Times.From;
 
     private int Sum(SessionView session, params string[] states) =>
         Views
@@ -112,7 +124,9 @@ internal sealed class PlaceInvariants(FairWorld world)
     private void CheckIdlePlaces(SessionView session)
     {
         // ADR 95 saves free places for a larger party that is ahead, for as long as an offer lasts.
-        var next = Views.Queue.Find(signUp => signUp.SessionId == session.Id && signUp.Places <= session.Places);
+        var next = Views.Queue.Find(signUp =>
+            signUp.SessionId == session.Id && signUp.Places <= session.Places && !CannotAccept(signUp)
+        );
         var isServed =
             Views.IsPublished
             && !session.IsCalledOff
@@ -147,7 +161,8 @@ internal sealed class PlaceInvariants(FairWorld world)
                 .Before.Queue.Take(position)
                 .FirstOrDefault(ahead =>
                     ahead.SessionId == waited.SessionId
-                    && ahead.Places <= waited.Places
+                    && ahead.Places <= now?.Places
+                    && !CannotAccept(ahead)
                     && Views.Queue.Exists(still => still.Id == ahead.Id)
                 );
             Invariant.Holds(

@@ -33,6 +33,12 @@ internal sealed class SignUpListService(
         Translatable("This address has a blocked ticket. Unblock or revoke it first.")
     );
 
+    private static readonly Problem s_hasPlace = new(
+        "sign_up_unavailable",
+        409,
+        Translatable("This person already has this place. You can remove them from the waiting list.")
+    );
+
     /// <param name="sessionId">The session, or null for all.</param>
     /// <param name="states">The states to return, or none for all.</param>
     public async Task<ListPage<SignUpLine>> ListSignUpsAsync(
@@ -96,6 +102,9 @@ internal sealed class SignUpListService(
                 ConfirmSignUpStatus.Booked => id,
                 ConfirmSignUpStatus.Expired => throw new ProblemException(s_notWaiting),
                 ConfirmSignUpStatus.Blocked => throw new ProblemException(s_blocked),
+                ConfirmSignUpStatus.HasTicket or ConfirmSignUpStatus.AlreadySignedUp => throw new ProblemException(
+                    s_hasPlace
+                ),
                 _ => throw new ProblemException(s_unavailable),
             }
         );

@@ -34,7 +34,10 @@ public interface ISignUpGrain : IGrainWithStringKey
     Task CloseAsync(Guid? session);
 
     /// <summary>Books a party that is waiting or has an offer, even if that exceeds a limit.</summary>
-    /// <returns>Booked; Blocked; Closed if its session or type is over; Expired if it is not waiting.</returns>
+    /// <returns>
+    /// Booked, for the names that have no place yet; Blocked, HasTicket or AlreadySignedUp, as for a confirmation;
+    /// Closed if its session or type is over; Expired if it is not waiting.
+    /// </returns>
     [Alias("give-place"), Idempotent]
     Task<ConfirmSignUpStatus> GivePlaceAsync(Guid signUp);
 

@@ -115,6 +115,60 @@ public sealed class SessionPlacesTests
         Assert.Equal(ConfirmSignUpStatus.Blocked, Load().GivePlace(claim.Id));
     }
 
+    [Theory]
+    [InlineData(0, false, ConfirmSignUpStatus.HasTicket)]
+    [InlineData(1, true, ConfirmSignUpStatus.Blocked)]
+    public void EveryWayToAPlace_PersonWhoMayHaveNone_IsRefusedAlike(
+        int week,
+        bool isBlocked,
+        ConfirmSignUpStatus refusal
+    )
+    {
+        var first = JoinWaitingList();
+        var second = JoinWaitingList();
+        var mailbox = _claims.Find(first.Id)!.Mailbox;
+        var ticket = new OwnedPlace(mailbox, _weeks[week].Id, null, first.Name, IsFromSignUp: false, isBlocked);
+        _owned.Add(ticket);
+        _weeks[0] = _weeks[0] with { Places = 1 };
+
+        Assert.Equal(refusal, Load().GivePlace(first.Id));
+        Assert.Equal([SignUpState.Waiting], ListStates(first));
+        Assert.Equal([SignUpState.Offered], ListStates(second));
+        _owned.Clear();
+        Load().Withdraw(second.Id);
+        Assert.Equal([SignUpState.Offered], ListStates(first));
+        _owned.Add(ticket);
+        Assert.Equal(refusal, Load().Confirm(first.Id));
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void OfferAndGivePlace_OneOfAPartyGotATicket_AreForTheOther(int places)
+    {
+        _weeks[0] = _weeks[0] with { Places = 0 };
+        var form = CreateForm(0) with { Name = "Léa Roy", Places = 2, OtherNames = ["Tom Roy"] };
+        Join(form);
+        _owned.Add(new(_claims.Find(form.Id)!.Mailbox, _weeks[0].Id, TicketType: null, "Léa Roy"));
+        _weeks[0] = _weeks[0] with { Places = 2 * places };
+
+        Assert.Equal(places, Count(0).Offered);
+        Assert.Equal(ConfirmSignUpStatus.Booked, Load().GivePlace(form.Id));
+        Assert.Equal(["Tom Roy"], _claims.Find(form.Id)!.ListNames());
+    }
+
+    [Fact]
+    public void Offer_TwoWaitingClaimsForOneName_GoesToTheFirstOnly()
+    {
+        var first = _claims.Find(JoinWaitingList().Id)!;
+        var second = first with { Id = Guid.NewGuid(), QueueNumber = first.QueueNumber + 1 };
+        _claims.Save(second);
+        _weeks[0] = _weeks[0] with { Places = 2 };
+
+        Assert.Equal(ConfirmSignUpStatus.Booked, Load().Confirm(first.Id));
+        Assert.Equal(SignUpState.Waiting, _claims.Find(second.Id)!.State);
+    }
+
     [Fact]
     public void Submit_WithoutAnUpcomingSession_IsRefused()
     {

@@ -56,6 +56,7 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         var owned = Assert.Single((await ReadAsync(scope: PlaceScope.ForSignUp(id))).OwnedTickets);
 
         Assert.Equal(("Tom", false), (owned.Name, owned.IsFromSignUp));
+        Assert.Equal([owned], (await ReadAsync(scope: new() { Candidates = [id] })).OwnedTickets);
         Assert.False(await Origins.IsRecipientBlockedAsync(bob, Now, Cancellation));
     }
 

@@ -5,15 +5,11 @@ internal static class OwnerRules
 {
     /// <summary>Returns the claim without the places that the mailbox already has, or why it gets none.</summary>
     /// <param name="owned">The mailbox's other upcoming places, booked or awaited.</param>
-    public static (PlaceClaim Claim, ConfirmSignUpStatus? Refusal) Apply(
-        PlaceClaim claim,
-        List<OwnedPlace> owned,
-        SignUpSettings settings
-    )
+    public static PlaceAssessment Apply(PlaceClaim claim, List<OwnedPlace> owned, SignUpSettings settings)
     {
         if (IsBlocked(claim, owned))
         {
-            return (claim, ConfirmSignUpStatus.Blocked);
+            return new(claim, ConfirmSignUpStatus.Blocked);
         }
 
         var names = claim.ListNames();
@@ -25,7 +21,7 @@ internal static class OwnerRules
             RemoveOwnedNames(names, comparable);
             if (names.Count == 0)
             {
-                return (
+                return new(
                     claim,
                     repeated.IsFromSignUp ? ConfirmSignUpStatus.AlreadySignedUp : ConfirmSignUpStatus.HasTicket
                 );
@@ -36,12 +32,12 @@ internal static class OwnerRules
         var hasSessions = claim.SessionId is not null;
         var total = names.Count + owned.Count(place => !hasSessions || place.SessionId is not null);
         return !claim.IsConfirmed() && total > settings.GetUpcomingLimit(hasSessions)
-            ? (claim, ConfirmSignUpStatus.LimitReached)
-            : (claim.WithNames(names) with { Places = names.Count }, null);
+            ? new(claim, ConfirmSignUpStatus.LimitReached)
+            : new(claim.WithNames(names) with { Places = names.Count }, Refusal: null);
     }
 
     /// <summary>Another name evades no block, except on tickets of other sources: shops block unpaid ones.</summary>
-    public static bool IsBlocked(PlaceClaim claim, List<OwnedPlace> owned) =>
+    private static bool IsBlocked(PlaceClaim claim, List<OwnedPlace> owned) =>
         owned.Exists(place => place.IsBlocked && (place.IsFromSignUp || claim.ListNames().Exists(place.HasName)));
 
     /// <summary>Two types on the form can be two days or two activities, so one person can have both.</summary>

@@ -33,6 +33,10 @@ internal sealed record PlaceClaim(
 
     public bool IsConfirmed() => State >= SignUpState.Waiting;
 
+    /// <summary>Of two claims for one name, only the one ahead counts, or each would exclude the other.</summary>
+    public bool IsAheadOf(PlaceClaim other) =>
+        State == other.State ? QueueNumber < other.QueueNumber : State > other.State;
+
     public bool NeedsFollowUp() => IsMailDue || State == SignUpState.Issuing;
 
     /// <summary>Returns when its hold ends, or else its caller is forgotten, or else it is abandoned.</summary>

@@ -3,7 +3,7 @@ namespace Actors.Tallying.Sources;
 /// <summary>Decides who gets an event's places at one moment, and collects the changes. It does no I/O.</summary>
 /// <remarks>
 /// Whatever frees a place serves the waiting list at once, so a newcomer sees only what that leaves. It gives no place
-/// in a session that the snapshot lacks.
+/// in a session that the snapshot lacks. <see cref="Assess"/> is the one test of who may have a place (ADR 148).
 /// </remarks>
 internal sealed class PlaceLedger
 {
@@ -13,10 +13,12 @@ internal sealed class PlaceLedger
 
     /// <summary>The one session of an event without sessions has the empty ID.</summary>
     private readonly Dictionary<Guid, SessionLedger> _sessions;
-    private readonly List<OwnedPlace> _ownedTickets;
+    private readonly ILookup<string, OwnedPlace> _ticketsByMailbox;
+    private readonly HashSet<Guid> _candidates = [];
 
     /// <summary>The places of the sign-ups that this ledger completed, which the snapshot has not counted.</summary>
     private readonly PlaceTally _completed = new();
+    private readonly List<OwnedPlace> _completedTickets = [];
     private SignUpPhase _scheduledPhase;
 
     public PlaceLedger(PlaceSnapshot stored, EntryRules rules, DateTimeOffset now)
@@ -24,7 +26,9 @@ internal sealed class PlaceLedger
         _stored = stored;
         _rules = rules;
         _now = now;
-        _ownedTickets = [.. stored.OwnedTickets.Where(ticket => !AreTimesOver(ticket.TicketType))];
+        _ticketsByMailbox = stored
+            .OwnedTickets.Where(ticket => !AreTimesOver(ticket.TicketType))
+            .ToLookup(ticket => ticket.Mailbox, StringComparer.Ordinal);
         _sessions = stored.HasSessions
             ? stored.Sessions.ToDictionary(
                 session => session.Id,
@@ -53,6 +57,11 @@ internal sealed class PlaceLedger
 
     public IEnumerable<PlaceClaim> Claims => Book.All;
 
+    /// <summary>
+    /// The waiting parties whose turn came. The decisions hold only if the snapshot has the tickets of all of them.
+    /// </summary>
+    public IReadOnlySet<Guid> Candidates => _candidates;
+
     /// <summary>Whether something can become due without a command.</summary>
     public bool NeedsReminder =>
         Claims.Any(claim => IsRunning || claim is not { State: SignUpState.Waiting, Caller: "", SessionId: null });
@@ -75,7 +84,9 @@ internal sealed class PlaceLedger
 
     public void FollowMove(SignUpTimes times) => Configure(times.ApplyTo(Settings), Setup.Site);
 
-    /// <remarks>Nothing here may depend on the other sign-ups of the address.</remarks>
+    /// <remarks>
+    /// Anyone can type an address, so nothing here may depend on its other places. Confirming assesses those.
+    /// </remarks>
     public SubmitSignUpStatus Submit(SubmitSignUp form, CertificateSecret secret)
     {
         if (Book.ListForm(form.Id).Count > 0)
@@ -171,17 +182,18 @@ internal sealed class PlaceLedger
             return ConfirmSignUpStatus.Expired;
         }
 
-        if (!_stored.IsActive || FindSession(claim.SessionId) is not { } session || !session.Admits(claim.TicketType))
+        var (wanted, refusal) = Assess(claim, accepted: []);
+        if (!_stored.IsActive || refusal == ConfirmSignUpStatus.Expired)
         {
             return ConfirmSignUpStatus.Closed;
         }
 
-        if (OwnerRules.IsBlocked(claim, _ownedTickets.FindAll(ticket => ticket.Mailbox == claim.Mailbox)))
+        if (refusal is not null)
         {
-            return ConfirmSignUpStatus.Blocked;
+            return refusal.Value;
         }
 
-        SaveAndServe(claim.MoveTo(SignUpState.Issuing) with { QueueNumber = 0 });
+        SaveAndServe(wanted.MoveTo(SignUpState.Issuing) with { QueueNumber = 0 });
         return ConfirmSignUpStatus.Booked;
     }
 
@@ -229,7 +241,7 @@ internal sealed class PlaceLedger
 
         Book.Save(claim.MoveTo(SignUpState.Booked).WithNames([]));
         _completed.Add(claim.TicketType, claim.Places, claim.SessionId);
-        _ownedTickets.AddRange(OwnedPlace.From(claim));
+        _completedTickets.AddRange(OwnedPlace.From(claim));
     }
 
     /// <inheritdoc cref="ISignUpGrain.GetPlacesAsync" path="/remarks"/>
@@ -265,6 +277,13 @@ internal sealed class PlaceLedger
 
     public bool CanWait(SessionLedger session) =>
         Settings.HasWaitingList && session.HasOffers && Book.Count(SignUpState.Waiting) < SignUpLimits.MaxWaiting;
+
+    /// <summary>Assesses a waiting party whose turn has come, and adds it to <see cref="Candidates"/>.</summary>
+    public PlaceAssessment AssessCandidate(PlaceClaim claim)
+    {
+        _candidates.Add(claim.Id);
+        return Assess(claim, accepted: []);
+    }
 
     private static bool IsOwnersRefusal(ConfirmSignUpStatus status) =>
         status
@@ -364,7 +383,8 @@ internal sealed class PlaceLedger
     /// <param name="accepted">Unconfirmed claims that would be confirmed before it.</param>
     private (PlaceClaim Wanted, ConfirmSignUpStatus Status) Decide(PlaceClaim claim, List<PlaceClaim> accepted)
     {
-        if (!IsRunning || FindSession(claim.SessionId) is not { IsUpcoming: true } session)
+        var (wanted, refusal) = Assess(claim, accepted);
+        if (!IsRunning || refusal == ConfirmSignUpStatus.Closed)
         {
             return (claim, ConfirmSignUpStatus.Closed);
         }
@@ -374,17 +394,7 @@ internal sealed class PlaceLedger
             return (claim, ConfirmSignUpStatus.Paused);
         }
 
-        // A hold or an offer outlasts its type's removal from the form, but not its deletion or its times.
-        var hasLeftForm = !SignUpPageRules.IsOffered(claim.TicketType, Settings, _rules);
-        if (!session.Admits(claim.TicketType) || (hasLeftForm && claim.State == SignUpState.Unconfirmed))
-        {
-            return (claim, ConfirmSignUpStatus.Expired);
-        }
-
-        var others = Book.ListByMailbox(claim.Mailbox).Where(other => other.Id != claim.Id && MayGetTickets(other));
-        var owned = _ownedTickets.FindAll(ticket => ticket.Mailbox == claim.Mailbox);
-        owned.AddRange(others.Concat(accepted).SelectMany(OwnedPlace.From));
-        var (wanted, refusal) = OwnerRules.Apply(claim, owned, Settings);
+        var session = FindSession(claim.SessionId)!;
         var status = claim.State switch
         {
             SignUpState.Held or SignUpState.Offered => ConfirmSignUpStatus.Booked,
@@ -393,6 +403,35 @@ internal sealed class PlaceLedger
             _ => CanWait(session) ? ConfirmSignUpStatus.Waiting : ConfirmSignUpStatus.Full,
         };
         return (wanted, refusal ?? status);
+    }
+
+    /// <summary>
+    /// Decides whether a party may have places, and for whom. Confirming, offering, accepting and giving all ask this,
+    /// and differ only in whether the page must be open and a place free.
+    /// </summary>
+    /// <param name="accepted">Unconfirmed claims that would be confirmed before it.</param>
+    private PlaceAssessment Assess(PlaceClaim claim, List<PlaceClaim> accepted)
+    {
+        if (FindSession(claim.SessionId) is not { IsUpcoming: true } session)
+        {
+            return new(claim, ConfirmSignUpStatus.Closed);
+        }
+
+        // A hold or an offer outlasts its type's removal from the form, but not its deletion or its times.
+        var hasLeftForm = !SignUpPageRules.IsOffered(claim.TicketType, Settings, _rules);
+        if (!session.Admits(claim.TicketType) || (hasLeftForm && claim.State == SignUpState.Unconfirmed))
+        {
+            return new(claim, ConfirmSignUpStatus.Expired);
+        }
+
+        var ahead = Book.ListByMailbox(claim.Mailbox).Where(other => other.IsAheadOf(claim) && MayGetTickets(other));
+        List<OwnedPlace> owned =
+        [
+            .. _ticketsByMailbox[claim.Mailbox],
+            .. _completedTickets.Where(ticket => ticket.Mailbox == claim.Mailbox),
+            .. ahead.Concat(accepted).SelectMany(OwnedPlace.From),
+        ];
+        return OwnerRules.Apply(claim, owned, Settings);
     }
 
     private bool MayGetTickets(PlaceClaim claim) =>

@@ -12,6 +12,9 @@ internal sealed record PlaceScope
     /// <summary>The sign-ups whose sessions are needed, with the other places of their mailboxes.</summary>
     public ImmutableArray<Guid> SignUps { get; init; } = [];
 
+    /// <summary>The waiting parties whose tickets are needed if their session is read.</summary>
+    public ImmutableHashSet<Guid> Candidates { get; init; } = [];
+
     /// <summary>Whether to read all sessions that have claims, and to reuse nothing from earlier reads.</summary>
     public bool IsEverything { get; private init; }
 

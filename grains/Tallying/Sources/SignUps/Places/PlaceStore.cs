@@ -48,6 +48,10 @@ internal sealed class PlaceStore(Tables tables, PlaceTicketStore tickets, EventS
             page.HasSessions ? found.Keys.Cast<Guid?>() : [null],
             cancellationToken
         );
+        var candidates = scope
+            .Candidates.Select(claims.Find)
+            .OfType<PlaceClaim>()
+            .Where(claim => claim.SessionId is not { } session || found.ContainsKey(session));
         var isIssuing = claims.Count(SignUpState.Issuing) > 0;
         return new(page.Version, reused?.Setup ?? page.ToSetup(), page.IsActive)
         {
@@ -56,7 +60,7 @@ internal sealed class PlaceStore(Tables tables, PlaceTicketStore tickets, EventS
             HasSessions = page.HasSessions,
             Sessions = [.. found.Values],
             MissingSessions = [.. ids.Except(found.Keys)],
-            OwnedTickets = await tickets.ListOwnedAsync(owners, cancellationToken),
+            OwnedTickets = await tickets.ListOwnedAsync([.. owners.Union(candidates)], cancellationToken),
             Tickets = census,
             TicketsBeingIssued = isIssuing
                 ? await tickets.CountBeingIssuedAsync(campaign, census, cancellationToken)

@@ -22,6 +22,9 @@ internal sealed class PlaceTransactions(
     private List<PlaceScope> _scopes = [];
     private Task _lastBatch = Task.CompletedTask;
     private PlaceSnapshot? _known;
+
+    /// <summary>The parties that still wait although their turn came, so that it is likely to come again.</summary>
+    private ImmutableHashSet<Guid> _candidates = [];
     private SignUpPlaces? _places;
     private long _countedAt;
 
@@ -53,16 +56,13 @@ internal sealed class PlaceTransactions(
 
     public async Task<SignUpPlaces> PreviewAsync(SignUpSettings settings)
     {
-        var stored = await store.ReadAsync(campaign, PlaceScope.Everything, known: null, CancellationToken.None);
-        var history = await rules.GetAsync(campaign);
-        return new PlaceLedger(
-            stored with
-            {
-                Setup = new(settings),
-            },
-            history.GetCurrent(),
-            time.GetUtcNow()
-        ).GetPlaces();
+        var (_, ledger) = await ReadAndDecideAsync(
+            PlaceScope.Everything,
+            known: null,
+            setup: new(settings),
+            commands: []
+        );
+        return ledger.GetPlaces();
     }
 
     private async Task RunNextBatchAsync()
@@ -95,12 +95,7 @@ internal sealed class PlaceTransactions(
         // The batch changes the snapshot, so it can be used again only after a success.
         var known = _known;
         _known = null;
-        var history = await rules.GetAsync(campaign);
-        var stored = history.IsClosed
-            ? new PlaceSnapshot(Version: null, new(new SignUpSettings()), IsActive: false)
-            : await store.ReadAsync(campaign, scope, known, CancellationToken.None);
-        var ledger = new PlaceLedger(stored, history.GetCurrent(), time.GetUtcNow());
-        commands.ForEach(command => command(ledger));
+        var (stored, ledger) = await ReadAndDecideAsync(scope, known, setup: null, commands);
         await beforeWrite(ledger);
         var hasChanges = !ledger.Changes.IsEmpty || !ReferenceEquals(ledger.Setup, stored.Setup);
         if (hasChanges && !await store.TryWriteAsync(campaign, stored.Version, ledger, CancellationToken.None))
@@ -109,8 +104,53 @@ internal sealed class PlaceTransactions(
         }
 
         _known = hasChanges ? stored with { Version = ledger.Changes.Version, Setup = ledger.Setup } : stored;
+        _candidates = [.. _candidates.Union(ledger.Candidates).Where(id => IsWaiting(ledger.Book.Find(id)))];
         _places = ledger.GetPlaces();
         _countedAt = time.GetTimestamp();
         return true;
     }
+
+    /// <summary>
+    /// Runs commands on a new ledger, and stores nothing. Only the ledger knows whose turn comes, so if it lacked a
+    /// candidate's tickets, it runs again with them. This spares a rush the tickets of the whole waiting list.
+    /// </summary>
+    /// <param name="setup">Replaces the stored one, for a preview.</param>
+    private async Task<(PlaceSnapshot Stored, PlaceLedger Ledger)> ReadAndDecideAsync(
+        PlaceScope scope,
+        PlaceSnapshot? known,
+        SignUpSetup? setup,
+        List<Action<PlaceLedger>> commands
+    )
+    {
+        var history = await rules.GetAsync(campaign);
+        var candidates = _candidates;
+        for (var isRepeat = false; ; isRepeat = true)
+        {
+            var stored = history.IsClosed
+                ? new PlaceSnapshot(Version: null, new(new SignUpSettings()), IsActive: false)
+                : await store.ReadAsync(
+                    campaign,
+                    scope with
+                    {
+                        Candidates = candidates,
+                    },
+                    known,
+                    CancellationToken.None
+                );
+            stored = stored with { Setup = setup ?? stored.Setup };
+            var ledger = new PlaceLedger(stored, history.GetCurrent(), time.GetUtcNow());
+            commands.ForEach(command => command(ledger));
+            if (candidates.IsSupersetOf(ledger.Candidates))
+            {
+                return (stored, ledger);
+            }
+
+            // A repeat that fails has passed a party over. Reading all others avoids one more run for each such party.
+            var others = isRepeat ? ledger.Claims.Where(IsWaiting).Select(claim => claim.Id) : [];
+            candidates = candidates.Union(ledger.Candidates).Union(others);
+            known = null;
+        }
+    }
+
+    private static bool IsWaiting(PlaceClaim? claim) => claim is { State: SignUpState.Waiting };
 }

@@ -4,6 +4,8 @@ namespace Actors.Tallying.Sources;
 /// <param name="session">Null for the one session of an event without sessions.</param>
 internal sealed class SessionLedger(PlaceLedger ledger, EventSession? session, EntryRules rules, DateTimeOffset now)
 {
+    private static readonly PlaceTally s_nothingSaved = new();
+
     private readonly OfferTimes _offers = OfferTimes.For(session, rules);
 
     /// <summary>The free places that are kept for waiting parties that need more.</summary>
@@ -73,7 +75,7 @@ internal sealed class SessionLedger(PlaceLedger ledger, EventSession? session, E
 
     /// <summary>
     /// Offers free places in order. For a party that needs more, they are saved for as long as an offer lasts. They
-    /// then go to smaller parties, and the large one keeps its position.
+    /// then go to smaller parties, and the large one keeps its position. So does a party that may have no place now.
     /// </summary>
     public void ServeWaitingList()
     {
@@ -83,24 +85,40 @@ internal sealed class SessionLedger(PlaceLedger ledger, EventSession? session, E
             return;
         }
 
-        var nothingSaved = new PlaceTally();
         var deadline = _offers.GetDeadline(Settings, now);
-        foreach (
-            var claim in Claims.List(Id, SignUpState.Waiting).Where(CanBeServed).OrderBy(claim => claim.QueueNumber)
-        )
+        var queue = Claims.List(Id, SignUpState.Waiting).Where(CanBeServed).OrderBy(claim => claim.QueueNumber);
+        foreach (var claim in queue)
         {
-            var free = CountFree(claim.TicketType);
-            if (claim.Places <= free)
-            {
-                Claims.Save(claim.MoveTo(SignUpState.Offered, deadline));
-                continue;
-            }
+            Serve(claim, deadline);
+        }
+    }
 
-            // The periods of all parties run together, so that several large ones do not add up their delays.
-            var hasIdlePlaces = CountFree(claim.TicketType, nothingSaved) > 0;
-            DateTimeOffset? savedUntil = hasIdlePlaces ? claim.DueAt ?? deadline : null;
+    private void Serve(PlaceClaim claim, DateTimeOffset deadline)
+    {
+        // The periods of all parties run together, so that several large ones do not add up their delays.
+        var hasIdlePlaces = CountFree(claim.TicketType, s_nothingSaved) > 0;
+        DateTimeOffset? savedUntil = hasIdlePlaces ? claim.DueAt ?? deadline : null;
+        var free = CountFree(claim.TicketType);
+        var isItsTurn = claim.Places <= free || (free > 0 && now < savedUntil);
+        if (!isItsTurn)
+        {
             Claims.Save(claim with { DueAt = savedUntil });
-            _saved.Add(claim.TicketType, now < savedUntil ? free : 0);
+            return;
+        }
+
+        var (wanted, refusal) = ledger.AssessCandidate(claim);
+        if (refusal is not null)
+        {
+            Claims.Save(claim with { DueAt = null });
+        }
+        else if (wanted.Places <= free)
+        {
+            Claims.Save(wanted.MoveTo(SignUpState.Offered, deadline));
+        }
+        else
+        {
+            Claims.Save(claim with { DueAt = savedUntil });
+            _saved.Add(claim.TicketType, free);
         }
     }
 
