@@ -8,15 +8,16 @@ public abstract class StatementListConformance<THarness> : StorageConformance<TH
     [Fact]
     public async Task Write_StatementsWithTheSameParameterName_GivesEachItsOwnValueInOrder()
     {
-        await CreateTableAsync();
-
         var count = await Tables.WriteAsync(
             [
                 Tables.Lock(AdvisoryLock.Webhooks),
                 Insert("a"),
                 SqlStatement.None,
-                new("INSERT INTO sample (name) VALUES (@name); ", new { name = "b", unused = new object() }),
-                new("UPDATE sample SET name = name || @name || '@name' WHERE name = 'a'", new { name = "c" }),
+                new(
+                    "INSERT INTO setting (name, value) VALUES (@name, 'x'); ",
+                    new { name = "b", unused = new object() }
+                ),
+                new("UPDATE setting SET name = name || @name || '@name' WHERE name = 'a'", new { name = "c" }),
             ],
             Cancellation
         );
@@ -28,10 +29,9 @@ public abstract class StatementListConformance<THarness> : StorageConformance<TH
     [Fact]
     public async Task Write_QueryAsAParameter_RunsItWithItsOwnParameters()
     {
-        await CreateTableAsync();
-        var names = new SqlStatement("SELECT name FROM sample WHERE name > @name", new { name = "a" });
+        var names = new SqlStatement("SELECT name FROM setting WHERE value = 'x' AND name > @name", new { name = "a" });
         var delete = new SqlStatement(
-            "DELETE FROM sample WHERE name IN @names AND name <> @name",
+            "DELETE FROM setting WHERE name IN @names AND name <> @name",
             new { names, name = "c" }
         );
 
@@ -43,8 +43,6 @@ public abstract class StatementListConformance<THarness> : StorageConformance<TH
     [Fact]
     public async Task Write_LastStatementRefused_StoresNothing()
     {
-        await CreateTableAsync();
-
         await Assert.ThrowsAsync<RowRefusedException>(async () =>
             await Tables.WriteAsync([Insert("a"), Insert("b"), Insert("a")], Cancellation)
         );
@@ -55,14 +53,12 @@ public abstract class StatementListConformance<THarness> : StorageConformance<TH
     [Fact]
     public async Task Write_StatementsThatReturnRows_ReturnsTheRowsOfAll()
     {
-        await CreateTableAsync();
-
         var names = await Tables.WriteAsync<string>(
             [
                 Insert("a"),
-                new("INSERT INTO sample (name) VALUES (@name) RETURNING name", new { name = "b" }),
+                new("INSERT INTO setting (name, value) VALUES (@name, 'x') RETURNING name", new { name = "b" }),
                 Insert("c"),
-                new("SELECT name FROM sample WHERE name > @name", new { name = "b" }),
+                new("SELECT name FROM setting WHERE value = 'x' AND name > @name", new { name = "b" }),
             ],
             Cancellation
         );
@@ -103,7 +99,7 @@ public abstract class StatementListConformance<THarness> : StorageConformance<TH
     public async Task Write_ParameterOfAnotherStatement_Throws()
     {
         var exception = await Assert.ThrowsAsync<ArgumentException>(async () =>
-            await Tables.WriteAsync([Insert("a"), new("DELETE FROM sample WHERE name = @name")], Cancellation)
+            await Tables.WriteAsync([Insert("a"), new("DELETE FROM setting WHERE name = @name")], Cancellation)
         );
 
         Assert.Contains("no value for @name", exception.Message, StringComparison.Ordinal);
@@ -119,7 +115,6 @@ public abstract class StatementListConformance<THarness> : StorageConformance<TH
     [Fact]
     public async Task Batch_OneListRefused_StoresTheOtherListsWhole()
     {
-        await CreateTableAsync();
         var allQueued = new TaskCompletionSource();
         using var batcher = new Batcher<SqlStatement[], bool>(
             async lists =>
@@ -140,13 +135,15 @@ public abstract class StatementListConformance<THarness> : StorageConformance<TH
         Assert.Equal(["a", "b", "d", "e"], await ListAsync());
     }
 
-    private static SqlStatement Insert(string name) => new("INSERT INTO sample (name) VALUES (@name)", new { name });
-
-    private async Task CreateTableAsync() =>
-        await Tables.WriteAsync("CREATE TABLE sample (name text PRIMARY KEY)", parameters: null, Cancellation);
+    private static SqlStatement Insert(string name) =>
+        new("INSERT INTO setting (name, value) VALUES (@name, 'x')", new { name });
 
     private ValueTask<ImmutableArray<string>> ListAsync() =>
-        Tables.ListAsync<string>("SELECT name FROM sample ORDER BY name", parameters: null, Cancellation);
+        Tables.ListAsync<string>(
+            "SELECT name FROM setting WHERE value = 'x' ORDER BY name",
+            parameters: null,
+            Cancellation
+        );
 
     private sealed record TypesRow(Guid? Id, DateTimeOffset? At, DayOfWeek? Day, bool? IsOpen);
 }
