@@ -137,7 +137,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<ImportJournal>()
             .AddSingleton<ImportJournalStore>()
             .AddSingleton<TicketUsageStore>()
-            .AddSingleton<TicketTypeUsageStore>()
+            .AddSingleton<TicketCountStore>()
             .AddSingleton<TicketDeleter>()
             .AddSingleton<TicketUndoer>()
             .AddSingleton<BulkActionStore>()

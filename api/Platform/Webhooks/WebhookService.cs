@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Actors.Outbox;
 using Actors.Webhooks;
 
 namespace Actors.Api.Webhooks;

@@ -1,4 +1,4 @@
-using Actors.Outbox;
+using Actors.Webhooks;
 
 namespace Actors.Meetings;
 

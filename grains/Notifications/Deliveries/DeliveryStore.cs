@@ -1,5 +1,5 @@
 using Actors.Operations;
-using Actors.Outbox;
+using Actors.Webhooks;
 
 namespace Actors.Notifications;
 

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
-using Actors.Outbox;
 using Actors.Privacy;
+using Actors.Webhooks;
 
 namespace Actors.Permits;
 

@@ -1,5 +1,3 @@
-using Actors.Outbox;
-
 namespace Actors.Webhooks;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using Actors.Outbox;
-
 namespace Actors.Webhooks;
 
 /// <summary>The webhook events of some rows of a feed's log.</summary>

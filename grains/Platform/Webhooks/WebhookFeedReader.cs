@@ -1,5 +1,3 @@
-using Actors.Outbox;
-
 namespace Actors.Webhooks;
 
 /// <summary>Copies new events from the feed to one webhook's queue. Each activation has its own instance.</summary>

@@ -1,5 +1,3 @@
-using Actors.Outbox;
-
 namespace Actors.Webhooks;
 
 /// <summary>Reads the webhook outbox, and records the result of each delivery.</summary>

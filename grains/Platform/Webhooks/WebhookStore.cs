@@ -1,5 +1,3 @@
-using Actors.Outbox;
-
 namespace Actors.Webhooks;
 
 /// <summary>Stores the registered webhooks. Update methods return false if the webhook does not exist.</summary>

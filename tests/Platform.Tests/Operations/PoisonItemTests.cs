@@ -74,7 +74,7 @@ public sealed class PoisonItemTests
             SELECT id, 'event', 'alert.opened', 0, '{}' FROM webhook
             """
         );
-        api.Services.GetRequiredService<SignalBus>().Publish(Actors.Outbox.WebhookOutbox.SignalName);
+        api.Services.GetRequiredService<SignalBus>().Publish(Actors.Webhooks.WebhookOutbox.SignalName);
 
         await client.GetUntilAsync(path, hook => !(bool)hook["enabled"]!);
         await client.WaitForStatusProblemAsync("WebhookGrain");

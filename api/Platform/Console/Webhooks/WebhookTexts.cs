@@ -1,5 +1,4 @@
 using Actors.Api.Webhooks;
-using Actors.Outbox;
 using Actors.Webhooks;
 
 namespace Actors.Api.StaffConsole.Webhooks;

@@ -4,7 +4,7 @@ namespace Actors.Api.Tallying.Events;
 internal sealed class EntryRulesService(
     IGrainFactory grains,
     SignUpPageStore signUpPages,
-    TicketTypeUsageStore typeUsages,
+    TicketCountStore typeUsages,
     CampaignActions actions
 )
 {

@@ -1,4 +1,3 @@
-using Actors.Outbox;
 using Actors.Webhooks;
 
 namespace Actors.Tallying.Reports;

@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Sources;
 
 /// <summary>Keeps a campaign's ticket types and entry policy in line with the shop, unless staff edited them.</summary>
-internal sealed class ShopRulesWriter(IGrainFactory grains, TicketTypeUsageStore typeUsages)
+internal sealed class ShopRulesWriter(IGrainFactory grains, TicketCountStore typeUsages)
 {
     /// <param name="sold">The products of the tickets that are about to be written.</param>
     public async Task<ShopSubscription> FollowAsync(

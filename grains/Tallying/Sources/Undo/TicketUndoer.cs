@@ -8,7 +8,7 @@ public sealed class TicketUndoer(
     Tickets tickets,
     ImportJournalStore journal,
     TicketUsageStore usages,
-    TicketTypeUsageStore typeUsages,
+    TicketCountStore typeUsages,
     TicketDeleter deleter,
     CertificateSecrets secrets
 )

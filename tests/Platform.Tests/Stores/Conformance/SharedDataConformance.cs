@@ -1,4 +1,3 @@
-using Actors.Outbox;
 using Actors.Privacy;
 using Actors.Webhooks;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,5 +1,4 @@
 using Actors.Operations;
-using Actors.Outbox;
 using Actors.Webhooks;
 
 namespace Actors.Platform.Tests.Stores;

@@ -101,10 +101,7 @@ public abstract partial class CertificateStoreConformance<THarness>
     {
         var ticket = (await RecordImportAsync()).Ticket;
         Assert.Single(await ListAsync());
-        Assert.Equal(
-            1,
-            (await Storage.GetService<TicketTypeUsageStore>().CountByTypeAsync("expo", Cancellation))["vip"]
-        );
+        Assert.Equal(1, (await Storage.GetService<TicketCountStore>().CountByTypeAsync("expo", Cancellation))["vip"]);
 
         var deleted = CertificateEdits.Delete(ticket, Storage.Clock.GetUtcNow()) with { Revision = 11 };
         await Store.SaveAsync(deleted, "ABCD1234", hadBarcodes: true);

@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Privacy;
+namespace Actors.Tallying.Events;
 
 /// <summary>The columns of a scan log row that can contain the name of a reader or a gate.</summary>
 /// <param name="Id">The log position.</param>

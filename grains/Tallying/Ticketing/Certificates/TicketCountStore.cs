@@ -1,7 +1,7 @@
-namespace Actors.Tallying.Events;
+namespace Actors.Tallying.Ticketing;
 
 /// <summary>Reads which ticket types are in use, and so cannot be removed.</summary>
-public sealed class TicketTypeUsageStore(Tables tables)
+public sealed class TicketCountStore(Tables tables)
 {
     /// <summary>Counts the tickets that are not revoked, by ticket type.</summary>
     public async Task<Dictionary<string, int>> CountByTypeAsync(string campaign, CancellationToken cancellationToken)

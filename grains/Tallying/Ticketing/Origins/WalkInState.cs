@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Doors;
+namespace Actors.Tallying.Ticketing;
 
 /// <summary>The state of a <see cref="WalkIn"/>. The numbers are stored, and a row's number only increases.</summary>
 internal enum WalkInState

@@ -1,4 +1,4 @@
-namespace Actors.Outbox;
+namespace Actors.Webhooks;
 
 /// <summary>Builds the SQL that adds webhook events to the outbox, from which they are delivered later.</summary>
 public static class WebhookOutbox

@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Doors;
+namespace Actors.Tallying.Ticketing;
 
 /// <summary>Records that a certificate was added by a reader.</summary>
 /// <param name="ReaderId">The reader's public ID.</param>

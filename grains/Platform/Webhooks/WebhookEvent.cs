@@ -1,6 +1,6 @@
 using System.Text.Encodings.Web;
 
-namespace Actors.Outbox;
+namespace Actors.Webhooks;
 
 /// <summary>
 /// An event to deliver to webhooks. The body is a public contract (docs/how-to/webhooks.md) and must not contain

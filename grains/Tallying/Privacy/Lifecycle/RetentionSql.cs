@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Events;
+namespace Actors.Tallying.Privacy;
 
 /// <summary>Decides which expired rows of the scan log must be kept.</summary>
 internal static class RetentionSql

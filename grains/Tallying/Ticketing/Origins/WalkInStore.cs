@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Doors;
+namespace Actors.Tallying.Ticketing;
 
 /// <summary>Stores which reader added which certificate, and enforces each reader's limits.</summary>
 /// <remarks>Readers are identified by their public IDs.</remarks>
