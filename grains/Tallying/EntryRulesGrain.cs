@@ -6,7 +6,8 @@ namespace Actors.Tallying;
 internal sealed partial class EntryRulesGrain(
     [PersistentState("entry-rules")] IPersistentState<EntryRulesHistory> state,
     CampaignLifecycleStore lifecycles,
-    CampaignOverviewStore overviews,
+    CampaignStore campaigns,
+    TicketCountStore ticketCounts,
     IOptions<PublicOptions> organisation,
     TimeProvider time,
     ILogger<EntryRulesGrain> logger
@@ -71,6 +72,11 @@ internal sealed partial class EntryRulesGrain(
             return new(ChangeEntryRulesStatus.CampaignClosed, current);
         }
 
+        if (await RemovesLimitedTypeInUseAsync(current, change))
+        {
+            return new(ChangeEntryRulesStatus.LimitedTypeInUse, current);
+        }
+
         var changed = EntryRulesEditor.Apply(current, change);
         var status = EntryRulesEditor.CheckLimits(changed);
         if (status != ChangeEntryRulesStatus.Saved || EntryRulesEditor.AreEqual(current, changed))
@@ -108,7 +114,7 @@ internal sealed partial class EntryRulesGrain(
 
     public async Task DeleteAsync()
     {
-        await overviews.DeleteDetailsAsync(Slug, CancellationToken.None);
+        await campaigns.DeleteDetailsAsync(Slug, CancellationToken.None);
         await this.ClearIfStoredAsync(state);
         _saved = CreateDefault(EntryRulesHistory.ClosedRevision);
     }
@@ -116,12 +122,27 @@ internal sealed partial class EntryRulesGrain(
     private EntryRulesHistory CreateDefault(long revision) =>
         new(revision, [EntryRules.CreateDefault(organisation.Value.Zone.Id)], HighestLimit: 1);
 
+    /// <summary>Certificates keep the ID of a removed type, so they would lose the type's limits.</summary>
+    private async Task<bool> RemovesLimitedTypeInUseAsync(EntryRules current, EntryRulesChange change)
+    {
+        var limited = Array.FindAll(change.TypesToRemove ?? [], id =>
+            current.FindType(id) is { Windows: not null } or { Policy: not null }
+        );
+        if (limited.Length == 0)
+        {
+            return false;
+        }
+
+        var counts = await ticketCounts.CountByTypeAsync(Slug, CancellationToken.None);
+        return Array.Exists(limited, counts.ContainsKey);
+    }
+
     /// <summary>Updates the copy of the dates and the place from which lists of campaigns are read.</summary>
     private async Task CopyDetailsAsync(EntryRulesChange change)
     {
         if (change.Event is not null || change.Sessions is not null || change.CallOff)
         {
-            await overviews.PutDetailsAsync(Slug, _saved.GetCurrent().Event, _saved.Revision, CancellationToken.None);
+            await campaigns.PutDetailsAsync(Slug, _saved.GetCurrent().Event, _saved.Revision, CancellationToken.None);
         }
     }
 

@@ -20,4 +20,8 @@ public sealed class JobRunStore(Tables tables)
             new { job, startedAt },
             cancellationToken
         );
+
+    /// <summary>Forgets a job's last run, so that the job is due.</summary>
+    internal async Task ForgetLastRunAsync(string job, CancellationToken cancellationToken) =>
+        await tables.WriteAsync("DELETE FROM job_run WHERE job = @job", new { job }, cancellationToken);
 }

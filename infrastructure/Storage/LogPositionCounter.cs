@@ -19,14 +19,14 @@ public sealed class LogPositionCounter(string name)
     /// <summary>
     /// SQL that locks the counter and reserves <c>@count</c> log positions, all greater than <c>@now</c>.
     /// </summary>
-    public string AdvanceSql { get; } =
+    internal string AdvanceSql { get; } =
         "UPDATE log_head SET previous = place, place = CASE WHEN place < @now THEN @now ELSE place END + @count "
         + $"WHERE name = '{name}'";
 
     /// <summary>
     /// SQL that selects the counter's current value, and its value before the last <see cref="AdvanceSql"/>.
     /// </summary>
-    public string SelectRangeSql { get; } = $"SELECT place, previous FROM log_head WHERE name = '{name}'";
+    internal string SelectRangeSql { get; } = $"SELECT place, previous FROM log_head WHERE name = '{name}'";
 
     /// <summary>Converts a time to a log position, in microseconds since the Unix epoch.</summary>
     public static long GetPositionAt(DateTimeOffset time) =>
@@ -35,4 +35,8 @@ public sealed class LogPositionCounter(string name)
     /// <summary>Converts a log position to the time at which it was assigned.</summary>
     public static DateTimeOffset GetTimeAt(long position) =>
         DateTimeOffset.UnixEpoch.AddTicks(position * TimeSpan.TicksPerMicrosecond);
+
+    /// <summary>Returns the statement that locks the counter and reserves log positions after a time.</summary>
+    public SqlStatement Advance(DateTimeOffset now, long count = 1) =>
+        new(AdvanceSql, new { now = GetPositionAt(now), count });
 }

@@ -77,8 +77,10 @@ internal sealed class MeetingEndedWebhooks(Tables tables)
             ];
             await tables.WriteAndSignalAsync(
                 [WebhookOutbox.SignalName],
-                $"{WebhookOutbox.BuildInsertSql(tables, events)} DELETE FROM webhook_conference WHERE meeting = @meeting",
-                new { meeting, events = ColumnTypes.ToJson(events) },
+                [
+                    WebhookOutbox.Queue(tables, events),
+                    new("DELETE FROM webhook_conference WHERE meeting = @meeting", new { meeting }),
+                ],
                 CancellationToken.None
             );
         }

@@ -136,10 +136,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             + "attempt integer, status integer, at bigint, next bigint, reason text";
         var rows = tables.JsonRowsSql("@results", ResultColumns);
         var updatePublicDevices = hasPublicDevices ? PublicDeviceStore.BuildResultsSql(rows) : "";
-        await tables.WriteAndSignalAsync(
-            [SignalName, WebhookOutbox.SignalName],
+        var update = new SqlStatement(
             $"""
-            {WebhookOutbox.BuildInsertSql(tables, events)}
             UPDATE push_delivery SET state = item.new_state, attempts = attempts + item.attempt, due = item.next,
               last_status = CASE WHEN item.attempt = 1 THEN item.status ELSE last_status END,
               last_reason = CASE WHEN item.attempt = 1 THEN item.reason ELSE last_reason END,
@@ -150,7 +148,6 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             """,
             new
             {
-                events = ColumnTypes.ToJson(events),
                 results = JsonSerializer.Serialize(
                     results.Select(result => new
                     {
@@ -165,7 +162,11 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                         reason = result.Reason,
                     })
                 ),
-            },
+            }
+        );
+        await tables.WriteAndSignalAsync(
+            [SignalName, WebhookOutbox.SignalName],
+            [WebhookOutbox.Queue(tables, events), update],
             cancellationToken
         );
     }
@@ -335,18 +336,13 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                 cancellationToken
             ),
         ];
+        var cancel = new SqlStatement(
+            $"UPDATE push_delivery SET state = {(int)DeliveryState.Gone} WHERE {unsent}",
+            new { user, device }
+        );
         await tables.WriteAndSignalAsync(
             [SignalName, WebhookOutbox.SignalName],
-            $"""
-            {WebhookOutbox.BuildInsertSql(tables, events)}
-            UPDATE push_delivery SET state = {(int)DeliveryState.Gone} WHERE {unsent}
-            """,
-            new
-            {
-                user,
-                device,
-                events = ColumnTypes.ToJson(events),
-            },
+            [WebhookOutbox.Queue(tables, events), cancel],
             cancellationToken
         );
     }

@@ -115,8 +115,8 @@ public sealed class DossierStore(Tables tables)
             INSERT INTO permit_earlier_term (key, starts, ends)
               SELECT @key, item.starts, item.ends FROM {termRows} WHERE {WasWrittenSql};
             """;
-        var rows = await tables.WriteAndSignalAsync<int>(
-            [PermitScheduler.SignalName, WebhookOutbox.SignalName],
+        var etag = Random.Shared.NextInt64();
+        var write = new SqlStatement(
             $"""
             {(changed.Version == 1 ? InsertSql : UpdateSql)};
             DELETE FROM permit_alert WHERE key = @key AND {WasWrittenSql};
@@ -129,13 +129,11 @@ public sealed class DossierStore(Tables tables)
             {(permit is null ? "" : InsertPermitSql)}
             {(ManualPermits.IsKey(record.Key) ? PermitReminderSql.Plan(WasWrittenSql) : "")}
             {(ManualPermits.IsKey(record.Key) ? replaceTerms : "")}
-            {WebhookOutbox.BuildInsertSql(tables, events, WasWrittenSql)}
-            SELECT 1 WHERE {WasWrittenSql}
             """,
             new
             {
                 key = record.Key,
-                etag = Random.Shared.NextInt64(),
+                etag,
                 changed.Version,
                 changed.SavedAt,
                 changed.NextLook,
@@ -168,11 +166,15 @@ public sealed class DossierStore(Tables tables)
                 alerts = JsonSerializer.Serialize(alerts),
                 reminderAddress = PermitReminders.GetAddress(changed),
                 reminderDay = PermitReminders.GetDueDay(record).DayNumber,
-                events = ColumnTypes.ToJson(events),
                 number = permit?.Number ?? 0,
                 permitEnds = permit?.Ends?.DayNumber,
                 permit = permit is null ? null : DossierCodec.Encode(permit),
-            },
+            }
+        );
+        var wasWritten = new SqlStatement($"SELECT 1 WHERE {WasWrittenSql}", new { key = record.Key, etag });
+        var rows = await tables.WriteAndSignalAsync<int>(
+            [PermitScheduler.SignalName, WebhookOutbox.SignalName],
+            [write, WebhookOutbox.Queue(tables, events, onlyIf: wasWritten), wasWritten],
             cancellationToken
         );
         return rows.Any();

@@ -11,8 +11,7 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
     public async Task AddAsync(string hook, WebhookEvent[] events, CancellationToken cancellationToken) =>
         await tables.WriteAndSignalAsync(
             [WebhookOutbox.SignalName],
-            WebhookOutbox.BuildInsertSql(tables, events, "webhook.id = @hook"),
-            new { hook, events = ColumnTypes.ToJson(events) },
+            [WebhookOutbox.QueueFor(tables, events, new("SELECT id FROM webhook WHERE id = @hook", new { hook }))],
             cancellationToken
         );
 
@@ -31,7 +30,7 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
     {
         // Update first. That locks the row, so its version cannot change until the events are committed.
         const string IsCurrentSql = "webhook.id = @hook AND webhook.version = @version";
-        var changed = await tables.WriteAsync(
+        var saveCursors = new SqlStatement(
             $"""
             UPDATE webhook SET version = version WHERE {IsCurrentSql};
             INSERT INTO webhook_cursor (hook, campaign, place)
@@ -39,16 +38,18 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
               FROM webhook CROSS JOIN {tables.JsonRowsSql("@cursors", "campaign text, position bigint")}
               WHERE {IsCurrentSql}
               ON CONFLICT (hook, campaign) DO UPDATE SET place = excluded.place
-              WHERE webhook_cursor.place < excluded.place;
-            {WebhookOutbox.BuildInsertSql(tables, batch.Events, IsCurrentSql)}
+              WHERE webhook_cursor.place < excluded.place
             """,
             new
             {
                 hook,
                 version,
                 cursors = ColumnTypes.ToJson(batch.Cursors),
-                events = ColumnTypes.ToJson(batch.Events),
-            },
+            }
+        );
+        var current = new SqlStatement($"SELECT id FROM webhook WHERE {IsCurrentSql}", new { hook, version });
+        var changed = await tables.WriteAsync(
+            [saveCursors, WebhookOutbox.QueueFor(tables, batch.Events, current)],
             cancellationToken
         );
         return changed > 0;

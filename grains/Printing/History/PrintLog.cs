@@ -25,10 +25,8 @@ public sealed class PrintLog(Tables tables)
 
         // A print uses its file's released sheets first. The UPDATE only locks the release, so that two terminals
         // cannot use the same sheets.
-        await tables.WriteAndSignalAsync(
-            [WebhookOutbox.SignalName],
+        var insert = new SqlStatement(
             $"""
-            {WebhookOutbox.BuildInsertSql(tables, events)}
             UPDATE print_release SET sheets = sheets WHERE file = @File;
             INSERT INTO print_fact (id, file, member, terminal, at, sheets, released)
             VALUES (@Id, @File, @Member, @Terminal, @At, @Sheets, coalesce((
@@ -45,8 +43,11 @@ public sealed class PrintLog(Tables tables)
                 entry.Terminal,
                 entry.At,
                 entry.Sheets,
-                events = ColumnTypes.ToJson(events),
-            },
+            }
+        );
+        await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
+            [WebhookOutbox.Queue(tables, events), insert],
             cancellationToken
         );
     }

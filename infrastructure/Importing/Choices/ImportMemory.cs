@@ -52,6 +52,14 @@ public sealed class ImportMemory(Tables tables, TimeProvider time)
         }
     }
 
+    /// <summary>Deletes the choices of all imports into a campaign.</summary>
+    public async Task ForgetCampaignAsync(string campaign, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "DELETE FROM import_choices WHERE campaign = @campaign",
+            new { campaign },
+            cancellationToken
+        );
+
     private static List<RememberedImport> Parse(string? choices) =>
         JsonSerializer.Deserialize<List<RememberedImport>>(choices ?? "[]")!;
 

@@ -1,3 +1,4 @@
+using Actors.Jobs;
 using Actors.Operations;
 
 namespace Actors.Storage;
@@ -9,6 +10,7 @@ internal sealed class DataKeyManager(
     SettingStore settings,
     SecretConverter converter,
     ProcessStore processes,
+    JobRunStore jobRuns,
     StorageScrubber scrubber,
     TimeProvider time
 )
@@ -55,11 +57,7 @@ internal sealed class DataKeyManager(
 
         // The clear values, or the data key under its old passphrase, remain in the unused space of SQLite's files.
         // Make the daily job due first, so that it removes them if that is not possible now.
-        await tables.WriteAsync(
-            "DELETE FROM job_run WHERE job = @job",
-            new { job = nameof(StorageScrubJob) },
-            cancellationToken
-        );
+        await jobRuns.ForgetLastRunAsync(nameof(StorageScrubJob), cancellationToken);
         var next = usedPreviousKey
             ? WrappedDataKey.Wrap(dataKey, passphrase, options.Iterations, isComplete: true)
             : wrapped with

@@ -110,9 +110,10 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
             var insert = GetOrPrepareInsert(rows);
             var firstPosition = end - rows.Values.Count + 1;
             bool[] stored = [.. rows.Values.Select((row, index) => insert.Execute(row, firstPosition + index))];
-            foreach (var followUp in rows.FollowUps.Where(statement => statement != SqlStatement.None))
+            if (rows.FollowUps.Any(statement => statement != SqlStatement.None))
             {
-                await connection.ExecuteAsync(followUp.Sql, followUp.Parameters);
+                var (followUpSql, parameters) = SqlStatement.Join(rows.FollowUps);
+                await connection.ExecuteAsync(followUpSql, parameters);
             }
 
             return new AppendResult(previous, end, stored);

@@ -35,6 +35,9 @@ internal sealed class StorageFaults : GrainStateFaults
         services.AddSingleton<CertificateStore>(provider =>
             ActivatorUtilities.CreateInstance<FaultyCertificateStore>(provider, this)
         );
+        services.AddSingleton<LogRetentionStore>(provider =>
+            ActivatorUtilities.CreateInstance<LogRetentionSpy>(provider, this)
+        );
         base.Install(services);
     }
 
@@ -94,16 +97,6 @@ internal sealed class StorageFaults : GrainStateFaults
         public Task<long> GetLastPositionAsync(string campaign, CancellationToken cancellationToken) =>
             log.GetLastPositionAsync(campaign, cancellationToken);
 
-        public Task<long> DeleteBeforeAsync(
-            DateTimeOffset before,
-            Func<string, Task<int>> getHighestLimit,
-            CancellationToken cancellationToken
-        )
-        {
-            faults.LogDeletionCutoffs.Enqueue(before);
-            return log.DeleteBeforeAsync(before, getHighestLimit, cancellationToken);
-        }
-
         private void BeforeRead()
         {
             var fails = faults.LogReadsToFail > 0;
@@ -113,6 +106,19 @@ internal sealed class StorageFaults : GrainStateFaults
             }
 
             ThrowIf(fails);
+        }
+    }
+
+    private sealed class LogRetentionSpy(Tables tables, StorageFaults faults) : LogRetentionStore(tables)
+    {
+        public override Task<long> DeleteBeforeAsync(
+            DateTimeOffset before,
+            Func<string, Task<int>> getHighestLimit,
+            CancellationToken cancellationToken
+        )
+        {
+            faults.LogDeletionCutoffs.Enqueue(before);
+            return base.DeleteBeforeAsync(before, getHighestLimit, cancellationToken);
         }
     }
 

@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying.Attendees;
 internal sealed class SessionChoiceService(
     IGrainFactory grains,
     EventSessionStore sessions,
+    TicketCountStore ticketCounts,
     EntryRulesLookup rules,
     CampaignActions actions,
     TimeProvider time
@@ -51,7 +52,7 @@ internal sealed class SessionChoiceService(
             return new(details, listed, isPartial, Chosen: null, TakenPlaces: 0);
         }
 
-        var tickets = await sessions.CountTicketsAsync([chosen], cancellationToken);
+        var tickets = await ticketCounts.CountBySessionAsync([chosen], cancellationToken);
         var places = await grains.GetSignUpGrain(slug).GetSessionPlacesAsync([chosen.Id]);
         var promised = places.GetValueOrDefault(chosen.Id)?.Total.CountPromised() ?? 0;
         var withChosen = listed.Contains(chosen) ? listed : listed.Insert(0, chosen);

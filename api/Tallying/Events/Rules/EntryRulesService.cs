@@ -1,12 +1,7 @@
 namespace Actors.Api.Tallying.Events;
 
 /// <summary>Reads and changes a campaign's zones and ticket types, for the console and the HTTP API.</summary>
-internal sealed class EntryRulesService(
-    IGrainFactory grains,
-    SignUpPageStore signUpPages,
-    TicketCountStore typeUsages,
-    CampaignActions actions
-)
+internal sealed class EntryRulesService(IGrainFactory grains, SignUpPageStore signUpPages, CampaignActions actions)
 {
     /// <summary>Returns the rules that are in force now.</summary>
     public async Task<EntryRules> GetRulesAsync(Caller caller, string slug)
@@ -93,17 +88,6 @@ internal sealed class EntryRulesService(
                 );
             }
 
-            var hasLimits = rules.FindType(id) is { Windows: not null } or { Policy: not null };
-            if (hasLimits && (await typeUsages.CountByTypeAsync(slug, CancellationToken.None)).ContainsKey(id))
-            {
-                throw new ProblemException(
-                    EntryRulesProblems.TicketTypeInUse,
-                    Translatable(
-                        "Tickets of this type would lose its limits. First change their type, or remove the limits."
-                    )
-                );
-            }
-
             return await ChangeAsync(access, new EntryRulesChange(TypesToRemove: [id]));
         });
 
@@ -165,6 +149,16 @@ internal sealed class EntryRulesService(
     {
         await access.RequireAsync(Needs.Editable);
         var outcome = await grains.GetEntryRulesGrain(access.Slug).ChangeAsync(change);
+        if (outcome.Status == ChangeEntryRulesStatus.LimitedTypeInUse)
+        {
+            throw new ProblemException(
+                EntryRulesProblems.TicketTypeInUse,
+                Translatable(
+                    "Tickets of this type would lose its limits. First change their type, or remove the limits."
+                )
+            );
+        }
+
         if (EntryRulesProblems.FromStatus(outcome.Status) is { } problem)
         {
             throw new ProblemException(problem);

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying.Reports;
 
 /// <summary>Reports coming sessions that have more tickets than places, and a series that is running out.</summary>
-internal sealed class SessionReadiness(EventSessionStore store) : IReadinessSource
+internal sealed class SessionReadiness(EventSessionStore store, TicketCountStore ticketCounts) : IReadinessSource
 {
     private const string SessionsPage = "sessions";
     private const int MaxChecked = 500;
@@ -63,7 +63,7 @@ internal sealed class SessionReadiness(EventSessionStore store) : IReadinessSour
             MaxChecked,
             cancellationToken
         );
-        var tickets = await store.CountTicketsAsync(next, cancellationToken);
+        var tickets = await ticketCounts.CountBySessionAsync(next, cancellationToken);
         var overbooked = next.Where(session => tickets.GetValueOrDefault(session.Id) > session.Places).ToList();
         if (overbooked is not [var first, ..])
         {

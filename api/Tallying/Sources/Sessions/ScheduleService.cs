@@ -6,6 +6,7 @@ namespace Actors.Api.Tallying.Sources;
 internal sealed class ScheduleService(
     IGrainFactory grains,
     EventSessionStore store,
+    TicketCountStore ticketCounts,
     EntryRulesLookup rules,
     ScheduleStore schedules,
     ScheduleNotices notices,
@@ -170,7 +171,7 @@ internal sealed class ScheduleService(
         CancellationToken cancellationToken
     )
     {
-        var tickets = await store.CountTicketsAsync(page.Items, cancellationToken);
+        var tickets = await ticketCounts.CountBySessionAsync(page.Items, cancellationToken);
         var places = await grains.GetSignUpGrain(slug).GetSessionPlacesAsync([.. page.Items.Select(item => item.Id)]);
         return page.Select(session =>
             EventSessionView.From(session, tickets.GetValueOrDefault(session.Id), places.GetValueOrDefault(session.Id))

@@ -11,4 +11,7 @@ public enum ChangeEntryRulesStatus
 
     /// <summary>The campaign is being anonymised or deleted, or has been.</summary>
     CampaignClosed,
+
+    /// <summary>A type to remove has times or a policy of its own, which its tickets would lose.</summary>
+    LimitedTypeInUse,
 }

@@ -109,30 +109,6 @@ public sealed class AttendeeRecordStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Removes the personal fields from the attendee list.</summary>
-    public async Task EraseFromListsAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
-    {
-        var name = TicketHolder.None.GetDisplayName(certificate, buyerName: null);
-        await tables.WriteAsync(
-            $"""
-            {tables.AdvisoryLockSql(AdvisoryLock.TallyLists)}
-            UPDATE tally_attendee
-            SET name = @name, email = NULL, reference = NULL, name_key = @nameKey, surname_key = @nameKey,
-              search_key = @nameKey
-            WHERE certificate = @certificate AND campaign = @campaign;
-            UPDATE tally_shop_ticket SET person = NULL WHERE certificate = @certificate
-            """,
-            new
-            {
-                campaign,
-                certificate,
-                name,
-                nameKey = NameKey.From(name),
-            },
-            cancellationToken
-        );
-    }
-
     private sealed record SearchRow(
         string Campaign,
         long Change,

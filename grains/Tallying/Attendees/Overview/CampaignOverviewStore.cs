@@ -114,35 +114,6 @@ public sealed class CampaignOverviewStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Stores a copy of a campaign's details, unless the copy has this revision or a newer one.</summary>
-    internal async Task PutDetailsAsync(
-        string campaign,
-        EventDetails details,
-        long revision,
-        CancellationToken cancellationToken
-    ) =>
-        await tables.WriteAsync(
-            """
-            INSERT INTO tally_campaign_details (campaign, revision, details) VALUES (@campaign, @revision, @details)
-            ON CONFLICT (campaign) DO UPDATE SET revision = excluded.revision, details = excluded.details
-            WHERE tally_campaign_details.revision < excluded.revision
-            """,
-            new
-            {
-                campaign,
-                revision,
-                details = EventDetailsColumn.Format(details),
-            },
-            cancellationToken
-        );
-
-    internal async Task DeleteDetailsAsync(string campaign, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            "DELETE FROM tally_campaign_details WHERE campaign = @campaign",
-            new { campaign },
-            cancellationToken
-        );
-
     private sealed record ScheduleRow(
         string Slug,
         string Name,

@@ -44,7 +44,14 @@ internal sealed class WalkInIssuer(
                 return IssueWalkInStatus.UuidInUse;
             }
 
-            walkIn = await walkIns.ClaimAsync(id, reader!, command.SendsMail, options.Value, CancellationToken.None);
+            walkIn = await walkIns.ClaimAsync(
+                id,
+                reader!,
+                ReaderRules.GetPublicId(reader!.Id),
+                command.SendsMail,
+                options.Value,
+                CancellationToken.None
+            );
         }
 
         if (walkIn is null)

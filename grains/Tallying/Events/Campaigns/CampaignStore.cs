@@ -6,13 +6,6 @@ namespace Actors.Tallying.Events;
 /// </summary>
 public sealed class CampaignStore(Tables tables)
 {
-    internal const string PutReaderSql = """
-        INSERT INTO tally_reader_list (reader, campaign, version, settings)
-        VALUES (@id, @campaign, @version, @settings)
-        ON CONFLICT (reader) DO UPDATE SET version = excluded.version, settings = excluded.settings
-        WHERE tally_reader_list.version < excluded.version
-        """;
-
     private const string ContactColumns = "reader uuid, seen_at bigint, unsent int";
 
     private static readonly JsonStateSerializer s_serializer = new();
@@ -89,6 +82,35 @@ public sealed class CampaignStore(Tables tables)
     internal async Task DeleteCampaignAsync(string slug, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM tally_campaign_list WHERE slug = @slug", new { slug }, cancellationToken);
 
+    /// <summary>Stores a copy of a campaign's details, unless the copy has this revision or a newer one.</summary>
+    internal async Task PutDetailsAsync(
+        string campaign,
+        EventDetails details,
+        long revision,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            """
+            INSERT INTO tally_campaign_details (campaign, revision, details) VALUES (@campaign, @revision, @details)
+            ON CONFLICT (campaign) DO UPDATE SET revision = excluded.revision, details = excluded.details
+            WHERE tally_campaign_details.revision < excluded.revision
+            """,
+            new
+            {
+                campaign,
+                revision,
+                details = EventDetailsColumn.Format(details),
+            },
+            cancellationToken
+        );
+
+    internal async Task DeleteDetailsAsync(string campaign, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "DELETE FROM tally_campaign_details WHERE campaign = @campaign",
+            new { campaign },
+            cancellationToken
+        );
+
     /// <summary>
     /// Adds or updates a reader's row in the reader list, unless the row has this version or a newer one.
     /// </summary>
@@ -106,18 +128,26 @@ public sealed class CampaignStore(Tables tables)
             return;
         }
 
-        await tables.WriteAsync(PutReaderSql, ToReaderParameters(reader, version), cancellationToken);
+        await tables.WriteAsync([PutReader(reader, version)], cancellationToken);
     }
 
-    /// <summary>Returns the parameters of <see cref="PutReaderSql"/>.</summary>
-    internal static object ToReaderParameters(ReaderInfo reader, long version) =>
-        new
-        {
-            id = reader.Id,
-            campaign = reader.Campaign,
-            version,
-            settings = s_serializer.Serialize(reader).ToString(),
-        };
+    /// <summary>Returns the statement of <see cref="PutReaderAsync"/>.</summary>
+    internal static SqlStatement PutReader(ReaderInfo reader, long version) =>
+        new(
+            """
+            INSERT INTO tally_reader_list (reader, campaign, version, settings)
+            VALUES (@Id, @Campaign, @version, @settings)
+            ON CONFLICT (reader) DO UPDATE SET version = excluded.version, settings = excluded.settings
+            WHERE tally_reader_list.version < excluded.version
+            """,
+            new
+            {
+                reader.Id,
+                reader.Campaign,
+                version,
+                settings = s_serializer.Serialize(reader).ToString(),
+            }
+        );
 
     /// <summary>Stores when each reader was last online, unless a later time is already stored.</summary>
     internal async Task SaveContactsAsync(string campaign, IEnumerable<ReaderContact> contacts) =>

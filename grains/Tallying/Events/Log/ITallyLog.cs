@@ -80,16 +80,4 @@ internal interface ITallyLog
 
     /// <summary>Returns a position that none of a campaign's rows exceeds, and that all its later rows will.</summary>
     Task<long> GetLastPositionAsync(string campaign, CancellationToken cancellationToken);
-
-    /// <summary>
-    /// Deletes the rows stored before a given time, in small batches. The rows that later answers depend on are kept
-    /// (see <see cref="RetentionSql"/>).
-    /// </summary>
-    /// <param name="getHighestLimit">Returns the <see cref="EntryRulesHistory.HighestLimit"/> of a campaign.</param>
-    /// <returns>The number of deleted rows.</returns>
-    Task<long> DeleteBeforeAsync(
-        DateTimeOffset before,
-        Func<string, Task<int>> getHighestLimit,
-        CancellationToken cancellationToken
-    );
 }

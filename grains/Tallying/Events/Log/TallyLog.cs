@@ -7,7 +7,6 @@ namespace Actors.Tallying.Events;
 internal sealed class TallyLog : ITallyLog, IDisposable
 {
     private const int MaxPageSize = 1_000;
-    private const int DeleteBatchSize = 1_000;
 
     private const string RowColumnDefinitions =
         "certificate uuid, number int, event_id uuid, campaign text, type int, related_event uuid, reader uuid, "
@@ -122,51 +121,6 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     public async Task<long> GetLastPositionAsync(string campaign, CancellationToken cancellationToken) =>
         await _tables.FindAsync<long>(TallyCounters.SelectLogEndSql, new { campaign }, cancellationToken);
 
-    public async Task<long> DeleteBeforeAsync(
-        DateTimeOffset before,
-        Func<string, Task<int>> getHighestLimit,
-        CancellationToken cancellationToken
-    )
-    {
-        var deleted = 0L;
-        foreach (var campaign in await ListCampaignsAsync(cancellationToken))
-        {
-            var from = 0L;
-            while (
-                await FindDeleteBatchEndAsync(
-                    campaign,
-                    from,
-                    LogPositionCounter.GetPositionAt(before),
-                    cancellationToken
-                )
-                    is { } to
-            )
-            {
-                var expired = await _tables.ListAsync<Guid>(
-                    $"""
-                    SELECT event_id FROM tally_event
-                    WHERE campaign = @campaign AND id > @from AND id <= @to AND {RetentionSql.CanDelete}
-                    """,
-                    new
-                    {
-                        campaign,
-                        from,
-                        to,
-                        cutoff = before,
-                        limit = await getHighestLimit(campaign),
-                        staff = Guid.Empty,
-                    },
-                    cancellationToken
-                );
-                await DeleteAsync(expired, cancellationToken);
-                deleted += expired.Length;
-                from = to;
-            }
-        }
-
-        return deleted;
-    }
-
     /// <summary>Flushes the pending appends.</summary>
     public void Dispose()
     {
@@ -280,53 +234,4 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 
         static string? Json<T>(T? value) => value is null ? null : ColumnTypes.ToJson(value);
     }
-
-    private ValueTask<ImmutableArray<string>> ListCampaignsAsync(CancellationToken cancellationToken) =>
-        _tables.ListAsync<string>(
-            $"SELECT campaign FROM ({SelectCampaignEndsSql}) AS ends",
-            parameters: null,
-            cancellationToken
-        );
-
-    /// <summary>Deletes rows, together with the entries and conflicts that the attendee list derived from them.</summary>
-    private async Task DeleteAsync(ImmutableArray<Guid> eventIds, CancellationToken cancellationToken)
-    {
-        if (eventIds.IsEmpty)
-        {
-            return;
-        }
-
-        var isExpired = $"event_id IN (SELECT wanted FROM {_tables.JsonRowsSql("@ids", "wanted uuid")})";
-        await _tables.WriteAsync(
-            $"""
-            {_tables.AdvisoryLockSql(AdvisoryLock.TallyLists)}
-            DELETE FROM tally_entry WHERE {isExpired};
-            DELETE FROM tally_open_conflict WHERE {isExpired};
-            DELETE FROM tally_event WHERE {isExpired}
-            """,
-            new { ids = ColumnTypes.ToJson(eventIds.Select(wanted => new { wanted })) },
-            cancellationToken
-        );
-    }
-
-    private ValueTask<long?> FindDeleteBatchEndAsync(
-        string campaign,
-        long from,
-        long before,
-        CancellationToken cancellationToken
-    ) =>
-        _tables.FindAsync<long?>(
-            $"""
-            SELECT max(id) FROM (
-              SELECT id FROM tally_event WHERE campaign = @campaign AND id > @from AND id < @before
-              ORDER BY id LIMIT {DeleteBatchSize}) AS step
-            """,
-            new
-            {
-                campaign,
-                from,
-                before,
-            },
-            cancellationToken
-        );
 }

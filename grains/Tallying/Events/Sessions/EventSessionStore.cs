@@ -129,25 +129,6 @@ public sealed class EventSessionStore(Tables tables)
         return page.Select(row => row.ToSession());
     }
 
-    /// <summary>Counts the tickets that are not revoked, for each session that has any.</summary>
-    public async Task<IReadOnlyDictionary<Guid, int>> CountTicketsAsync(
-        IEnumerable<EventSession> sessions,
-        CancellationToken cancellationToken
-    )
-    {
-        var rows = await tables.ListAsync<CountRow>(
-            $"""
-            SELECT session_id, count(*) AS count FROM tally_certificate
-            WHERE session_id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
-              AND session_id IS NOT NULL AND NOT revoked
-            GROUP BY session_id
-            """,
-            new { ids = ColumnTypes.ToJson(sessions.Select(session => new { wanted = session.Id })) },
-            cancellationToken
-        );
-        return rows.ToDictionary(row => row.SessionId, row => row.Count);
-    }
-
     /// <summary>Returns the sessions that have exactly these times and are not called off.</summary>
     internal ValueTask<ImmutableArray<EventSession>> ListByTimesAsync(
         string campaign,
@@ -247,8 +228,6 @@ public sealed class EventSessionStore(Tables tables)
     private sealed record DetailsRow(string Campaign, string Details);
 
     private sealed record SpanRow(DateTimeOffset StartsAt, DateTimeOffset EndsAt);
-
-    private sealed record CountRow(Guid SessionId, int Count);
 
     private sealed record SessionRow(
         Guid Id,

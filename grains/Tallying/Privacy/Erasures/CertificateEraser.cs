@@ -9,7 +9,7 @@ namespace Actors.Tallying.Privacy;
 public sealed class CertificateEraser(
     IGrainFactory grains,
     Tickets tickets,
-    AttendeeRecordStore records,
+    CertificateCopyStore copies,
     OutboxStore outbox
 )
 {
@@ -50,6 +50,6 @@ public sealed class CertificateEraser(
     private async Task EraseCopiesAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
     {
         await outbox.EraseAsync(campaign, certificate, cancellationToken);
-        await records.EraseFromListsAsync(campaign, certificate, cancellationToken);
+        await copies.EraseAsync(campaign, certificate, cancellationToken);
     }
 }

@@ -1,10 +1,13 @@
+using Actors.Importing;
+
 namespace Actors.Tallying.Privacy;
 
 /// <summary>Anonymises or deletes the rows of a closed campaign.</summary>
 /// <remarks>
 /// Every write is small, so that the scans of other campaigns can be written in between. Every write can be repeated.
+/// This class decides what to erase, and the areas that own the tables supply the statements.
 /// </remarks>
-internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
+internal sealed class CampaignErasureStore(Tables tables, ImportMemory importMemory, TimeProvider time)
 {
     public const int BatchSize = 250;
 
@@ -13,47 +16,27 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         + "EXISTS (SELECT 1 FROM tally_certificate c "
         + "WHERE c.certificate = tally_event.certificate AND c.campaign <> tally_event.campaign) AS is_foreign";
 
-    private const string NewLogColumns =
-        "wanted uuid, new_name text, new_gate text, new_first text, new_displaced text, "
-        + "new_state text, new_conflicts text";
-
     /// <summary>The tables that both erasures empty.</summary>
     private static readonly CampaignTable[] s_personalTables =
     [
-        new("tally_barcode", "hash"),
-        new("tally_shop", "campaign"),
-        new("tally_shop_problem", "order_code"),
-        new("tally_shop_ticket", "certificate", IsKeyUnique: true),
-        new("tally_shop_scan", "event_id"),
-        new("tally_sign_up", "id", IsKeyUnique: true),
-        new("tally_message", "id", IsKeyUnique: true),
-        new("tally_lost_ticket", "certificate", IsKeyUnique: true),
-        new("tally_mailbox_quota", "reset_key", IsKeyUnique: true),
-        new("tally_import_journal", "campaign"),
-        new("tally_import_batch", "number", IsKeyUnique: true),
-        new("tally_bulk_action", "id", IsKeyUnique: true),
-        new("tally_bulk_batch", "number", IsKeyUnique: true),
-        new("tally_speed_warning", "reader_id"),
-        new("tally_dismissed_finding", "finding_id"),
+        .. EventsErasure.PersonalTables,
+        .. TicketingErasure.PersonalTables,
+        .. OutboxErasure.PersonalTables,
+        .. AttendeesErasure.PersonalTables,
+        .. DoorsErasure.PersonalTables,
+        .. SourcesErasure.PersonalTables,
+        new("tally_lost_ticket", "certificate", isKeyUnique: true),
     ];
 
     /// <summary>The tables that only a deletion empties.</summary>
     private static readonly CampaignTable[] s_otherTables =
     [
-        new("tally_attendee", "certificate", IsKeyUnique: true),
-        new("tally_entry", "event_id", IsKeyUnique: true),
-        new("tally_open_conflict", "certificate"),
-        new("tally_walk_in", "certificate", IsKeyUnique: true),
-        new("tally_contact", "reader"),
-        new("tally_session", "id", IsKeyUnique: true),
-        new("tally_sign_up_page", "campaign"),
-        new("tally_letter", "campaign"),
-        new("tally_import", "campaign"),
-        new("import_choices", "campaign"),
-        new("tally_data_generation", "campaign"),
+        .. EventsErasure.OtherTables,
+        .. TicketingErasure.OtherTables,
+        .. OutboxErasure.OtherTables,
+        .. AttendeesErasure.OtherTables,
+        .. SourcesErasure.OtherTables,
     ];
-
-    private string WantedSql => $"SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")}";
 
     /// <summary>Returns the positions up to which the campaign has been anonymised.</summary>
     public async Task<AttendanceCursor> GetProgressAsync(string campaign, CancellationToken cancellationToken) =>
@@ -72,16 +55,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            """
-            UPDATE tally_campaign_lifecycle SET change_cursor = @Change, log_cursor = @Position
-            WHERE campaign = @campaign
-            """,
-            new
-            {
-                campaign,
-                progress.Change,
-                progress.Position,
-            },
+            [EventsErasure.SaveProgress(campaign, progress.Change, progress.Position)],
             cancellationToken
         );
 
@@ -125,16 +99,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         );
 
     public async Task DeleteLogAsync(string campaign, long after, long upTo, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            "DELETE FROM tally_event WHERE campaign = @campaign AND id > @after AND id <= @upTo",
-            new
-            {
-                campaign,
-                after,
-                upTo,
-            },
-            cancellationToken
-        );
+        await tables.WriteAsync([EventsErasure.DeleteLogRange(campaign, after, upTo)], cancellationToken);
 
     /// <summary>Anonymises the next certificates, and what the attendee list has copied from their scans.</summary>
     /// <returns>The position of the last one, or null if there are no more.</returns>
@@ -150,39 +115,20 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
             return null;
         }
 
-        var ids = ToIdsJson(rows.Select(row => row.Certificate));
+        var ids = ImmutableArray.CreateRange(rows, row => row.Certificate);
         await AnonymiseForeignScansAsync(campaign, ids, cancellationToken);
 
         // Each changed certificate gets a new position. The attendee list then indexes it again, which also replaces
         // any name that the index had read before this write and stores after it.
-        var personal = rows.Where(row => !row.IsErased).Select((row, step) => new { Wanted = row.Certificate, step });
-        var personalRows = tables.JsonRowsSql("@personal", "wanted uuid, step int");
+        var personal = rows.Where(row => !row.IsErased).Select(row => row.Certificate).ToList();
         await tables.WriteAsync(
-            $"""
-            {TallyCounters.Certificates.AdvanceSql};
-            {tables.AdvisoryLockSql(AdvisoryLock.TallyLists)}
-            UPDATE tally_certificate
-            SET {CertificateRow.ErasePersonalDataSql}, barcodes = NULL, erased = TRUE,
-              import_baseline = NULL,
-              revision = revision + 1, change = ({TallyCounters.Certificates.SelectSql}) - item.step
-            FROM {personalRows} WHERE certificate = item.wanted;
-            UPDATE tally_attendee
-            SET name = '', email = NULL, reference = NULL, name_key = '', surname_key = '', search_key = ''
-            WHERE certificate IN (SELECT wanted FROM {personalRows});
-            UPDATE tally_attendee SET gate = NULL WHERE certificate IN ({WantedSql}) AND gate IS NOT NULL;
-            UPDATE tally_entry SET gate = NULL WHERE certificate IN ({WantedSql}) AND gate IS NOT NULL;
-            UPDATE tally_open_conflict SET first_reader_name = @name
-            WHERE campaign = @campaign AND certificate IN ({WantedSql})
-            """,
-            new
-            {
-                now = LogPositionCounter.GetPositionAt(time.GetUtcNow()),
-                count = (long)rows.Length,
-                personal = ColumnTypes.ToJson(personal),
-                ids,
-                campaign,
-                name = AnonymousReaders.Name,
-            },
+            [
+                TallyCounters.Certificates.Advance(time.GetUtcNow(), rows.Length),
+                tables.Lock(AdvisoryLock.TallyLists),
+                TicketingErasure.AnonymiseCertificates(tables, personal),
+                AttendeesErasure.ClearAttendees(tables, personal),
+                AttendeesErasure.AnonymiseScans(tables, campaign, ids),
+            ],
             cancellationToken
         );
         return rows[^1].Change;
@@ -198,15 +144,10 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
             return null;
         }
 
-        var ids = ToIdsJson(rows.Select(row => row.Certificate));
+        var ids = ImmutableArray.CreateRange(rows, row => row.Certificate);
         await AnonymiseForeignScansAsync(campaign, ids, cancellationToken);
         await tables.WriteAsync(
-            $"""
-            DELETE FROM tally_stay WHERE certificate IN ({WantedSql});
-            DELETE FROM tally_replacement WHERE certificate IN ({WantedSql});
-            DELETE FROM tally_certificate WHERE certificate IN ({WantedSql})
-            """,
-            new { ids },
+            [AttendeesErasure.DeleteStays(tables, ids), TicketingErasure.DeleteCertificates(tables, ids)],
             cancellationToken
         );
         return rows[^1].Change;
@@ -215,11 +156,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
     /// <summary>Makes the attendee list discard the batches that it is working on. It starts no new ones.</summary>
     public async Task StopIndexingAsync(string campaign, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            $"""
-            {tables.AdvisoryLockSql(AdvisoryLock.TallyLists)}
-            DELETE FROM tally_attendee_cursor WHERE campaign = @campaign
-            """,
-            new { campaign },
+            [tables.Lock(AdvisoryLock.TallyLists), AttendeesErasure.DeleteCursor(campaign)],
             cancellationToken
         );
 
@@ -278,12 +215,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
 
     public async Task DeleteReaderAsync(string campaign, Guid reader, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            """
-            DELETE FROM tally_reader WHERE reader = @reader;
-            DELETE FROM tally_recovery WHERE reader = @reader;
-            DELETE FROM tally_reader_list WHERE reader = @reader AND campaign = @campaign
-            """,
-            new { campaign, reader },
+            [DoorsErasure.DeleteReader(reader), EventsErasure.DeleteReader(campaign, reader)],
             cancellationToken
         );
 
@@ -298,66 +230,26 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         var isDeletion = erasure == CampaignErasure.Deletion;
         foreach (var table in s_personalTables.Concat(isDeletion ? s_otherTables : []))
         {
-            if (await DeleteBatchAsync(table, campaign, cancellationToken))
+            // Read first, because on SQLite even a write that changes nothing makes scans wait.
+            if (await table.HasRowsAsync(tables, campaign, cancellationToken))
             {
+                await tables.WriteAsync([table.DeleteBatch(campaign, BatchSize)], cancellationToken);
                 return true;
             }
         }
 
-        return !isDeletion
-            && (
-                await AnonymiseWalkInsAsync(campaign, cancellationToken)
-                || await DeleteCallOffReasonsAsync(campaign, cancellationToken)
-            );
-    }
-
-    private static string ToIdsJson(IEnumerable<Guid> ids) => ColumnTypes.ToJson(ids.Select(wanted => new { wanted }));
-
-    private async Task<bool> DeleteBatchAsync(
-        CampaignTable target,
-        string campaign,
-        CancellationToken cancellationToken
-    )
-    {
-        var (table, key, isKeyUnique) = target;
-
-        // Read first, because on SQLite even a write that changes nothing makes scans wait.
-        var select = $"SELECT 1 FROM {table} WHERE campaign = @campaign LIMIT 1";
-        if (!await tables.FindAsync<bool>(select, new { campaign }, cancellationToken))
+        if (isDeletion)
         {
+            await importMemory.ForgetCampaignAsync(campaign, cancellationToken);
             return false;
         }
 
-        // With a needless condition on the campaign, SQLite may read all of the campaign's rows for every batch.
-        var inCampaign = isKeyUnique ? "" : "campaign = @campaign AND";
-        await tables.WriteAsync(
-            $"""
-            DELETE FROM {table} WHERE {inCampaign}
-              {key} IN (SELECT {key} FROM {table} WHERE campaign = @campaign LIMIT {BatchSize})
-            """,
-            new { campaign },
+        var changed = await tables.WriteAsync(
+            [TicketingErasure.AnonymiseWalkIns(campaign, BatchSize), EventsErasure.DeleteCallOffReasons(campaign)],
             cancellationToken
         );
-        return true;
+        return changed > 0;
     }
-
-    private async Task<bool> DeleteCallOffReasonsAsync(string campaign, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            "UPDATE tally_session SET follow_up_text = NULL WHERE campaign = @campaign AND follow_up_text IS NOT NULL",
-            new { campaign },
-            cancellationToken
-        ) > 0;
-
-    private async Task<bool> AnonymiseWalkInsAsync(string campaign, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            $"""
-            UPDATE tally_walk_in SET reader_name = @name WHERE certificate IN (
-              SELECT certificate FROM tally_walk_in WHERE campaign = @campaign AND reader_name <> @name
-              LIMIT {BatchSize})
-            """,
-            new { campaign, name = AnonymousReaders.Name },
-            cancellationToken
-        ) > 0;
 
     private ValueTask<ImmutableArray<ChangeRow>> ReadCertificatesAsync(
         string campaign,
@@ -377,11 +269,19 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
     /// A certificate that was shown at another campaign's door has a row in that campaign's log. The row contains the
     /// certificate's state, and so the names of this campaign's readers.
     /// </summary>
-    private async Task AnonymiseForeignScansAsync(string campaign, string ids, CancellationToken cancellationToken)
+    private async Task AnonymiseForeignScansAsync(
+        string campaign,
+        ImmutableArray<Guid> ids,
+        CancellationToken cancellationToken
+    )
     {
         var rows = await tables.ListAsync<NamedLogRow>(
-            $"SELECT {LogColumns} FROM tally_event WHERE certificate IN ({WantedSql}) AND campaign <> @campaign",
-            new { campaign, ids },
+            $"""
+            SELECT {LogColumns} FROM tally_event
+            WHERE certificate IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
+              AND campaign <> @campaign
+            """,
+            new { campaign, ids = ColumnTypes.ToJson(ids.Select(wanted => new { wanted })) },
             cancellationToken
         );
         await UpdateLogAsync(rows, row => row.WithoutNamesInState(), cancellationToken);
@@ -395,32 +295,9 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
     {
         foreach (var batch in rows.Select(change).Except(rows).Chunk(BatchSize))
         {
-            var values = batch.Select(row => new
-            {
-                Wanted = row.EventId,
-                NewName = row.ReaderName,
-                NewGate = row.Gate,
-                NewFirst = row.First,
-                NewDisplaced = row.Displaced,
-                NewState = row.State,
-                NewConflicts = row.Conflicts,
-            });
-            await tables.WriteAsync(
-                $"""
-                UPDATE tally_event
-                SET reader_name = item.new_name, gate = item.new_gate, first = item.new_first,
-                  displaced = item.new_displaced, state = item.new_state, conflicts = item.new_conflicts
-                FROM {tables.JsonRowsSql("@rows", NewLogColumns)} WHERE event_id = item.wanted
-                """,
-                new { rows = ColumnTypes.ToJson(values) },
-                cancellationToken
-            );
+            await tables.WriteAsync([EventsErasure.ReplaceNames(tables, batch)], cancellationToken);
         }
     }
-
-    /// <param name="Key">The column by which the table is deleted in batches.</param>
-    /// <param name="IsKeyUnique">Whether a value of that column never occurs in two campaigns.</param>
-    private sealed record CampaignTable(string Name, string Key, bool IsKeyUnique = false);
 
     private sealed record ChangeRow(Guid Certificate, long Change, bool IsErased);
 }

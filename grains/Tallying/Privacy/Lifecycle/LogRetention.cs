@@ -6,7 +6,7 @@ namespace Actors.Tallying.Privacy;
 /// Applies <see cref="TallyingRetention"/> every hour. Deleting scans preserves check-in states and campaign counts.
 /// </summary>
 internal sealed partial class LogRetention(
-    ITallyLog tallyLog,
+    LogRetentionStore scans,
     EntryRulesCache rules,
     CampaignRetention campaigns,
     SignUpRetention signUps,
@@ -44,7 +44,7 @@ internal sealed partial class LogRetention(
     private async Task DeleteScansAsync(CancellationToken cancellationToken)
     {
         var period = await periods.GetScanLogPeriodAsync(cancellationToken);
-        var deleted = await tallyLog.DeleteBeforeAsync(
+        var deleted = await scans.DeleteBeforeAsync(
             Time.GetUtcNow() - period,
             async campaign => (await rules.GetAsync(campaign)).HighestLimit,
             cancellationToken

@@ -168,6 +168,6 @@ internal static class ReaderWithdrawals
     {
         var version = await comparison.WriteStateAsync(TallyingRestoreKinds.Readers, pair.Key, reader);
         var listed = reader with { Id = Guid.ParseExact(pair.Id, "N") };
-        await comparison.ExecuteAsync(CampaignStore.PutReaderSql, CampaignStore.ToReaderParameters(listed, version));
+        await comparison.ExecuteAsync([CampaignStore.PutReader(listed, version)]);
     }
 }

@@ -252,7 +252,7 @@ internal static class TallyingRestoreKinds
 
             var next = keepsDevice ? shop : shop with { Access = null, CodeHash = null };
             await comparison.WriteStateAsync(s_shops, pair.Key, next with { Subscription = null });
-            await comparison.ExecuteAsync(ShopTicketStore.UnsubscribeSql, new { campaign = pair.Id });
+            await comparison.ExecuteAsync(ShopTicketStore.Unsubscribe(pair.Id));
             count++;
         }
 

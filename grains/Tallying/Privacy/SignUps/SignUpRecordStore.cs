@@ -3,7 +3,7 @@ using Actors.Privacy;
 namespace Actors.Tallying.Privacy;
 
 /// <summary>Finds and deletes sign-ups in all campaigns, for data-subject requests and retention.</summary>
-internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
+internal sealed class SignUpRecordStore(Tables tables, SignUpWriter writer, TimeProvider time)
 {
     private const int BatchSize = 1_000;
 
@@ -38,21 +38,9 @@ internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Deletes a sign-up, unless its tickets are being created. Until then, it stands for its places.</summary>
-    /// <remarks>The page's new version makes the grain read its sign-ups again.</remarks>
-    public async Task<bool> TryDeleteAsync(Guid id, CancellationToken cancellationToken)
-    {
-        var deleted = await tables.WriteAsync<Guid>(
-            $"""
-            UPDATE tally_sign_up_page SET version = @version WHERE campaign = (
-              SELECT campaign FROM tally_sign_up WHERE id = @id AND state < {(int)SignUpState.Issuing});
-            DELETE FROM tally_sign_up WHERE id = @id AND state <> {(int)SignUpState.Issuing} RETURNING id
-            """,
-            new { id, version = Guid.NewGuid() },
-            cancellationToken
-        );
-        return !deleted.IsEmpty;
-    }
+    /// <inheritdoc cref="SignUpWriter.TryDeleteAsync"/>
+    public Task<bool> TryDeleteAsync(Guid id, CancellationToken cancellationToken) =>
+        writer.TryDeleteAsync(id, cancellationToken);
 
     /// <summary>
     /// Removes a companion with their place, unless the sign-up has changed or is getting its tickets.
@@ -60,24 +48,7 @@ internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
     public async Task<bool> TryRemoveCompanionAsync(SignUp signUp, string name, CancellationToken cancellationToken)
     {
         var kept = signUp.Names.Where((other, index) => index == 0 || other != name).ToList();
-        var changed = await tables.WriteAsync<Guid>(
-            $"""
-            UPDATE tally_sign_up_page SET version = @version WHERE campaign = @Campaign;
-            UPDATE tally_sign_up SET names = @names, places = places - @removed
-            WHERE id = @Id AND names = @former AND state < {(int)SignUpState.Issuing} RETURNING id
-            """,
-            new
-            {
-                signUp.Id,
-                signUp.Campaign,
-                version = Guid.NewGuid(),
-                former = string.Join('\n', signUp.Names),
-                names = string.Join('\n', kept),
-                removed = signUp.Names.Length - kept.Count,
-            },
-            cancellationToken
-        );
-        return !changed.IsEmpty;
+        return await writer.TryRemoveNamesAsync(signUp.Campaign, signUp.Id, signUp.Names, kept, cancellationToken);
     }
 
     /// <summary>Deletes sign-ups whose tickets are all erased, and old ones that never got any.</summary>
@@ -95,7 +66,7 @@ internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
         return Tables.DeleteInBatchesAsync(async limit =>
         {
             // Search outside the write, which makes scans wait on SQLite.
-            var rows = await tables.ListAsync(
+            var ids = await tables.ListAsync<Guid>(
                 $"SELECT s.id FROM tally_sign_up s WHERE {isObsolete} LIMIT @limit",
                 new
                 {
@@ -103,27 +74,23 @@ internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
                     waitingCutoff,
                     limit,
                 },
-                (Guid wanted) => new { wanted },
                 cancellationToken
             );
-            if (rows.IsEmpty)
+            if (ids.IsEmpty)
             {
                 return 0;
             }
 
-            return await tables.WriteAsync(
-                $"""
-                DELETE FROM tally_sign_up AS s
-                WHERE s.id IN (SELECT wanted FROM {tables.JsonRowsSql("@rows", "wanted uuid")}) AND {isObsolete}
-                """,
+            var stillObsolete = new SqlStatement(
+                $"SELECT s.id, s.state FROM tally_sign_up s WHERE s.id IN @ids AND {isObsolete}",
                 new
                 {
                     unconfirmedCutoff,
                     waitingCutoff,
-                    rows = ColumnTypes.ToJson(rows),
-                },
-                cancellationToken
+                    ids = tables.SelectIds(ids),
+                }
             );
+            return await writer.DeleteAsync(stillObsolete, cancellationToken);
         });
     }
 }

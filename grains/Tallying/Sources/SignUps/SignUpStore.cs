@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Sources;
 
 /// <summary>Reads sign-ups without activating a grain.</summary>
-public sealed class SignUpStore(Tables tables)
+public sealed class SignUpStore(Tables tables, SignUpWriter writer)
 {
     /// <summary>The SQL condition that the sign-up <c>s</c> has an unrevoked ticket.</summary>
     internal const string HasTicketSql = """
@@ -83,15 +83,15 @@ public sealed class SignUpStore(Tables tables)
             : "";
 
     /// <summary>Notes an address's lost tickets in its sign-ups, so that erasing one revives no earlier link.</summary>
-    internal async Task NoteLostTicketsAsync(Guid signUp, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            $"""
-            UPDATE tally_sign_up SET lost_tickets = @lost
-            WHERE id IN (SELECT s.id FROM tally_sign_up own CROSS JOIN tally_sign_up s WHERE {HasSameAddressSql})
-            """,
-            new { signUp, lost = await ListLostTicketsAsync(signUp, cancellationToken) },
-            cancellationToken
+    internal async Task NoteLostTicketsAsync(Guid signUp, CancellationToken cancellationToken)
+    {
+        var ofAddress = new SqlStatement(
+            $"SELECT s.id FROM tally_sign_up own CROSS JOIN tally_sign_up s WHERE {HasSameAddressSql}",
+            new { signUp }
         );
+        var lost = await ListLostTicketsAsync(signUp, cancellationToken);
+        await writer.SaveLostTicketsAsync(ofAddress, lost, cancellationToken);
+    }
 
     /// <summary>Returns a waiting sign-up's position in its session's waiting list, from 1.</summary>
     public ValueTask<int> GetPositionAsync(SignUp signUp, CancellationToken cancellationToken)
@@ -137,16 +137,11 @@ public sealed class SignUpStore(Tables tables)
     )
     {
         var former = signUp.Answers.Where(old => answers.All(answer => answer.Key != old.Key));
-        await tables.WriteAsync(
-            $"UPDATE tally_sign_up AS s SET answers = @answers WHERE {IsOfFormSql}",
-            new
-            {
-                campaign = signUp.Campaign,
-                id = signUp.FormId,
-                answers = ColumnTypes.ToJson(answers.AddRange(former)),
-            },
-            cancellationToken
+        var ofForm = new SqlStatement(
+            $"SELECT s.id FROM tally_sign_up s WHERE {IsOfFormSql}",
+            new { campaign = signUp.Campaign, id = signUp.FormId }
         );
+        await writer.SaveAnswersAsync(ofForm, answers.AddRange(former), cancellationToken);
     }
 
     /// <summary>Returns sign-ups in waiting list order, except those whose tickets are all revoked.</summary>

@@ -1,22 +1,15 @@
 namespace Actors.Tallying.Sources;
 
 /// <summary>Stores what each campaign's latest import did, so that it can be undone (ADR 91).</summary>
-public sealed class ImportJournalStore(Tables tables, TimeProvider time)
+public sealed class ImportJournalStore(Tables tables, ImportBaselineStore baselines, TimeProvider time)
 {
     /// <summary>Long enough to notice a mistake after a weekend, and short for a copy of personal data.</summary>
     public const int RetentionDays = 7;
 
-    private const string IsLatestSql =
-        "EXISTS (SELECT 1 FROM tally_import_journal WHERE campaign = @campaign AND id = @id)";
     private const string IsObsoleteSql =
         "import_id IS NOT NULL AND import_id NOT IN (SELECT id FROM tally_import_journal)";
 
-    /// <summary>Every writer of certificates locks the counter first, which prevents deadlocks between them.</summary>
-    private static readonly string s_lockSql = $"{TallyCounters.Certificates.AdvanceSql};";
-
     private DateTimeOffset Cutoff => time.GetUtcNow().AddDays(-RetentionDays);
-
-    private long Position => LogPositionCounter.GetPositionAt(time.GetUtcNow());
 
     /// <summary>Returns the latest import, unless it has expired.</summary>
     public ValueTask<RecordedImport?> FindAsync(string campaign, CancellationToken cancellationToken) =>
@@ -72,31 +65,24 @@ public sealed class ImportJournalStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        var rows = changed.Select(before => new
-        {
-            Wanted = before.Usage.Ticket.Id,
-            Former = ColumnTypes.ToJson(before),
-        });
-        await tables.WriteAsync(
-            $"""
-            {s_lockSql}
+        var latest = new SqlStatement(
+            "SELECT 1 FROM tally_import_journal WHERE campaign = @campaign AND id = @id",
+            new { campaign, id }
+        );
+        var addBatch = new SqlStatement(
+            """
             INSERT INTO tally_import_batch (campaign, import_id, certificates)
-            SELECT @campaign, @id, @added WHERE @added <> '[]' AND {IsLatestSql};
-            UPDATE tally_certificate SET import_id = @id, before_import = item.former
-            FROM {tables.JsonRowsSql("@rows", "wanted uuid, former text")}
-            WHERE certificate = item.wanted AND NOT erased AND (import_id IS NULL OR import_id <> @id) AND {IsLatestSql}
+            SELECT @campaign, @id, @added WHERE @added <> '[]' AND EXISTS @latest
             """,
             new
             {
-                now = Position,
-                count = 1L,
                 campaign,
                 id,
                 added = ColumnTypes.ToJson(added),
-                rows = ColumnTypes.ToJson(rows),
-            },
-            cancellationToken
+                latest,
+            }
         );
+        await tables.WriteAsync([.. baselines.SaveOldValues(id, changed, latest), addBatch], cancellationToken);
     }
 
     public async Task FinishAsync(Guid id, CancellationToken cancellationToken) =>
@@ -137,26 +123,8 @@ public sealed class ImportJournalStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Puts back the baselines of undone tickets, and forgets their old values.</summary>
-    public async Task SettleAsync(Guid id, IEnumerable<TicketUsage> before, CancellationToken cancellationToken)
-    {
-        var rows = before.Select(usage => new { Wanted = usage.Ticket.Id, usage.Baseline });
-        await tables.WriteAsync(
-            $"""
-            {s_lockSql}
-            UPDATE tally_certificate SET import_baseline = item.baseline, import_id = NULL, before_import = NULL
-            FROM {tables.JsonRowsSql("@rows", "wanted uuid, baseline text")}
-            WHERE certificate = item.wanted AND NOT erased AND coalesce(import_id = @id, FALSE)
-            """,
-            new
-            {
-                now = Position,
-                count = 1L,
-                id,
-                rows = ColumnTypes.ToJson(rows),
-            },
-            cancellationToken
-        );
-    }
+    public async Task SettleAsync(Guid id, IEnumerable<TicketUsage> before, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(baselines.Restore(id, before), cancellationToken);
 
     /// <summary>Records that a ticket is back with its former holder, so that one erasure covers both codes.</summary>
     public async Task SaveReturnAsync(Guid former, Guid current, CancellationToken cancellationToken) =>
@@ -180,15 +148,8 @@ public sealed class ImportJournalStore(Tables tables, TimeProvider time)
         const string FromObsolete = $"FROM tally_certificate WHERE {IsObsoleteSql}";
         while (await tables.FindAsync<bool>($"SELECT 1 {FromObsolete} LIMIT 1", parameters: null, cancellationToken))
         {
-            await tables.WriteAsync(
-                $"""
-                {s_lockSql}
-                UPDATE tally_certificate SET import_id = NULL, before_import = NULL
-                WHERE certificate IN (SELECT certificate {FromObsolete} LIMIT {BulkWriteSize.Small})
-                """,
-                new { now = Position, count = 1L },
-                cancellationToken
-            );
+            var batch = new SqlStatement($"SELECT certificate {FromObsolete} LIMIT {BulkWriteSize.Small}");
+            await tables.WriteAsync(baselines.ForgetOldValues(batch), cancellationToken);
         }
     }
 

@@ -20,6 +20,7 @@ internal sealed class WalkInStore(Tables tables, TimeProvider time)
     public async Task<WalkIn?> ClaimAsync(
         Guid certificate,
         ReaderInfo reader,
+        Guid readerId,
         bool wantsMail,
         TallyingOptions limits,
         CancellationToken cancellationToken
@@ -41,7 +42,7 @@ internal sealed class WalkInStore(Tables tables, TimeProvider time)
             {
                 certificate,
                 campaign = reader.Campaign,
-                readerId = ReaderRules.GetPublicId(reader.Id),
+                readerId,
                 readerName = reader.Name,
                 now = time.GetUtcNow(),
                 maxWalkIns = limits.MaxWalkInsPerReader,

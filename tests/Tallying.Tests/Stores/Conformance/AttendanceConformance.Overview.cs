@@ -86,14 +86,16 @@ public abstract partial class AttendanceConformance<THarness>
         Assert.Null(Assert.Single(await Overviews.ListSchedulesAsync("UTC", Cancellation)).LastScanAt);
 
         var details = new EventDetails("Europe/Paris", new DateOnly(2027, 3, 16), Place: "Halle");
-        await Overviews.PutDetailsAsync("expo", details, revision: 2, Cancellation);
-        await Overviews.PutDetailsAsync("expo", details with { Place = "Old" }, revision: 1, Cancellation);
+        await Storage.GetService<CampaignStore>().PutDetailsAsync("expo", details, revision: 2, Cancellation);
+        await Storage
+            .GetService<CampaignStore>()
+            .PutDetailsAsync("expo", details with { Place = "Old" }, revision: 1, Cancellation);
         await Scans.EnterAsync((await SaveCertificatesAsync(1))[0]);
         var schedule = Assert.Single(await Overviews.ListSchedulesAsync("UTC", Cancellation));
         Assert.Equal(details, schedule.Details);
         Assert.NotNull(schedule.LastScanAt);
 
-        await Overviews.DeleteDetailsAsync("expo", Cancellation);
+        await Storage.GetService<CampaignStore>().DeleteDetailsAsync("expo", Cancellation);
         schedule = Assert.Single(await Overviews.ListSchedulesAsync("UTC", Cancellation));
         Assert.Equal(new EventDetails("UTC"), schedule.Details);
     }

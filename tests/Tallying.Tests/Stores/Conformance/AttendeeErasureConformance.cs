@@ -107,7 +107,7 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
 
         await SaveAsync(ToErased(certificate));
         await queue.EraseAsync("expo", certificate.Id, Cancellation);
-        await Records.EraseFromListsAsync("expo", certificate.Id, Cancellation);
+        await Storage.GetService<CertificateCopyStore>().EraseAsync("expo", certificate.Id, Cancellation);
         await queue.EnqueueAsync(requested[0], new("code-1", [1]), EntryRules.CreateDefault("UTC"), Cancellation);
 
         Assert.Equal(new(0, 0), await mails.RequestEmailsAsync("expo", holders, [], Cancellation));

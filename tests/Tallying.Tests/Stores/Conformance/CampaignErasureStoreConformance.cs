@@ -136,7 +136,7 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         var now = Storage.Clock.GetUtcNow();
 
         var deleted = await Storage
-            .GetService<ITallyLog>()
+            .GetService<LogRetentionStore>()
             .DeleteBeforeAsync(now, _ => Task.FromResult(1), Cancellation);
 
         // The first and the last entry are still needed.
@@ -198,7 +198,9 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         await Storage.GetService<DismissalStore>().SaveAsync(campaign, new("type_missing", "en.1"), Cancellation);
         var id = Guid.NewGuid();
         var reader = new ReaderInfo(campaign, "Marie", [], Tally: true, OfflineRoster: false, null, null);
-        await Storage.GetService<WalkInStore>().ClaimAsync(id, reader, wantsMail: false, new(), Cancellation);
+        await Storage
+            .GetService<WalkInStore>()
+            .ClaimAsync(id, reader, Guid.NewGuid(), wantsMail: false, new(), Cancellation);
         var certificate = new CertificateInfo(
             id,
             campaign,

@@ -36,7 +36,7 @@ public abstract partial class CertificateStoreConformance<THarness>
         Assert.True(await ShopOverview.IsLinkedAsync(_certificateId, Cancellation));
         Assert.Equal("expo", Assert.Single(await ShopOverview.ListConnectedAsync(Cancellation)));
 
-        await Storage.GetService<AttendeeRecordStore>().EraseFromListsAsync("expo", _certificateId, Cancellation);
+        await Storage.GetService<CertificateCopyStore>().EraseAsync("expo", _certificateId, Cancellation);
         await ShopTickets.DeleteAsync("expo", _shopLink.Source, ["2"], Cancellation);
         await ShopTickets.UnsubscribeAsync("expo", Cancellation);
 

@@ -48,7 +48,7 @@ public abstract class EventSessionConformance<THarness> : StorageConformance<THa
         Assert.Equal(all[3], await Store.FindCurrentAsync(Campaign, At(75), Cancellation));
         Assert.Equal(new TimeWindow(At(0), At(120)), await Store.FindSpanAsync(Campaign, Cancellation));
         Assert.Equal(all[2], await Store.FindAsync(Campaign, all[2].Id, Cancellation));
-        Assert.Empty(await Store.CountTicketsAsync(all, Cancellation));
+        Assert.Empty(await Storage.GetService<TicketCountStore>().CountBySessionAsync(all, Cancellation));
         Assert.Null(await Store.FindAsync("other", all[2].Id, Cancellation));
         Assert.Null(await Store.FindSpanAsync("other", Cancellation));
     }

@@ -197,7 +197,9 @@ public abstract class PassageStoreConformance<THarness> : StorageConformance<THa
         );
 
     private Task<long> DeleteBeforeNowAsync() =>
-        Log.DeleteBeforeAsync(Now, _ => Task.FromResult(RandomScans.HighestLimit), Cancellation);
+        Storage
+            .GetService<LogRetentionStore>()
+            .DeleteBeforeAsync(Now, _ => Task.FromResult(RandomScans.HighestLimit), Cancellation);
 
     private Scan CreateScan(TallyEventType type, int seconds)
     {

@@ -386,7 +386,9 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
 
         Assert.Equal(
             1 + 4 + 3 + 3,
-            await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), _ => Task.FromResult(1), Cancellation)
+            await Storage
+                .GetService<LogRetentionStore>()
+                .DeleteBeforeAsync(Storage.Clock.GetUtcNow(), _ => Task.FromResult(1), Cancellation)
         );
 
         Storage.Restart();
@@ -395,6 +397,11 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
             (await Log.ReadAsync("expo", 0, 100, Cancellation)).Events.Select(e => e.CertificateId)
         );
         Assert.Empty((await Log.ReadAsync("gala", 0, 100, Cancellation)).Events);
-        Assert.Equal(0, await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), _ => Task.FromResult(1), Cancellation));
+        Assert.Equal(
+            0,
+            await Storage
+                .GetService<LogRetentionStore>()
+                .DeleteBeforeAsync(Storage.Clock.GetUtcNow(), _ => Task.FromResult(1), Cancellation)
+        );
     }
 }

@@ -97,7 +97,7 @@ public abstract class WalkInStoreConformance<THarness> : StorageConformance<THar
         new(Campaign, name, [], Tally: true, OfflineRoster: false, null, null, Id: Guid.NewGuid());
 
     private Task<WalkIn?> ClaimAsync(Guid certificate, ReaderInfo reader, bool wantsMail = false) =>
-        Store.ClaimAsync(certificate, reader, wantsMail, _limits, Cancellation);
+        Store.ClaimAsync(certificate, reader, ReaderRules.GetPublicId(reader.Id), wantsMail, _limits, Cancellation);
 
     private async Task<Guid> SaveCertificateAsync(Guid id)
     {

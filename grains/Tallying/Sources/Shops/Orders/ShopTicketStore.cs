@@ -3,28 +3,26 @@ namespace Actors.Tallying.Sources;
 /// <summary>Stores which certificate stands for each of a shop's tickets, and the orders that have a problem.</summary>
 internal sealed class ShopTicketStore(Tables tables)
 {
-    public const string UnsubscribeSql = """
-        DELETE FROM tally_shop WHERE campaign = @campaign;
-        DELETE FROM tally_shop_problem WHERE campaign = @campaign
-        """;
-
     private const string Columns = "ticket_id, certificate, is_adopted, baseline, person";
     private const int RemovalBatchSize = 250;
 
     private string WantedTextSql => $"SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted text")}";
 
+    public static SqlStatement[] Unsubscribe(string campaign) =>
+        [
+            ConnectedShops.Remove(campaign),
+            new("DELETE FROM tally_shop_problem WHERE campaign = @campaign", new { campaign }),
+        ];
+
+    /// <summary>Returns the statement that forgets the hashes of a certificate's personal details.</summary>
+    public static SqlStatement ErasePerson(Guid certificate) =>
+        new("UPDATE tally_shop_ticket SET person = NULL WHERE certificate = @certificate", new { certificate });
+
     public async Task SubscribeAsync(string campaign, string source, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            """
-            INSERT INTO tally_shop (campaign, source) VALUES (@campaign, @source)
-            ON CONFLICT (campaign) DO UPDATE SET source = excluded.source
-            """,
-            new { campaign, source },
-            cancellationToken
-        );
+        await tables.WriteAsync([ConnectedShops.Add(campaign, source)], cancellationToken);
 
     public async Task UnsubscribeAsync(string campaign, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(UnsubscribeSql, new { campaign }, cancellationToken);
+        await tables.WriteAsync(Unsubscribe(campaign), cancellationToken);
 
     public ValueTask<ImmutableArray<ShopTicketRow>> ListAsync(
         ShopLink link,

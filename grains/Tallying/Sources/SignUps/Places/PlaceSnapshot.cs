@@ -27,9 +27,6 @@ internal sealed record PlaceSnapshot(Guid? Version, SignUpSetup Setup, bool IsAc
     public PlaceTally TicketsBeingIssued { get; init; } = new();
 }
 
-/// <summary>The settings, and the start of the event for which their times were chosen.</summary>
-internal sealed record SignUpSetup(SignUpSettings Settings, string Site = "", DateTimeOffset? EventStart = null);
-
 /// <summary>A count of the tickets that take a place.</summary>
 /// <param name="Change">The latest certificate change that it includes.</param>
 /// <param name="LastEvent">The log position of the latest scan that it includes.</param>

@@ -1,22 +1,13 @@
 namespace Actors.Tallying.Sources;
 
 /// <summary>Reads and writes the places for <see cref="SignUpGrain"/>.</summary>
-internal sealed class PlaceStore(Tables tables, PlaceTicketStore tickets, EventSessionStore sessions)
+internal sealed class PlaceStore(
+    Tables tables,
+    SignUpWriter writer,
+    PlaceTicketStore tickets,
+    EventSessionStore sessions
+)
 {
-    private const string ChangedColumns =
-        "id uuid, state smallint, caller text, due_at bigint, queue_number bigint, is_mail_due boolean, "
-        + "places integer, names text, name text, name_key text";
-    private const string AddedColumns =
-        "id uuid, name text, name_key text, email text, recipient text, mailbox text, ticket_type text, "
-        + "places integer, answers text, language text, booking uuid, created_at bigint, session_id uuid, "
-        + "form_id uuid";
-    private static readonly string s_isOpenSql = $"""
-        NOT EXISTS (SELECT 1 FROM tally_campaign_lifecycle f
-        WHERE f.campaign = @campaign AND f.stage > {(int)CampaignStage.Open})
-        """;
-    private const string SelectOwnVersionSql =
-        "SELECT 1 FROM tally_sign_up_page p WHERE p.campaign = @campaign AND p.version = @next";
-
     /// <summary>Reads the version first. If another writer changes the rest meanwhile, the next write fails.</summary>
     /// <param name="known">
     /// The last snapshot with its stored changes. If the version is still the same, its claims and counts are taken over.
@@ -76,75 +67,15 @@ internal sealed class PlaceStore(Tables tables, PlaceTicketStore tickets, EventS
         CancellationToken cancellationToken
     )
     {
-        var writePage = version is null
-            ? $"""
-                INSERT INTO tally_sign_up_page (campaign, version, settings, is_listed, site, event_start)
-                SELECT @campaign, @next, @settings, @isListed, @site, @eventStart WHERE {s_isOpenSql}
-                ON CONFLICT DO NOTHING
-                """
-            : $"""
-                UPDATE tally_sign_up_page
-                SET version = @next, settings = @settings, is_listed = @isListed, site = @site,
-                  event_start = @eventStart
-                WHERE campaign = @campaign AND version = @version AND {s_isOpenSql}
-                """;
         var changes = ledger.Changes;
-        var settings = ledger.Setup.Settings;
-        var written = await tables.WriteAsync<int>(
-            string.Join(";\n", [writePage, .. ListStatements(changes), SelectOwnVersionSql]),
-            new
-            {
-                campaign,
-                version = version ?? Guid.Empty,
-                next = changes.Version,
-                settings = ColumnTypes.ToJson(settings),
-                isListed = settings.IsPublished && settings.IsListed,
-                site = ledger.Setup.Site,
-                eventStart = ColumnTypes.ToTicks(ledger.Setup.EventStart),
-                added = ColumnTypes.ToJson(
-                    changes.Added.Select(pair => ToAddedRow(changes.Saved[pair.Key], pair.Value))
-                ),
-                saved = ColumnTypes.ToJson(changes.Saved.Values.Select(ToChangedRow)),
-                deleted = ColumnTypes.ToJson(changes.Deleted.Select(id => new { id })),
-            },
-            cancellationToken
+        var write = new SignUpWrite(
+            changes.Version,
+            ledger.Setup,
+            [.. changes.Added.Select(pair => ToAddedRow(changes.Saved[pair.Key], pair.Value))],
+            [.. changes.Saved.Values.Select(ToChangedRow)],
+            [.. changes.Deleted]
         );
-        return !written.IsEmpty;
-    }
-
-    /// <remarks>Changes are never upserts, which would bring back a row that was erased after it was read.</remarks>
-    private IEnumerable<string> ListStatements(PlaceChanges changes)
-    {
-        if (changes.Added.Count > 0)
-        {
-            yield return $"""
-                INSERT INTO tally_sign_up (campaign, state, caller, {Tables.GetColumnNames(AddedColumns)})
-                SELECT @campaign, 0, '', {Tables.GetColumnNames(AddedColumns)}
-                FROM {tables.JsonRowsSql("@added", AddedColumns)} WHERE EXISTS ({SelectOwnVersionSql})
-                ON CONFLICT DO NOTHING
-                """;
-        }
-
-        if (changes.Saved.Count > 0)
-        {
-            // The concatenation makes the update find its rows by ID, not by an index on the campaign.
-            yield return $"""
-                UPDATE tally_sign_up AS s SET state = item.state, caller = item.caller, due_at = item.due_at,
-                  queue_number = item.queue_number, is_mail_due = item.is_mail_due, places = item.places,
-                  names = item.names, name = coalesce(item.name, s.name), name_key = coalesce(item.name_key, s.name_key)
-                FROM {tables.JsonRowsSql("@saved", ChangedColumns)}
-                WHERE s.id = item.id AND s.campaign || '' = @campaign AND EXISTS ({SelectOwnVersionSql})
-                  AND (s.state <> {(int)SignUpState.Booked} OR s.state = item.state)
-                """;
-        }
-
-        if (changes.Deleted.Count > 0)
-        {
-            yield return $"""
-                DELETE FROM tally_sign_up WHERE id IN (SELECT item.id FROM {tables.JsonRowsSql("@deleted", "id uuid")})
-                  AND state <> {(int)SignUpState.Booked} AND EXISTS ({SelectOwnVersionSql})
-                """;
-        }
+        return await writer.TryWriteAsync(campaign, version, write, cancellationToken);
     }
 
     private async Task<PageRow> ReadPageAsync(string campaign, CancellationToken cancellationToken)
@@ -178,42 +109,40 @@ internal sealed class PlaceStore(Tables tables, PlaceTicketStore tickets, EventS
             cancellationToken
         );
 
-    private static object ToAddedRow(PlaceClaim claim, SignUpDetails details) =>
-        new
-        {
+    private static AddedSignUpRow ToAddedRow(PlaceClaim claim, SignUpDetails details) =>
+        new(
             claim.Id,
-            Name = details.Form.Name.Trim(),
-            NameKey = NameKey.From(details.Form.Name),
-            Email = details.Form.Email.Trim(),
-            Recipient = Recipients.GetKey(details.Form.Email),
+            details.Form.Name.Trim(),
+            NameKey.From(details.Form.Name),
+            details.Form.Email.Trim(),
+            Recipients.GetKey(details.Form.Email),
             claim.Mailbox,
             claim.TicketType,
             claim.Places,
-            Answers = ColumnTypes.ToJson(details.Answers),
+            ColumnTypes.ToJson(details.Answers),
             details.Form.Language,
             details.Booking,
+            ColumnTypes.ToTicks(claim.CreatedAt),
             claim.SessionId,
-            claim.FormId,
-            CreatedAt = ColumnTypes.ToTicks(claim.CreatedAt),
-        };
+            claim.FormId
+        );
 
     /// <remarks>A sign-up goes by the name of its first place, which changes if that place was a repeat.</remarks>
-    private static object ToChangedRow(PlaceClaim claim)
+    private static ChangedSignUpRow ToChangedRow(PlaceClaim claim)
     {
         var name = PlaceClaim.SplitNames(claim.Names).FirstOrDefault();
-        return new
-        {
+        return new(
             claim.Id,
-            State = (int)claim.State,
+            (int)claim.State,
             claim.Caller,
-            DueAt = ColumnTypes.ToTicks(claim.DueAt),
+            ColumnTypes.ToTicks(claim.DueAt),
             claim.QueueNumber,
             claim.IsMailDue,
             claim.Places,
             claim.Names,
-            Name = name,
-            NameKey = name is null ? null : NameKey.From(name),
-        };
+            name,
+            name is null ? null : NameKey.From(name)
+        );
     }
 
     private sealed record PageRow(

@@ -118,7 +118,7 @@ public abstract partial class OutboxConformance<THarness>
         );
 
     private Task SaveDetailsAsync(EventDetails details, int revision) =>
-        Storage.GetService<CampaignOverviewStore>().PutDetailsAsync("expo", details, revision, Cancellation);
+        Storage.GetService<CampaignStore>().PutDetailsAsync("expo", details, revision, Cancellation);
 
     private Task RequestRemindersAsync(DateTimeOffset now)
     {
