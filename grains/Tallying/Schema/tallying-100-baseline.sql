@@ -4,6 +4,7 @@
 
 -- A copy of each campaign's grain state, for lists. The grain writes its own row.
 -- version: the version of the state that the row was copied from. An older copy never replaces a newer one.
+-- Owner: grains/Tallying/Events
 CREATE TABLE tally_campaign_list (
   slug       $key$  NOT NULL PRIMARY KEY,
   version    bigint NOT NULL,
@@ -14,6 +15,7 @@ CREATE TABLE tally_campaign_list (
 
 -- A copy of each campaign's dates, place and time zone, so that lists need not activate a grain for each campaign.
 -- revision: the revision of the entry rules that the row was copied from. details: the EventDetails as JSON.
+-- Owner: grains/Tallying/Events
 CREATE TABLE tally_campaign_details (
   campaign $key$  NOT NULL PRIMARY KEY,
   revision bigint NOT NULL,
@@ -24,6 +26,7 @@ CREATE TABLE tally_campaign_details (
 -- campaign stays, so that its slug is never used again.
 -- stage: a CampaignStage. anonymise_at: the time that staff have been warned of.
 -- log_cursor, change_cursor: the positions up to which tally_event and tally_certificate have been anonymised.
+-- Owner: grains/Tallying/Events
 CREATE TABLE tally_campaign_lifecycle (
   campaign        $key$    NOT NULL PRIMARY KEY,
   stage           smallint NOT NULL,
@@ -35,12 +38,14 @@ CREATE TABLE tally_campaign_lifecycle (
 );
 
 -- generation: rises after a bulk erasure, so that phones replace their snapshots. A campaign without a row has 0.
+-- Owner: grains/Tallying/Events
 CREATE TABLE tally_data_generation (
   campaign   $key$  NOT NULL PRIMARY KEY,
   generation bigint NOT NULL
 );
 
 -- The readiness findings that staff have accepted. fingerprint: a FindingFingerprint of the facts at that time.
+-- Owner: grains/Tallying/Attendees
 CREATE TABLE tally_dismissed_finding (
   campaign    $key$ NOT NULL,
   finding_id  $key$ NOT NULL,
@@ -50,6 +55,7 @@ CREATE TABLE tally_dismissed_finding (
 
 -- The progress of each campaign's latest file import. The row outlives the process that ran the import.
 -- id: identifies the import, so that an earlier one that is still running does not overwrite the progress.
+-- Owner: grains/Tallying/Sources
 CREATE TABLE tally_import (
   campaign       $key$  NOT NULL PRIMARY KEY,
   id             $uuid$ NOT NULL,
@@ -61,6 +67,7 @@ CREATE TABLE tally_import (
 
 -- Each campaign's latest import that changed something. state: an ImportState. settings: ImportedSettings as JSON.
 -- resume_key: a keyed hash of the file, until the import has finished.
+-- Owner: grains/Tallying/Sources
 CREATE TABLE tally_import_journal (
   campaign   $key$    NOT NULL PRIMARY KEY,
   id         $uuid$   NOT NULL,
@@ -71,6 +78,7 @@ CREATE TABLE tally_import_journal (
 );
 
 -- certificates: the UUIDs of the tickets that one batch of an import was about to add, as a JSON array.
+-- Owner: grains/Tallying/Sources
 CREATE TABLE tally_import_batch (
   number       $id$,
   campaign     $key$  NOT NULL,
@@ -99,6 +107,7 @@ CREATE TABLE tally_import_batch (
 -- signed_until: the latest end of validity that the ticket has ever had. Scanners need the ticket until then, because
 -- an old QR code would otherwise get in offline. It is the highest value if the ticket has ever had no session.
 -- first_signed_until: the value at the time of issue. No snapshot can have left the ticket out before then.
+-- Owner: grains/Tallying/Ticketing
 CREATE TABLE tally_certificate (
   certificate        $uuid$  NOT NULL PRIMARY KEY,
   campaign           $key$   NOT NULL,
@@ -149,6 +158,7 @@ CREATE INDEX tally_certificate_signed ON tally_certificate (campaign, signed_unt
 
 -- The index of tally_certificate.barcodes. It is written in the same transaction as that column, so its primary key
 -- guarantees that a barcode belongs to one certificate of a campaign.
+-- Owner: grains/Tallying/Ticketing
 CREATE TABLE tally_barcode (
   campaign     $key$   NOT NULL,
   hash         $key$   NOT NULL,
@@ -163,6 +173,7 @@ CREATE INDEX tally_barcode_guessable ON tally_barcode (campaign) WHERE is_guessa
 -- Replaced certificates. replacement: the ticket's current certificate.
 -- last_held: NULL if the certificate belonged to the ticket's current holder. Otherwise, the certificate that its
 -- holder had when the ticket was transferred. It keeps each holder's personal data apart in exports and erasures.
+-- Owner: grains/Tallying/Ticketing
 CREATE TABLE tally_replacement (
   certificate $uuid$ NOT NULL PRIMARY KEY,
   replacement $uuid$ NOT NULL,
@@ -173,6 +184,7 @@ CREATE INDEX tally_replacement_current ON tally_replacement (replacement);
 
 -- The certificates that readers added for visitors without a ticket. A row is written before its certificate.
 -- reader_id: the reader's public ID. state: a WalkInState. has_mail: whether the row counts against the mail limit.
+-- Owner: grains/Tallying/Ticketing
 CREATE TABLE tally_walk_in (
   certificate $uuid$   NOT NULL PRIMARY KEY,
   campaign    $key$    NOT NULL,
@@ -189,6 +201,7 @@ CREATE INDEX tally_walk_in_campaign ON tally_walk_in (campaign, certificate);
 -- The valid tickets that a restore found in the replaced database, but not in the backup.
 -- email: the attendee's address, or else the buyer's, or an empty string. listed_at: the time of the restore.
 -- replaces: the backup's certificate that this one replaced, or NULL. is_transfer: whether that was another person's.
+-- Owner: grains/Tallying/Privacy
 CREATE TABLE tally_lost_ticket (
   certificate $uuid$  NOT NULL PRIMARY KEY,
   campaign    $key$   NOT NULL,
@@ -204,6 +217,7 @@ CREATE TABLE tally_lost_ticket (
 CREATE INDEX tally_lost_ticket_campaign ON tally_lost_ticket (campaign, name_key);
 
 -- A staff action on many tickets. command: a BulkCommand as JSON. dismissed: staff have seen the result.
+-- Owner: grains/Tallying/Sources
 CREATE TABLE tally_bulk_action (
   id           $uuid$  NOT NULL PRIMARY KEY,
   campaign     $key$   NOT NULL,
@@ -216,6 +230,7 @@ CREATE TABLE tally_bulk_action (
 CREATE INDEX tally_bulk_action_campaign ON tally_bulk_action (campaign, requested_at);
 
 -- The tickets of one step of an action. items: a JSON array of BulkItem. total, pending: their counts.
+-- Owner: grains/Tallying/Sources
 CREATE TABLE tally_bulk_batch (
   number    $id$,
   campaign  $key$   NOT NULL,
@@ -236,6 +251,7 @@ CREATE INDEX tally_bulk_batch_action ON tally_bulk_batch (action_id, number, pen
 -- follow_up_text: what the organiser adds to the email. It is cleared when the work is done.
 -- is_notice_due: whether some people may not have been told of the last move.
 -- former_starts_at, former_ends_at: the times before that move, which its email names.
+-- Owner: grains/Tallying/Events
 CREATE TABLE tally_session (
   id               $uuid$  NOT NULL PRIMARY KEY,
   campaign         $key$   NOT NULL,
@@ -261,6 +277,7 @@ CREATE INDEX tally_session_follow_up ON tally_session (campaign, follow_up_at) W
 -- site: the base address of links in emails.
 -- event_start: the start of the event for which the opening and closing times were chosen.
 -- version: a random value that each write of the grain replaces, on condition that it is still the one that was read.
+-- Owner: grains/Tallying/Events
 CREATE TABLE tally_sign_up_page (
   campaign    $key$   NOT NULL PRIMARY KEY,
   version     $uuid$  NOT NULL,
@@ -281,6 +298,7 @@ CREATE TABLE tally_sign_up_page (
 -- form_id: the ID of the form's first row, or NULL in that row itself.
 -- names: the names for the places, one on each line. Further places are nameless. It is emptied once the tickets have
 -- the names, so that erasing a companion's ticket leaves no copy.
+-- Owner: grains/Tallying/Events
 CREATE TABLE tally_sign_up (
   id           $uuid$   NOT NULL PRIMARY KEY,
   campaign     $key$    NOT NULL,
@@ -314,6 +332,7 @@ CREATE INDEX tally_sign_up_form ON tally_sign_up (form_id) WHERE form_id IS NOT 
 
 -- The emails that the public forms caused during the last day. See MailboxQuotaStore.
 -- mailbox, mail, reserve: hashes. reset_key: the key in the email with which its recipient resets the count.
+-- Owner: grains/Tallying/Sources
 CREATE TABLE tally_mailbox_quota (
   mailbox    $key$  NOT NULL,
   mail       $key$  NOT NULL,
@@ -329,6 +348,7 @@ CREATE UNIQUE INDEX tally_mailbox_quota_key ON tally_mailbox_quota (reset_key);
 -- Shops ---------------------------------------------------------------------------------------------------------------
 
 -- The campaigns that follow a shop's event. source: a ShopLink.Source. The token and the cursors are grain state.
+-- Owner: grains/Tallying/Ticketing
 CREATE TABLE tally_shop (
   campaign $key$ NOT NULL PRIMARY KEY,
   source   $key$ NOT NULL
@@ -338,6 +358,7 @@ CREATE TABLE tally_shop (
 -- certificate: the first one. tally_replacement leads to the current one.
 -- is_adopted: the certificate existed before, for example from an import.
 -- baseline: the keyed hashes of a ShopBaseline. person: those of personal details, or NULL after an erasure.
+-- Owner: grains/Tallying/Sources
 CREATE TABLE tally_shop_ticket (
   campaign    $key$   NOT NULL,
   source      $key$   NOT NULL,
@@ -352,6 +373,7 @@ CREATE TABLE tally_shop_ticket (
 CREATE INDEX tally_shop_ticket_certificate ON tally_shop_ticket (certificate);
 
 -- The orders that could not be applied in full. kind: a ShopProblemKind.
+-- Owner: grains/Tallying/Sources
 CREATE TABLE tally_shop_problem (
   campaign   $key$    NOT NULL,
   order_code $key$    NOT NULL,
@@ -362,6 +384,7 @@ CREATE TABLE tally_shop_problem (
 -- What a shop's check-in list knows of each of our entries and exits. Scans do not write this table.
 -- list: the list's ID from ShopReaders. event_id, certificate: those of the original scan, not of a copy.
 -- state: a ShopScanState. device: the shop's device that holds the scan. Only that one can annul it.
+-- Owner: grains/Tallying/Sources
 CREATE TABLE tally_shop_scan (
   campaign    $key$    NOT NULL,
   event_id    $uuid$   NOT NULL,
@@ -386,6 +409,7 @@ CREATE INDEX tally_shop_scan_open ON tally_shop_scan (list, state) WHERE state <
 -- The template of a campaign's ticket email. site: the base address of the link in the email.
 -- language: of the texts around the organiser's message. NULL stands for Public:Language.
 -- revision: rises whenever the campaign's rows in tally_outbox change. revised_at: when it last rose.
+-- Owner: grains/Tallying/Mail
 CREATE TABLE tally_letter (
   campaign   $key$  NOT NULL PRIMARY KEY,
   subject    text   NOT NULL,
@@ -402,6 +426,7 @@ CREATE TABLE tally_letter (
 -- A notice is a message that the schedule causes. notice: a ScheduleNoticeKind, or NULL for a message from staff.
 -- session_id, revision: the session that it is about, or NULL for the whole event, and that session's revision.
 -- expires_at: the time from which it is no longer sent, or NULL.
+-- Owner: grains/Tallying/Mail
 CREATE TABLE tally_message (
   id             $uuid$   NOT NULL PRIMARY KEY,
   campaign       $key$    NOT NULL,
@@ -439,6 +464,7 @@ CREATE INDEX tally_message_campaign ON tally_message (campaign, created_at);
 -- is_sign_up: whether the row is for a party on the waiting list. certificate then has the ID of its sign-up.
 -- confirmed_language: that of the confirmed sign-up that a ticket came from, which the address's later emails follow.
 -- The column "language" applies to one email only, because anyone can ask for an address's lost tickets.
+-- Owner: grains/Tallying/Mail
 CREATE TABLE tally_outbox (
   id                 $id$,
   campaign           $key$    NOT NULL,
@@ -472,6 +498,7 @@ CREATE INDEX tally_outbox_languages ON tally_outbox (campaign, recipient, id) WH
 -- Readers -------------------------------------------------------------------------------------------------------------
 
 -- A copy of each reader's grain state, like tally_campaign_list. settings: the ReaderInfo as JSON.
+-- Owner: grains/Tallying/Events
 CREATE TABLE tally_reader_list (
   reader   $uuid$ NOT NULL PRIMARY KEY,
   campaign $key$  NOT NULL,
@@ -485,6 +512,7 @@ CREATE INDEX tally_reader_list_campaign ON tally_reader_list (campaign);
 -- would need an index by reader, which lowered the scan rate by a tenth.
 -- synced_before_epoch: the value that synced_at had when the epoch of its last update began, or NULL if it had none.
 -- The reader's scans up to that time survived, so it cannot send them again.
+-- Owner: grains/Tallying/Events
 CREATE TABLE tally_reader (
   reader              $uuid$ NOT NULL PRIMARY KEY,
   synced_at           bigint NOT NULL,
@@ -492,6 +520,7 @@ CREATE TABLE tally_reader (
 );
 
 -- The last contact with each reader's page. unsent: the number of scans that it still held, if it reported that.
+-- Owner: grains/Tallying/Events
 CREATE TABLE tally_contact (
   campaign $key$  NOT NULL,
   reader   $uuid$ NOT NULL,
@@ -502,6 +531,7 @@ CREATE TABLE tally_contact (
 
 -- The last epoch in which a reader sent its recent scans again.
 -- recovered: how many of them were missing from the log. is_complete: whether it has sent all of them.
+-- Owner: grains/Tallying/Doors
 CREATE TABLE tally_recovery (
   reader      $uuid$  NOT NULL PRIMARY KEY,
   epoch       $uuid$  NOT NULL,
@@ -511,6 +541,7 @@ CREATE TABLE tally_recovery (
 
 -- Readers that scanned faster than people can walk. A reader has at most one row, which is shown for 24 hours.
 -- reader_id: the reader's public ID.
+-- Owner: grains/Tallying/Doors
 CREATE TABLE tally_speed_warning (
   campaign    $key$  NOT NULL,
   reader_id   $uuid$ NOT NULL,
@@ -532,6 +563,7 @@ CREATE TABLE tally_speed_warning (
 -- terms, waived: JSON. What the rules said about an entry, and the refusals that a supervisor overrode.
 -- state: JSON. The certificate's check-in state after this row.
 -- counts, conflicts: JSON. What this row adds to its zone's counts, and the conflicts that it opens and closes.
+-- Owner: grains/Tallying/Events
 CREATE TABLE tally_event (
   campaign      $key$    NOT NULL,
   id            bigint   NOT NULL,
@@ -578,6 +610,7 @@ CREATE INDEX tally_event_refusal ON tally_event (campaign, id) WHERE answer >= 5
 -- name_key, surname_key, search_key: normalised texts for sorting and searching.
 -- valid_from, valid_until: the validity. The earliest and the latest possible time stand for no limit.
 -- inside_until: the latest inside_until of the attendee's rows in tally_stay, or 0 if there are none.
+-- Owner: grains/Tallying/Attendees
 CREATE TABLE tally_attendee (
   certificate  $uuid$  NOT NULL PRIMARY KEY,
   campaign     $key$   NOT NULL,
@@ -619,6 +652,7 @@ CREATE INDEX tally_attendee_session_surname ON tally_attendee (campaign, session
 
 -- The admitted entries that were not undone. A row has a time instead of a day, so that changing the event's time zone
 -- or the end of a zone's day needs no new indexing. The last five columns repeat the attendee's, to avoid a join.
+-- Owner: grains/Tallying/Attendees
 CREATE TABLE tally_entry (
   event_id    $uuid$  NOT NULL PRIMARY KEY,
   campaign    $key$   NOT NULL,
@@ -639,6 +673,7 @@ CREATE INDEX tally_entry_zone ON tally_entry (
 
 -- The zones in which an attendee's last passage is an entry. inside_until: the time of the automatic check-out, or the
 -- latest possible time. Queries compare it with the current time, so a check-out needs no write.
+-- Owner: grains/Tallying/Attendees
 CREATE TABLE tally_stay (
   certificate  $uuid$ NOT NULL,
   zone         $key$  NOT NULL,
@@ -648,6 +683,7 @@ CREATE TABLE tally_stay (
 
 -- event_id: the entry that should have been refused. reason: the refusal that it should have received (ScanAnswer).
 -- first_reader_name, first_time: the earlier entry of a duplicate, as known when the conflict was indexed.
+-- Owner: grains/Tallying/Attendees
 CREATE TABLE tally_open_conflict (
   event_id          $uuid$   NOT NULL PRIMARY KEY,
   campaign          $key$    NOT NULL,
@@ -661,6 +697,7 @@ CREATE TABLE tally_open_conflict (
 CREATE INDEX tally_open_conflict_attendee ON tally_open_conflict (campaign, certificate);
 
 -- The last certificate change and the last log position that the tables of this section reflect.
+-- Owner: grains/Tallying/Attendees
 CREATE TABLE tally_attendee_cursor (
   campaign $key$  NOT NULL PRIMARY KEY,
   change   bigint NOT NULL,

@@ -26,7 +26,8 @@ public sealed partial class TallyingAreaTests
         typeof(TallyingApiModule).Assembly,
     ];
 
-    private static readonly List<string> s_areas =
+    /// <summary>The names of the areas, lowest first.</summary>
+    internal static List<string> Areas { get; } =
     [
         .. XDocument
             .Load(Repository.PathOf("grains/Tallying/Areas.props"))
@@ -91,7 +92,7 @@ public sealed partial class TallyingAreaTests
         var folders = Directory.GetDirectories(Repository.PathOf("grain-interfaces/Tallying"));
 
         Assert.NotEmpty(folders);
-        Assert.All(folders, folder => Assert.Contains(Path.GetFileName(folder), s_areas));
+        Assert.All(folders, folder => Assert.Contains(Path.GetFileName(folder), Areas));
     }
 
     private static void AssertNoneLeadsUpwards(IEnumerable<Use> uses)
@@ -106,9 +107,9 @@ public sealed partial class TallyingAreaTests
     private static int GetRank(string name)
     {
         var isTop = s_layers.Any(layer => layer.Namespace == name);
-        var rank = isTop ? s_areas.Count : s_areas.IndexOf(name.Split('.')[^1]);
+        var rank = isTop ? Areas.Count : Areas.IndexOf(name.Split('.')[^1]);
         Assert.True(rank >= 0, $"{name} is not an area in grains/Tallying/Areas.props.");
-        return name.StartsWith(ConsoleNamespace, StringComparison.Ordinal) ? s_areas.Count + 1 + rank : rank;
+        return name.StartsWith(ConsoleNamespace, StringComparison.Ordinal) ? Areas.Count + 1 + rank : rank;
     }
 
     /// <summary>Returns the namespace that a file must have. The subfolders of an area do not add to it.</summary>

@@ -5,6 +5,7 @@
 -- location: the server and timeline on which the database was last used. A change starts a new epoch.
 -- cluster: the cluster whose silo started last. See ClusterLock.
 -- version: the major and minor version of the processes that may use the database, such as 2.1. See PostgresUpgrade.
+-- Owner: infrastructure/Storage
 CREATE TABLE storage_generation (
   one      boolean NOT NULL PRIMARY KEY DEFAULT true CHECK (one),
   id       uuid    NOT NULL DEFAULT gen_random_uuid(),
@@ -17,6 +18,7 @@ CREATE TABLE storage_generation (
 INSERT INTO storage_generation DEFAULT VALUES;
 
 -- The newest version of a membership table that is kept in Redis, from which silos restore it (ADR 72).
+-- Owner: infrastructure/Storage/Postgres
 CREATE TABLE membership_copy (
   cluster_id  text    PRIMARY KEY,
   version     integer NOT NULL,

@@ -1,10 +1,12 @@
 -- The tables of Microsoft Orleans: grain state, reminders and cluster membership.
 
 -- The ADO.NET providers read their SQL statements from this table, by keys that Orleans defines.
+-- Owner: infrastructure/Storage
 CREATE TABLE OrleansQuery (QueryKey text PRIMARY KEY, QueryText text NOT NULL);
 
 -- A string key that parses as a number or a UUID is stored in key_0 and key_1. payload: JSON.
 -- version: starts at a random number, so that an activation that read a deleted row does not match its successor.
+-- Owner: infrastructure/Storage
 CREATE TABLE grain_state (
   service    text    COLLATE "C" NOT NULL,
   grain_type text    COLLATE "C" NOT NULL,
@@ -36,6 +38,7 @@ INSERT INTO OrleansQuery VALUES
 ('ClearStorageKey', 'SELECT 1 WHERE false');
 
 -- Period: in milliseconds.
+-- Owner: infrastructure/Storage
 CREATE TABLE reminder (
   ServiceId    text        COLLATE "C" NOT NULL,
   GrainId      text        COLLATE "C" NOT NULL,
@@ -63,12 +66,14 @@ INSERT INTO OrleansQuery VALUES
   SELECT EXISTS (SELECT FROM gone)'),
 ('DeleteReminderRowsKey', 'DELETE FROM reminder WHERE ServiceId = @ServiceId');
 
+-- Owner: infrastructure/Storage
 CREATE TABLE cluster (
   DeploymentId text    COLLATE "C" PRIMARY KEY,
   Version      integer NOT NULL
 );
 
 -- The membership table. Status: an Orleans.Runtime.SiloStatus, such as 3 (active) or 6 (dead).
+-- Owner: infrastructure/Storage
 CREATE TABLE silo (
   DeploymentId text        COLLATE "C" NOT NULL,
   Address      text        COLLATE "C" NOT NULL,

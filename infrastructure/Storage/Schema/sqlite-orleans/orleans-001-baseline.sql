@@ -1,6 +1,8 @@
 -- The grain state and reminders of a single process. postgres/orleans-001-baseline.sql explains the columns.
+-- Owner: infrastructure/Storage
 CREATE TABLE OrleansQuery (QueryKey TEXT PRIMARY KEY, QueryText TEXT NOT NULL);
 
+-- Owner: infrastructure/Storage
 CREATE TABLE grain_state (
   service    TEXT    NOT NULL,
   grain_type TEXT    NOT NULL,
@@ -30,6 +32,7 @@ INSERT INTO OrleansQuery VALUES
   AND version = @GrainStateVersion RETURNING version + 1 AS NewGrainStateVersion'),
 ('ClearStorageKey', 'SELECT 1 WHERE false');
 
+-- Owner: infrastructure/Storage
 CREATE TABLE reminder (
   ServiceId    TEXT    NOT NULL,
   GrainId      TEXT    NOT NULL,

@@ -3,6 +3,7 @@
 -- Every script in this folder runs on both SQLite and PostgreSQL. Variables stand for the types that differ: $id$ is a
 -- generated primary key, $key$ is text that is compared byte by byte whatever the database's collation, $uuid$ is a
 -- UUID and $bytes$ is binary data. Unless a comment says otherwise, times are 100 ns ticks since the Unix epoch.
+-- The line above each table names the folder whose code may write it. TableOwnerTests checks that (ADR 152).
 
 -- Storage -------------------------------------------------------------------------------------------------------------
 
@@ -10,6 +11,7 @@
 -- commits, so positions follow commit order. See LogPositionCounter and PartitionedLog.
 -- place: the last assigned position. previous: its value before the last write.
 -- The row 'log' orders all partitions on SQLite. On PostgreSQL, it is the floor of their rows, 'log:' and the name.
+-- Owner: infrastructure/Storage
 CREATE TABLE log_head (
   name     $key$  NOT NULL PRIMARY KEY,
   place    bigint NOT NULL,
@@ -24,6 +26,7 @@ INSERT INTO log_head (name, place, previous) VALUES ('log', 0, 0), ('audit', 0, 
 -- survived_until: the time up to which the data is known to have survived, or NULL.
 -- is_unconfirmed: writes may be lost, and no administrator has confirmed seeing that.
 -- report: the RestoreReport as JSON, if the command restore began the epoch.
+-- Owner: infrastructure/Storage/Epochs
 CREATE TABLE storage_epoch (
   number         integer NOT NULL PRIMARY KEY,
   id             $uuid$  NOT NULL,
@@ -35,6 +38,7 @@ CREATE TABLE storage_epoch (
 );
 
 -- The health check writes and deletes a row to find out whether the disk has free space.
+-- Owner: infrastructure/Storage
 CREATE TABLE probe (
   content $bytes$ NOT NULL
 );
@@ -42,6 +46,7 @@ CREATE TABLE probe (
 -- Settings ------------------------------------------------------------------------------------------------------------
 
 -- Values that the program generates and keeps, such as keys.
+-- Owner: infrastructure/Storage
 CREATE TABLE setting (
   name  $key$   NOT NULL PRIMARY KEY,
   value $bytes$ NOT NULL
@@ -49,6 +54,7 @@ CREATE TABLE setting (
 
 -- What administrators set in the console: the profile, the logo, the mail server and one row for each module.
 -- version: a random text that changes with each write. secret: encrypted if Secrets:Key is set.
+-- Owner: infrastructure/Organisations
 CREATE TABLE organisation_setting (
   name    $key$   NOT NULL PRIMARY KEY,
   version text    NOT NULL,
@@ -58,6 +64,7 @@ CREATE TABLE organisation_setting (
 
 -- What staff chose in the latest imports of a list, as a JSON array of RememberedImport, newest first.
 -- campaign: the campaign that owns the list, or an empty string.
+-- Owner: infrastructure/Importing
 CREATE TABLE import_choices (
   campaign   $key$  NOT NULL,
   kind       $key$  NOT NULL,
@@ -69,6 +76,7 @@ CREATE TABLE import_choices (
 -- Processes and jobs --------------------------------------------------------------------------------------------------
 
 -- The heartbeat of each process of a cluster. info, settings: JSON, without secrets.
+-- Owner: infrastructure/Operations
 CREATE TABLE cluster_process (
   name     $key$  NOT NULL PRIMARY KEY,
   seen_at  bigint NOT NULL,
@@ -77,6 +85,7 @@ CREATE TABLE cluster_process (
 );
 
 -- Leases for work that only one process of a cluster may do at a time.
+-- Owner: infrastructure/Storage
 CREATE TABLE lease (
   name   $key$  NOT NULL PRIMARY KEY,
   holder text   NOT NULL,
@@ -84,6 +93,7 @@ CREATE TABLE lease (
 );
 
 -- When the last successful run of each recurring job started. job: the name of its class.
+-- Owner: infrastructure/Jobs
 CREATE TABLE job_run (
   job        $key$  NOT NULL PRIMARY KEY,
   started_at bigint NOT NULL
@@ -93,6 +103,7 @@ CREATE TABLE job_run (
 
 -- scopes: separated by spaces. used_for: the method and route template of the last request.
 -- orig, signing_secret: for a key that signs URLs, its owner's host name and the HMAC secret.
+-- Owner: infrastructure/Storage/Security
 CREATE TABLE api_token (
   id             $key$   NOT NULL PRIMARY KEY,
   name           text    NOT NULL,
@@ -109,6 +120,7 @@ CREATE TABLE api_token (
 );
 
 -- The nonces of the signed URLs that were accepted.
+-- Owner: infrastructure/Storage/Security
 CREATE TABLE used_nonce (
   orig       $key$  NOT NULL,
   nonce      $key$  NOT NULL,
@@ -121,6 +133,7 @@ CREATE TABLE used_nonce (
 -- password_hash: NULL until the invitation is accepted. stamp: changes when the account's sessions must end.
 -- roles: a JSON array of RoleAssignment. is_admin: whether they include an admin role that does not expire.
 -- admin_until: when the last admin role ends. It is in the past if there is none.
+-- Owner: infrastructure/Storage/Security
 CREATE TABLE staff_account (
   id             $key$   NOT NULL PRIMARY KEY,
   email          text    NOT NULL,
@@ -142,6 +155,7 @@ CREATE TABLE staff_account (
 
 -- One-time links that set a password. account_id: empty for a link that creates the first administrator.
 -- issued_by: the ID of the administrator's account, API key or OpenID Connect user. Empty if none issued the link.
+-- Owner: infrastructure/Storage/Security
 CREATE TABLE staff_link (
   hash       $bytes$ NOT NULL PRIMARY KEY,
   account_id $key$   NOT NULL,
@@ -153,6 +167,7 @@ CREATE TABLE staff_link (
 CREATE INDEX staff_link_account ON staff_link (account_id);
 
 -- id: the SHA-256 of the credential ID, in hexadecimal. credential: the public key and its counter, as JSON.
+-- Owner: infrastructure/Storage/Security
 CREATE TABLE staff_passkey (
   id         $key$  NOT NULL PRIMARY KEY,
   account_id $key$  NOT NULL,
@@ -165,6 +180,7 @@ CREATE TABLE staff_passkey (
 CREATE INDEX staff_passkey_account ON staff_passkey (account_id);
 
 -- Passkey challenges that have not been answered yet. account_id: empty for a sign-in.
+-- Owner: infrastructure/Storage/Security
 CREATE TABLE staff_challenge (
   id         $key$  NOT NULL PRIMARY KEY,
   account_id $key$  NOT NULL,
@@ -180,6 +196,7 @@ CREATE INDEX staff_challenge_account ON staff_challenge (account_id, expires_at)
 -- account_stamp: the account's stamp at sign-in. NULL for API keys and OpenID Connect.
 -- id_token, provider_sid, auth_time: for OpenID Connect, the ID token and its claims sid and auth_time (in seconds).
 -- started_at, address, browser: help users to recognise their sessions.
+-- Owner: infrastructure/Storage/Security
 CREATE TABLE console_session (
   id              $key$   NOT NULL PRIMARY KEY,
   hash            $bytes$ NOT NULL UNIQUE,
@@ -198,6 +215,7 @@ CREATE TABLE console_session (
 );
 
 -- The OpenID Connect logins that have opened a session. A row outlives its session, so that no login is used twice.
+-- Owner: infrastructure/Storage/Security
 CREATE TABLE used_login (
   subject    $key$  NOT NULL,
   auth_time  bigint NOT NULL,
@@ -211,6 +229,7 @@ CREATE TABLE used_login (
 -- address: the caller's IP address. what: the action. about: its object.
 -- written_at: the time in microseconds since the Unix epoch. It is never after the log position. Positions cannot go
 -- back, so after a clock that was ahead, they no longer tell the time.
+-- Owner: infrastructure/Storage/Security
 CREATE TABLE audit_event (
   id         bigint NOT NULL PRIMARY KEY,
   who        text   NOT NULL,
@@ -234,6 +253,7 @@ CREATE INDEX audit_event_written ON audit_event (written_at);
 -- faults: how often the mail server refused the email without clearly blaming it.
 -- held_since: when a fault of the installation first held the email back. Its retention period starts then.
 -- is_held: whether the email is waiting after such a fault, so that resuming may make it due.
+-- Owner: infrastructure/Mail
 CREATE TABLE mail (
   id              $key$    NOT NULL PRIMARY KEY,
   state           smallint NOT NULL,
@@ -260,6 +280,7 @@ CREATE INDEX mail_expiring ON mail (state, expires_at, id) WHERE expires_at IS N
 -- events: the event types, separated by spaces. site: the installation's address, for the link in the failure email.
 -- previous_secret: also signs events for a while after the secret was replaced.
 -- version: counts the changes made by staff. failures: the number of consecutive failed attempts.
+-- Owner: grains/Platform/Webhooks
 CREATE TABLE webhook (
   id                         $key$   NOT NULL PRIMARY KEY,
   name                       text    NOT NULL,
@@ -277,6 +298,7 @@ CREATE TABLE webhook (
 );
 
 -- The log position up to which a campaign's scans are queued for a webhook.
+-- Owner: grains/Platform/Webhooks
 CREATE TABLE webhook_cursor (
   hook     $key$  NOT NULL,
   campaign $key$  NOT NULL,
@@ -286,6 +308,7 @@ CREATE TABLE webhook_cursor (
 
 -- One event for one webhook. state: 0 waiting, 1 delivered, 2 skipped.
 -- answer: the result of the last attempt, as an HTTP status or an error code.
+-- Owner: grains/Platform/Webhooks
 CREATE TABLE webhook_delivery (
   place        $id$,
   hook         $key$    NOT NULL,
@@ -311,6 +334,7 @@ CREATE INDEX webhook_delivery_waiting ON webhook_delivery (hook, state, at, plac
 -- erased_at: when the record and its copies were gone. completed_at: when their remnants were gone too.
 -- version: counts repeated requests. traced_version: the version for which the traces were collected.
 -- part_of: the fingerprint of the erasure that requested this one, or NULL if it was ever requested by itself.
+-- Owner: grains/Platform/Privacy
 CREATE TABLE erasure (
   kind           $key$   NOT NULL,
   fingerprint    $key$   NOT NULL,
@@ -331,12 +355,14 @@ CREATE INDEX erasure_pending ON erasure (requested_at) WHERE completed_at IS NUL
 CREATE INDEX erasure_requested ON erasure (requested_at);
 
 -- The periods that an administrator has chosen. rule: the name of a RetentionRule.
+-- Owner: grains/Platform/Privacy
 CREATE TABLE retention_period (
   rule $key$   NOT NULL PRIMARY KEY,
   days integer NOT NULL
 );
 
 -- The periods in the configuration of each process of a cluster. role: a ProcessRole. periods: JSON, by rule name.
+-- Owner: grains/Platform/Privacy
 CREATE TABLE retention_setting (
   process     $key$    NOT NULL PRIMARY KEY,
   role        smallint NOT NULL,
