@@ -11,7 +11,7 @@ internal sealed class EventSessionsGrain(
     [PersistentState("event-schedule-intent")] IPersistentState<ScheduleIntent> state,
     EventSessionStore sessions,
     ScheduleStore store,
-    HolderStore holders,
+    TicketStore ticketStore,
     Tickets tickets,
     ScheduleNotices notices,
     CertificateSecrets secrets,
@@ -276,7 +276,7 @@ internal sealed class EventSessionsGrain(
         // Staff may have rescued the ticket by moving it to another session.
         if (
             pass.Session is not { } session
-            || (await holders.FindAsync(Slug, id, CancellationToken.None))?.SessionId == session.Id
+            || (await ticketStore.FindAsync(Slug, id, CancellationToken.None))?.SessionId == session.Id
         )
         {
             await tickets.RevokeAsync(Slug, id);

@@ -13,7 +13,7 @@ namespace Actors.Tallying;
 internal sealed partial class SignUpGrain(
     PlaceStore store,
     SignUpStore signUps,
-    HolderStore holders,
+    TicketStore ticketStore,
     SignUpFollowUps followUps,
     SignUpTickets tickets,
     CertificateSecrets secrets,
@@ -135,7 +135,7 @@ internal sealed partial class SignUpGrain(
 
     public async Task<CancelTicketStatus> CancelTicketAsync(Guid certificate)
     {
-        if (await holders.FindAsync(Slug, certificate, CancellationToken.None) is not { } ticket)
+        if (await ticketStore.FindAsync(Slug, certificate, CancellationToken.None) is not { } ticket)
         {
             return CancelTicketStatus.NotCancellable;
         }

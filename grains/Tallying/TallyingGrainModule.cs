@@ -123,7 +123,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<ConflictStore>()
             .AddSingleton<AttendanceBacklog>()
             .AddSingleton<AttendanceIndex>()
-            .AddSingleton<HolderStore>()
+            .AddSingleton<TicketStore>()
             .AddSingleton<EventSessionStore>()
             .AddSingleton<ScheduleStore>()
             .AddSingleton<Tickets>()

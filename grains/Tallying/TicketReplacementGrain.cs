@@ -15,7 +15,7 @@ internal sealed class TicketReplacementGrain(
     [PersistentState("attendee-intent")] IPersistentState<ReplacementIntent> state,
     AttendanceStore attendance,
     CertificateStore certificates,
-    HolderStore holders,
+    TicketStore ticketStore,
     EventSessionStore sessions,
     BarcodeStore barcodes,
     BookingTransfers bookings,
@@ -122,7 +122,9 @@ internal sealed class TicketReplacementGrain(
             return status;
         }
 
-        if (unless.HasFlag(RevokeUnless.Transferred) && await holders.IsTransferredAsync(Id, CancellationToken.None))
+        if (
+            unless.HasFlag(RevokeUnless.Transferred) && await ticketStore.IsTransferredAsync(Id, CancellationToken.None)
+        )
         {
             return RevokeStatus.Transferred;
         }

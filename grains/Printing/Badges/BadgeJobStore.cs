@@ -43,7 +43,7 @@ public sealed class BadgeJobStore(Tables tables, TimeProvider time)
         tables.FindAsync<bool>(
             $"""
             SELECT 1 FROM tally_certificate c
-            WHERE c.certificate = @certificate AND c.campaign = @campaign AND {HolderStore.CanBeIssuedSql}
+            WHERE c.certificate = @certificate AND c.campaign = @campaign AND {TicketStore.CanBeIssuedSql}
               AND EXISTS (SELECT 1 FROM tally_event e
                 WHERE e.certificate = c.certificate AND e.passage = {PassageSql.Entry}
                   AND {PassageSql.IsNotUndone("e")})
@@ -164,7 +164,7 @@ public sealed class BadgeJobStore(Tables tables, TimeProvider time)
               AND e.received_at - e.time <= {MaxScanDelay.Ticks}
               AND p.reader = e.reader AND e.time >= p.paired_at AND {BadgePairingStore.IsActiveSql}
               AND EXISTS (SELECT 1 FROM tally_certificate c
-                WHERE c.certificate = e.certificate AND {HolderStore.CanBeIssuedSql})
+                WHERE c.certificate = e.certificate AND {TicketStore.CanBeIssuedSql})
               AND NOT EXISTS (SELECT 1 FROM print_badge b WHERE b.certificate = e.certificate)
               AND NOT EXISTS (SELECT 1 FROM tally_replacement r CROSS JOIN print_badge b
                 WHERE r.replacement = e.certificate AND r.last_held IS NULL AND b.certificate = r.certificate)

@@ -24,8 +24,8 @@ internal static class TicketCommands
         return Create(current.Campaign, content, edit with { Expected = content });
     }
 
-    public static SaveCertificate Transfer(string campaign, Holder current, TicketEdit newHolder) =>
-        Create(campaign, current.WithoutPerson().Content, newHolder);
+    public static SaveCertificate Transfer(string campaign, CertificateInfo current, TicketEdit newHolder) =>
+        Create(campaign, current.WithoutPerson().GetContent(), newHolder);
 
     /// <summary>A transferred ticket keeps its type, block and session, unless the transfer states others.</summary>
     public static TicketChange CompleteTransfer(

@@ -9,7 +9,7 @@ namespace Actors.Tallying.Ticketing;
 /// because that could deadlock.
 /// </para>
 /// </remarks>
-public sealed class Tickets(IGrainFactory grains, HolderStore holders, CertificateSecrets secrets)
+public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore, CertificateSecrets secrets)
 {
     /// <summary>Bounds the size of a grain call. Ordinary rows reach <see cref="BulkWriteSize.Large"/> first.</summary>
     public const int MaxTextLengthPerCall = 4_000_000;
@@ -21,7 +21,7 @@ public sealed class Tickets(IGrainFactory grains, HolderStore holders, Certifica
         CancellationToken cancellationToken
     )
     {
-        if (await holders.FindAsync(campaign, anyCertificate, cancellationToken) is not { } found)
+        if (await ticketStore.FindAsync(campaign, anyCertificate, cancellationToken) is not { } found)
         {
             return null;
         }
@@ -32,7 +32,7 @@ public sealed class Tickets(IGrainFactory grains, HolderStore holders, Certifica
             current = next;
         }
 
-        return new(current, found.Revoked && await holders.IsTransferredAsync(anyCertificate, cancellationToken));
+        return new(current, found.Revoked && await ticketStore.IsTransferredAsync(anyCertificate, cancellationToken));
     }
 
     /// <summary>Creates a ticket. If the UUID exists, its data, metadata and validity are overwritten.</summary>
@@ -112,7 +112,7 @@ public sealed class Tickets(IGrainFactory grains, HolderStore holders, Certifica
     /// <inheritdoc cref="ITicketReplacementGrain.TransferAsync" path="/returns"/>
     public async Task<SaveCertificateOutcome> TransferAsync(string campaign, Guid id, TicketEdit newHolder)
     {
-        if (await holders.FindAsync(campaign, id, CancellationToken.None) is not { } current)
+        if (await ticketStore.FindAsync(campaign, id, CancellationToken.None) is not { } current)
         {
             return new(SaveCertificateStatus.OtherCampaign, Certificate: null);
         }
@@ -189,11 +189,15 @@ public sealed class Tickets(IGrainFactory grains, HolderStore holders, Certifica
         }
     }
 
-    private async Task<Holder?> FindReplacementAsync(string campaign, Guid id, CancellationToken cancellationToken)
+    private async Task<CertificateInfo?> FindReplacementAsync(
+        string campaign,
+        Guid id,
+        CancellationToken cancellationToken
+    )
     {
         await FinishReplacementAsync(campaign, id);
         return await secrets.FindAsync(campaign) is { } secret
-            ? await holders.FindAsync(campaign, secret.GetReplacementId(id), cancellationToken)
+            ? await ticketStore.FindAsync(campaign, secret.GetReplacementId(id), cancellationToken)
             : null;
     }
 

@@ -45,7 +45,10 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
         var scanned = await (await PrintAsync($"format={format}")).ReadQrCodesAsync($"codes-{format}");
 
         Assert.Equal(LabelFormat.GetByName(format).LabelsPerSheet, scanned.Length);
-        Assert.Equal((await ListAttendeesAsync()).Select(person => person.QrText).ToHashSet(), scanned.ToHashSet());
+        Assert.Equal(
+            (await ListAttendeesAsync()).Select(person => person.Certificate.QrText).ToHashSet(),
+            scanned.ToHashSet()
+        );
     }
 
     [Fact]
@@ -53,14 +56,18 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
     {
         await ImportAsync("Name\nПётр Чайковский\nZoé Dvořák\nÉlise Nguyễn\nBob");
         var people = await ListAttendeesAsync();
-        await _campaign.RevokeAsync($"{people[0].Id}");
-        var zoe = $"The fair Zoé Dvořák {(await _campaign.GetShortCodeAndQrUrlAsync($"{people[1].Id}")).Code} ";
+        await _campaign.RevokeAsync($"{people[0].Certificate.Id}");
+        var zoe =
+            $"The fair Zoé Dvořák {(await _campaign.GetShortCodeAndQrUrlAsync($"{people[1].Certificate.Id}")).Code} ";
 
         Assert.Equal(
             [zoe, $"The fair Élise Nguyễn {people[2].Code} The fair Пётр Чайковский {people[3].Code} "],
             await (await PrintAsync("skip=9")).ReadPageTextsAsync()
         );
-        Assert.Equal([zoe], await (await PrintAsync($"certificateIds={people[1].Id}")).ReadPageTextsAsync());
+        Assert.Equal(
+            [zoe],
+            await (await PrintAsync($"certificateIds={people[1].Certificate.Id}")).ReadPageTextsAsync()
+        );
     }
 
     [Theory]
@@ -76,13 +83,13 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
         var scanned = new List<string>();
         foreach (var sheet in attendees.Chunk(LabelFormat.GetByName(format).LabelsPerSheet))
         {
-            var selection = string.Join('&', sheet.Select(attendee => $"certificateIds={attendee.Id}"));
+            var selection = string.Join('&', sheet.Select(attendee => $"certificateIds={attendee.Certificate.Id}"));
             var printout = await PrintAsync($"format={format}&{selection}");
             scanned.AddRange(await printout.ReadQrCodesAsync($"names-{format}-{scanned.Count}"));
         }
 
         Assert.Equal(15, scanned.Count);
-        Assert.Equal(attendees.Select(attendee => attendee.QrText).ToHashSet(), scanned.ToHashSet());
+        Assert.Equal(attendees.Select(attendee => attendee.Certificate.QrText).ToHashSet(), scanned.ToHashSet());
     }
 
     private Uri GetCampaignUri(string path) => $"/api/campaigns/{_campaign.Slug}/{path}".ToUri();
@@ -94,12 +101,12 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
         response.EnsureSuccessStatusCode();
     }
 
-    private async Task<Holder[]> ListAttendeesAsync()
+    private async Task<PrintableTicket[]> ListAttendeesAsync()
     {
         var people = await api
-            .Services.GetRequiredService<HolderStore>()
-            .ListAsync(_campaign.Slug, since: null, Cancellation);
-        return [.. people.OrderBy(person => person.Name, StringComparer.Ordinal)];
+            .Services.GetRequiredService<TicketStore>()
+            .ListPrintableAsync(_campaign.Slug, since: null, Cancellation);
+        return [.. people.OrderBy(person => person.Certificate.Name, StringComparer.Ordinal)];
     }
 
     private async Task<Printout> PrintAsync(string query) =>

@@ -7,7 +7,7 @@ public sealed class AttendanceLanguageTests
     [Fact]
     public void ExportHeaders_InEveryLanguage_AreRecognisedByTheImport() => Assert.All(Languages.All, language =>
         {
-            string[] keys = [HolderKeys.Name, HolderKeys.Email, Holder.ReferenceField];
+            string[] keys = [HolderKeys.Name, HolderKeys.Email, TicketKeys.Reference];
             var header = new SheetRow(1, [.. keys.Select(key => AttendanceLabels.GetFieldLabel(key, language))]);
             var sheet = new Sheet("Sheet", [header, new SheetRow(2, ["Ada", "ada@example.org", "A1"])]);
 

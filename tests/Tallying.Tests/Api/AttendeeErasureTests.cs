@@ -95,7 +95,7 @@ public sealed class AttendeeErasureTests(SharedApiFactory api)
         await grain.SubmitAsync(form);
         await grain.ConfirmAsync(form.Id);
         var tickets = await api
-            .Services.GetRequiredService<HolderStore>()
+            .Services.GetRequiredService<TicketStore>()
             .ListAsync(campaign.Slug, since: null, Cancellation);
         var author = $"{tickets.Single(ticket => ticket.NameOrEmpty == form.Name).Id}";
         var guest = $"{tickets.First(ticket => ticket.NameOrEmpty.Length == 0).Id}";

@@ -15,7 +15,7 @@ public sealed class BookingConsoleTests(ConsoleHost host)
         await list.SubmitAsync();
 
         var tickets = await host
-            .Factory.Services.GetRequiredService<HolderStore>()
+            .Factory.Services.GetRequiredService<TicketStore>()
             .ListAsync("unnamed-group", since: null, TestContext.Current.CancellationToken);
         Assert.Equal(
             ["", "Bargara Scouts"],

@@ -399,7 +399,7 @@ public sealed class ShopGrainTests : IAsyncLifetime
             Cancellation
         );
 
-    private ValueTask<int> CountAsync() => Get<HolderStore>().CountAsync(Slug, since: null, Cancellation);
+    private ValueTask<int> CountAsync() => Get<TicketStore>().CountAsync(Slug, since: null, Cancellation);
 
     private async Task<CertificateInfo?> FindAsync(string barcode) =>
         await Get<BarcodeStore>().FindOwnerAsync(Slug, _secret.HashBarcode(barcode), Cancellation) is { } id

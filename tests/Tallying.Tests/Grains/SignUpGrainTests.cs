@@ -155,7 +155,7 @@ public sealed class SignUpGrainTests(SharedCluster shared) : IClassFixture<Share
 
     private async Task<SignUp> FindAsync(Guid id) => (await Store.FindAsync(Slug, id, Cancellation))!;
 
-    private async Task<ImmutableArray<Holder>> ListTicketsAsync(Guid id) =>
+    private async Task<ImmutableArray<CertificateInfo>> ListTicketsAsync(Guid id) =>
         await _world
             .Cluster.Services.GetRequiredService<BookingStore>()
             .ListTicketsAsync(Slug, (await FindAsync(id)).Booking, Cancellation);

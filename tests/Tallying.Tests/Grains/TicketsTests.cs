@@ -141,6 +141,6 @@ public sealed class TicketsTests(SharedCluster shared) : IClassFixture<SharedClu
         return session;
     }
 
-    private async Task<Holder> GetCurrentAsync(Guid id) =>
+    private async Task<CertificateInfo> GetCurrentAsync(Guid id) =>
         (await Tickets.FindCurrentAsync(Slug, id, Cancellation))!.Current;
 }

@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying.Attendees;
 /// <summary>Renders badges as a PDF or as a preview. It checks no scope.</summary>
 public sealed class BadgeRenderer(
     IGrainFactory grains,
-    HolderStore holders,
+    TicketStore ticketStore,
     EntryRulesLookup entryRules,
     FontLibrary fonts,
     OrganisationProvider organisation
@@ -31,7 +31,8 @@ public sealed class BadgeRenderer(
     {
         var label = LabelFormat.GetByName(format).ToSingleLabel();
         if (
-            await holders.FindAsync(slug, uuid, cancellationToken) is not { CanBeIssued: true } holder
+            await ticketStore.FindPrintableAsync(slug, uuid, cancellationToken)
+                is not { Certificate.CanBeIssued: true } ticket
             || await FindEventAsync(slug) is not { } badges
         )
         {
@@ -39,7 +40,7 @@ public sealed class BadgeRenderer(
         }
 
         using var pdf = new BadgePdf(fonts, badges.Header, label, badges.Language.Code);
-        pdf.AddSheet([badges.Describe(holder)]);
+        pdf.AddSheet([badges.Describe(ticket)]);
         return pdf.Save();
     }
 
@@ -62,12 +63,12 @@ public sealed class BadgeRenderer(
         Caller caller,
         EventBadges badges,
         LabelFormat format,
-        Holder?[] labels,
+        PrintableTicket?[] labels,
         CancellationToken cancellationToken
     )
     {
         using var pdf = new BadgePdf(fonts, badges.Header, format, badges.Language.Code);
-        var contents = labels.Select(holder => holder is null ? null : badges.Describe(holder));
+        var contents = labels.Select(ticket => ticket is null ? null : badges.Describe(ticket));
         foreach (var sheet in contents.Chunk(format.LabelsPerSheet))
         {
             using var lease = await _sheets.TryAcquireAsync(QueueCaller.ForAccount(caller.Id), cancellationToken)
@@ -82,37 +83,42 @@ public sealed class BadgeRenderer(
     public BadgePreview Preview(
         EventBadges badges,
         LabelFormat format,
-        Holder[] attendees,
+        PrintableTicket[] attendees,
         CancellationToken cancellationToken
     )
     {
         using var shaper = new TextShaper(fonts, badges.Language.Code);
         var pictures = new List<BadgePicture>();
-        var withoutFont = new List<Holder>();
-        var cut = new List<Holder>();
-        foreach (var holder in attendees)
+        var withoutFont = new List<PrintableTicket>();
+        var cut = new List<PrintableTicket>();
+        foreach (var ticket in attendees)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var drawing = BadgeLayout.Arrange(shaper, badges.Header, badges.Describe(holder), format.LabelSize);
+            var drawing = BadgeLayout.Arrange(shaper, badges.Header, badges.Describe(ticket), format.LabelSize);
             if (pictures.Count < PreviewPictures)
             {
-                pictures.Add(new BadgePicture(holder.Name, drawing.Size, BadgeOutlines.Trace(drawing, shaper)));
+                pictures.Add(
+                    new BadgePicture(ticket.Certificate.Name, drawing.Size, BadgeOutlines.Trace(drawing, shaper))
+                );
             }
 
             if (drawing.LacksFont)
             {
-                withoutFont.Add(holder);
+                withoutFont.Add(ticket);
             }
 
             if (drawing.IsCut)
             {
-                cut.Add(holder);
+                cut.Add(ticket);
             }
         }
 
         return new BadgePreview(attendees.Length, pictures, ToWarning(withoutFont), ToWarning(cut));
     }
 
-    private static BadgeWarning ToWarning(List<Holder> affected) =>
-        new(affected.Count, [.. affected.Take(MaxWarningExamples).Select(holder => (holder.Id, holder.Name))]);
+    private static BadgeWarning ToWarning(List<PrintableTicket> affected) =>
+        new(
+            affected.Count,
+            [.. affected.Take(MaxWarningExamples).Select(ticket => (ticket.Certificate.Id, ticket.Certificate.Name))]
+        );
 }

@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Attendees;
 /// <summary>Previews and prints a campaign's badges and labels for staff.</summary>
 internal sealed class BadgeService(
     BadgeRenderer renderer,
-    HolderStore holders,
+    TicketStore ticketStore,
     EntryRulesLookup entryRules,
     BulkLimiter limiter,
     ActionLimiter actionLimiter,
@@ -31,7 +31,7 @@ internal sealed class BadgeService(
             caller,
             (nameof(BadgeService), slug),
             count => PollLifetimes.GetLifetime(count, s_largeCountLifetime),
-            cancel => holders.CountAsync(slug, since: null, cancel).AsTask(),
+            cancel => ticketStore.CountAsync(slug, since: null, cancel).AsTask(),
             cancellationToken
         );
         return (printable, rules.Types);
@@ -75,9 +75,9 @@ internal sealed class BadgeService(
             using var lease = request.Certificates is null
                 ? await limiter.AcquireAsync(caller, rows: 0, cancellationToken)
                 : null;
-            Holder?[] labels =
+            PrintableTicket?[] labels =
             [
-                .. new Holder?[request.LabelsToSkip],
+                .. new PrintableTicket?[request.LabelsToSkip],
                 .. await ListAsync(slug, request, cancellationToken),
             ];
             var part = labels.Chunk(format.LabelsPerFile).ElementAtOrDefault(request.Part - 1);
@@ -128,22 +128,28 @@ internal sealed class BadgeService(
         return format;
     }
 
-    private async Task<Holder[]> ListAsync(string slug, PrintBadgesRequest request, CancellationToken cancellationToken)
+    private async Task<PrintableTicket[]> ListAsync(
+        string slug,
+        PrintBadgesRequest request,
+        CancellationToken cancellationToken
+    )
     {
         if (request.Certificates is not { } certificates)
         {
-            var all = await holders.ListAsync(slug, request.Since, cancellationToken);
-            return EventBadges.Sort(all.Where(holder => request.Type is null || holder.Type == request.Type));
+            var all = await ticketStore.ListPrintableAsync(slug, request.Since, cancellationToken);
+            return EventBadges.Sort(
+                all.Where(ticket => request.Type is null || ticket.Certificate.Type == request.Type)
+            );
         }
 
-        var selected = new List<Holder>();
+        var selected = new List<PrintableTicket>();
         foreach (var uuid in certificates.Distinct())
         {
-            var holder = await holders.FindAsync(slug, uuid, cancellationToken);
-            selected.Add(holder ?? throw new ProblemException(TallyProblems.CertificateUnknown));
+            var ticket = await ticketStore.FindPrintableAsync(slug, uuid, cancellationToken);
+            selected.Add(ticket ?? throw new ProblemException(TallyProblems.CertificateUnknown));
         }
 
-        return selected is [{ Erased: true }]
+        return selected is [{ Certificate.Erased: true }]
             ? throw new ProblemException(TallyProblems.CertificateErased)
             : EventBadges.Sort(selected);
     }

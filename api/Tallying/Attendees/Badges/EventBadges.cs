@@ -16,31 +16,34 @@ public sealed class EventBadges(
     public Language Language => language;
 
     /// <summary>Returns the tickets that get a badge, sorted by surname. Tickets without a name come last.</summary>
-    public static Holder[] Sort(IEnumerable<Holder> holders) =>
+    public static PrintableTicket[] Sort(IEnumerable<PrintableTicket> tickets) =>
         [
-            .. holders
-                .Where(holder => holder.CanBeIssued)
-                .OrderBy(holder => holder.NameOrEmpty.Length == 0)
-                .ThenBy(holder => holder.PersonName.SortKey, StringComparer.Ordinal)
-                .ThenBy(holder => holder.Id),
+            .. tickets
+                .Where(ticket => ticket.Certificate.CanBeIssued)
+                .OrderBy(ticket => !ticket.Certificate.ReadHolder().HasName)
+                .ThenBy(ticket => ticket.Certificate.ReadHolder().Name.SortKey, StringComparer.Ordinal)
+                .ThenBy(ticket => ticket.Certificate.Id),
         ];
 
-    public BadgeContent Describe(Holder holder)
+    public BadgeContent Describe(PrintableTicket printable)
     {
+        var ticket = printable.Certificate;
+        var holder = ticket.ReadHolder();
+
         // A name that begins with the surname, or is written without a space, stays in one piece.
-        var (given, surname, full) = holder.PersonName;
+        var (given, surname, full) = holder.Name;
         var isSplit = given.Length > 0 && full.StartsWith($"{given} ", StringComparison.Ordinal);
-        var type = rules.FindType(holder.Type);
+        var type = rules.FindType(ticket.Type);
         return new BadgeContent(
             isSplit ? given : full,
             isSplit ? surname : "",
             holder.LatinName == full ? "" : holder.LatinName,
-            holder is { NameOrEmpty: "", Company: "", Booking: { } booking } ? booking.BuyerName : holder.Company,
-            GetCategory(holder, type),
-            BadgeDates.Format(holder.GetValidity(rules), language),
-            TicketTypeColours.Get(rules, holder.Type) ?? _untypedColour,
-            holder.Code,
-            holder.QrText
+            holder is { HasName: false, Company: "" } ? ticket.Booking?.BuyerName ?? "" : holder.Company,
+            GetCategory(ticket, type),
+            BadgeDates.Format(printable.GetValidity(rules), language),
+            TicketTypeColours.Get(rules, ticket.Type) ?? _untypedColour,
+            printable.Code,
+            ticket.QrText
         );
     }
 
@@ -48,15 +51,15 @@ public sealed class EventBadges(
     /// Returns the name of the ticket type, unless the attendee has a category of their own. A category that names
     /// a ticket type or a day can be out of date, because an upgrade or a move does not change the QR code's data.
     /// </summary>
-    private string GetCategory(Holder holder, TicketType? type)
+    private string GetCategory(CertificateInfo ticket, TicketType? type)
     {
         if (type is null)
         {
-            return holder.Category.Length > 0 ? holder.Category : holder.Type ?? "";
+            return ticket.Category.Length > 0 ? ticket.Category : ticket.Type ?? "";
         }
 
-        var hasOwnCategory = holder.Category.Length > 0 && RuleIds.FindType(rules, holder.Category) is null;
-        var mayHaveMoved = type.Windows is not null && DayNames.HasWeekday(holder.Category);
-        return hasOwnCategory && !mayHaveMoved ? holder.Category : type.Name ?? type.Id;
+        var hasOwnCategory = ticket.Category.Length > 0 && RuleIds.FindType(rules, ticket.Category) is null;
+        var mayHaveMoved = type.Windows is not null && DayNames.HasWeekday(ticket.Category);
+        return hasOwnCategory && !mayHaveMoved ? ticket.Category : type.Name ?? type.Id;
     }
 }

@@ -14,22 +14,22 @@ internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTic
     /// <summary>What staff wrote about the new times, or an empty string.</summary>
     public string Explanation { get; init; } = "";
 
-    /// <param name="holders">Tickets with the same valid address.</param>
-    public static TicketBundle Create(TicketContext context, IEnumerable<Holder> holders, string site)
+    /// <param name="tickets">Tickets with the same valid address.</param>
+    public static TicketBundle Create(TicketContext context, IEnumerable<PrintableTicket> tickets, string site)
     {
-        var sorted = holders
-            .OrderBy(holder => holder.SessionTimes?.From)
-            .ThenBy(holder => NameKey.From(holder.Name), StringComparer.Ordinal)
+        var sorted = tickets
+            .OrderBy(ticket => ticket.SessionTimes?.From)
+            .ThenBy(ticket => NameKey.From(ticket.Certificate.Name), StringComparer.Ordinal)
             .ToList();
-        var address = sorted[0].Recipient;
+        var address = sorted[0].Certificate.Recipient;
         var ownBooking = sorted
-            .Select(holder => holder.Booking)
+            .Select(ticket => ticket.Certificate.Booking)
             .Distinct()
             .FirstOrDefault(booking =>
                 booking is { BuyerName.Length: > 0 }
                 && Recipients.GetKey(booking.BuyerEmail) == Recipients.GetKey(address)
             );
-        return new(Recipients.Parse(address), sorted.ConvertAll(holder => context.CreateTicketForEmail(holder, site)))
+        return new(Recipients.Parse(address), sorted.ConvertAll(ticket => context.CreateTicketForEmail(ticket, site)))
         {
             BuyerName = ownBooking?.BuyerName,
         };

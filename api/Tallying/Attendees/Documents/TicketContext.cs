@@ -14,37 +14,39 @@ public sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Cert
     /// address, and could otherwise write to that person in the organisation's name.
     /// </remarks>
     /// <param name="site">The base URL of the ticket's links, or an empty string for relative links.</param>
-    public IssuedTicket CreateTicket(Holder holder, string site)
+    public IssuedTicket CreateTicket(PrintableTicket printable, string site)
     {
-        var type = Rules.FindType(holder.Type);
+        var certificate = printable.Certificate;
+        var holder = certificate.ReadHolder();
+        var type = Rules.FindType(certificate.Type);
         var ticket = new IssuedTicket(
             Campaign.Name,
             Rules.Event,
-            holder.PersonName with
+            holder.Name with
             {
-                Full = holder.NameOrEmpty is { Length: > 0 } name ? name : holder.Booking?.BuyerName ?? "",
+                Full = holder.HasName ? holder.Name.Full : certificate.Booking?.BuyerName ?? "",
             },
             holder.Company,
-            type?.Name ?? holder.Type ?? holder.Category,
-            TicketTypeColours.Get(Rules, holder.Type),
-            holder.QrText,
-            holder.Code,
-            holder.GetValidity(Rules),
-            CreateLinks(holder.Id, site)
+            type?.Name ?? certificate.Type ?? certificate.Category,
+            TicketTypeColours.Get(Rules, certificate.Type),
+            certificate.QrText,
+            printable.Code,
+            printable.GetValidity(Rules),
+            CreateLinks(certificate.Id, site)
         )
         {
-            IsNameless = holder.NameOrEmpty.Length == 0,
+            IsNameless = certificate.NameOrEmpty.Length == 0,
         };
-        return holder.IsWalkIn ? WithoutTypedText(ticket, type) : ticket;
+        return printable.IsWalkIn ? WithoutTypedText(ticket, type) : ticket;
     }
 
     /// <summary>
     /// Like <see cref="CreateTicket"/>, and the desk role's text is left out too. The ticket's page has it.
     /// </summary>
-    public IssuedTicket CreateTicketForEmail(Holder holder, string site)
+    public IssuedTicket CreateTicketForEmail(PrintableTicket printable, string site)
     {
-        var ticket = CreateTicket(holder, site);
-        return holder.IsFromDesk ? WithoutTypedText(ticket, Rules.FindType(holder.Type)) : ticket;
+        var ticket = CreateTicket(printable, site);
+        return printable.IsFromDesk ? WithoutTypedText(ticket, Rules.FindType(printable.Certificate.Type)) : ticket;
     }
 
     /// <summary>Makes up a ticket for previews and tests.</summary>

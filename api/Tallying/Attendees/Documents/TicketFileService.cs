@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Attendees;
 /// <summary>Gives staff the QR code and the PDF of a ticket.</summary>
 internal sealed class TicketFileService(
     TicketLookup tickets,
-    HolderStore holders,
+    TicketStore ticketStore,
     OrganisationProvider organisations,
     TicketPdf pdf,
     TicketFileLimiter limiter,
@@ -42,7 +42,7 @@ internal sealed class TicketFileService(
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.AnyState);
         return organisations.Current.FindLanguage(
-            await holders.FindLanguageAsync(slug, certificate, cancellationToken)
+            await ticketStore.FindLanguageAsync(slug, certificate, cancellationToken)
         );
     }
 

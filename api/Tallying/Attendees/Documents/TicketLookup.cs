@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Attendees;
 /// <summary>Loads tickets without activating their grains. It checks no scope.</summary>
 internal sealed class TicketLookup(
     IGrainFactory grains,
-    HolderStore holders,
+    TicketStore ticketStore,
     AttestationReader attestations,
     CertificateStore certificates,
     CertificateSecrets secrets,
@@ -79,13 +79,13 @@ internal sealed class TicketLookup(
         CancellationToken cancellationToken
     )
     {
-        if (await holders.FindAsync(context.Campaign.Slug, id, cancellationToken) is not { } holder)
+        if (await ticketStore.FindPrintableAsync(context.Campaign.Slug, id, cancellationToken) is not { } printable)
         {
             return null;
         }
 
-        var status = await GetStatusAsync(context, holder, cancellationToken);
-        return context.CreateTicket(holder, site) with { Status = status };
+        var status = await GetStatusAsync(context, printable.Certificate, cancellationToken);
+        return context.CreateTicket(printable, site) with { Status = status };
     }
 
     /// <summary>Makes up a ticket for previews and tests. It is for the next session, if there is one.</summary>
@@ -119,35 +119,35 @@ internal sealed class TicketLookup(
 
     private async Task<TicketStatus> GetStatusAsync(
         TicketContext context,
-        Holder holder,
+        CertificateInfo certificate,
         CancellationToken cancellationToken
     )
     {
         // The rows of a closed campaign are erased in the background, so this one may still be intact.
-        if (holder.Erased || context.Campaign.Lifecycle is { Stage: not CampaignStage.Open })
+        if (certificate.Erased || context.Campaign.Lifecycle is { Stage: not CampaignStage.Open })
         {
             return TicketStatus.Erased;
         }
 
         // The sessions that took place before their event was called off keep their tickets.
-        var session = await sessions.FindAsync(context.Campaign.Slug, holder.SessionId, cancellationToken);
+        var session = await sessions.FindAsync(context.Campaign.Slug, certificate.SessionId, cancellationToken);
         if (session?.IsCalledOff ?? context.Rules.Event.IsCalledOff)
         {
             return TicketStatus.CalledOff;
         }
 
-        if (!holder.Revoked)
+        if (!certificate.Revoked)
         {
-            return holder.Blocked ? TicketStatus.Blocked : TicketStatus.Valid;
+            return certificate.Blocked ? TicketStatus.Blocked : TicketStatus.Valid;
         }
 
-        if (await holders.IsTransferredAsync(holder.Id, cancellationToken))
+        if (await ticketStore.IsTransferredAsync(certificate.Id, cancellationToken))
         {
             return TicketStatus.Transferred;
         }
 
-        var replacementId = context.Secret.GetReplacementId(holder.Id);
-        var replacement = await holders.FindAsync(context.Campaign.Slug, replacementId, cancellationToken);
+        var replacementId = context.Secret.GetReplacementId(certificate.Id);
+        var replacement = await ticketStore.FindAsync(context.Campaign.Slug, replacementId, cancellationToken);
         return replacement is null ? TicketStatus.Revoked : TicketStatus.Replaced;
     }
 }

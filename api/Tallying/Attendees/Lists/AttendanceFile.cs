@@ -209,7 +209,7 @@ internal sealed class AttendanceFile(
 
     /// <summary>A question shares the column of the event's own field of that name, whose value comes first.</summary>
     private static bool IsColumnFor(string question, (bool IsData, string Key) column) =>
-        column is (false, not (HolderKeys.Email or Holder.ReferenceField))
+        column is (false, not (HolderKeys.Email or TicketKeys.Reference))
         && question.Equals(column.Key, StringComparison.OrdinalIgnoreCase)
         && !s_nameKeys.Contains(column.Key);
 
@@ -257,7 +257,7 @@ internal sealed class AttendanceFile(
 
     /// <summary>Any other field has its key as its header, which programs that read the export rely on.</summary>
     private string GetFieldHeader(string key) =>
-        key is HolderKeys.Name or HolderKeys.Email or Holder.ReferenceField
+        key is HolderKeys.Name or HolderKeys.Email or TicketKeys.Reference
             ? AttendanceLabels.GetFieldLabel(key, language)
             : key;
 

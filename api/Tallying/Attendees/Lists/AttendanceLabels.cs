@@ -8,12 +8,12 @@ internal static class AttendanceLabels
         {
             HolderKeys.Name => language.Translate(AttendanceHeaders.Name),
             HolderKeys.Email => language.L("Email"),
-            Holder.ReferenceField => language.L("Ticket number"),
+            TicketKeys.Reference => language.L("Ticket number"),
             HolderKeys.GivenName => language.P("attendee field", "Given name"),
             HolderKeys.Surname => language.P("attendee field", "Surname"),
             HolderKeys.LatinName => language.L("Name in Latin letters"),
             HolderKeys.Company => language.L("Company"),
-            Holder.CategoryField => language.P("attendee field", "Category"),
+            TicketKeys.Category => language.P("attendee field", "Category"),
             _ => key,
         };
 

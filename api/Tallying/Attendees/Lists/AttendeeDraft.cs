@@ -86,15 +86,15 @@ public sealed class AttendeeDraft
     }
 
     /// <summary>
-    /// Starts the draft of a ticket's next holder. It keeps what <see cref="Holder.WithoutPerson"/> keeps, and offers
+    /// Starts the draft of a ticket's next holder. It keeps what a transfer keeps, and offers
     /// the event's own fields without their values, which could describe the former holder.
     /// </summary>
     public static AttendeeDraft ForTransfer(CertificateInfo ticket) =>
         new(
             ticket with
             {
-                Data = ticket.Data.RemoveAll(pair => pair.Key != Holder.CategoryField),
-                Metadata = ticket.Metadata.RemoveAll(pair => pair.Key != Holder.ReferenceField),
+                Data = ticket.Data.RemoveAll(pair => pair.Key != TicketKeys.Category),
+                Metadata = ticket.Metadata.RemoveAll(pair => pair.Key != TicketKeys.Reference),
             },
             TicketHolder.RemoveFrom(ticket.Metadata).Select(pair => pair.Key)
         );
@@ -130,7 +130,7 @@ public sealed class AttendeeDraft
         [
             (HolderKeys.Company, holder.Company),
             (HolderKeys.Email, holder.Email),
-            (Holder.ReferenceField, ""),
+            (TicketKeys.Reference, ""),
             (HolderKeys.LatinName, holder.LatinName),
         ];
         return usual
@@ -162,11 +162,11 @@ public sealed class AttendeeDraft
         {
             if (changed.IsData)
             {
-                data = Holder.SetField(data, changed.Key, changed.Value.Trim());
+                data = data.SetField(changed.Key, changed.Value.Trim());
             }
             else
             {
-                metadata = Holder.SetField(metadata, changed.Key, changed.Value.Trim());
+                metadata = metadata.SetField(changed.Key, changed.Value.Trim());
             }
         }
 

@@ -152,7 +152,7 @@ internal sealed class TicketService(
             && PassRules.IsRepeat(rules, certificate.GetCurrentTerms(), attendee.State.GetVisit(entry.ZoneId), entry);
     }
 
-    private async Task<Holder> GetCurrentCertificateAsync(string slug, string uuid)
+    private async Task<CertificateInfo> GetCurrentCertificateAsync(string slug, string uuid)
     {
         var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
         var ticket = await tickets.FindCurrentAsync(slug, id, CancellationToken.None)

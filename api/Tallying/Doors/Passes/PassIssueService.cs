@@ -4,7 +4,7 @@ namespace Actors.Api.Tallying.Doors;
 internal sealed class PassIssueService(
     Tickets tickets,
     WalkInSessions sessions,
-    HolderStore holders,
+    TicketStore ticketStore,
     TicketOriginStore origins,
     EntryRulesLookup rules,
     NewTicketMailer mailer,
@@ -50,7 +50,7 @@ internal sealed class PassIssueService(
 
     private async Task CreateAsync(string slug, Guid id, TicketEdit details)
     {
-        if (await holders.FindAsync(slug, id, CancellationToken.None) is not { } known)
+        if (await ticketStore.FindAsync(slug, id, CancellationToken.None) is not { } known)
         {
             details = details with { SessionId = await sessions.ChooseAsync(slug, details.Type, stated: null) };
             TallyProblems.ThrowIfRejected(await tickets.IssueAsync(slug, new NewTicket(id, details)));

@@ -4,7 +4,7 @@ namespace Actors.Api.Tallying.Doors;
 internal sealed class PassService(
     Tickets tickets,
     AttendanceStore attendees,
-    HolderStore holders,
+    TicketStore ticketStore,
     EntryRulesLookup rules,
     CampaignActions actions,
     TimeProvider time
@@ -65,7 +65,7 @@ internal sealed class PassService(
             throw new ProblemException(TallyProblems.CertificateUnknown);
         }
 
-        await holders.EnsureNotTransferredAsync(id);
+        await ticketStore.EnsureNotTransferredAsync(id);
         return PassView.Create(
             attendee.Certificate,
             attendee.State,

@@ -28,7 +28,7 @@ internal sealed class BundleReader(
         }
 
         var bundle = TicketBundle
-            .Create(context, requested.Tickets.Select(ticket => ticket.Holder), site)
+            .Create(context, requested.Tickets.Select(ticket => ticket.Printable), site)
             .WithLinksIn(organisations.Current.FindLanguage(requested.Language));
         if (signUpPage is null || requested.Kind is AttendeeMailKind.Message)
         {

@@ -79,7 +79,7 @@ internal sealed class OutboxSender(
             catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
             {
                 var topic = requested.Tickets is [var first, ..]
-                    ? $"ticket {new MaskedUuid(first.Holder.Id)}"
+                    ? $"ticket {new MaskedUuid(first.Certificate.Id)}"
                     : $"message {requested.Message}";
                 skipped.RecordSkippedItem(nameof(OutboxSender), $"an email about {topic}", exception);
                 var reason = $"{TicketMailStatus.NotQueuedErrorPrefix} ({exception.GetType().Name}).";

@@ -2,7 +2,7 @@ namespace Actors.Api.Tallying.Mail;
 
 /// <summary>Emails one new ticket, in the default wording if staff have not written any. It checks no scope.</summary>
 internal sealed class NewTicketMailer(
-    HolderStore holders,
+    TicketStore ticketStore,
     TicketMailStore mails,
     EventSites sites,
     MailServerProvider mailServer,
@@ -12,11 +12,11 @@ internal sealed class NewTicketMailer(
     /// <summary>Queues the email once. Returns false if there is no mail server, valid ticket or address.</summary>
     public async Task<bool> TryQueueAsync(Caller caller, string slug, Guid id)
     {
-        var holder = await holders.FindAsync(slug, id, CancellationToken.None);
+        var ticket = await ticketStore.FindAsync(slug, id, CancellationToken.None);
         if (
             mailServer.Current.Host is null
-            || holder is not { Revoked: false, Blocked: false }
-            || !MailAddresses.IsValid(holder.Recipient)
+            || ticket is not { Revoked: false, Blocked: false }
+            || !MailAddresses.IsValid(ticket.Recipient)
         )
         {
             return false;
@@ -25,7 +25,7 @@ internal sealed class NewTicketMailer(
         await EnsureMessageAsync(caller, slug);
         await mails.RequestAwaitedAsync(
             slug,
-            [holder],
+            [ticket],
             statesToResend: [],
             attendeeLanguage: null,
             CancellationToken.None

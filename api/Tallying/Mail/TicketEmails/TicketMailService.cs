@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Mail;
 /// <summary>Emails tickets to attendees, and reports on their delivery.</summary>
 /// <remarks>The methods that say "code" for a ticket keep their names, because the audit log stores them.</remarks>
 internal sealed class TicketMailService(
-    HolderStore holders,
+    TicketStore ticketStore,
     TicketMailStore mails,
     TicketMailCounter counter,
     TicketLookup lookup,
@@ -100,13 +100,13 @@ internal sealed class TicketMailService(
                 await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
                 await mails.SaveTemplateAsync(template, CancellationToken.None);
                 var now = time.GetUtcNow();
-                var people = await holders.ListAsync(slug, since: null, CancellationToken.None);
+                var people = await ticketStore.ListAsync(slug, since: null, CancellationToken.None);
                 return MailCountResponse.From(
                     await mails.RequestEmailsAsync(
                         slug,
                         people
-                            .Where(holder => holder.ValidityEnd is null || holder.ValidityEnd > now)
-                            .Where(holder => !request.SkipShopTickets || holder.Barcodes is null),
+                            .Where(ticket => ticket.ValidityEnd is null || ticket.ValidityEnd > now)
+                            .Where(ticket => !request.SkipShopTickets || ticket.Barcodes is null),
                         request.RetryFailed ? [MailState.Failed] : [],
                         CancellationToken.None
                     )
@@ -155,25 +155,29 @@ internal sealed class TicketMailService(
             RequireMailServer();
             await access.RequireAsync(Needs.Editable);
             await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
-            var holder = await GetHolderAsync(slug, uuid, CancellationToken.None);
+            var ticket = await GetTicketAsync(slug, uuid, CancellationToken.None);
 
             // The buyer's address must not become the attendee's own just because a form repeats it.
             var typed = request.Email?.Trim();
-            var email = typed == holder.Recipient.Trim() ? null : typed;
-            var recipient = new TicketOwner(holder.NameOrEmpty, email ?? holder.Email, holder.Booking).Recipient;
+            var email = typed == ticket.Recipient.Trim() ? null : typed;
+            var recipient = new TicketOwner(ticket.NameOrEmpty, email ?? ticket.Email, ticket.Booking).Recipient;
             if (Recipients.GetKey(recipient).Length == 0)
             {
                 throw ProblemException.ForField("email", Translatable("The email address is not valid. Correct it."));
             }
 
             await EnsureSavedMessageIsValidAsync(context);
-            var saved = await tickets.ChangeAsync(slug, uuid, new TicketEdit(Email: email, Expected: holder.Content));
+            var saved = await tickets.ChangeAsync(
+                slug,
+                uuid,
+                new TicketEdit(Email: email, Expected: ticket.GetContent())
+            );
             TallyProblems.ThrowIfRejected(saved);
-            holder = holder with { Data = saved.Certificate!.Data, Metadata = saved.Certificate.Metadata };
+            ticket = saved.Certificate!;
             return MailCountResponse.From(
                 await mails.RequestAwaitedAsync(
                     slug,
-                    [holder],
+                    [ticket],
                     [MailState.Sent, MailState.Failed],
                     attendeeLanguage: null,
                     CancellationToken.None
@@ -193,17 +197,17 @@ internal sealed class TicketMailService(
             await access.RequireAsync(Needs.Editable);
             await EnsureSavedMessageIsValidAsync(context);
             await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
-            var found = new List<Holder>();
+            var found = new List<CertificateInfo>();
             foreach (var uuid in uuids.Distinct())
             {
-                if (await holders.FindAsync(slug, uuid, CancellationToken.None) is { } holder)
+                if (await ticketStore.FindAsync(slug, uuid, CancellationToken.None) is { } ticket)
                 {
-                    found.Add(holder);
+                    found.Add(ticket);
                 }
             }
 
             MailState[] finished = [MailState.Sent, MailState.Failed];
-            var addresses = found.Select(holder => Recipients.GetKey(holder.Recipient));
+            var addresses = found.Select(ticket => Recipients.GetKey(ticket.Recipient));
             return MailCountResponse.From(
                 addresses.Distinct(StringComparer.Ordinal).Count() == 1
                     ? await mails.RequestAwaitedAsync(
@@ -235,13 +239,13 @@ internal sealed class TicketMailService(
         }
     }
 
-    private async Task<Holder> GetHolderAsync(string slug, Guid uuid, CancellationToken cancellationToken) =>
-        await holders.FindAsync(slug, uuid, cancellationToken) switch
+    private async Task<CertificateInfo> GetTicketAsync(string slug, Guid uuid, CancellationToken cancellationToken) =>
+        await ticketStore.FindAsync(slug, uuid, cancellationToken) switch
         {
             null => throw new ProblemException(TallyProblems.CertificateUnknown),
             { Erased: true } => throw new ProblemException(TallyProblems.CertificateErased),
             { Revoked: false, Blocked: true } => throw new ProblemException(TallyProblems.CertificateBlocked),
-            var holder => holder,
+            var ticket => ticket,
         };
 
     private async Task<TicketContext> GetContextAsync(string slug) =>

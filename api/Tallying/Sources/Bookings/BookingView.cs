@@ -16,7 +16,7 @@ public sealed record BookingView(
     /// <summary>After a save, the number of tickets for which it requested an email. Otherwise null.</summary>
     public int? SentTickets { get; init; }
 
-    internal static BookingView From(Booking booking, ImmutableArray<Holder> tickets) =>
+    internal static BookingView From(Booking booking, ImmutableArray<CertificateInfo> tickets) =>
         new(
             booking.Id,
             booking.Reference,

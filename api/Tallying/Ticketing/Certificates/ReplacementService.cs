@@ -7,7 +7,7 @@ namespace Actors.Api.Tallying.Ticketing;
 internal sealed class ReplacementService(
     IGrainFactory grains,
     Tickets tickets,
-    HolderStore holders,
+    TicketStore ticketStore,
     CampaignActions actions
 )
 {
@@ -15,16 +15,16 @@ internal sealed class ReplacementService(
     public Task<Guid> ReplaceCertificateAsync(Caller caller, string slug, string uuid) =>
         actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Open, uuid, async _ =>
         {
-            var lost = await GetHolderAsync(slug, uuid);
+            var lost = await GetTicketAsync(slug, uuid);
             var id = lost.Id;
             if (await tickets.ReplaceAsync(slug, id) is not { } replacement)
             {
-                var isErased = (await GetHolderAsync(slug, uuid)).Erased;
+                var isErased = (await GetTicketAsync(slug, uuid)).Erased;
                 throw new ProblemException(isErased ? TallyProblems.CertificateErased : TallyProblems.SessionCalledOff);
             }
 
             // Checking afterwards also covers a transfer that was still in progress.
-            await holders.EnsureNotTransferredAsync(id);
+            await ticketStore.EnsureNotTransferredAsync(id);
             if (lost.Booking is not null)
             {
                 await grains.GetSignUpGrain(slug).SendNewLinkAsync(replacement);
@@ -43,7 +43,7 @@ internal sealed class ReplacementService(
     )
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists);
-        var ticket = (await GetHolderAsync(slug, uuid)).WithoutPerson();
+        var ticket = (await GetTicketAsync(slug, uuid)).WithoutPerson();
         new CertificateBody { Data = data, Metadata = metadata }.EnsureFieldsAreValid();
         if (!TicketHolder.Read(data, metadata).HasName)
         {
@@ -66,11 +66,11 @@ internal sealed class ReplacementService(
             return outcome.Certificate!.Id;
         });
 
-    private async Task<Holder> GetHolderAsync(string slug, string uuid)
+    private async Task<CertificateInfo> GetTicketAsync(string slug, string uuid)
     {
-        var holder = Uuids.TryParse(uuid, out var id)
-            ? await holders.FindAsync(slug, id, CancellationToken.None)
+        var ticket = Uuids.TryParse(uuid, out var id)
+            ? await ticketStore.FindAsync(slug, id, CancellationToken.None)
             : null;
-        return holder ?? throw new ProblemException(TallyProblems.CertificateUnknown);
+        return ticket ?? throw new ProblemException(TallyProblems.CertificateUnknown);
     }
 }

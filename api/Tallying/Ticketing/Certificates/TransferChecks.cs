@@ -4,9 +4,9 @@ namespace Actors.Api.Tallying.Ticketing;
 internal static class TransferChecks
 {
     /// <exception cref="ProblemException">The ticket has been transferred to another person.</exception>
-    public static async Task EnsureNotTransferredAsync(this HolderStore holders, Guid certificate)
+    public static async Task EnsureNotTransferredAsync(this TicketStore ticketStore, Guid certificate)
     {
-        if (await holders.IsTransferredAsync(certificate, CancellationToken.None))
+        if (await ticketStore.IsTransferredAsync(certificate, CancellationToken.None))
         {
             throw new ProblemException(TallyProblems.CertificateTransferred);
         }

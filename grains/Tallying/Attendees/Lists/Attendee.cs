@@ -14,7 +14,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     public string? Reference =>
         Certificate
             .Metadata.FirstOrDefault(pair =>
-                pair.Key.Trim().Equals(Holder.ReferenceField, StringComparison.OrdinalIgnoreCase)
+                pair.Key.Trim().Equals(TicketKeys.Reference, StringComparison.OrdinalIgnoreCase)
             )
             ?.Value;
 

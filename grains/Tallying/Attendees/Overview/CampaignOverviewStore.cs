@@ -72,7 +72,7 @@ public sealed class CampaignOverviewStore(Tables tables)
               (SELECT count(*) FROM tally_open_conflict WHERE campaign = @campaign) AS open_conflicts,
               (SELECT count(*) FROM {OutboxSql.WithCertificate}
                 WHERE m.campaign = @campaign AND {OutboxSql.IsTicketMail} AND m.state = {(int)OutboxState.Failed}
-                  AND {HolderStore.CanBeIssuedSql} AND {OutboxSql.IsCurrentAddress}
+                  AND {TicketStore.CanBeIssuedSql} AND {OutboxSql.IsCurrentAddress}
                   AND c.signed_until > @since) AS failed_emails
             FROM tally_attendee a WHERE {isCounted}
             """,

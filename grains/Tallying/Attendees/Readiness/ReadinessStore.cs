@@ -37,7 +37,7 @@ public sealed class ReadinessStore(Tables tables)
             SELECT c.ticket_type AS type, {s_classColumns}, count(*) AS count,
               c.session_id IS NOT NULL AS is_for_session
             FROM tally_certificate c
-            WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql}
+            WHERE c.campaign = @campaign AND {TicketStore.CanBeIssuedSql}
               AND c.signed_until > @now AND (c.session_id IS NULL OR c.validity_end > @now)
             GROUP BY 1, 2, 3, 5
             """,
@@ -104,7 +104,7 @@ public sealed class ReadinessStore(Tables tables)
             FROM tally_entry e JOIN tally_certificate c ON c.certificate = e.certificate
               LEFT JOIN tally_stay s ON s.certificate = e.certificate AND s.zone = e.zone
             WHERE e.campaign = @campaign AND e.zone IN {tables.JsonValuesSql("@zones")} AND e.time < @cutoff
-              AND e.valid_until > @arrival AND {HolderStore.CanBeIssuedSql}
+              AND e.valid_until > @arrival AND {TicketStore.CanBeIssuedSql}
               AND NOT EXISTS (SELECT 1 FROM tally_entry later
                 WHERE later.certificate = e.certificate AND later.zone = e.zone AND later.time > e.time)
             """,
@@ -131,7 +131,7 @@ public sealed class ReadinessStore(Tables tables)
     {
         var condition = $"""
             EXISTS (SELECT 1 FROM {TicketsSql}
-              WHERE c.certificate = a.certificate AND {HolderStore.CanBeIssuedSql} AND {selection.Condition})
+              WHERE c.certificate = a.certificate AND {TicketStore.CanBeIssuedSql} AND {selection.Condition})
             """;
         if (selection.Ids is { } ids)
         {
@@ -170,7 +170,7 @@ public sealed class ReadinessStore(Tables tables)
         var count = await tables.FindAsync<long>(
             $"""
             SELECT count(*) FROM {TicketsSql}
-            WHERE c.campaign = @campaign AND c.signed_until > @now AND {HolderStore.CanBeIssuedSql} AND {unexpired}
+            WHERE c.campaign = @campaign AND c.signed_until > @now AND {TicketStore.CanBeIssuedSql} AND {unexpired}
             """,
             new { campaign, now = ColumnTypes.ToTicks(now) },
             cancellationToken

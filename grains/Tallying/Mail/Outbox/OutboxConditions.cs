@@ -14,7 +14,7 @@ internal static class OutboxConditions
     /// <remarks>A call-off outlasts the tickets and the waiting list that it ends. Pass the parameter <c>@now</c>.</remarks>
     public static readonly string Qualifies = $"""
         (CASE WHEN NOT m.is_sign_up AND NOT {OutboxSql.IsCurrentAddress} THEN FALSE
-          WHEN {OutboxSql.IsTicketMail} THEN {HolderStore.CanBeIssuedSql}
+          WHEN {OutboxSql.IsTicketMail} THEN {TicketStore.CanBeIssuedSql}
           WHEN NOT m.is_sign_up AND {HasLeftSession} THEN FALSE
           WHEN l.notice = {(int)ScheduleNoticeKind.CalledOff} THEN m.is_sign_up OR NOT c.erased
           WHEN l.expires_at <= @now OR {IsSuperseded} THEN FALSE

@@ -205,7 +205,7 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     {
         var tickets = requested.Tickets.Select(ticket => new ListedRow(
             ticket.RowId,
-            ticket.Holder.Change,
+            ticket.Printable.Change,
             rules is null ? null : ticket.GetTimes(rules)
         ));
         return ColumnTypes.ToJson(tickets.Concat(requested.Parties.Select(party => new ListedRow(party.RowId))));
@@ -339,7 +339,7 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     ) =>
         tables.ListAsync(
             $"""
-            SELECT m.id, {HolderStore.Columns}, {OutboxSql.KnownTimes} AS sent_times,
+            SELECT m.id, {PrintableTicketRow.PrintableColumns}, {OutboxSql.KnownTimes} AS sent_times,
               coalesce(nullif(m.language, ''),
                 ({OutboxSql.SelectConfirmedLanguage("c.campaign", "m.recipient")})) AS language
             FROM {OutboxConditions.Rows}
@@ -354,7 +354,7 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
                 to.Recipient,
                 now = time.GetUtcNow(),
             },
-            (RequestedRow row) => new RequestedTicket(row.Id, row.ToHolder(), row.SentTimes, row.Language),
+            (RequestedRow row) => new RequestedTicket(row.Id, row.ToPrintable(), row.SentTimes, row.Language),
             cancellationToken
         );
 
@@ -450,5 +450,5 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
 
     private sealed record RecipientRow(string Campaign, Guid? Message, string Recipient);
 
-    private sealed record RequestedRow(long Id, string? SentTimes, string? Language) : HolderRow;
+    private sealed record RequestedRow(long Id, string? SentTimes, string? Language) : PrintableTicketRow;
 }

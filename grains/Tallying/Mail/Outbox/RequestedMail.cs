@@ -44,7 +44,7 @@ public sealed record RequestedMail(
         Tickets
             .Select(ticket => ticket.Language)
             .Concat(Parties.Select(party => party.Language))
-            .Concat(Tickets.Select(ticket => HolderLanguage.Find(ticket.Holder)))
+            .Concat(Tickets.Select(ticket => HolderLanguage.Find(ticket.Certificate)))
             .FirstOrDefault(code => code is not null);
 
     /// <summary>Returns whether the recipient got any of the tickets with other times before.</summary>
@@ -56,7 +56,9 @@ public sealed record RequestedMail(
 /// <param name="RowId">The ID of its row in the outbox.</param>
 /// <param name="SentTimes">The fingerprint of the times that the recipient last got, or null.</param>
 /// <param name="Language">The language that the attendee used, or null.</param>
-public sealed record RequestedTicket(long RowId, Holder Holder, string? SentTimes, string? Language = null)
+public sealed record RequestedTicket(long RowId, PrintableTicket Printable, string? SentTimes, string? Language = null)
 {
-    internal string GetTimes(EntryRules rules) => new TicketTimes(Holder.GetValidity(rules)).Fingerprint;
+    public CertificateInfo Certificate => Printable.Certificate;
+
+    internal string GetTimes(EntryRules rules) => new TicketTimes(Printable.GetValidity(rules)).Fingerprint;
 }

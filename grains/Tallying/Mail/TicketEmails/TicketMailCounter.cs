@@ -15,7 +15,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
 
     private const string FromTicketsSql =
         $"FROM tally_certificate c LEFT JOIN tally_outbox m ON {OutboxSql.IsOwnTicketMail} "
-        + $"WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql}";
+        + $"WHERE c.campaign = @campaign AND {TicketStore.CanBeIssuedSql}";
 
     /// <summary>The index on <c>signed_until</c> skips the tickets of past sessions.</summary>
     private const string FromCurrentTicketsSql = $"{FromTicketsSql} AND c.signed_until > @now";

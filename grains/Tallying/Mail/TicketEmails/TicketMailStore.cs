@@ -6,7 +6,7 @@ namespace Actors.Tallying.Mail;
 /// Requests, cancels and lists ticket emails, and stores their wording. A certificate has one such row in the outbox,
 /// which prevents emailing it twice. <see cref="OutboxStore"/> delivers the rows.
 /// </summary>
-public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProvider time)
+public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, TimeProvider time)
 {
     private const int RowsPerWrite = 1_000;
     private const string InsertTemplateSql =
@@ -70,7 +70,7 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
     /// </param>
     public Task<MailingSize> RequestEmailsAsync(
         string campaign,
-        IEnumerable<Holder> people,
+        IEnumerable<CertificateInfo> people,
         MailState[] statesToResend,
         CancellationToken cancellationToken
     ) => RequestAsync(campaign, people, statesToResend, new(IsAwaited: false), cancellationToken);
@@ -85,7 +85,7 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
     /// </param>
     public Task<MailingSize> RequestAwaitedAsync(
         string campaign,
-        IEnumerable<Holder> people,
+        IEnumerable<CertificateInfo> people,
         MailState[] statesToResend,
         string? attendeeLanguage,
         CancellationToken cancellationToken
@@ -100,12 +100,12 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
         CancellationToken cancellationToken
     )
     {
-        List<Holder> found = [];
+        List<CertificateInfo> found = [];
         foreach (var certificate in certificates)
         {
-            if (await holders.FindAsync(campaign, certificate, cancellationToken) is { } holder)
+            if (await ticketStore.FindAsync(campaign, certificate, cancellationToken) is { } ticket)
             {
-                found.Add(holder);
+                found.Add(ticket);
             }
         }
 
@@ -115,7 +115,7 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
 
     private async Task<MailingSize> RequestAsync(
         string campaign,
-        IEnumerable<Holder> people,
+        IEnumerable<CertificateInfo> people,
         MailState[] statesToResend,
         RequestOrigin origin,
         CancellationToken cancellationToken
@@ -138,8 +138,8 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
             campaign,
             Recipients.Batch(
                 people
-                    .Where(holder => holder.CanBeIssued && holder.Recipient.Length > 0)
-                    .Select(holder => ToRow(holder, origin)),
+                    .Where(ticket => ticket.CanBeIssued && ticket.Recipient.Length > 0)
+                    .Select(ticket => ToRow(ticket, origin)),
                 row => row.Recipient
             ),
             $"""
@@ -171,10 +171,10 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
     )
     {
         var unsent = tickets.Where(ticket => ticket.Mail is null).Select(ticket => ticket.Certificate).ToHashSet();
-        var people = unsent.Count == 0 ? [] : await holders.ListAsync(campaign, since: null, cancellationToken);
+        var people = unsent.Count == 0 ? [] : await ticketStore.ListAsync(campaign, since: null, cancellationToken);
         var added = await RequestEmailsAsync(
             campaign,
-            people.Where(holder => unsent.Contains(holder.Id)),
+            people.Where(ticket => unsent.Contains(ticket.Id)),
             statesToResend: [],
             cancellationToken
         );
@@ -311,14 +311,14 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
     ) =>
         tables.PageAsync(
             new ListSql(
-                $"{HolderStore.Columns}, m.address, m.state, m.error",
+                $"{CertificateRow.AliasedColumns}, m.address, m.state, m.error",
                 OutboxSql.WithCertificate,
                 "m.name_key, m.certificate"
             )
             {
                 Where =
                     $"m.campaign = @campaign AND {OutboxSql.IsTicketMail} AND m.state <> {(int)OutboxState.Cancelled} "
-                    + $"AND {HolderStore.CanBeIssuedSql} AND {OutboxSql.IsCurrentAddress} {condition}",
+                    + $"AND {TicketStore.CanBeIssuedSql} AND {OutboxSql.IsCurrentAddress} {condition}",
                 NameSearchSql = "m.name_key",
                 TextSearchSql = "m.address",
                 Sorts = { ["name"] = "m.name_key", ["state"] = "m.state" },
@@ -328,7 +328,7 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
             (MailRow row) =>
                 new TicketMailStatus(
                     row.Certificate,
-                    row.ToHolder().Name,
+                    row.ToCertificate().Name,
                     row.Address,
                     (MailState)Math.Max((int)MailState.Queued, row.State),
                     row.Error
@@ -336,15 +336,15 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
             cancellationToken
         );
 
-    private static NewRow ToRow(Holder holder, RequestOrigin origin)
+    private static NewRow ToRow(CertificateInfo ticket, RequestOrigin origin)
     {
-        var recipient = Recipients.GetKey(holder.Recipient);
+        var recipient = Recipients.GetKey(ticket.Recipient);
         var isValid = recipient.Length > 0;
         return new(
-            holder.Id,
+            ticket.Id,
             recipient,
-            ColumnText.Truncate(NameKey.From(holder.Name)),
-            Address: holder.Recipient,
+            ColumnText.Truncate(NameKey.From(ticket.Name)),
+            Address: ticket.Recipient,
             State: isValid ? (int)OutboxState.Requested : (int)OutboxState.Failed,
             Error: isValid ? null : TicketMailStatus.InvalidAddressError,
             origin.Language,
@@ -367,7 +367,7 @@ public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProv
         bool IsAwaited
     );
 
-    private sealed record MailRow : HolderRow
+    private sealed record MailRow : CertificateRow
     {
         public required string Address { get; init; }
 

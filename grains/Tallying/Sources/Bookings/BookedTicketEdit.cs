@@ -4,7 +4,12 @@ namespace Actors.Tallying.Sources;
 /// <param name="Current">The stored ticket or its latest replacement, or null for a new one.</param>
 /// <param name="Booking">The booking to put it into, or null to leave that to its change.</param>
 /// <param name="WasTransferred">Whether the command has the UUID of a former holder's ticket.</param>
-internal sealed record BookedTicketEdit(BookedTicket Wanted, Holder? Current, Booking? Booking, bool WasTransferred)
+internal sealed record BookedTicketEdit(
+    BookedTicket Wanted,
+    CertificateInfo? Current,
+    Booking? Booking,
+    bool WasTransferred
+)
 {
     public Guid Id => Current?.Id ?? Wanted.Id;
 
@@ -51,7 +56,7 @@ internal sealed record BookedTicketEdit(BookedTicket Wanted, Holder? Current, Bo
             Name = ChangesName || IsTransfer ? Wanted.Edit.Name : null,
             Email = ChangesEmail || IsTransfer ? Wanted.Edit.Email : null,
             Booking = Wanted.Edit.Booking ?? booking,
-            Expected = Current?.Content,
+            Expected = Current?.GetContent(),
         };
     }
 }

@@ -6,7 +6,7 @@ public abstract record SaveBookingOutcome
     /// <summary>The booking and its emails are stored.</summary>
     /// <param name="Tickets">All its valid and blocked tickets.</param>
     /// <param name="SentTickets">For how many tickets an email was requested.</param>
-    public sealed record Saved(Booking Booking, ImmutableArray<Holder> Tickets, bool IsNew, int SentTickets)
+    public sealed record Saved(Booking Booking, ImmutableArray<CertificateInfo> Tickets, bool IsNew, int SentTickets)
         : SaveBookingOutcome;
 
     /// <summary>The command has neither a reference nor a buyer.</summary>

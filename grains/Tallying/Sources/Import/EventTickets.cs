@@ -6,10 +6,13 @@ namespace Actors.Tallying.Sources;
 public sealed record EventTickets(
     CertificateSecret Secret,
     EntryRulesHistory Rules,
-    IReadOnlyList<Holder> Tickets,
+    IReadOnlyList<CertificateInfo> Tickets,
     IReadOnlyDictionary<Guid, string> Baselines
 )
 {
+    /// <summary>The certificates that readers added, and the replacements of those that were lost.</summary>
+    public IReadOnlySet<Guid> WalkIns { get; init; } = ImmutableHashSet<Guid>.Empty;
+
     /// <summary>The certificates with passages. They matter only if tickets are spare or change sessions.</summary>
     public IReadOnlySet<Guid> Used { get; init; } = ImmutableHashSet<Guid>.Empty;
 

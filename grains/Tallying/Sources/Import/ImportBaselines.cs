@@ -11,7 +11,7 @@ public sealed class ImportBaselines
     private const string IdentityKey = ImportBaselineStore.IdentityKey;
 
     private readonly CertificateSecret _secret;
-    private readonly IReadOnlyList<Holder> _tickets;
+    private readonly IReadOnlyList<CertificateInfo> _tickets;
     private readonly IReadOnlyDictionary<Guid, string> _stored;
     private readonly Dictionary<Guid, string> _inherited = [];
     private readonly Dictionary<Guid, string?> _identities = [];
@@ -27,8 +27,8 @@ public sealed class ImportBaselines
         _tickets = known.Tickets;
 
         // The replacement of a lost ticket continues its history.
-        var revoked = known.Tickets.Where(holder => holder.Revoked).Select(holder => holder.Id).ToHashSet();
-        var erased = known.Tickets.Where(holder => holder.Erased).Select(holder => holder.Id);
+        var revoked = known.Tickets.Where(ticket => ticket.Revoked).Select(ticket => ticket.Id).ToHashSet();
+        var erased = known.Tickets.Where(ticket => ticket.Erased).Select(ticket => ticket.Id);
         foreach (var lost in revoked.Except(erased).Where(stored.ContainsKey))
         {
             var current = lost;

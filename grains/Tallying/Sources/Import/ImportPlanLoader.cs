@@ -6,7 +6,7 @@ namespace Actors.Tallying.Sources;
 public sealed class ImportPlanLoader(
     IGrainFactory grains,
     Tickets tickets,
-    HolderStore holders,
+    TicketStore ticketStore,
     ImportBaselineStore baselines,
     TicketUsageStore usages,
     EventSessionStore sessions,
@@ -45,7 +45,8 @@ public sealed class ImportPlanLoader(
 
         async Task<EventTickets> LoadAsync()
         {
-            var known = await holders.ListAsync(slug, since: null, cancellationToken);
+            var found = await ticketStore.ListPrintableAsync(slug, since: null, cancellationToken);
+            var known = found.Select(ticket => ticket.Certificate).ToList();
             var stored = await baselines.ListAsync(slug, cancellationToken);
             var all = await sessions.ListAsync(
                 slug,
@@ -56,6 +57,7 @@ public sealed class ImportPlanLoader(
             var needsAnswers = mayShowTickets && !table.MetadataColumns.IsEmpty;
             return new(secret, await grains.GetEntryRulesGrain(slug).GetAsync(), known, stored)
             {
+                WalkIns = found.Where(ticket => ticket.IsWalkIn).Select(ticket => ticket.Certificate.Id).ToHashSet(),
                 MayBeShown = mayShowTickets,
                 Sessions = all.ToDictionary(session => session.Id),
                 SignUpAnswers = needsAnswers ? await signUps.ListAnswersAsync(slug, cancellationToken) : [],

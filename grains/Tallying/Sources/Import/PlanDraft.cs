@@ -11,7 +11,7 @@ internal sealed class PlanDraft
     /// <summary>The positions of <see cref="Rows"/>.</summary>
     private List<int> _order;
     private readonly Dictionary<Guid, int> _positionsByCertificate = [];
-    private List<Holder> _free;
+    private List<CertificateInfo> _free;
     private int _takenWhenListed;
 
     /// <param name="rows">The result of <see cref="RepeatedRows.Resolve"/>.</param>
@@ -71,7 +71,7 @@ internal sealed class PlanDraft
         Rows.Where(row => row.Result is { Problem: null, Outcome: not ImportOutcome.Skipped });
 
     /// <summary>The <see cref="TicketIndex.Current"/> tickets that no row has taken.</summary>
-    public IEnumerable<Holder> FreeTickets
+    public IEnumerable<CertificateInfo> FreeTickets
     {
         get
         {
@@ -117,7 +117,7 @@ internal sealed class PlanDraft
     }
 
     /// <summary>Leaves out the tickets of sessions that the file says nothing about.</summary>
-    public IEnumerable<Holder> InListedSessions(IEnumerable<Holder> tickets)
+    public IEnumerable<CertificateInfo> InListedSessions(IEnumerable<CertificateInfo> tickets)
     {
         var listed = Rows.Select(row => row.SessionId).ToHashSet();
         return tickets.Where(ticket => Known.Sessions.Count == 0 || listed.Contains(ticket.SessionId));

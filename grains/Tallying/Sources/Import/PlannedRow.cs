@@ -13,7 +13,7 @@ public sealed record PlannedRow(int Position, IncomingTicket Incoming)
     public Guid CertificateId { get; init; }
 
     /// <summary>The attendee's existing certificate, or null if there is none.</summary>
-    public Holder? Ticket { get; init; }
+    public CertificateInfo? Ticket { get; init; }
 
     /// <summary>The difference between the balance of a new card and the allowance of its type.</summary>
     public int OpeningEntries { get; init; }
@@ -181,7 +181,7 @@ public sealed record PlannedRow(int Position, IncomingTicket Incoming)
 
     internal PlannedRow WithOutcome(ImportOutcome outcome) => this with { Result = Result with { Outcome = outcome } };
 
-    internal PlannedRow Match(Holder ticket, MatchEvidence evidence) =>
+    internal PlannedRow Match(CertificateInfo ticket, MatchEvidence evidence) =>
         this with
         {
             Ticket = ticket,

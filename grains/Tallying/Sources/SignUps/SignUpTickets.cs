@@ -4,7 +4,7 @@ namespace Actors.Tallying.Sources;
 internal sealed class SignUpTickets(
     Tickets tickets,
     CertificateSecrets secrets,
-    HolderStore holders,
+    TicketStore ticketStore,
     AttendanceStore attendance,
     EventSessionStore sessions,
     TicketOriginStore origins,
@@ -37,7 +37,7 @@ internal sealed class SignUpTickets(
             ids.Add(id);
 
             // Staff may have changed or revoked a ticket of an interrupted attempt.
-            if (await holders.FindAsync(signUp.Campaign, id, cancellationToken) is not null)
+            if (await ticketStore.FindAsync(signUp.Campaign, id, cancellationToken) is not null)
             {
                 continue;
             }
@@ -68,7 +68,7 @@ internal sealed class SignUpTickets(
 
     public async Task<CancelTicketStatus> CancelAsync(
         string campaign,
-        Holder ticket,
+        CertificateInfo ticket,
         CancellationToken cancellationToken
     )
     {
@@ -106,7 +106,11 @@ internal sealed class SignUpTickets(
         return CancelTicketStatus.Cancelled;
     }
 
-    private async Task<bool> IsOverAsync(string campaign, Holder ticket, CancellationToken cancellationToken) =>
+    private async Task<bool> IsOverAsync(
+        string campaign,
+        CertificateInfo ticket,
+        CancellationToken cancellationToken
+    ) =>
         await sessions.FindAsync(campaign, ticket.SessionId, cancellationToken) is { } session
             ? time.GetUtcNow() >= session.End
             : EventHours.IsOver((await rules.GetAsync(campaign)).GetCurrent(), time.GetUtcNow());

@@ -19,7 +19,14 @@ public sealed class BookingStore(Tables tables)
     /// Returns a booking's unrevoked tickets, named ones first. Of a booking that is too large, it returns one more
     /// than <see cref="BookingRules.MaxTickets"/>.
     /// </summary>
-    public async Task<ImmutableArray<Holder>> ListTicketsAsync(
+    public async Task<ImmutableArray<CertificateInfo>> ListTicketsAsync(
+        string campaign,
+        Guid booking,
+        CancellationToken cancellationToken
+    ) => [.. (await ListPrintableAsync(campaign, booking, cancellationToken)).Select(ticket => ticket.Certificate)];
+
+    /// <inheritdoc cref="ListTicketsAsync"/>
+    public async Task<ImmutableArray<PrintableTicket>> ListPrintableAsync(
         string campaign,
         Guid booking,
         CancellationToken cancellationToken
@@ -27,19 +34,19 @@ public sealed class BookingStore(Tables tables)
     {
         var tickets = await tables.ListAsync(
             $"""
-            SELECT {HolderStore.Columns} FROM tally_certificate c
+            SELECT {PrintableTicketRow.PrintableColumns} FROM tally_certificate c
             WHERE c.campaign = @campaign AND c.booking = @booking AND NOT c.revoked LIMIT {BookingRules.MaxTickets + 1}
             """,
             new { campaign, booking },
-            (HolderRow row) => row.ToHolder(),
+            (PrintableTicketRow row) => row.ToPrintable(),
             cancellationToken
         );
         return
         [
             .. tickets
-                .OrderBy(ticket => ticket.NameOrEmpty.Length == 0)
-                .ThenBy(ticket => NameKey.From(ticket.NameOrEmpty), StringComparer.Ordinal)
-                .ThenBy(ticket => ticket.Id),
+                .OrderBy(ticket => ticket.Certificate.NameOrEmpty.Length == 0)
+                .ThenBy(ticket => NameKey.From(ticket.Certificate.NameOrEmpty), StringComparer.Ordinal)
+                .ThenBy(ticket => ticket.Certificate.Id),
         ];
     }
 

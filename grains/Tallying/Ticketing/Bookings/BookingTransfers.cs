@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Ticketing;
 
 /// <summary>Reads what <see cref="BookingRules.Transfer"/> needs to choose a transferred ticket's booking.</summary>
-internal sealed class BookingTransfers(HolderStore holders, TicketOriginStore origins)
+internal sealed class BookingTransfers(TicketStore ticketStore, TicketOriginStore origins)
 {
     /// <param name="replacement">The new certificate's UUID. It must already be recorded as the replacement.</param>
     public async Task<Booking> ChooseBookingAsync(
@@ -11,8 +11,8 @@ internal sealed class BookingTransfers(HolderStore holders, TicketOriginStore or
         CancellationToken cancellationToken
     )
     {
-        var replaced = await holders.ListReplacedAsync(replacement, cancellationToken);
-        TicketOwner[] former = [.. replaced.OrderBy(holder => holder.Id == current.Id).Select(TicketOwner.From)];
+        var replaced = await ticketStore.ListReplacedAsync(replacement, cancellationToken);
+        TicketOwner[] former = [.. replaced.OrderBy(ticket => ticket.Id == current.Id).Select(TicketOwner.From)];
         var person = TicketHolder.Read(newHolder.Data, newHolder.Metadata);
         var next = new TicketOwner(person.Name.Full, person.Email, newHolder.Ticket?.Booking);
         var isSignUp =

@@ -23,7 +23,7 @@ public sealed record TicketOwner(string Name, string Email = "", Booking? Bookin
         }
     }
 
-    public static TicketOwner From(Holder holder) => new(holder.NameOrEmpty, holder.Email, holder.Booking);
+    public static TicketOwner From(CertificateInfo ticket) => new(ticket.NameOrEmpty, ticket.Email, ticket.Booking);
 
     /// <summary>Returns whether the other has this name, and either this address or none.</summary>
     internal bool IsSamePersonAs(TicketOwner other) =>

@@ -7,6 +7,9 @@ public record CertificateRow : ReaderCertificateRow
         $"{ReaderColumns}, deleted, campaign, metadata, qr_text, past_terms, pass, "
         + "booking_reference, buyer_name, buyer_email, ticket_id, holder_id, ordinal";
 
+    /// <summary>The <see cref="Columns"/> of the alias <c>c</c>, for a query with a join.</summary>
+    public static readonly string AliasedColumns = string.Join(", ", Columns.Split(", ").Select(name => $"c.{name}"));
+
     /// <summary>The columns of the alias <c>c</c>, without the UUID, with placeholders if there is no row.</summary>
     public const string OuterJoinColumns = """
         coalesce(c.campaign, '') AS campaign, coalesce(c.version, 0) AS version,
@@ -19,7 +22,7 @@ public record CertificateRow : ReaderCertificateRow
         c.ticket_id, c.holder_id, c.ordinal
         """;
 
-    /// <summary>The SQL form of <see cref="Holder.Recipient"/> for the alias <c>c</c>, but NULL if empty.</summary>
+    /// <summary><see cref="TicketHolder.GetRecipient"/> in SQL, for the alias <c>c</c>. It is NULL if empty.</summary>
     public const string RecipientSql = "coalesce(c.holder_email, c.buyer_email)";
 
     /// <summary>The columns that every save replaces.</summary>
@@ -78,10 +81,12 @@ public record CertificateRow : ReaderCertificateRow
             ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
             Erased,
             Deleted: Deleted,
-            Booking: ToBooking(BookingReference, BuyerName, BuyerEmail),
+            Booking: Booking is { } booking
+                ? new(booking, BookingReference ?? "", BuyerName ?? "", BuyerEmail ?? "")
+                : null,
             Pass: ColumnTypes.FromJsonOrNull<Pass>(Pass),
             SessionId: SessionId,
-            Lineage: ToLineage(TicketId, HolderId, Ordinal)
+            Lineage: TicketId is { } ticket ? new(ticket, HolderId!.Value, Ordinal!.Value) : null
         );
 
     /// <summary>Returns the values of <see cref="OverwrittenColumnDefinitions"/>, and then the barcodes.</summary>
@@ -116,39 +121,4 @@ public record CertificateRow : ReaderCertificateRow
         ];
 
     private static string? NullIfEmpty(string? text) => text is "" ? null : text;
-}
-
-/// <summary>The part of a <see cref="CertificateRow"/> that readers download.</summary>
-public abstract record ReaderCertificateRow : CertificateRowBase
-{
-    public const string ReaderColumns =
-        "certificate, version, revoked, validity_start, validity_end, data, revision, ticket_type, blocked, note, "
-        + "extra_entries, booking, barcodes, erased, session_id";
-
-    public required long Version { get; init; }
-
-    public required long Revision { get; init; }
-
-    public required string? Note { get; init; }
-
-    public required int ExtraEntries { get; init; }
-
-    public CertificateChange ToChange() =>
-        new(
-            Certificate,
-            Version,
-            Revoked,
-            ValidityStart,
-            ValidityEnd,
-            TextPairColumn.Parse(Data),
-            Revision,
-            TicketType,
-            Blocked,
-            Note,
-            ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
-            Erased,
-            BookingId: Booking,
-            ExtraEntries: ExtraEntries,
-            SessionId: SessionId
-        );
 }

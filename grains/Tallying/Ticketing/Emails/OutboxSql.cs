@@ -20,7 +20,7 @@ internal static class OutboxSql
     /// <summary>Written as in the partial index, which SQLite would otherwise not use.</summary>
     public const string IsAwaited = "m.is_awaited = TRUE";
 
-    /// <summary>The condition that <see cref="Holder.Recipient"/> is what it was when the row was written.</summary>
+    /// <summary>The condition that the ticket's recipient is what it was when the row was written.</summary>
     public const string IsCurrentAddress = $"(m.address = coalesce({CertificateRow.RecipientSql}, ''))";
 
     /// <summary>The times that an attendee last got, even at a former address or on a ticket since replaced.</summary>
@@ -43,7 +43,7 @@ internal static class OutboxSql
 
     /// <summary>The condition for a ticket email that can be composed. That of a blocked ticket waits.</summary>
     public static readonly string IsDueTicketMail =
-        $"{IsTicketMail} AND {IsRequested} AND {HolderStore.CanBeIssuedSql} AND {IsCurrentAddress}";
+        $"{IsTicketMail} AND {IsRequested} AND {TicketStore.CanBeIssuedSql} AND {IsCurrentAddress}";
 
     /// <summary>The condition that the email is neither finished nor in its first attempt.</summary>
     public static readonly string IsWaiting =

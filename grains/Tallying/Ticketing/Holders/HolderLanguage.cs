@@ -12,9 +12,9 @@ internal static class HolderLanguage
     ];
 
     /// <summary>Returns the language's code, or null if no field names an available language.</summary>
-    public static string? Find(Holder holder) =>
-        holder
-            .Metadata.Concat(holder.Data)
+    public static string? Find(CertificateInfo ticket) =>
+        ticket
+            .Metadata.Concat(ticket.Data)
             .Where(pair => s_keys.Contains(NameKey.From(pair.Key), StringComparer.Ordinal))
             .Select(pair => Languages.FindByTagOrName(pair.Value)?.Code)
             .FirstOrDefault(code => code is not null);

@@ -14,7 +14,8 @@ public sealed record PersonKey(string TicketNumber, string Email, string Name)
     public static PersonKey Create(string reference, string email, string name) =>
         new(NormalizeNumber(reference), email.ToLowerInvariant(), NameKey.From(name));
 
-    public static PersonKey From(Holder holder) => Create(holder.Reference, holder.Recipient, holder.NameOrEmpty);
+    public static PersonKey From(CertificateInfo ticket) =>
+        Create(ticket.Reference, ticket.Recipient, ticket.NameOrEmpty);
 
     /// <summary>Removes the leading zeros of a ticket number, because spreadsheets drop them.</summary>
     public static string NormalizeNumber(string reference)

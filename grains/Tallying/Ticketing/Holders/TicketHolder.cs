@@ -70,8 +70,8 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
             data = Rename(data, current.Name.Full, name.Full);
         }
 
-        metadata = Holder.SetField(metadata, HolderKeys.GivenName, name.Given);
-        return (data, Holder.SetField(metadata, HolderKeys.Surname, name.Surname));
+        metadata = metadata.SetField(HolderKeys.GivenName, name.Given);
+        return (data, metadata.SetField(HolderKeys.Surname, name.Surname));
 
         void WriteValue(HolderField field, string key, string old, string? value)
         {
@@ -86,7 +86,7 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
                 metadata = metadata.RemoveAll(pair =>
                     pair.Key != key && HolderKeys.GetField(pair) == field && pair.Value.Trim() == old
                 );
-                metadata = Holder.SetField(metadata, key, value);
+                metadata = metadata.SetField(key, value);
             }
         }
     }
@@ -130,10 +130,10 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
     {
         if (data.IsEmpty)
         {
-            return Holder.SetField(data, HolderKeys.Name, full);
+            return data.SetField(HolderKeys.Name, full);
         }
 
-        data = Holder.SetField(RemoveParts(data, old), HolderKeys.Name, full);
+        data = RemoveParts(data, old).SetField(HolderKeys.Name, full);
 
         // Removing a pair can uncover the next best one for its field.
         for (var remaining = data.Length; remaining > 0; remaining--)
@@ -199,7 +199,7 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
         best[HolderField.Label] ?? data.FirstOrDefault(CanBeLabel)?.Value.Trim() ?? "";
 
     private static bool CanBeLabel(TextPair pair) =>
-        pair.Key != Holder.CategoryField
+        pair.Key != TicketKeys.Category
         && !string.IsNullOrWhiteSpace(pair.Value)
         && HolderKeys.GetField(pair) is not HolderField.Salutation;
 

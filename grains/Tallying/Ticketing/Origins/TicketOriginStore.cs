@@ -51,8 +51,8 @@ public sealed class TicketOriginStore(Tables tables)
     ) =>
         tables.FindAsync<bool>(
             $"""
-            SELECT 1 FROM tally_certificate c WHERE (c.campaign, {HolderStore.RecipientKeySql}) = (
-                SELECT c.campaign, {HolderStore.RecipientKeySql}
+            SELECT 1 FROM tally_certificate c WHERE (c.campaign, {TicketStore.RecipientKeySql}) = (
+                SELECT c.campaign, {TicketStore.RecipientKeySql}
                 FROM tally_certificate c WHERE c.certificate = @certificate)
               AND c.blocked AND NOT c.revoked AND (c.validity_end IS NULL OR c.validity_end > @now) LIMIT 1
             """,
@@ -60,7 +60,7 @@ public sealed class TicketOriginStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Sets <see cref="Holder.IsFromDesk"/>.</summary>
+    /// <summary>Sets <see cref="PrintableTicket.IsFromDesk"/>.</summary>
     public async Task MarkFromDeskAsync(Guid certificate, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "UPDATE tally_certificate SET is_from_desk = TRUE WHERE certificate = @certificate",

@@ -74,8 +74,8 @@ public sealed class CampaignLifecycleRouteTests(TallyApi api) : IClassFixture<Ta
         await Poll.UntilAsync(ScanAndCheckAsync, Cancellation);
 
         Assert.DoesNotContain(campaign.Slug, await ListAsync(campaign, ""), StringComparison.Ordinal);
-        var holders = api.Services.GetRequiredService<HolderStore>();
-        Assert.Empty(await holders.ListAsync(campaign.Slug, since: null, Cancellation));
+        var ticketStore = api.Services.GetRequiredService<TicketStore>();
+        Assert.Empty(await ticketStore.ListAsync(campaign.Slug, since: null, Cancellation));
         using var recreated = await campaign.StaffClient.PutAsJsonAsync(
             $"/api/campaigns/{campaign.Slug}".ToUri(),
             new { name = "Again" },

@@ -27,7 +27,7 @@ public sealed class EventBadgesTests
     [Fact]
     public void Sort_WithMixedTickets_OrdersBySurnameAndPutsNamelessTicketsLast()
     {
-        Holder[] holders =
+        CertificateInfo[] tickets =
         [
             Create("", ""),
             Create("Anna", "Zola"),
@@ -42,7 +42,7 @@ public sealed class EventBadgesTests
 
         Assert.Equal(
             ["Zoé Adam", "Maria del Carmen", "Paul Éluard", "Anna Zola", ""],
-            EventBadges.Sort(holders).Select(holder => holder.NameOrEmpty)
+            EventBadges.Sort(tickets.Select(ToPrintable)).Select(ticket => ticket.Certificate.NameOrEmpty)
         );
     }
 
@@ -53,7 +53,7 @@ public sealed class EventBadgesTests
     [InlineData("", "Sukarno", "Sukarno", "")]
     public void Describe_ForAName_KeepsItsOwnOrder(string given, string surname, string headline, string rest)
     {
-        var badge = _badges.Describe(Create(given, surname));
+        var badge = Describe(Create(given, surname));
 
         Assert.Equal((headline, rest, ""), (badge.Headline, badge.Surname, badge.LatinName));
     }
@@ -64,7 +64,7 @@ public sealed class EventBadgesTests
     [InlineData("start", "start", "16–17 March", "#5b6b1a")]
     public void Describe_ForATicketType_ShowsItsNameDaysAndColour(string type, string name, string dates, string colour)
     {
-        var badge = _badges.Describe(Create("Ada", "King") with { Type = type });
+        var badge = Describe(Create("Ada", "King") with { Type = type });
 
         Assert.Equal((name, dates, colour), (badge.Category, badge.Dates, badge.Colour));
     }
@@ -74,9 +74,9 @@ public sealed class EventBadgesTests
     [InlineData("Speaker", "Speaker")]
     public void Describe_DayTicketWithACategory_ShowsItUnlessItNamesADay(string category, string expected)
     {
-        var data = Holder.SetField([], Holder.CategoryField, category);
+        var data = TextPairExtensions.SetField([], TicketKeys.Category, category);
 
-        Assert.Equal(expected, _badges.Describe(Create("Ada", "King") with { Type = "start", Data = data }).Category);
+        Assert.Equal(expected, Describe(Create("Ada", "King") with { Type = "start", Data = data }).Category);
     }
 
     [Theory]
@@ -86,7 +86,7 @@ public sealed class EventBadgesTests
     {
         var ticket = Create("", surname) with { Booking = new(Guid.NewGuid(), BuyerName: "Dave Singh") };
 
-        Assert.Equal(expected, _badges.Describe(ticket).Company);
+        Assert.Equal(expected, Describe(ticket).Company);
     }
 
     [Fact]
@@ -101,19 +101,25 @@ public sealed class EventBadgesTests
         {
             ValidityStart = start.AddMinutes(-15),
             ValidityEnd = start.AddMinutes(45),
-            SessionTimes = new(start, start.AddMinutes(30)),
         };
+        var printable = ToPrintable(ticket) with { SessionTimes = new(start, start.AddMinutes(30)) };
 
-        Assert.Equal("17 March, 14:30–15:00", _badges.Describe(ticket).Dates);
+        Assert.Equal("17 March, 14:30–15:00", _badges.Describe(printable).Dates);
     }
 
     private static TimeWindow GetDay(int day) =>
         ZoneDays.GetPeriod(s_event, new Zone(Zone.MainId).DayEnds, new DateOnly(2027, 3, day));
 
-    private static Holder Create(string given, string surname)
+    private static CertificateInfo Create(string given, string surname)
     {
-        var data = Holder.SetField([], HolderKeys.Name, PersonName.Join(given, surname));
-        var metadata = Holder.SetField(Holder.SetField([], HolderKeys.GivenName, given), HolderKeys.Surname, surname);
-        return new Holder(Guid.NewGuid(), data, metadata, null, null, Revoked: false, "K7M2-9QXA", "QR", Change: 1);
+        var data = TextPairExtensions.SetField([], HolderKeys.Name, PersonName.Join(given, surname));
+        var metadata = TextPairExtensions
+            .SetField([], HolderKeys.GivenName, given)
+            .SetField(HolderKeys.Surname, surname);
+        return new(Guid.NewGuid(), "expo", data, metadata, null, null, Version: 1, Revoked: false, "QR");
     }
+
+    private static PrintableTicket ToPrintable(CertificateInfo ticket) => new(ticket, "K7M2-9QXA");
+
+    private BadgeContent Describe(CertificateInfo ticket) => _badges.Describe(ToPrintable(ticket));
 }

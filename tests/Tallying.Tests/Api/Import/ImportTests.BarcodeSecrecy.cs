@@ -28,8 +28,8 @@ public sealed partial class ImportTests
 
         // This file has no barcode column, but repeats a barcode that the campaign has by now.
         await ImportAsync($"Name;Ticket #\nDi;{marker}+a");
-        var holders = await ListAttendeesAsync();
-        Assert.Equal((3, 2), (holders.Length, holders.Count(holder => holder.Barcodes is not null)));
+        var tickets = await ListAttendeesAsync();
+        Assert.Equal((3, 2), (tickets.Length, tickets.Count(ticket => ticket.Barcodes is not null)));
 
         var reader = await _campaign.NewReaderAsync();
         string[] paths =
@@ -40,7 +40,7 @@ public sealed partial class ImportTests
             $"/pointage/configuration?uuid={reader}",
             $"/pointage/certificates?uuid={reader}",
             "/api/audit",
-            .. holders.Select(holder => $"/api/campaigns/{_campaign.Slug}/certificates/{holder.Id}"),
+            .. tickets.Select(holder => $"/api/campaigns/{_campaign.Slug}/certificates/{holder.Id}"),
         ];
         foreach (var path in paths)
         {

@@ -196,11 +196,11 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         return await ReadImportSummaryAsync(response);
     }
 
-    private async Task<Holder[]> ListAttendeesAsync() =>
+    private async Task<CertificateInfo[]> ListAttendeesAsync() =>
         [
             .. (
                 await api
-                    .Services.GetRequiredService<HolderStore>()
+                    .Services.GetRequiredService<TicketStore>()
                     .ListAsync(_campaign.Slug, since: null, Cancellation)
             )
                 .Where(person => !person.Revoked)

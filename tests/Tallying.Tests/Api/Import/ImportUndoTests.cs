@@ -170,23 +170,25 @@ public sealed class ImportUndoTests(SharedApiFactory api) : IAsyncLifetime
 
     private async Task<string> DescribeTicketsAsync()
     {
-        var holders = await api
-            .Services.GetRequiredService<HolderStore>()
+        var tickets = await api
+            .Services.GetRequiredService<TicketStore>()
             .ListAsync(_campaign.Slug, since: null, Cancellation);
         var baselines = await api
             .Services.GetRequiredService<ImportBaselineStore>()
             .ListAsync(_campaign.Slug, Cancellation);
         return ColumnTypes.ToJson(
-            holders
-                .OrderBy(holder => holder.Id)
-                .Select(holder => new
+            tickets
+                .OrderBy(ticket => ticket.Id)
+                .Select(ticket => new
                 {
-                    Ticket = holder with
+                    Ticket = ticket with
                     {
-                        Change = 0,
+                        Version = 0,
+                        Revision = 0,
+                        PastTerms = null,
                         QrText = "",
                     },
-                    Baseline = baselines[holder.Id],
+                    Baseline = baselines[ticket.Id],
                 })
         );
     }

@@ -38,8 +38,8 @@ public sealed class InterruptedImportTests(InterruptedImportTests.OutageApi api)
     {
         using var campaign = await api.NewCampaignAsync();
         await PostAsync(campaign, "import", "Ticket #;Name\n1;Ada Veld");
-        var holders = api.Services.GetRequiredService<HolderStore>();
-        var lost = Assert.Single(await holders.ListAsync(campaign.Slug, since: null, Cancellation)).Id;
+        var ticketStore = api.Services.GetRequiredService<TicketStore>();
+        var lost = Assert.Single(await ticketStore.ListAsync(campaign.Slug, since: null, Cancellation)).Id;
         var tickets = api.Services.GetRequiredService<Tickets>();
         Outage.Start(campaign.Slug, afterSaves: 0);
         await Assert.ThrowsAsync<TimeoutException>(() => tickets.ReplaceAsync(campaign.Slug, lost));
@@ -114,7 +114,7 @@ public sealed class InterruptedImportTests(InterruptedImportTests.OutageApi api)
         await PostAsync(campaign, $"imports/{import["id"]}/undo", "");
 
         var holders = await api
-            .Services.GetRequiredService<HolderStore>()
+            .Services.GetRequiredService<TicketStore>()
             .ListAsync(campaign.Slug, since: null, Cancellation);
         Assert.Equal("Ada Veld", Assert.Single(holders, holder => !holder.Revoked).Name);
         Assert.DoesNotContain(holders, holder => holder.Name == "Bo Kern");
@@ -220,7 +220,7 @@ public sealed class InterruptedImportTests(InterruptedImportTests.OutageApi api)
     }
 
     private async Task<int> CountCertificatesAsync(TallyCampaign campaign) =>
-        await api.Services.GetRequiredService<HolderStore>().CountAsync(campaign.Slug, since: null, Cancellation);
+        await api.Services.GetRequiredService<TicketStore>().CountAsync(campaign.Slug, since: null, Cancellation);
 
     public sealed class OutageApi : TallyApi
     {

@@ -42,8 +42,8 @@ public sealed partial class ShopSyncTests
             .SelectMany(path => s_oddValues.Select(value => (Path: path, Value: value, Sold: Gala.Sell("Ada Veld"))))
             .ToList();
         await ConnectAsync();
-        var holders = api.Services.GetRequiredService<HolderStore>();
-        Assert.Equal(cases.Count, await holders.CountAsync(_campaign.Slug, since: null, Cancellation));
+        var ticketStore = api.Services.GetRequiredService<TicketStore>();
+        Assert.Equal(cases.Count, await ticketStore.CountAsync(_campaign.Slug, since: null, Cancellation));
 
         foreach (var (path, value, sold) in cases)
         {
@@ -57,7 +57,7 @@ public sealed partial class ShopSyncTests
 
         await SynchroniseAsync();
 
-        Assert.Equal(0, await holders.CountAsync(_campaign.Slug, since: null, Cancellation));
+        Assert.Equal(0, await ticketStore.CountAsync(_campaign.Slug, since: null, Cancellation));
     }
 
     [Theory]

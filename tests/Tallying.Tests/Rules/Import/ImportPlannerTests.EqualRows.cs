@@ -27,11 +27,14 @@ public sealed partial class ImportPlannerTests
     public void Reimport_NamesakeGetsTheOthersType_EachKeepsTheirTicket()
     {
         Import("Name;Ticket type;Company\nAda;Child;ACME\nAda;Adult;Globex");
-        var companies = ListAttendees().ToDictionary(ticket => ticket.Id, ticket => ticket.Company);
+        var companies = ListAttendees().ToDictionary(ticket => ticket.Id, ticket => ticket.ReadHolder().Company);
 
         Import("Name;Ticket type;Company\nAda;Adult;ACME\nAda;Adult;Globex");
 
-        Assert.Equal(companies, ListAttendees().ToDictionary(ticket => ticket.Id, ticket => ticket.Company));
+        Assert.Equal(
+            companies,
+            ListAttendees().ToDictionary(ticket => ticket.Id, ticket => ticket.ReadHolder().Company)
+        );
     }
 
     [Fact]

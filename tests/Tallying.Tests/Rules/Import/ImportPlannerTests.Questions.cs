@@ -63,7 +63,7 @@ public sealed partial class ImportPlannerTests
     {
         Import(file);
 
-        var name = Assert.Single(ListAttendees()).PersonName;
+        var name = Assert.Single(ListAttendees()).ReadHolder().Name;
         Assert.Equal(expected, $"{name.Given}|{name.Surname}|{name.Full}");
     }
 
@@ -205,7 +205,10 @@ public sealed partial class ImportPlannerTests
         Assert.Equal("1 updated, line 2 change_kept", Import($"{Row}Globex"));
 
         var ada = Assert.Single(ListAttendees());
-        Assert.Equal("Ada King ada@example.org vip Globex", $"{ada.Name} {ada.Email} {ada.Type} {ada.Company}");
+        Assert.Equal(
+            "Ada King ada@example.org vip Globex",
+            $"{ada.Name} {ada.Email} {ada.Type} {ada.ReadHolder().Company}"
+        );
         Assert.Equal("1 unchanged, line 2 change_kept", Import($"{Row}Globex"));
     }
 

@@ -147,7 +147,7 @@ public sealed partial class ImportPlannerTests
         return [.. open.Select(question => QuestionResponse.From(question, Language.English))];
     }
 
-    private Holder[] ListAttendees() =>
+    private CertificateInfo[] ListAttendees() =>
         [
             .. _event
                 .Tickets.List()

@@ -155,11 +155,11 @@ public sealed class ImportPropertyTests
     private static bool IsUnsettled(PlannedRow row) =>
         row.Result.Outcome is ImportOutcome.Refused or ImportOutcome.Cancelled;
 
-    private static bool HaveSameHolder(Holder one, Holder other) =>
+    private static bool HaveSameHolder(CertificateInfo one, CertificateInfo other) =>
         NameKey.AreSame(one.NameOrEmpty, other.NameOrEmpty) && one.Recipient == other.Recipient;
 
     /// <summary>Returns whether the files themselves say so, with two ticket numbers, barcodes or orders.</summary>
-    private static bool AreTwoPurchases(Holder one, Holder other)
+    private static bool AreTwoPurchases(CertificateInfo one, CertificateInfo other)
     {
         return Differ(one.Reference, other.Reference)
             || Differ(one.Barcodes?[0].Value, other.Barcodes?[0].Value)
@@ -168,7 +168,7 @@ public sealed class ImportPropertyTests
         static bool Differ(string? first, string? second) => first?.Length > 0 && second?.Length > 0 && first != second;
     }
 
-    private static List<Holder> ListUnrevoked(SimulatedEvent target) =>
+    private static List<CertificateInfo> ListUnrevoked(SimulatedEvent target) =>
         target.Tickets.List().FindAll(ticket => !ticket.Revoked);
 
     private static string DescribeValues(CertificateInfo ticket) =>

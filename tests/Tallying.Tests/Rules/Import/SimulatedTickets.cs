@@ -15,7 +15,7 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
 
     public Dictionary<Guid, EventSession> Sessions { get; } = [];
 
-    public List<Holder> List() => [.. _certificates.Values.Select(ToHolder)];
+    public List<CertificateInfo> List() => [.. _certificates.Values.Select(Sign)];
 
     public CertificateInfo? FindReplacement(Guid id) => _certificates.GetValueOrDefault(secret.GetReplacementId(id));
 
@@ -38,33 +38,16 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
         Reissue(id, TicketCommands.Copy(this[id]) with { Ticket = TicketChange.CopyFrom(this[id]) });
 
     public Guid Transfer(Guid id, TicketEdit newHolder) =>
-        Transfer(this[id], TicketCommands.Transfer(Campaign, ToHolder(this[id]), newHolder));
+        Transfer(this[id], TicketCommands.Transfer(Campaign, this[id], newHolder));
 
     public void TransferBack(CertificateInfo current, CertificateInfo former) =>
         Transfer(current, TicketCommands.TransferBack(current, former, former.HolderId));
 
     /// <remarks>The text of the QR code only shows whether the certificate would have been signed again.</remarks>
-    private static Holder ToHolder(CertificateInfo ticket) =>
-        new(
-            ticket.Id,
-            ticket.Data,
-            ticket.Metadata,
-            ticket.ValidityStart,
-            ticket.ValidityEnd,
-            ticket.Revoked,
-            Code: "",
-            QrText: $"{ticket.Id} {ticket.Version}",
-            Change: 0,
-            ticket.Type,
-            ticket.Barcodes,
-            IsWalkIn: false,
-            ticket.Blocked,
-            ticket.Erased,
-            ticket.Booking,
-            ticket.SessionId
-        )
+    private static CertificateInfo Sign(CertificateInfo ticket) =>
+        ticket with
         {
-            Deleted = ticket.Deleted,
+            QrText = $"{ticket.Id} {ticket.Version}",
         };
 
     private Guid Transfer(CertificateInfo old, SaveCertificate newHolder)
@@ -74,7 +57,7 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
 
         var person = TicketHolder.Read(newHolder.Data, newHolder.Metadata);
         var next = new TicketOwner(person.Name.Full, person.Email, change.Booking);
-        var former = List().Where(holder => FindCurrent(holder.Id).Id == old.Id).Select(TicketOwner.From);
+        var former = List().Where(ticket => FindCurrent(ticket.Id).Id == old.Id).Select(TicketOwner.From);
         var booking = BookingRules.Transfer(next, [.. former], isSignUp: false);
         var ticket = TicketCommands.CompleteTransfer(change, old, secret.GetReplacementId(old.Id), booking);
         return Reissue(old.Id, newHolder with { Ticket = ticket });

@@ -18,7 +18,7 @@ public sealed class SessionImportTests
         AddSession(day: 20, hour: 14);
     }
 
-    private Holder Ticket => Assert.Single(_event.Tickets.List());
+    private CertificateInfo Ticket => Assert.Single(_event.Tickets.List());
 
     [Theory]
     [InlineData("Name;Session\nAda;2027-01-20 10:00")]

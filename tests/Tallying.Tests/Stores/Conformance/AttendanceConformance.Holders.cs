@@ -8,7 +8,7 @@ public abstract partial class AttendanceConformance<THarness>
         var id = await SaveCertificateAsync(Guid.NewGuid(), new("name", "Ann"), new("E-Mail", " Ann@example.org"));
         var certificates = Storage.GetService<CertificateStore>();
         var found = await Storage
-            .GetService<HolderStore>()
+            .GetService<TicketStore>()
             .ListByRecipientAsync("expo", "ann@example.org", Cancellation);
         Assert.Equal([Assert.Single(found).Recipient], await ListHolderEmailsAsync());
 

@@ -91,7 +91,7 @@ public abstract partial class AttendanceConformance<THarness>
             new(id, "expo", [new("name", "Ada")], [.. metadata], null, null, 1, Revoked: false, "AC1:"),
             "ABCD1234"
         );
-        var holders = await Storage.GetService<HolderStore>().ListAsync("expo", since: null, Cancellation);
+        var holders = await Storage.GetService<TicketStore>().ListAsync("expo", since: null, Cancellation);
         await Storage.GetService<TicketMailStore>().RequestEmailsAsync("expo", holders, [], Cancellation);
         await UpdateIndexAsync(Index);
 

@@ -73,7 +73,7 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
             var chain = await Records.ReadChainAsync(id, Cancellation);
             Assert.Equal(ids.Where((_, index) => holders[index] == holder), chain.Select(ticket => ticket.Certificate));
             Assert.Equal(holder != "Cy", chain[0].IsTransferred);
-            Assert.Equal(holder != "Cy", await Storage.GetService<HolderStore>().IsTransferredAsync(id, Cancellation));
+            Assert.Equal(holder != "Cy", await Storage.GetService<TicketStore>().IsTransferredAsync(id, Cancellation));
             Assert.Equal(id != ids[^1], await attendance.IsReplacedAsync(id, Cancellation));
         }
     }
@@ -97,7 +97,7 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
         var mails = Storage.GetService<TicketMailStore>();
         var queue = Storage.GetService<OutboxStore>();
         var certificate = await AddCertificateAsync("expo", "Zoé");
-        var holders = await Storage.GetService<HolderStore>().ListAsync("expo", since: null, Cancellation);
+        var holders = await Storage.GetService<TicketStore>().ListAsync("expo", since: null, Cancellation);
         await mails.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
         await mails.RequestEmailsAsync("expo", holders, [], Cancellation);
         var requested = await queue.ListRequestedAsync(maxUnattempted: 1, Cancellation);

@@ -215,7 +215,7 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
             Barcodes: [new BarcodeHash("hash", IsGuessable: false)]
         );
         await Storage.GetService<CertificateStore>().SaveAsync(certificate, "ABCD1234");
-        var holders = await Storage.GetService<HolderStore>().ListAsync(campaign, since: null, Cancellation);
+        var holders = await Storage.GetService<TicketStore>().ListAsync(campaign, since: null, Cancellation);
         await Storage.GetService<TicketMailStore>().RequestEmailsAsync(campaign, holders, [], Cancellation);
         var scans = new SampleScans(Storage) { Campaign = campaign };
         await scans.EnterAsync(id);

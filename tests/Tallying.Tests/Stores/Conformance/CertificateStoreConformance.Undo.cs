@@ -92,7 +92,7 @@ public abstract partial class CertificateStoreConformance<THarness>
 
         await Journal.SaveReturnAsync(_certificateId, current, Cancellation);
 
-        Assert.False(await Storage.GetService<HolderStore>().IsTransferredAsync(_certificateId, Cancellation));
+        Assert.False(await Storage.GetService<TicketStore>().IsTransferredAsync(_certificateId, Cancellation));
         Assert.Equal([_certificateId], await Usages.ListReplacedAsync([current], Cancellation));
     }
 

@@ -10,14 +10,14 @@ public abstract partial class OutboxConformance<THarness>
         await SaveCertificateAsync("Anne", "anne@example.org");
         await SaveCertificateAsync("Zoé", "zoe@example.org");
         await RequestMailsAsync();
-        var own = await Holders.ListByRecipientAsync("expo", "zoe@example.org", Cancellation);
+        var own = await TicketStore.ListByRecipientAsync("expo", "zoe@example.org", Cancellation);
 
         await Store.RequestAwaitedAsync("expo", own, statesToResend: [], "fr", Cancellation);
 
         Assert.Equal("expo", Assert.Single(await Store.ListWithoutTemplateAsync(Cancellation)));
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
         var first = Assert.Single(await Outbox.ListRequestedAsync(1, Cancellation));
-        Assert.Equal(("Zoé", "fr"), (first.Tickets[0].Holder.Name, first.Language));
+        Assert.Equal(("Zoé", "fr"), (first.Tickets[0].Certificate.Name, first.Language));
         Assert.Equal(1, await Store.CancelPendingAsync("expo", Cancellation));
         Assert.Equal("fr", Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation)).Language);
     }
@@ -40,7 +40,7 @@ public abstract partial class OutboxConformance<THarness>
         Assert.Equal(
             ["Anne Message ", "Anne Ticket ", "Zoé Message de", "Zoé Ticket de"],
             mails
-                .Select(mail => $"{mail.Tickets[0].Holder.Name} {mail.Kind} {mail.Language}")
+                .Select(mail => $"{mail.Tickets[0].Certificate.Name} {mail.Kind} {mail.Language}")
                 .Order(StringComparer.Ordinal)
         );
     }
@@ -55,7 +55,7 @@ public abstract partial class OutboxConformance<THarness>
         await Store.RequestForNewTicketsAsync("expo", [ticket], confirmed, Cancellation);
         await Queue.MarkSentAsync(GetQueueId(Assert.Single(await QueueAllAsync())), Cancellation);
         await Outbox.SyncWithQueueAsync(Cancellation);
-        var own = await Holders.ListByRecipientAsync("expo", "zoe@example.org", Cancellation);
+        var own = await TicketStore.ListByRecipientAsync("expo", "zoe@example.org", Cancellation);
 
         await Store.RequestAwaitedAsync("expo", own, [MailState.Sent], "ru", Cancellation);
         await AddMessageAsync();
@@ -63,7 +63,7 @@ public abstract partial class OutboxConformance<THarness>
         var mails = await Outbox.ListRequestedAsync(10, Cancellation);
         Assert.Equal("ru", Assert.Single(mails, mail => mail.Message is null).Language);
         Assert.Equal(confirmed, Assert.Single(mails, mail => mail.Message is not null).Language);
-        Assert.Equal(confirmed, await Holders.FindLanguageAsync("expo", ticket, Cancellation));
+        Assert.Equal(confirmed, await TicketStore.FindLanguageAsync("expo", ticket, Cancellation));
     }
 
     [Fact]
@@ -75,7 +75,7 @@ public abstract partial class OutboxConformance<THarness>
         await SaveCertificateAsync("Longer", "azoe+x@example.org");
         await SaveCertificateAsync("Revoked", "zoe+x@example.org", revoked: true);
 
-        var found = await Holders.ListByRecipientAsync("expo", " ZOE+x@example.org", Cancellation);
+        var found = await TicketStore.ListByRecipientAsync("expo", " ZOE+x@example.org", Cancellation);
 
         Assert.Equal(["Child", "Own"], found.Select(holder => holder.Name).Order(StringComparer.Ordinal));
     }

@@ -9,7 +9,7 @@ public abstract partial class OutboxConformance<THarness>
         await QueueAllAsync();
         await SaveCertificateAsync("Guest", "guest@example.org", campaign: "gala");
         await Store.SaveTemplateAsync(new("gala", "Code", "Hello", ""), Cancellation);
-        var guests = await Holders.ListAsync("gala", since: null, Cancellation);
+        var guests = await TicketStore.ListAsync("gala", since: null, Cancellation);
         await Store.RequestEmailsAsync("gala", guests, statesToResend: [], Cancellation);
         var walkIn = await SaveCertificateAsync("Walk-in", "zoe@example.org");
         await Store.RequestForNewTicketsAsync("expo", [walkIn], attendeeLanguage: null, Cancellation);
@@ -18,7 +18,7 @@ public abstract partial class OutboxConformance<THarness>
 
         Assert.Equal(
             [("Walk-in", true), ("Guest", false)],
-            next.Select(mail => (mail.Tickets[0].Holder.Name, mail.IsAwaited))
+            next.Select(mail => (mail.Tickets[0].Certificate.Name, mail.IsAwaited))
         );
     }
 
@@ -32,7 +32,13 @@ public abstract partial class OutboxConformance<THarness>
         await Outbox.EnqueueAsync(mail, new("zoe", [1]) { Mailing = "expo" }, _june, Cancellation);
         Assert.Equal("expo", (await Queue.ReadAsync("zoe", Cancellation))!.Mailing);
 
-        await Store.RequestAwaitedAsync("expo", [mail.Tickets[0].Holder], [], attendeeLanguage: null, Cancellation);
+        await Store.RequestAwaitedAsync(
+            "expo",
+            [mail.Tickets[0].Certificate],
+            [],
+            attendeeLanguage: null,
+            Cancellation
+        );
 
         Assert.Empty((await Queue.ReadAsync("zoe", Cancellation))!.Mailing);
     }

@@ -15,7 +15,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
 
     private MailStore Queue => Storage.GetService<MailStore>();
 
-    private HolderStore Holders => Storage.GetService<HolderStore>();
+    private TicketStore TicketStore => Storage.GetService<TicketStore>();
 
     [Fact]
     public async Task CountAndPlan_AfterAnUnsentTicketExpires_LeaveItOut()
@@ -84,7 +84,10 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
 
         foreach (var mail in requested)
         {
-            Assert.Equal(mail.Tickets[0].Holder.Id != zoe, await queue.IsQueuedAsync(GetQueueId(mail), Cancellation));
+            Assert.Equal(
+                mail.Tickets[0].Certificate.Id != zoe,
+                await queue.IsQueuedAsync(GetQueueId(mail), Cancellation)
+            );
         }
     }
 
@@ -108,7 +111,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
             Assert.Equal(await Store.FindTemplateAsync("expo", Cancellation), mail.Template);
             await EnqueueAsync(mail);
             Assert.Empty(await Outbox.ListRequestedAsync(maxUnattempted: 1, Cancellation));
-            if (mail.Tickets[0].Holder.Id == zoe)
+            if (mail.Tickets[0].Certificate.Id == zoe)
             {
                 await queue.MarkSentAsync(GetQueueId(mail), Cancellation);
             }
@@ -134,14 +137,14 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         Storage.Clock.Advance(TimeSpan.FromHours(2));
         await SaveCertificateAsync("Zoé", "new@example.org", zoe);
         Assert.Equal(1, (await CountAsync()).Unsent);
-        Assert.Equal(1, await Holders.CountAsync("expo", now.AddHours(1), Cancellation));
+        Assert.Equal(1, await TicketStore.CountAsync("expo", now.AddHours(1), Cancellation));
         Assert.Equal(1, await RequestMailsAsync());
         await SaveCertificateAsync("Zoé", "new@example.org", zoe, revoked: true);
         Assert.Equal(
             "Léo",
-            Assert.Single(await Outbox.ListRequestedAsync(maxUnattempted: 10, Cancellation)).Tickets[0].Holder.Name
+            Assert.Single(await Outbox.ListRequestedAsync(maxUnattempted: 10, Cancellation)).Tickets[0].Certificate.Name
         );
-        Assert.Null(await Holders.FindAsync("gala", zoe, Cancellation));
+        Assert.Null(await TicketStore.FindAsync("gala", zoe, Cancellation));
     }
 
     [Fact]
@@ -161,7 +164,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         await queue.ClaimDueAsync(now.AddMinutes(1), now.AddHours(1), 2, Cancellation);
         await queue.MarkFailedAsync(GetQueueId(mails[1]), "451", now, Cancellation);
         await Task.WhenAll(
-            mails[3..].Select(mail => SaveCertificateAsync("Moved", "new@example.org", mail.Tickets[0].Holder.Id))
+            mails[3..].Select(mail => SaveCertificateAsync("Moved", "new@example.org", mail.Tickets[0].Certificate.Id))
         );
         Assert.Empty(await Outbox.ListRequestedAsync(maxUnattempted: 5, Cancellation));
         Assert.Equal(2, await RequestMailsAsync());
@@ -238,7 +241,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
 
         Assert.False(await Queue.IsQueuedAsync(GetQueueId(queued), Cancellation));
         var next = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
-        Assert.Equal(leo, Assert.Single(next.Tickets).Holder.Id);
+        Assert.Equal(leo, Assert.Single(next.Tickets).Certificate.Id);
     }
 
     [Fact]
@@ -266,7 +269,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
     public async Task RequestOutdated_TicketChangedSinceItsEmail_TellsTheSameAttendee(string change, int count)
     {
         await SendOneTicketAsync();
-        var id = Assert.Single(await Holders.ListAsync("expo", since: null, Cancellation)).Id;
+        var id = Assert.Single(await TicketStore.ListAsync("expo", since: null, Cancellation)).Id;
         var current = change == "corrected" ? id : Guid.NewGuid();
         var attendees = new AttendanceStore(Storage.GetService<Tables>());
         if (current != id)
@@ -301,7 +304,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         var again = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
         await Outbox.MarkFailedAsync(again, "Mailbox full", Cancellation);
 
-        var id = again.Tickets[0].Holder.Id;
+        var id = again.Tickets[0].Certificate.Id;
         var usages = await Storage.GetService<TicketUsageStore>().ReadAsync("expo", [id], Cancellation);
 
         Assert.NotNull(usages[id].MailId);
@@ -320,7 +323,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
 
         Assert.False(usages[id].WasSent);
         var next = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
-        Assert.Equal("Zoé Roy", next.Tickets[0].Holder.Name);
+        Assert.Equal("Zoé Roy", next.Tickets[0].Certificate.Name);
     }
 
     private static EntryRules CreateRules(DateOnly day) =>
@@ -329,7 +332,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
             Event = new("UTC", day, day),
         };
 
-    private static string GetQueueId(RequestedMail mail) => $"code>{mail.Tickets[0].Holder.Recipient}";
+    private static string GetQueueId(RequestedMail mail) => $"code>{mail.Tickets[0].Certificate.Recipient}";
 
     private Task EnqueueAsync(RequestedMail mail) =>
         Outbox.EnqueueAsync(mail, new(GetQueueId(mail), [1]), _june, Cancellation);
@@ -355,7 +358,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
 
     private async Task<int> RequestMailsAsync(params MailState[] again)
     {
-        var holders = await Holders.ListAsync("expo", since: null, Cancellation);
+        var holders = await TicketStore.ListAsync("expo", since: null, Cancellation);
         return (await Store.RequestEmailsAsync("expo", holders, again, Cancellation)).Tickets;
     }
 

@@ -238,7 +238,7 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         Guid? session = null
     )
     {
-        var data = Holder.SetField([], HolderKeys.Name, name);
+        var data = TextPairExtensions.SetField([], HolderKeys.Name, name);
         var ticket = new CertificateInfo(Guid.NewGuid(), Campaign, data, [], null, null, 1, isRevoked, "AC1:");
         await Storage
             .GetService<CertificateStore>()

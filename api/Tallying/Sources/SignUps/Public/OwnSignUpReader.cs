@@ -51,16 +51,16 @@ internal sealed class OwnSignUpReader(SignUpStore signUps, EventSessionStore ses
         }
 
         var address = Recipients.GetKey(signUp.Email);
-        var booked = await bookings.ListTicketsAsync(signUp.Campaign, signUp.Booking, cancellationToken);
-        var own = booked.RemoveAll(holder => Recipients.GetKey(holder.Recipient) != address);
+        var booked = await bookings.ListPrintableAsync(signUp.Campaign, signUp.Booking, cancellationToken);
+        var own = booked.RemoveAll(ticket => Recipients.GetKey(ticket.Certificate.Recipient) != address);
         return new(signUp, session)
         {
             Tickets =
             [
-                .. own.Where(holder => holder.CanBeIssued)
-                    .Select(holder => visit.Context.CreateTicket(holder, site: "")),
+                .. own.Where(ticket => ticket.Certificate.CanBeIssued)
+                    .Select(ticket => visit.Context.CreateTicket(ticket, site: "")),
             ],
-            HasBlockedTicket = own.Any(holder => holder.Blocked),
+            HasBlockedTicket = own.Any(ticket => ticket.Certificate.Blocked),
         };
     }
 }

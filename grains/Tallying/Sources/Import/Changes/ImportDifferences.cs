@@ -82,7 +82,7 @@ internal sealed class ImportDifferences(
     /// </remarks>
     public List<ExistingRecord>? ListMissing(
         IReadOnlyList<PlannedRow> rows,
-        IEnumerable<Holder> known,
+        IEnumerable<CertificateInfo> known,
         PersonalNumbers numbers
     )
     {
@@ -99,27 +99,27 @@ internal sealed class ImportDifferences(
             .SelectMany(row => ListKeys(row.Key).Append(row.Barcode?.Value ?? ""))
             .Where(key => key.Length > 0)
             .ToHashSet(StringComparer.Ordinal);
-        var missing = known.Where(holder =>
-            holder is { Revoked: false, Erased: false } && !matched.Contains(holder.Id) && !IsMentioned(holder)
+        var missing = known.Where(ticket =>
+            ticket is { Revoked: false, Erased: false } && !matched.Contains(ticket.Id) && !IsMentioned(ticket)
         );
         return
         [
-            .. missing.Select(holder => new ExistingRecord(
-                holder.Id,
-                Hide(holder.Name),
+            .. missing.Select(ticket => new ExistingRecord(
+                ticket.Id,
+                Hide(ticket.Name),
                 ImportRow.JoinDetails(
-                    FormatSession(holder.SessionId),
-                    Hide(holder.Recipient),
-                    Hide(holder.Reference),
-                    Hide(numbers.Describe(holder))
+                    FormatSession(ticket.SessionId),
+                    Hide(ticket.Recipient),
+                    Hide(ticket.Reference),
+                    Hide(numbers.Describe(ticket))
                 )
             )),
         ];
 
-        bool IsMentioned(Holder holder) =>
+        bool IsMentioned(CertificateInfo ticket) =>
             mentions.Count > 0
             && mentions.Overlaps(
-                ListKeys(PersonKey.From(holder)).Concat((holder.Barcodes ?? []).Select(barcode => barcode.Value))
+                ListKeys(PersonKey.From(ticket)).Concat((ticket.Barcodes ?? []).Select(barcode => barcode.Value))
             );
     }
 

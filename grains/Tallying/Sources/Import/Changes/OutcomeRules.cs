@@ -104,7 +104,7 @@ internal static class OutcomeRules
         return null;
     }
 
-    private static bool IsUnchanged(Holder known, TicketEdit edit) =>
+    private static bool IsUnchanged(CertificateInfo known, TicketEdit edit) =>
         known.Data.SequenceEqual(edit.Fields!.Data)
         && known.Metadata.SequenceEqual(edit.Fields.Metadata)
         && known.ValidityStart == edit.Validity!.Start

@@ -43,7 +43,7 @@ internal sealed class RowMerge(PlannedRow row)
             )
         )
         {
-            var current = data.GetField(Holder.CategoryField);
+            var current = data.GetField(TicketKeys.Category);
             yield return new(ImportedValue.CategoryKey, AttendeeFields.Category.Label, _incoming.Category, current);
         }
 
@@ -114,7 +114,7 @@ internal sealed class RowMerge(PlannedRow row)
                 Blocked: true,
                 Fields: new(known.Data, known.Metadata),
                 Validity: new(known.ValidityStart, known.ValidityEnd),
-                Expected: known.Content
+                Expected: known.GetContent()
             );
         }
 
@@ -129,12 +129,12 @@ internal sealed class RowMerge(PlannedRow row)
                 takesStart ? _incoming.ValidityStart : known?.ValidityStart,
                 takesEnd ? _incoming.ValidityEnd : known?.ValidityEnd
             ),
-            Expected: row.Ticket?.Content,
+            Expected: row.Ticket?.GetContent(),
             SessionId: row.JoinsSession ? row.SessionId : null
         );
     }
 
-    private TicketFields MergeFields(Holder? known)
+    private TicketFields MergeFields(CertificateInfo? known)
     {
         var data = WithoutBarcodes(known?.Data ?? []);
         var metadata = WithoutBarcodes(known?.Metadata ?? []);
@@ -150,7 +150,7 @@ internal sealed class RowMerge(PlannedRow row)
                 HolderKeys.Email => TicketHolder.Write(data, metadata, email: value),
                 HolderKeys.Company => TicketHolder.Write(data, metadata, company: value),
                 HolderKeys.LatinName => TicketHolder.Write(data, metadata, latinName: value),
-                _ => (data, Holder.SetField(metadata, key, value)),
+                _ => (data, metadata.SetField(key, value)),
             };
         }
 
@@ -164,7 +164,7 @@ internal sealed class RowMerge(PlannedRow row)
 
         if (WritesCategory(keepsName) && !row.KeptValues.Contains(ImportedValue.CategoryKey))
         {
-            data = Holder.SetField(data, Holder.CategoryField, _incoming.Category);
+            data = data.SetField(TicketKeys.Category, _incoming.Category);
         }
 
         return new(data, metadata);
@@ -174,7 +174,7 @@ internal sealed class RowMerge(PlannedRow row)
         metadataKey switch
         {
             HolderKeys.Email => AttendeeFields.Email.Label,
-            Holder.ReferenceField => AttendeeFields.TicketNumber.Label,
+            TicketKeys.Reference => AttendeeFields.TicketNumber.Label,
             HolderKeys.Company => AttendeeFields.Company.Label,
             HolderKeys.LatinName => AttendeeFields.LatinName.Label,
             _ => Verbatim(metadataKey),

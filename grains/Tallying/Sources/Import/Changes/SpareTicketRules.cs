@@ -85,7 +85,7 @@ internal static class SpareTicketRules
             .Concat(spares);
     }
 
-    private static PlannedRow CreateSpare(PlannedRow source, Holder ticket, int occurrence) =>
+    private static PlannedRow CreateSpare(PlannedRow source, CertificateInfo ticket, int occurrence) =>
         source.Match(ticket, MatchEvidence.FormerQuantity) with
         {
             Incoming = source.Incoming with { Status = RowStatus.Cancelled },

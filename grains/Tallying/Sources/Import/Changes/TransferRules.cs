@@ -114,7 +114,7 @@ internal static class TransferRules
             .Rows.Where(row => row.Result.Outcome is ImportOutcome.Transferred)
             .Select(row => row.Warn(DescribeTransfer(draft, row.Ticket!)).Warn(FindBarcodeWarning(row)));
 
-    private static ImportProblem DescribeTransfer(PlanDraft draft, Holder known) =>
+    private static ImportProblem DescribeTransfer(PlanDraft draft, CertificateInfo known) =>
         new(
             "transferred",
             Translatable(

@@ -8,8 +8,8 @@ internal static class WarningRules
     public static IEnumerable<PlannedRow> WarnAboutDoubtfulRows(PlanDraft draft)
     {
         var notInFile = draft
-            .Known.Tickets.Where(holder => !holder.Revoked)
-            .ExceptBy(draft.Rows.Select(row => row.CertificateId), holder => holder.Id)
+            .Known.Tickets.Where(ticket => !ticket.Revoked)
+            .ExceptBy(draft.Rows.Select(row => row.CertificateId), ticket => ticket.Id)
             .ToList();
 
         // A row without the ticket's name or address may have taken it from the row that has both.
@@ -17,14 +17,14 @@ internal static class WarningRules
             .Rows.Where(row => row is { HasUniqueKey: false, Ticket.Revoked: false })
             .Where(row => row.Key != draft.Tickets.GetKey(row.Ticket!))
             .Select(row => row.Ticket!);
-        var unlisted = notInFile.ToLookup(holder => holder.SessionId);
-        var undescribed = notInFile.Concat(takenByOthers).ToLookup(holder => holder.SessionId);
+        var unlisted = notInFile.ToLookup(ticket => ticket.SessionId);
+        var undescribed = notInFile.Concat(takenByOthers).ToLookup(ticket => ticket.SessionId);
         return draft
             .AcceptedRows.GroupBy(row => row.SessionId)
             .SelectMany(rows =>
             {
-                var absent = undescribed[rows.Key].ToLookup(holder => draft.Tickets.GetKey(holder).Name);
-                var similar = new SimilarNames(unlisted[rows.Key].Select(holder => holder.NameOrEmpty));
+                var absent = undescribed[rows.Key].ToLookup(ticket => draft.Tickets.GetKey(ticket).Name);
+                var similar = new SimilarNames(unlisted[rows.Key].Select(ticket => ticket.NameOrEmpty));
                 return rows.Select(row => row.Warn(GetWarning(row, absent, draft.Tickets, similar)));
             });
     }
@@ -58,7 +58,7 @@ internal static class WarningRules
     /// <param name="notInFile">The tickets that no row describes, by their normalised name.</param>
     private static ImportProblem? GetWarning(
         PlannedRow row,
-        ILookup<string, Holder> notInFile,
+        ILookup<string, CertificateInfo> notInFile,
         TicketIndex tickets,
         SimilarNames similar
     )
@@ -112,10 +112,10 @@ internal static class WarningRules
     }
 
     /// <summary>A new ticket number shows a second purchase only if the first has a number too.</summary>
-    private static bool MayBeSameTicket(PlannedRow row, Holder ticket) =>
+    private static bool MayBeSameTicket(PlannedRow row, CertificateInfo ticket) =>
         row.Key.TicketNumber.Length == 0 || ticket.Reference.Length == 0;
 
-    private static ImportProblem? GetMatchWarning(PlannedRow row, Holder known, PersonKey old)
+    private static ImportProblem? GetMatchWarning(PlannedRow row, CertificateInfo known, PersonKey old)
     {
         if (row.IsTransfer)
         {

@@ -5,8 +5,8 @@ internal sealed class BarcodeOwners
 {
     private readonly TicketIndex _tickets;
     private readonly CertificateSecret _secret;
-    private readonly ILookup<string, Holder> _byHash;
-    private readonly Dictionary<string, Holder> _byNumber;
+    private readonly ILookup<string, CertificateInfo> _byHash;
+    private readonly Dictionary<string, CertificateInfo> _byNumber;
     private readonly HashSet<string> _hashesNotInFile;
     private readonly BarcodeOwner?[] _byPosition;
     private readonly HashSet<Guid> _listed;
@@ -37,7 +37,7 @@ internal sealed class BarcodeOwners
     public BarcodeOwner? Find(PlannedRow row) => _byPosition[row.Position];
 
     /// <summary>Returns whether the file has a ticket's barcode. No row with another barcode may take it.</summary>
-    public bool IsListed(Holder ticket) => _listed.Contains(ticket.Id);
+    public bool IsListed(CertificateInfo ticket) => _listed.Contains(ticket.Id);
 
     private static bool MayBeSameAttendee(PersonKey row, PersonKey known) =>
         row.Identity == known.Identity || row.Name == known.Name || row.Name.Length == 0 || known.Name.Length == 0;
@@ -62,7 +62,7 @@ internal sealed class BarcodeOwners
         return FindByTicketNumber(row) is { } numbered ? new(numbered) : null;
     }
 
-    private Holder? FindWithLeadingZeros(PlannedRow row) =>
+    private CertificateInfo? FindWithLeadingZeros(PlannedRow row) =>
         SpreadsheetDamage
             .ListZeroPaddedForms(row.Incoming.BarcodeCell)
             .Select(padded => _secret.HashBarcode(padded).Value)
@@ -70,7 +70,7 @@ internal sealed class BarcodeOwners
             .SelectMany(hash => _byHash[hash])
             .FirstOrDefault(ticket => MayBeSameAttendee(row.Key, _tickets.GetKey(ticket)));
 
-    private Holder? FindByTicketNumber(PlannedRow row)
+    private CertificateInfo? FindByTicketNumber(PlannedRow row)
     {
         var barcode = row.Incoming.BarcodeCell;
         if (!_byNumber.TryGetValue(PersonKey.NormalizeNumber(barcode), out var found))
@@ -86,4 +86,4 @@ internal sealed class BarcodeOwners
 }
 
 /// <param name="HasLeadingZeros">Whether the stored barcode begins with zeros that the row has lost.</param>
-internal sealed record BarcodeOwner(Holder Ticket, bool HasLeadingZeros = false);
+internal sealed record BarcodeOwner(CertificateInfo Ticket, bool HasLeadingZeros = false);

@@ -4,19 +4,23 @@ namespace Actors.Tallying.Sources;
 /// Pairs some of the rows with some of the free tickets. Equal tickets of one booking are interchangeable, so they are
 /// paired in order, where equal tickets of strangers would be ambiguous.
 /// </summary>
-internal sealed class BookingPairing(PlanDraft draft, IEnumerable<PlannedRow> rows, IEnumerable<Holder> tickets)
+internal sealed class BookingPairing(
+    PlanDraft draft,
+    IEnumerable<PlannedRow> rows,
+    IEnumerable<CertificateInfo> tickets
+)
 {
     public static BookingPairing Of(PlanDraft draft) => new(draft, draft.Rows, draft.FreeTickets);
 
     public BookingPairing Rows(Func<PlannedRow, bool> includes) => new(draft, rows.Where(includes), tickets);
 
-    public BookingPairing Tickets(Func<Holder, bool> includes) => new(draft, rows, tickets.Where(includes));
+    public BookingPairing Tickets(Func<CertificateInfo, bool> includes) => new(draft, rows, tickets.Where(includes));
 
-    public BookingPairing Preferring(Func<Holder, bool> isPreferred) =>
+    public BookingPairing Preferring(Func<CertificateInfo, bool> isPreferred) =>
         new(draft, rows, tickets.OrderByDescending(isPreferred));
 
     /// <summary>Pairs rows and tickets that have the same key, beginning with valid ones of the same type.</summary>
-    public IEnumerable<PlannedRow> By<TKey>(Func<PlannedRow, TKey> getRowKey, Func<Holder, TKey> getTicketKey)
+    public IEnumerable<PlannedRow> By<TKey>(Func<PlannedRow, TKey> getRowKey, Func<CertificateInfo, TKey> getTicketKey)
         where TKey : notnull =>
         Rows(row => row is { IsValid: true, Type: not null })
             .Tickets(ticket => !ticket.Revoked)
@@ -42,7 +46,10 @@ internal sealed class BookingPairing(PlanDraft draft, IEnumerable<PlannedRow> ro
             )
             .ToDictionary();
 
-    private IEnumerable<PlannedRow> InOrder<TKey>(Func<PlannedRow, TKey> getRowKey, Func<Holder, TKey> getTicketKey)
+    private IEnumerable<PlannedRow> InOrder<TKey>(
+        Func<PlannedRow, TKey> getRowKey,
+        Func<CertificateInfo, TKey> getTicketKey
+    )
         where TKey : notnull
     {
         if (!draft.FreeTickets.Any() || !rows.Any(row => row.IsUnmatched))
@@ -50,7 +57,9 @@ internal sealed class BookingPairing(PlanDraft draft, IEnumerable<PlannedRow> ro
             yield break;
         }
 
-        var available = tickets.GroupBy(getTicketKey).ToDictionary(same => same.Key, same => new Queue<Holder>(same));
+        var available = tickets
+            .GroupBy(getTicketKey)
+            .ToDictionary(same => same.Key, same => new Queue<CertificateInfo>(same));
         if (available.Count == 0)
         {
             yield break;

@@ -11,13 +11,13 @@ internal sealed class DerivedIds(TicketIndex tickets, CertificateSecret secret)
     private const int MaxIdsPerName = 10;
 
     /// <summary>Returns the certificates that were created for equal rows.</summary>
-    public IEnumerable<Holder> ListOccurrences(string identity) =>
+    public IEnumerable<CertificateInfo> ListOccurrences(string identity) =>
         Enumerable
             .Range(0, int.MaxValue)
             .Select(occurrence => PlannedRow.AddOccurrence(identity, occurrence))
             .TakeWhile(numbered => tickets.Find(DeriveId(numbered, attempt: 0)) is not null)
             .Select(numbered => tickets.Find(List(numbered).First()))
-            .OfType<Holder>();
+            .OfType<CertificateInfo>();
 
     /// <summary>
     /// Prefers UUIDs that do not depend on the booking reference. After an erasure, only the UUID recognises the
@@ -32,7 +32,7 @@ internal sealed class DerivedIds(TicketIndex tickets, CertificateSecret secret)
             .Select(occurrence =>
                 List(PlannedRow.AddOccurrence(row.Incoming.AddSession(row.Key.Identity), occurrence)).First()
             )
-            .Where(id => tickets.Find(id) is not { } holder || holder.Booking?.Id == row.Booking?.Id);
+            .Where(id => tickets.Find(id) is not { } ticket || ticket.Booking?.Id == row.Booking?.Id);
 
     /// <summary>Skips deleted certificates: their attendees get new codes and the old ones stay refused.</summary>
     private IEnumerable<Guid> List(string identity)
@@ -50,5 +50,5 @@ internal sealed class DerivedIds(TicketIndex tickets, CertificateSecret secret)
     private Guid DeriveId(string identity, int attempt) => secret.GetAttendeeId($"{attempt}:{identity}");
 
     /// <summary>Returns the certificate that has the row's preferred UUID, or null.</summary>
-    public Holder? FindCreatedFor(PlannedRow row) => tickets.Find(List(row).First());
+    public CertificateInfo? FindCreatedFor(PlannedRow row) => tickets.Find(List(row).First());
 }

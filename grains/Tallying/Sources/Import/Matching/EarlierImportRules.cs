@@ -81,12 +81,12 @@ internal static class EarlierImportRules
     private static IEnumerable<PlannedRow> MatchByBaseline(
         PlanDraft draft,
         IEnumerable<PlannedRow> rows,
-        IEnumerable<Holder> tickets,
+        IEnumerable<CertificateInfo> tickets,
         Func<PlannedRow, string> hashIdentity,
         MatchEvidence evidence
     )
     {
-        ILookup<string?, Holder>? byIdentity = null;
+        ILookup<string?, CertificateInfo>? byIdentity = null;
         foreach (var row in rows)
         {
             byIdentity ??= tickets.ToLookup(ticket => draft.Baselines.FindIdentity(ticket.Id));

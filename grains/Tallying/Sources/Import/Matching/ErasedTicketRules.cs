@@ -61,7 +61,7 @@ internal static class ErasedTicketRules
         bool IsNewName(PlannedRow row) =>
             row.Key.Name.Length > 0 && ownIds.TryGetValue(row.Position, out var id) && draft.Tickets.Find(id) is null;
 
-        IEnumerable<Holder> ListErased(string identity) =>
+        IEnumerable<CertificateInfo> ListErased(string identity) =>
             draft
                 .Ids.ListOccurrences(identity)
                 .Where(ticket => ticket.Erased && draft.Tickets.GetLatest(ticket) is { Erased: true, Revoked: true })

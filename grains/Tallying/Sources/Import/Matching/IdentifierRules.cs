@@ -65,7 +65,7 @@ internal static class IdentifierRules
                 && !WasMovedAway(row, ticket)
             );
 
-        static bool WasMovedAway(PlannedRow row, Holder ticket) =>
+        static bool WasMovedAway(PlannedRow row, CertificateInfo ticket) =>
             row is { HasUniqueKey: false, SessionId: not null } && !ticket.Revoked && ticket.SessionId != row.SessionId;
     }
 

@@ -15,14 +15,14 @@ internal static class Likeness
 
     public static bool IsCorrection(PlannedRow row)
     {
-        var owner = new TicketOwner(row.Ticket!.NameOrEmpty, row.Ticket.Recipient);
+        var owner = new TicketOwner(row.Ticket!.NameOrEmpty, row.Ticket!.Recipient);
         return HolderChangeRules.Classify(owner, new(row.Result.Name, row.Key.Email)) is HolderChange.None;
     }
 
     public static bool IsOtherPurchase(PlannedRow row) =>
         Differ(row.Key.TicketNumber, PersonKey.NormalizeNumber(row.Ticket!.Reference))
-        || (row.Barcode is not null && row.Ticket.Barcodes is { Length: > 0 })
-        || Differ(row.Booking?.Reference ?? "", row.Ticket.Booking?.Reference ?? "");
+        || (row.Barcode is not null && row.Ticket!.Barcodes is { Length: > 0 })
+        || Differ(row.Booking?.Reference ?? "", row.Ticket!.Booking?.Reference ?? "");
 
     public static string GetTicketEmail(PlannedRow row) => row.Ticket!.Recipient.ToLowerInvariant();
 

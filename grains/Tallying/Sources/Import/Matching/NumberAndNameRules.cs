@@ -33,7 +33,7 @@ internal static class NumberAndNameRules
     /// A replaced certificate and its replacement have the same number, address and name, so only one of them counts:
     /// the one that is not revoked or that a row has singled out. Different barcodes are different tickets.
     /// </summary>
-    private static IEnumerable<Holder> ListDistinctTickets(PlanDraft draft) =>
+    private static IEnumerable<CertificateInfo> ListDistinctTickets(PlanDraft draft) =>
         draft
             .Tickets.Candidates.OrderBy(ticket =>
                 (ticket.Revoked, draft.FindRow(ticket.Id)?.Evidence is null or MatchEvidence.Booking)
@@ -42,7 +42,7 @@ internal static class NumberAndNameRules
             .Where(ticket => draft.IsFree(ticket.Id) && !IsTakenThroughReplacement(draft, ticket));
 
     /// <summary>Further rows of a former holder stand for other tickets than the one that was passed on.</summary>
-    private static bool IsTakenThroughReplacement(PlanDraft draft, Holder ticket) =>
+    private static bool IsTakenThroughReplacement(PlanDraft draft, CertificateInfo ticket) =>
         draft.FindRow(draft.Tickets.GetLatest(ticket).Id) is { HasUniqueKey: false } row
         && row.Key == draft.Tickets.GetKey(ticket);
 
@@ -50,7 +50,7 @@ internal static class NumberAndNameRules
     private static IEnumerable<PlannedRow> MatchByName(
         PlanDraft draft,
         Func<PlannedRow, bool> includesRow,
-        Func<Holder, bool> includesTicket
+        Func<CertificateInfo, bool> includesTicket
     )
     {
         if (!ListNamedRows().Any(row => row.IsUnmatched))
@@ -73,14 +73,14 @@ internal static class NumberAndNameRules
         IEnumerable<PlannedRow> ListNamedRows() => draft.Rows.Where(row => row.Key.Name.Length > 0 && includesRow(row));
 
         // If both sides have a number or an address, they differ, or an earlier step would have matched them.
-        IEnumerable<Holder> ListLacking(bool number, bool email) =>
+        IEnumerable<CertificateInfo> ListLacking(bool number, bool email) =>
             tickets
                 .Where(ticket => !number || ticket.Reference.Length == 0)
                 .Where(ticket => !email || draft.Tickets.GetKey(ticket).Email.Length == 0);
 
         IEnumerable<PlannedRow> Match(
             IEnumerable<PlannedRow> rows,
-            IEnumerable<Holder> eligible,
+            IEnumerable<CertificateInfo> eligible,
             Func<PersonKey, string> getKey
         ) => MatchBy(draft, rows, eligible, getKey, MatchEvidence.Name);
     }
@@ -89,7 +89,7 @@ internal static class NumberAndNameRules
     private static IEnumerable<PlannedRow> MatchBy(
         PlanDraft draft,
         IEnumerable<PlannedRow> rows,
-        IEnumerable<Holder> tickets,
+        IEnumerable<CertificateInfo> tickets,
         Func<PersonKey, string> getKey,
         MatchEvidence evidence
     )
@@ -106,16 +106,16 @@ internal static class NumberAndNameRules
             .Concat(Match(row => row is { Barcode: not null, IsValid: false }, MayBeCancelledByBarcode));
 
         // A new barcode is a second purchase, unless it comes with the number of a valid ticket.
-        bool MayGetNewBarcode(Holder ticket) =>
+        bool MayGetNewBarcode(CertificateInfo ticket) =>
             !draft.BarcodeOwners.IsListed(ticket)
             && !draft.Tickets.IsReplaced(ticket)
             && (!TicketIndex.HasBarcode(ticket) || (evidence is MatchEvidence.TicketNumber && !ticket.Revoked));
 
         // Cancelling one barcode must not revoke a certificate that has another.
-        bool MayBeCancelledByBarcode(Holder ticket) =>
+        bool MayBeCancelledByBarcode(CertificateInfo ticket) =>
             !draft.BarcodeOwners.IsListed(ticket) && !TicketIndex.HasBarcode(ticket);
 
-        IEnumerable<PlannedRow> Match(Predicate<PlannedRow> includesRow, Func<Holder, bool> includesTicket) =>
+        IEnumerable<PlannedRow> Match(Predicate<PlannedRow> includesRow, Func<CertificateInfo, bool> includesTicket) =>
             MatchUnlessAmbiguous(
                 draft,
                 unmatched.FindAll(includesRow),
@@ -128,7 +128,7 @@ internal static class NumberAndNameRules
     private static IEnumerable<PlannedRow> MatchUnlessAmbiguous(
         PlanDraft draft,
         List<PlannedRow> rows,
-        IEnumerable<Holder> tickets,
+        IEnumerable<CertificateInfo> tickets,
         Func<PersonKey, string> getKey,
         MatchEvidence evidence
     )
@@ -141,7 +141,7 @@ internal static class NumberAndNameRules
         var available = tickets
             .Where(ticket => draft.IsFree(ticket.Id))
             .GroupBy(ticket => getKey(draft.Tickets.GetKey(ticket)))
-            .ToDictionary(group => group.Key, group => new Queue<Holder>(group));
+            .ToDictionary(group => group.Key, group => new Queue<CertificateInfo>(group));
 
         // A match is ambiguous if a row fits several unrevoked certificates, or if a certificate fits several rows with
         // different email addresses.
@@ -154,7 +154,7 @@ internal static class NumberAndNameRules
             .Where(count => count.Value > 1)
             .Select(count => count.Key);
         var sharedByCertificates = available
-            .Where(pair => pair.Value.Count(holder => !holder.Revoked) > 1)
+            .Where(pair => pair.Value.Count(ticket => !ticket.Revoked) > 1)
             .Select(pair => pair.Key);
         var ambiguous = sharedByRows.Concat(sharedByCertificates).ToHashSet();
         foreach (var row in rows)
@@ -164,9 +164,9 @@ internal static class NumberAndNameRules
             {
                 yield return row.Refuse(s_ambiguousMatch);
             }
-            else if (available.TryGetValue(key, out var queue) && queue.TryDequeue(out var holder))
+            else if (available.TryGetValue(key, out var queue) && queue.TryDequeue(out var ticket))
             {
-                yield return row.Match(holder, evidence);
+                yield return row.Match(ticket, evidence);
             }
         }
     }

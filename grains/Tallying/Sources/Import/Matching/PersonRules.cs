@@ -90,7 +90,7 @@ internal static class PersonRules
     }
 
     /// <summary>Returns the unmatched tickets with a name whose number and barcode are not in the file.</summary>
-    private static IEnumerable<Holder> ListNamedTickets(PlanDraft draft)
+    private static IEnumerable<CertificateInfo> ListNamedTickets(PlanDraft draft)
     {
         var numbers = ListTicketNumbers(draft.Rows.Select(row => row.Key));
         return draft.FreeTickets.Where(ticket =>
@@ -107,8 +107,8 @@ internal static class PersonRules
     private static List<PlannedRow> Pair(
         IEnumerable<PlannedRow> rows,
         Func<PlannedRow, string> getRowKey,
-        IEnumerable<Holder> tickets,
-        Func<Holder, string> getTicketKey
+        IEnumerable<CertificateInfo> tickets,
+        Func<CertificateInfo, string> getTicketKey
     )
     {
         var stored = tickets

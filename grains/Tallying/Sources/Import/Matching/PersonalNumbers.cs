@@ -11,7 +11,7 @@ internal sealed class PersonalNumbers(int column, string key)
     public string Header => key;
 
     /// <summary>Returns the column that confirms the most names. If there is none, all numbers are empty.</summary>
-    public static PersonalNumbers Find(ImportTable table, List<PlannedRow> rows, IReadOnlyList<Holder> tickets)
+    public static PersonalNumbers Find(ImportTable table, List<PlannedRow> rows, IReadOnlyList<CertificateInfo> tickets)
     {
         var stored = tickets
             .SelectMany(ticket => ticket.Metadata, (_, entry) => entry.Key)
@@ -31,11 +31,13 @@ internal sealed class PersonalNumbers(int column, string key)
 
     public string Read(PlannedRow row) => PersonKey.NormalizeNumber(row.Result.Source[column]);
 
-    public string Read(Holder ticket) => PersonKey.NormalizeNumber(GetStored(ticket));
+    public string Read(CertificateInfo ticket) => PersonKey.NormalizeNumber(GetStored(ticket));
 
-    public string Describe(Holder ticket) => GetStored(ticket) is { Length: > 0 } number ? $"{key} {number}" : "";
+    public string Describe(CertificateInfo ticket) =>
+        GetStored(ticket) is { Length: > 0 } number ? $"{key} {number}" : "";
 
-    private string GetStored(Holder ticket) => ticket.Metadata.FirstOrDefault(entry => entry.Key == key)?.Value ?? "";
+    private string GetStored(CertificateInfo ticket) =>
+        ticket.Metadata.FirstOrDefault(entry => entry.Key == key)?.Value ?? "";
 
     /// <summary>A couple can share a number, but a table or a department is shared by more.</summary>
     private bool HasShapeOfNumbers(List<PlannedRow> rows)
@@ -46,7 +48,7 @@ internal sealed class PersonalNumbers(int column, string key)
     }
 
     /// <summary>Counts the numbers that have stayed with their name, less those that have not.</summary>
-    private int Score(List<PlannedRow> rows, IReadOnlyList<Holder> tickets)
+    private int Score(List<PlannedRow> rows, IReadOnlyList<CertificateInfo> tickets)
     {
         var pairs = tickets
             .Select(ticket => (Name: NameKey.From(ticket.NameOrEmpty), Number: Read(ticket)))

@@ -12,7 +12,7 @@ internal static class RepeatedRows
     public static PlannedRow[] Resolve(
         IReadOnlyList<IncomingTicket> incoming,
         QuestionList questions,
-        IReadOnlyList<Holder> known,
+        IReadOnlyList<CertificateInfo> known,
         ImportBaselines baselines
     )
     {
@@ -51,7 +51,7 @@ internal static class RepeatedRows
     private static IEnumerable<PlannedRow> AskAboutRepetitions(
         List<PlannedRow> rows,
         QuestionList questions,
-        IReadOnlyList<Holder> known,
+        IReadOnlyList<CertificateInfo> known,
         ImportBaselines baselines
     )
     {
@@ -123,14 +123,14 @@ internal static class RepeatedRows
     /// </summary>
     private static bool MayHaveBeenSkipped(
         List<PlannedRow> repeated,
-        IReadOnlyList<Holder> known,
+        IReadOnlyList<CertificateInfo> known,
         ImportBaselines baselines
     )
     {
-        var imported = known.Select(holder => baselines.FindIdentity(holder.Id)).ToHashSet();
+        var imported = known.Select(ticket => baselines.FindIdentity(ticket.Id)).ToHashSet();
         var ticketCounts = known
-            .Where(holder => !holder.Revoked)
-            .CountBy(holder => PersonKey.From(holder).Identity)
+            .Where(ticket => !ticket.Revoked)
+            .CountBy(ticket => PersonKey.From(ticket).Identity)
             .ToDictionary();
         return repeated
             .Where(row => !imported.Contains(baselines.HashIdentity(row)))

@@ -4,16 +4,16 @@ namespace Actors.Tallying.Sources;
 internal sealed class TicketIndex
 {
     private readonly CertificateSecret _secret;
-    private readonly Dictionary<Guid, Holder> _byId;
+    private readonly Dictionary<Guid, CertificateInfo> _byId;
     private readonly Dictionary<Guid, PersonKey> _keys;
 
     /// <summary>The revoked certificates, by the UUID that their replacement has or would have.</summary>
-    private readonly Dictionary<Guid, Holder> _replaced;
+    private readonly Dictionary<Guid, CertificateInfo> _replaced;
 
     public TicketIndex(EventTickets known, ImportBaselines baselines)
     {
         _secret = known.Secret;
-        WalkIns = FindWalkIns(known.Tickets, baselines, _secret);
+        WalkIns = FindWalkIns(known, baselines, _secret);
         All = [.. known.Tickets.Where(ticket => !WalkIns.Contains(ticket.Id))];
         _byId = All.ToDictionary(ticket => ticket.Id);
         _keys = known.Tickets.ToDictionary(ticket => ticket.Id, PersonKey.From);
@@ -24,7 +24,7 @@ internal sealed class TicketIndex
     }
 
     /// <summary>Creates an index that lists only some certificates, but still finds all of them by UUID.</summary>
-    public TicketIndex(TicketIndex whole, IEnumerable<Holder> listed)
+    public TicketIndex(TicketIndex whole, IEnumerable<CertificateInfo> listed)
     {
         _secret = whole._secret;
         _byId = whole._byId;
@@ -42,36 +42,37 @@ internal sealed class TicketIndex
     public IReadOnlySet<Guid> WalkIns { get; }
 
     /// <summary>All certificates but the <see cref="WalkIns"/>.</summary>
-    public IReadOnlyList<Holder> All { get; }
+    public IReadOnlyList<CertificateInfo> All { get; }
 
     /// <summary>Those of <see cref="All"/> that are not deleted, unrevoked ones first.</summary>
-    public IReadOnlyList<Holder> Candidates =>
+    public IReadOnlyList<CertificateInfo> Candidates =>
         field ??= [.. All.Where(ticket => !ticket.Deleted).OrderBy(ticket => ticket.Revoked)];
 
     /// <summary>The <see cref="Candidates"/> that are neither erased nor replaced.</summary>
-    public IReadOnlyList<Holder> Current =>
+    public IReadOnlyList<CertificateInfo> Current =>
         field ??= [.. Candidates.Where(ticket => !ticket.Erased && !IsReplaced(ticket))];
 
     public bool HasErased { get; }
 
-    public static bool HasBarcode(Holder? ticket) => ticket?.Barcodes is { Length: > 0 };
+    public static bool HasBarcode(CertificateInfo? ticket) => ticket?.Barcodes is { Length: > 0 };
 
-    public static bool HasBookingReference(Holder ticket) => ticket.Booking is { Reference: not "" };
+    public static bool HasBookingReference(CertificateInfo ticket) => ticket.Booking is { Reference: not "" };
 
-    public Holder? Find(Guid id) => _byId.GetValueOrDefault(id);
+    public CertificateInfo? Find(Guid id) => _byId.GetValueOrDefault(id);
 
-    public PersonKey GetKey(Holder ticket) => _keys[ticket.Id];
+    public PersonKey GetKey(CertificateInfo ticket) => _keys[ticket.Id];
 
-    public bool IsReplaced(Holder ticket) => FindReplacement(ticket) is not null;
+    public bool IsReplaced(CertificateInfo ticket) => FindReplacement(ticket) is not null;
 
     /// <summary>Returns the last replacement of a certificate, or the certificate itself if it has none.</summary>
-    public Holder GetLatest(Holder ticket) => FindReplacement(ticket) is { } next ? GetLatest(next) : ticket;
+    public CertificateInfo GetLatest(CertificateInfo ticket) =>
+        FindReplacement(ticket) is { } next ? GetLatest(next) : ticket;
 
     /// <summary>Returns whether retention anonymised an ended ticket. An erasure on request also revokes it.</summary>
-    public bool HasLapsed(Holder ticket) => GetLatest(ticket) is { Erased: true, Revoked: false };
+    public bool HasLapsed(CertificateInfo ticket) => GetLatest(ticket) is { Erased: true, Revoked: false };
 
     /// <summary>Returns the lost and transferred certificates that came before one.</summary>
-    public IEnumerable<Holder> ListEarlier(Guid id)
+    public IEnumerable<CertificateInfo> ListEarlier(Guid id)
     {
         while (_replaced.TryGetValue(id, out var earlier))
         {
@@ -80,21 +81,18 @@ internal sealed class TicketIndex
         }
     }
 
-    private Holder? FindReplacement(Holder ticket) => ticket.Revoked ? Find(_secret.GetReplacementId(ticket.Id)) : null;
+    private CertificateInfo? FindReplacement(CertificateInfo ticket) =>
+        ticket.Revoked ? Find(_secret.GetReplacementId(ticket.Id)) : null;
 
     /// <summary>
     /// Returns the certificates that readers added and their replacements, except those that staff have linked to a
     /// row by a ticket number or a barcode.
     /// </summary>
-    private static HashSet<Guid> FindWalkIns(
-        IReadOnlyList<Holder> known,
-        ImportBaselines baselines,
-        CertificateSecret secret
-    )
+    private static HashSet<Guid> FindWalkIns(EventTickets known, ImportBaselines baselines, CertificateSecret secret)
     {
-        var byId = known.ToDictionary(holder => holder.Id);
+        var byId = known.Tickets.ToDictionary(ticket => ticket.Id);
         var walkIns = new HashSet<Guid>();
-        foreach (var first in known.Where(holder => holder.IsWalkIn))
+        foreach (var first in known.Tickets.Where(ticket => known.WalkIns.Contains(ticket.Id)))
         {
             for (var link = first; link is not null; link = byId.GetValueOrDefault(secret.GetReplacementId(link.Id)))
             {

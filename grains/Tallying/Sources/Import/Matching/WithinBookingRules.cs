@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Sources;
 
 /// <summary>Matches the rows of a booking to the tickets of the same booking.</summary>
-internal sealed class WithinBookingRules(Func<PlannedRow, bool> includesRow, Func<Holder, bool> includesTicket)
+internal sealed class WithinBookingRules(Func<PlannedRow, bool> includesRow, Func<CertificateInfo, bool> includesTicket)
 {
     /// <summary>The rules for rows that have no ticket number or barcode.</summary>
     public static ImportRule[] ForRowsWithoutKeys => new WithinBookingRules(row => !row.HasUniqueKey, _ => true).List();

@@ -25,7 +25,7 @@ internal sealed partial class AttendeeRowReader(
     private static readonly string[] s_standardKeys =
     [
         HolderKeys.Email,
-        Holder.ReferenceField,
+        TicketKeys.Reference,
         HolderKeys.Company,
         HolderKeys.LatinName,
     ];
@@ -101,7 +101,7 @@ internal sealed partial class AttendeeRowReader(
     {
         var metadata = new List<TextPair>();
         AddUnlessEmpty(HolderKeys.Email, email);
-        AddUnlessEmpty(Holder.ReferenceField, reference);
+        AddUnlessEmpty(TicketKeys.Reference, reference);
         AddUnlessEmpty(HolderKeys.Company, company);
         AddUnlessEmpty(HolderKeys.LatinName, cells.Read(AttendeeFields.LatinName));
         foreach (var (column, key) in _extraColumns)

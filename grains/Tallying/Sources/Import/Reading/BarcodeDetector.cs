@@ -19,7 +19,11 @@ public sealed partial class BarcodeDetector
     /// <summary>The hashes of the campaign's barcodes that the file does not list.</summary>
     private readonly HashSet<string> _otherHashes;
 
-    public BarcodeDetector(IEnumerable<string> barcodesInFile, IEnumerable<Holder> known, CertificateSecret secret)
+    public BarcodeDetector(
+        IEnumerable<string> barcodesInFile,
+        IEnumerable<CertificateInfo> known,
+        CertificateSecret secret
+    )
     {
         _secret = secret;
         _barcodesInFile = barcodesInFile
@@ -27,7 +31,7 @@ public sealed partial class BarcodeDetector
             .Select(Barcodes.Normalize)
             .ToHashSet(StringComparer.Ordinal);
         _otherHashes = known
-            .SelectMany(holder => holder.Barcodes ?? [])
+            .SelectMany(ticket => ticket.Barcodes ?? [])
             .Select(barcode => barcode.Value)
             .ToHashSet(StringComparer.Ordinal);
         if (_otherHashes.Count > 0)

@@ -6,14 +6,14 @@ namespace Actors.Tallying.Sources;
 internal sealed class ExportedTickets
 {
     private readonly int _column;
-    private readonly Dictionary<Guid, Holder> _tickets;
+    private readonly Dictionary<Guid, CertificateInfo> _tickets;
 
-    public ExportedTickets(ImportTable table, IReadOnlyList<Holder> known)
+    public ExportedTickets(ImportTable table, IReadOnlyList<CertificateInfo> known)
     {
         _column = table.Headers.IndexOf("uuid", startIndex: 0, StringComparer.Ordinal) + 1;
-        _tickets = _column == 0 ? [] : known.Where(holder => !holder.Deleted).ToDictionary(holder => holder.Id);
+        _tickets = _column == 0 ? [] : known.Where(ticket => !ticket.Deleted).ToDictionary(ticket => ticket.Id);
     }
 
-    public Holder? Find(SheetRow row) =>
+    public CertificateInfo? Find(SheetRow row) =>
         Guid.TryParse(row[_column], out var id) ? _tickets.GetValueOrDefault(id) : null;
 }

@@ -38,7 +38,7 @@ public sealed record IncomingTicket
     public Guid? SessionId { get; init; }
 
     /// <summary>The ticket from which the row was exported, or null.</summary>
-    public Holder? ExportedTicket { get; init; }
+    public CertificateInfo? ExportedTicket { get; init; }
 
     /// <summary>The booking as the file has it, or null.</summary>
     public Booking? Booking { get; init; }

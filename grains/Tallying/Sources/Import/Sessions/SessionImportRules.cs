@@ -144,7 +144,7 @@ internal static class SessionImportRules
                 .OrderBy(row => row.Line),
         ];
 
-        bool IsOver(Holder ticket) =>
+        bool IsOver(CertificateInfo ticket) =>
             ticket.SessionId is { } id && known.Sessions.GetValueOrDefault(id)?.End <= known.Now;
     }
 }

@@ -8,7 +8,7 @@ internal sealed class ShopTicketMatcher(
     TicketUsageStore usages,
     BarcodeStore barcodes,
     Tickets tickets,
-    HolderStore holders,
+    TicketStore ticketStore,
     ErasureStore erasures
 )
 {
@@ -63,7 +63,7 @@ internal sealed class ShopTicketMatcher(
                     },
                     WasTransferred =
                         search.First is { IsReplaced: true } replaced
-                        && await holders.IsTransferredAsync(replaced.Ticket.Id, cancellationToken),
+                        && await ticketStore.IsTransferredAsync(replaced.Ticket.Id, cancellationToken),
                     IsErased =
                         search.First?.Ticket is { Erased: true, Deleted: false }
                         || erased.Overlaps(GetErasureIds(search)),
@@ -180,13 +180,13 @@ internal sealed class ShopTicketMatcher(
     {
         if (
             first?.Ticket is not { Revoked: true, Deleted: false } revoked
-            || await tickets.FindCurrentAsync(campaign, revoked.Id, cancellationToken) is not { Current: var holder }
+            || await tickets.FindCurrentAsync(campaign, revoked.Id, cancellationToken) is not { Current: var latest }
         )
         {
             return first;
         }
 
-        return (await usages.ReadAsync(campaign, [holder.Id], cancellationToken))[holder.Id];
+        return (await usages.ReadAsync(campaign, [latest.Id], cancellationToken))[latest.Id];
     }
 
     /// <summary>What has been found for one ticket so far.</summary>

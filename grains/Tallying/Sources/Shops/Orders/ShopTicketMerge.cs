@@ -81,19 +81,6 @@ internal sealed class ShopTicketMerge
             ? ""
             : string.Create(CultureInfo.InvariantCulture, $"{start?.ToUnixTimeSeconds()}/{end?.ToUnixTimeSeconds()}");
 
-    private static Holder ToHolder(CertificateInfo ticket) =>
-        new(
-            ticket.Id,
-            ticket.Data,
-            ticket.Metadata,
-            ticket.ValidityStart,
-            ticket.ValidityEnd,
-            ticket.Revoked,
-            Code: "",
-            ticket.QrText,
-            Change: 0
-        );
-
     /// <summary>Returns the owner with those of the shop's values that apply.</summary>
     private static TicketOwner Follow(
         TicketOwner owner,
@@ -116,7 +103,7 @@ internal sealed class ShopTicketMerge
     private bool DetectTransfer(CertificateInfo ticket, ShopTicketValues wanted)
     {
         var id = $"{ticket.Id}";
-        var owner = TicketOwner.From(ToHolder(ticket)) with { Booking = ticket.Booking };
+        var owner = TicketOwner.From(ticket);
 
         // A name that the shop has removed stays on the ticket, but may no longer be its holder's.
         var name = wanted.Name ?? (_before.Has(ShopField.Name, owner.Name) ? "" : null);
@@ -146,8 +133,6 @@ internal sealed class ShopTicketMerge
 
     private BookedTicketEdit? CreateEdit(ShopTicketValues wanted)
     {
-        var holder = _current is null ? null : ToHolder(_current);
-
         // A session sets the validity, so a difference from the shop is not an edit to report.
         var stated = _current?.SessionId is null ? wanted.Validity : null;
         var validity = Merge(
@@ -164,8 +149,8 @@ internal sealed class ShopTicketMerge
         // A resold ticket stays in its order, whose buyer can download it from the shop anyway.
         var keptBooking = _isTransfer ? _current?.Booking : null;
         var edit = new TicketEdit(
-            Name: MergePersonal(ShopField.Name, holder?.NameOrEmpty, wanted.Name),
-            Email: _namesFormerHolder ? null : MergePersonal(ShopField.Email, holder?.Email, wanted.Email),
+            Name: MergePersonal(ShopField.Name, _current?.NameOrEmpty, wanted.Name),
+            Email: _namesFormerHolder ? null : MergePersonal(ShopField.Email, _current?.Email, wanted.Email),
             Validity: validity is null ? null : wanted.Validity,
             Type: Merge(ShopField.Type, _current?.Type, wanted.Type),
             Note: MergePersonal(ShopField.Note, _current?.Note, wanted.Note),
@@ -176,7 +161,7 @@ internal sealed class ShopTicketMerge
         var ticket = new BookedTicket(_match.CertificateId, edit, IsTransfer: false);
         return edit == new TicketEdit()
             ? null
-            : new(ticket, holder, Booking: null, WasTransferred: false) { ForcesTransfer = _isTransfer };
+            : new(ticket, _current, Booking: null, WasTransferred: false) { ForcesTransfer = _isTransfer };
     }
 
     /// <summary>A new holder gets only the shop's value, because an edit by staff was about the former one.</summary>
@@ -291,7 +276,7 @@ internal sealed class ShopTicketMerge
         if (_isTransfer)
         {
             var release = new BookedTicket(_match.CertificateId, new TicketEdit(Barcodes: [.. next]));
-            Release = new(release, ToHolder(_current!), Booking: null, WasTransferred: false);
+            Release = new(release, _current, Booking: null, WasTransferred: false);
             next.Clear();
         }
 

@@ -17,7 +17,7 @@ internal sealed class SignUpMailer(
     MailQueue queue,
     OrganisationProvider organisations,
     MailboxQuotaStore quota,
-    HolderStore holders,
+    TicketStore ticketStore,
     TicketMailStore ticketMails,
     TimeProvider time
 )
@@ -103,7 +103,7 @@ internal sealed class SignUpMailer(
         CancellationToken cancellationToken
     )
     {
-        var found = await holders.ListByRecipientAsync(campaign, address, cancellationToken);
+        var found = await ticketStore.ListByRecipientAsync(campaign, address, cancellationToken);
         var padding = Task.Delay(s_lostTicketDuration, TimeProvider.System, cancellationToken);
         if (!found.IsEmpty && await quota.TryCountTicketsAsync(campaign, address, cancellationToken))
         {
@@ -135,7 +135,7 @@ internal sealed class SignUpMailer(
         foreach (var id in tickets)
         {
             if (
-                await holders.FindAsync(campaign, id, cancellationToken) is not { Booking: { } booking } ticket
+                await ticketStore.FindAsync(campaign, id, cancellationToken) is not { Booking: { } booking } ticket
                 || await signUps.FindByBookingAsync(campaign, booking.Id, cancellationToken) is not { } signUp
                 || Recipients.GetKey(signUp.Email) != Recipients.GetKey(ticket.Recipient)
             )

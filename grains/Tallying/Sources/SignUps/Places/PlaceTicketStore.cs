@@ -151,7 +151,7 @@ internal sealed class PlaceTicketStore(Tables tables, TimeProvider time)
               AND {IsUpcoming}
             UNION ALL SELECT {Columns}, FALSE FROM tally_sign_up own CROSS JOIN tally_certificate c
             WHERE own.id IN ({WantedSql}) AND c.campaign = own.campaign
-              AND {HolderStore.RecipientKeySql} = lower(own.email) AND {IsUpcoming}
+              AND {TicketStore.RecipientKeySql} = lower(own.email) AND {IsUpcoming}
               AND coalesce((SELECT s.mailbox FROM tally_sign_up s
                 WHERE s.campaign = c.campaign AND s.booking = c.booking LIMIT 1), '') <> own.mailbox
             """,

@@ -68,7 +68,7 @@ public abstract partial class OutboxConformance<THarness>
     {
         var session = await PrepareReminderAsync();
         Assert.Single(await RemindAsync(session.Start.AddHours(-24)));
-        var ada = Assert.Single(await Holders.ListAsync("expo", since: null, Cancellation));
+        var ada = Assert.Single(await TicketStore.ListAsync("expo", since: null, Cancellation));
 
         await SaveCertificateAsync("Ada", "ada@example.org", ada.Id, session: await AddSessionAsync(day: 10));
 

@@ -1,84 +1,93 @@
 namespace Actors.Tallying.Ticketing;
 
 /// <summary>Reads a campaign's certificates from the database, without activating their grains.</summary>
-public sealed class HolderStore(Tables tables)
+public sealed class TicketStore(Tables tables)
 {
-    /// <summary>
-    /// The SQL column list of a <see cref="HolderRow"/>. The query must alias <c>tally_certificate</c> as <c>c</c>.
-    /// </summary>
-    public const string Columns =
-        "c.certificate, c.data, c.metadata, c.validity_start, c.validity_end, c.revoked, c.code, c.qr_text, c.change, "
-        + "c.ticket_type, c.blocked, c.barcodes, c.erased, c.deleted, c.session_id, "
-        + "c.ticket_id, c.holder_id, c.ordinal, "
-        + $"c.booking, c.booking_reference, c.buyer_name, c.buyer_email, {SessionTimesSql.Columns}, "
-        + "(EXISTS (SELECT 1 FROM tally_walk_in walk_in WHERE walk_in.certificate = c.certificate) "
-        + "OR EXISTS (SELECT 1 FROM tally_replacement lost CROSS JOIN tally_walk_in walk_in "
-        + "WHERE lost.replacement = c.certificate AND lost.last_held IS NULL "
-        + "AND walk_in.certificate = lost.certificate)) AS is_walk_in, "
-        + "(c.is_from_desk OR EXISTS (SELECT 1 FROM tally_replacement lost CROSS JOIN tally_certificate issued "
-        + "WHERE lost.replacement = c.certificate AND lost.last_held IS NULL "
-        + "AND issued.certificate = lost.certificate AND issued.is_from_desk)) AS is_from_desk";
-
-    /// <summary>The SQL form of <see cref="Holder.CanBeIssued"/>, for the same alias.</summary>
+    /// <summary>The SQL form of <c>CanBeIssued</c>, for the alias <c>c</c> of <c>tally_certificate</c>.</summary>
     public const string CanBeIssuedSql = "(NOT c.revoked AND NOT c.blocked AND NOT c.erased)";
 
     /// <summary>The indexed form of a ticket's address. PostgreSQL limits the size of an index entry.</summary>
     internal const string RecipientKeySql = $"lower(substr({CertificateRow.RecipientSql}, 1, 254))";
 
+    private const string OneSql = "FROM tally_certificate c WHERE campaign = @campaign AND certificate = @certificate";
+
     private const int RowsPerRead = 2_000;
 
-    public ValueTask<Holder?> FindAsync(string campaign, Guid certificate, CancellationToken cancellationToken) =>
+    public ValueTask<CertificateInfo?> FindAsync(
+        string campaign,
+        Guid certificate,
+        CancellationToken cancellationToken
+    ) =>
         tables.FindAsync(
-            $"SELECT {Columns} FROM tally_certificate c WHERE campaign = @campaign AND certificate = @certificate",
+            $"SELECT {CertificateRow.Columns} {OneSql}",
             new { campaign, certificate },
-            (HolderRow row) => row.ToHolder(),
+            (CertificateRow row) => row.ToCertificate(),
+            cancellationToken
+        );
+
+    public ValueTask<PrintableTicket?> FindPrintableAsync(
+        string campaign,
+        Guid certificate,
+        CancellationToken cancellationToken
+    ) =>
+        tables.FindAsync(
+            $"SELECT {PrintableTicketRow.PrintableColumns} {OneSql}",
+            new { campaign, certificate },
+            (PrintableTicketRow row) => row.ToPrintable(),
             cancellationToken
         );
 
     /// <summary>Returns the code of the language that a holder signed up in or that staff entered, or null.</summary>
     public async Task<string?> FindLanguageAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
     {
-        if (await FindAsync(campaign, certificate, cancellationToken) is not { } holder)
+        if (await FindAsync(campaign, certificate, cancellationToken) is not { } ticket)
         {
             return null;
         }
 
         var confirmed = await tables.FindAsync<string>(
             OutboxSql.SelectConfirmedLanguage("@campaign", "nullif(@recipient, '')"),
-            new { campaign, recipient = Recipients.GetKey(holder.Recipient) },
+            new { campaign, recipient = Recipients.GetKey(ticket.Recipient) },
             cancellationToken
         );
-        return confirmed ?? HolderLanguage.Find(holder);
+        return confirmed ?? HolderLanguage.Find(ticket);
     }
 
     /// <summary>Returns a campaign's certificates, including revoked ones.</summary>
     /// <param name="since">
     /// Restricts the result to certificates created or changed since this time, if not null.
     /// </param>
-    public async Task<IReadOnlyList<Holder>> ListAsync(
+    public async Task<IReadOnlyList<CertificateInfo>> ListAsync(
+        string campaign,
+        DateTimeOffset? since,
+        CancellationToken cancellationToken
+    ) => [.. (await ListPrintableAsync(campaign, since, cancellationToken)).Select(ticket => ticket.Certificate)];
+
+    /// <inheritdoc cref="ListAsync"/>
+    public async Task<IReadOnlyList<PrintableTicket>> ListPrintableAsync(
         string campaign,
         DateTimeOffset? since,
         CancellationToken cancellationToken
     )
     {
         // A certificate that changes between two pages is read twice, so deduplicate by ID.
-        var all = new Dictionary<Guid, Holder>();
+        var all = new Dictionary<Guid, PrintableTicket>();
         var after = ToPosition(since);
         while (true)
         {
             var page = await tables.ListAsync(
                 $"""
-                SELECT {Columns} FROM tally_certificate c
+                SELECT {PrintableTicketRow.PrintableColumns} FROM tally_certificate c
                 WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {RowsPerRead}
                 """,
                 new { campaign, after },
-                (HolderRow row) => row.ToHolder(),
+                (PrintableTicketRow row) => row.ToPrintable(),
                 cancellationToken
             );
-            foreach (var holder in page)
+            foreach (var ticket in page)
             {
-                all[holder.Id] = holder;
-                after = holder.Change;
+                all[ticket.Certificate.Id] = ticket;
+                after = ticket.Change;
             }
 
             if (page.Length < RowsPerRead)
@@ -89,31 +98,34 @@ public sealed class HolderStore(Tables tables)
     }
 
     /// <summary>Returns the tickets that may be sent to an address, as many as fit in one email.</summary>
-    internal ValueTask<ImmutableArray<Holder>> ListByRecipientAsync(
+    internal ValueTask<ImmutableArray<CertificateInfo>> ListByRecipientAsync(
         string campaign,
         string address,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
             $"""
-            SELECT {Columns} FROM tally_certificate c
+            SELECT {CertificateRow.AliasedColumns} FROM tally_certificate c
             WHERE c.campaign = @campaign AND {RecipientKeySql} = @typed AND {CanBeIssuedSql}
             LIMIT {Recipients.MaxTicketsPerEmail}
             """,
             new { campaign, typed = address.Trim().ToLowerInvariant() },
-            (HolderRow row) => row.ToHolder(),
+            (CertificateRow row) => row.ToCertificate(),
             cancellationToken
         );
 
     /// <summary>Returns the earlier certificates of a ticket, given its current one, in order of change.</summary>
-    internal ValueTask<ImmutableArray<Holder>> ListReplacedAsync(Guid current, CancellationToken cancellationToken) =>
+    internal ValueTask<ImmutableArray<CertificateInfo>> ListReplacedAsync(
+        Guid current,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             $"""
-            SELECT {Columns} FROM tally_replacement r CROSS JOIN tally_certificate c
+            SELECT {CertificateRow.AliasedColumns} FROM tally_replacement r CROSS JOIN tally_certificate c
             WHERE r.replacement = @current AND c.certificate = r.certificate ORDER BY c.change
             """,
             new { current },
-            (HolderRow row) => row.ToHolder(),
+            (CertificateRow row) => row.ToCertificate(),
             cancellationToken
         );
 
