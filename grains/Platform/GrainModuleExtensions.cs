@@ -49,6 +49,7 @@ public static class GrainModuleExtensions
         services.AddSingleton<ActivationLimiter>();
         services.AddPrivacy();
         services.AddHostedService<StaffCleanUp>();
+        services.AddSingleton<IMailReviewer, StaffLinkReviewer>();
         foreach (var module in modules)
         {
             module.AddSiloServices(services);

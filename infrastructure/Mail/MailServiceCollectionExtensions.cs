@@ -17,6 +17,6 @@ public static class MailServiceCollectionExtensions
             .AddSingleton<MailIdentity>()
             .AddSingleton<DirectMailer>()
             .AddSingleton<MailThrottle>();
-        return sendsMail ? services.AddHostedService<MailSender>() : services;
+        return sendsMail ? services.AddSingleton<MailReviews>().AddHostedService<MailSender>() : services;
     }
 }

@@ -25,7 +25,7 @@ internal sealed partial class MailClaims(MailStore store, TimeProvider time, ILo
     }
 
     /// <summary>Renews a claim while its email is being sent, and releases it if that is cancelled.</summary>
-    public async Task<SmtpResult> KeepWhileAsync(QueuedMail mail, Func<Task<SmtpResult>> send)
+    public async Task<SmtpResult?> KeepWhileAsync(QueuedMail mail, Func<Task<SmtpResult?>> send)
     {
         try
         {

@@ -1,6 +1,7 @@
 namespace Actors.Mail;
 
 /// <summary>The mail outbox. It stores one row per recipient, so that each recipient is retried separately.</summary>
+/// <remarks>An email that can become untrue while it waits needs an <see cref="IMailReviewer"/>.</remarks>
 public sealed class MailQueue(MailStore store, SignalBus signals, TimeProvider time)
 {
     /// <summary>Wakes the processes that send mail.</summary>
@@ -28,17 +29,8 @@ public sealed class MailQueue(MailStore store, SignalBus signals, TimeProvider t
         }
 
         var now = time.GetUtcNow();
-        var normalized = mail with
-        {
-            To = [.. mail.To.Select(MailAddresses.Normalize)],
-            Cc = [.. mail.Cc.Select(MailAddresses.Normalize)],
-            ReplyTo = mail.ReplyTo is null ? null : MailAddresses.Normalize(mail.ReplyTo),
-        };
-        var recipients = normalized
-            .To.Concat(normalized.Cc)
-            .Select(party => party.Address)
-            .Distinct(StringComparer.OrdinalIgnoreCase)
-            .ToArray();
+        var normalized = Normalize(mail);
+        var recipients = ListRecipients(normalized);
         if (recipients.Length == 0)
         {
             throw new ArgumentException("The email must have at least one recipient.", nameof(mail));
@@ -53,4 +45,15 @@ public sealed class MailQueue(MailStore store, SignalBus signals, TimeProvider t
             ExpiresAt = mail.ExpiresAt,
         });
     }
+
+    internal static OutgoingMail Normalize(OutgoingMail mail) =>
+        mail with
+        {
+            To = [.. mail.To.Select(MailAddresses.Normalize)],
+            Cc = [.. mail.Cc.Select(MailAddresses.Normalize)],
+            ReplyTo = mail.ReplyTo is null ? null : MailAddresses.Normalize(mail.ReplyTo),
+        };
+
+    internal static string[] ListRecipients(OutgoingMail mail) =>
+        [.. mail.To.Concat(mail.Cc).Select(party => party.Address).Distinct(StringComparer.OrdinalIgnoreCase)];
 }

@@ -6,6 +6,7 @@ namespace Actors.Mail;
 /// <summary>Sends due emails from the outbox to the mail server, and schedules retries.</summary>
 internal sealed partial class MailSender(
     MailStore store,
+    MailReviews reviews,
     MailServerProvider mailServer,
     OutboundConnections outbound,
     MailThrottle throttle,
@@ -98,11 +99,19 @@ internal sealed partial class MailSender(
             && await _claims.ClaimNextAsync() is { } mail
         )
         {
-            var result = await _claims.KeepWhileAsync(mail, () => SendAsync(session, options, mail, abort.Token));
-            await _claims.SettleAsync(mail, result, turn.Blames(mail, result));
-            await throttle.RecordAsync(turn, mail, result, interval);
+            var result = await _claims.KeepWhileAsync(mail, () => AttemptAsync(session, options, mail, abort.Token));
+            if (result is null)
+            {
+                await throttle.ReturnTurnAsync(turn);
+            }
+            else
+            {
+                await _claims.SettleAsync(mail, result, turn.Blames(mail, result));
+                await throttle.RecordAsync(turn, mail, result, interval);
+            }
+
             count++;
-            if (count == BatchSize || result.Fault is not null || !await IsAnyDueAsync(cancellationToken))
+            if (count == BatchSize || result?.Fault is not null || !await IsAnyDueAsync(cancellationToken))
             {
                 break;
             }
@@ -124,28 +133,54 @@ internal sealed partial class MailSender(
     private async Task<bool> IsAnyDueAsync(CancellationToken cancellationToken) =>
         await store.GetNextDueTimeAsync(cancellationToken) <= time.GetUtcNow();
 
+    /// <summary>Sends an email as it is true now. Returns null if it was recalled instead.</summary>
+    private async Task<SmtpResult?> AttemptAsync(
+        SmtpSession session,
+        MailOptions options,
+        QueuedMail row,
+        CancellationToken cancellationToken
+    )
+    {
+        MailPayload stored;
+        OutgoingMail? current;
+        try
+        {
+            stored = JsonSerializer.Deserialize<MailPayload>(row.Payload)!;
+            current = await reviews.ReviewAsync(row.Id, stored, cancellationToken);
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            // The mail server is not at fault, so other emails go on. One that cannot be read fails permanently.
+            cancellationToken.ThrowIfCancellationRequested();
+            var verdict = Failures.IsCausedByInvalidItem(exception) ? SmtpVerdict.Refused : SmtpVerdict.Later;
+            return new SmtpResult(verdict, exception.GetType().Name);
+        }
+
+        return current is null ? null : await SendAsync(session, options, current, stored.Recipient, cancellationToken);
+    }
+
     private async Task<SmtpResult> SendAsync(
         SmtpSession session,
         MailOptions options,
-        QueuedMail mail,
+        OutgoingMail mail,
+        string recipient,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            var job = JsonSerializer.Deserialize<MailPayload>(mail.Payload)!;
-            if (job.Mail.ExpiresAt <= time.GetUtcNow())
+            if (mail.ExpiresAt <= time.GetUtcNow())
             {
                 return new SmtpResult(SmtpVerdict.Refused, "The email expired before it could be sent.");
             }
 
-            using var message = identity.CreateMessage(job.Mail, options, time.GetUtcNow());
+            using var message = identity.CreateMessage(mail, options, time.GetUtcNow());
             var from = MailAddresses.Parse(options.From!).Address;
-            var result = await session.SendAsync(message, from, job.Recipient, cancellationToken);
+            var result = await session.SendAsync(message, from, recipient, cancellationToken);
 
             // Strangers can request the emails that expire, and these go first. If such a refusal paused sending, a
             // few odd addresses would hold back all other emails.
-            return result.MayBeProvoked && job.Mail.ExpiresAt is not null
+            return result.MayBeProvoked && mail.ExpiresAt is not null
                 ? new SmtpResult(SmtpVerdict.Later, result.Reason)
                 : result;
         }

@@ -3,13 +3,14 @@ using System.Runtime.CompilerServices;
 namespace Actors.Mail;
 
 /// <summary>Stores the rows of the mail outbox. A row whose id already exists is not added again.</summary>
+/// <remarks>Other owners change the table only through <see cref="MailStatements"/>.</remarks>
 public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds, TimeProvider time)
 {
     private const string Columns = "id, payload, tries, next_attempt_at, state, last_error, mailing, faults";
     private const int EraseBatchSize = 500;
 
     /// <summary>The last Unicode character. Appended to a prefix, it gives the end of the prefix's range.</summary>
-    private const string LastCharacter = "\U0010FFFF";
+    internal const string LastCharacter = "\U0010FFFF";
 
     /// <summary>
     /// The state of a tombstone, which keeps an erased email from being queued again. Its id is a hash of the email's
@@ -22,25 +23,15 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds,
         PreparedMail mail,
         DateTimeOffset dueAt,
         CancellationToken cancellationToken
-    ) =>
+    ) => await tables.WriteAsync([MailStatements.Enqueue(mail, dueAt)], cancellationToken) == 1;
+
+    /// <summary>Deletes rows that have not been sent. Unlike an erasure, it lets their IDs be queued again.</summary>
+    public async Task RecallAsync(IReadOnlyCollection<string> ids, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            $"""
-            INSERT INTO mail (id, state, tries, next_attempt_at, payload, expires_at, mailing)
-            SELECT @Id, {(int)MailState.Queued}, 0, @dueAt, @Payload, CAST(@ExpiresAt AS bigint), @Mailing
-            WHERE NOT EXISTS (SELECT 1 FROM mail WHERE id = @tombstone)
-            ON CONFLICT (id) DO NOTHING
-            """,
-            new
-            {
-                mail.Id,
-                mail.Payload,
-                dueAt,
-                mail.ExpiresAt,
-                mail.Mailing,
-                tombstone = GetTombstoneId(mail.Id),
-            },
+            $"DELETE FROM mail WHERE id IN {tables.JsonValuesSql("@ids")} AND state = {(int)MailState.Queued}",
+            new { ids = ColumnTypes.ToJson(ids) },
             cancellationToken
-        ) == 1;
+        );
 
     /// <summary>Makes the emails due whose next attempt was planned while the clock was ahead.</summary>
     public async Task WakeMisdatedAsync(DateTimeOffset now, CancellationToken cancellationToken) =>
@@ -363,7 +354,7 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds,
         }
     }
 
-    private static string GetTombstoneId(string id) => $"erased-{TextHash.ToHex(id.Split('>')[0])}";
+    internal static string GetTombstoneId(string id) => $"erased-{TextHash.ToHex(id.Split('>')[0])}";
 
     private bool IsUnowned(string id) =>
         unownedKinds.Any(kind => id.StartsWith(kind.IdPrefix, StringComparison.Ordinal));

@@ -50,6 +50,14 @@ public sealed class MailThrottle(SettingStore settings, MailStore mails, SignalB
         return before.IsWaitingAt(now, interval) ? null : before;
     }
 
+    /// <summary>Gives back a turn in which nothing was sent, so that a recalled email delays no other.</summary>
+    /// <param name="turn">The result of <see cref="TryTakeTurnAsync"/>.</param>
+    internal Task ReturnTurnAsync(MailServerState turn) =>
+        UpdateAsync(
+            state => state.Revision == turn.Revision ? state with { NextTurnAt = turn.NextTurnAt } : state,
+            CancellationToken.None
+        );
+
     /// <param name="turn">The result of <see cref="TryTakeTurnAsync"/>.</param>
     internal async Task RecordAsync(MailServerState turn, QueuedMail mail, SmtpResult result, TimeSpan interval)
     {

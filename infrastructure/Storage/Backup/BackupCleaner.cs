@@ -1,3 +1,4 @@
+using Actors.Mail;
 using Dapper;
 using Microsoft.Data.Sqlite;
 
@@ -15,14 +16,15 @@ internal static class BackupCleaner
     public static void DeleteTransientRows(SqliteConnection copy, UploadStorage? uploads)
     {
         copy.Execute(
-            $"""
+            """
             DELETE FROM cluster_process;
             DELETE FROM console_session;
             DELETE FROM staff_link;
-            DELETE FROM staff_challenge;
-            DELETE FROM mail WHERE id LIKE '{StaffLink.MailIdPrefix}%'
+            DELETE FROM staff_challenge
             """
         );
+        var (sql, parameters) = SqlStatement.Join([MailStatements.DeleteByPrefix(StaffLink.MailIdPrefix)]);
+        copy.Execute(sql, parameters);
         if (uploads is not null)
         {
             copy.Execute(

@@ -134,6 +134,9 @@ public sealed partial class WebhookTests : IAsyncLifetime
             @"it@example.org.*Webhook d\\u00E9sactiv\\u00E9\\u00A0: CRM.*https://example.org/console/webhooks/crm",
             Encoding.UTF8.GetString(mail.Payload)
         );
+        var waiting = mail.ToWaiting();
+        var reviewer = Services.GetServices<IMailReviewer>().Single(one => one.CanReview(waiting.Mail.Id));
+        Assert.NotNull(await reviewer.ReviewAsync(waiting, Cancellation));
 
         _receiver.ResponseStatusCode = 200;
         await ScanAsync(await _world.CreateReaderAsync(), await _world.CreateCertificateAsync());
@@ -146,6 +149,7 @@ public sealed partial class WebhookTests : IAsyncLifetime
         Assert.Equal("first", (string?)(await WaitForWebhookEventAsync("print.printed"))["terminal"]);
         Assert.Equal("second", (string?)(await WaitForWebhookEventAsync("print.printed"))["terminal"]);
         await WaitForWebhookEventAsync("tally.first_entry");
+        Assert.Null(await reviewer.ReviewAsync(waiting, Cancellation));
     }
 
     partial void AddConferenceServer(IServiceCollection services);

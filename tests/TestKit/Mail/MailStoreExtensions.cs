@@ -21,6 +21,13 @@ public static class MailStoreExtensions
         CancellationToken cancellationToken
     ) => store.ClaimDueAsync(now, until, limit, lastMailing: "", cancellationToken);
 
+    /// <summary>Returns a row as its <see cref="IMailReviewer"/> gets it.</summary>
+    public static WaitingMail ToWaiting(this QueuedMail row)
+    {
+        var stored = JsonSerializer.Deserialize<MailPayload>(row.Payload)!;
+        return new(row.Id, stored.Mail, stored.QueuedAt);
+    }
+
     public static async ValueTask<bool> IsQueuedAsync(
         this MailStore store,
         string id,

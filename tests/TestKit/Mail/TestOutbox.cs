@@ -11,6 +11,8 @@ public sealed class TestOutbox(TimeProvider time)
 {
     private readonly Tables _tables = TestStorage.CreateStore<Tables>();
 
+    public IList<IMailReviewer> Reviewers { get; } = [];
+
     public MailStore Store => new(_tables, unownedKinds: [], time);
 
     public MailQueue Queue => new(Store, _tables.Signals, time);
@@ -23,6 +25,7 @@ public sealed class TestOutbox(TimeProvider time)
         var organisations = OrganisationProvider.Fixed(new());
         using var sender = new MailSender(
             Store,
+            new MailReviews(Reviewers, Queue, Store),
             MailServerProvider.Fixed(options),
             OutboundConnections.CreateDirect(),
             Throttle,

@@ -62,7 +62,7 @@ internal sealed class AccountLinks(
             ),
         ];
         var mail = new OutgoingMail(
-            StaffLink.GetMailIdPrefix(account.Id) + TokenSecret.CreateId(),
+            link.GetMailId(account.Id),
             [new MailParty(account.Email, account.Name)],
             subject,
             string.Join("\n\n", paragraphs)

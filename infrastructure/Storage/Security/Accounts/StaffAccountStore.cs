@@ -407,12 +407,13 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
     /// <summary>Deletes invalid links, and the sent emails with links, which hold the secrets in clear.</summary>
     public async Task DeleteSpentLinksAsync(CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            $"""
-            DELETE FROM staff_link WHERE hash IN (SELECT l.hash FROM staff_link l WHERE NOT {IsValidLinkSql});
-            DELETE FROM mail WHERE id >= '{StaffLink.MailIdPrefix}' AND id < '{StaffLink.MailIdPrefix}~'
-              AND state = {(int)MailState.Sent}
-            """,
-            new { now = time.GetUtcNow() },
+            [
+                new(
+                    $"DELETE FROM staff_link WHERE hash IN (SELECT l.hash FROM staff_link l WHERE NOT {IsValidLinkSql})",
+                    new { now = time.GetUtcNow() }
+                ),
+                MailStatements.DeleteByPrefix(StaffLink.MailIdPrefix, MailState.Sent),
+            ],
             cancellationToken
         );
 

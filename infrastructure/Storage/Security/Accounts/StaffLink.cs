@@ -13,4 +13,14 @@ public sealed record StaffLink(byte[] Hash, DateTimeOffset ExpiresAt, string Iss
 
     /// <summary>Returns how the IDs of the emails with an account's links start.</summary>
     public static string GetMailIdPrefix(string accountId) => $"{MailIdPrefix}{accountId}:";
+
+    /// <summary>Returns the <see cref="Hash"/> of the link in an email, or null if the email's ID names none.</summary>
+    public static byte[]? FindHash(string mailId) =>
+        mailId.StartsWith(MailIdPrefix, StringComparison.Ordinal)
+        && mailId.Split(':') is [.., { Length: 2 * SHA256.HashSizeInBytes } hash]
+            ? Convert.FromHexString(hash)
+            : null;
+
+    /// <summary>Returns the ID of the email with this link.</summary>
+    public string GetMailId(string accountId) => GetMailIdPrefix(accountId) + Convert.ToHexStringLower(Hash);
 }

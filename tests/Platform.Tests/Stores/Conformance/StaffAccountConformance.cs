@@ -16,6 +16,21 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
     private DateTimeOffset Now => Storage.Clock.GetUtcNow();
 
     [Fact]
+    public async Task WaitingEmail_ItsLinkReplaced_IsRecalled()
+    {
+        var account = await JoinAsync("owner");
+        var link = new StaffLink(new byte[32], Now.AddDays(1));
+        Assert.True(await Accounts.TryReplaceLinksAsync(account.Id, link, Cancellation));
+        var waiting = new WaitingMail("row", new(link.GetMailId(account.Id), [], "Reset", "Link"), Now);
+        var reviewer = new StaffLinkReviewer(Accounts);
+        Assert.NotNull(await reviewer.ReviewAsync(waiting, Cancellation));
+
+        Assert.True(await Accounts.TryReplaceLinksAsync(account.Id, CreateLink(), Cancellation));
+
+        Assert.Null(await reviewer.ReviewAsync(waiting, Cancellation));
+    }
+
+    [Fact]
     public async Task SetupLinks_OfSeveralProcesses_CreateOneAccount()
     {
         StaffLink[] links = [CreateLink(), CreateLink()];
