@@ -31,7 +31,11 @@ public sealed class PermitsGrainModule : IGrainModule
         services
             .AddSingleton<AlertRules>()
             .AddSingleton<DossierSynchronizer>()
-            .AddSingleton<IPermitMailer, PermitMailer>()
+            .AddSingleton<PermitMailer>()
+            .AddSingleton<IPermitMailer>(provider => provider.GetRequiredService<PermitMailer>())
+            .AddSingleton<IMailReviewer, AlertMailReviewer>()
+            .AddSingleton<IMailReviewer, ReportMailReviewer>()
+            .AddSingleton<IMailReviewer>(provider => provider.GetRequiredService<PermitReminders>())
             .AddSingleton<PermitJobs>()
             .AddSingleton<ReportJobs>()
             .AddSingleton<PermitReminders>()

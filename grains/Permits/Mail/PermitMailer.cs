@@ -28,18 +28,34 @@ internal sealed class PermitMailer(
 
     private Language MailLanguage => organisation.Current.DefaultLanguage;
 
-    /// <summary>Returns the start of the IDs of the emails about an alert.</summary>
-    public static string GetAlertMailIdPrefix(string key, AlertCode code) => $"permit-alert-{key}-{(int)code}-";
+    public async ValueTask<bool> SendAlertAsync(
+        Dossier dossier,
+        PermitAlert alert,
+        CancellationToken cancellationToken
+    ) => await EnqueueAsync(await ComposeAlertAsync(dossier, alert, cancellationToken), cancellationToken);
 
-    /// <summary>Returns the start of the IDs of the emails with any revision of a report.</summary>
-    public static string GetReportMailIdPrefix(MonthlyReport report) =>
-        $"permit-report-{report.Group.Id}-{report.Month:yyyy-MM}-";
+    public async ValueTask<bool> SendReportAsync(StoredReport report, CancellationToken cancellationToken) =>
+        await EnqueueAsync(await ComposeReportAsync(report, cancellationToken), cancellationToken);
 
-    public async ValueTask<bool> SendAlertAsync(Dossier dossier, PermitAlert alert, CancellationToken cancellationToken)
+    public async ValueTask<bool> SendDashboardAsync(Dashboard dashboard, CancellationToken cancellationToken)
+    {
+        var id = $"permit-dashboard-{dashboard.From:yyyy-MM-dd}-{dashboard.To:yyyy-MM-dd}";
+        var recipients = ParseRecipients(MailAddresses.Split(options.Value.DashboardTo));
+        var values = PermitMailValues.From(dashboard, MailLanguage);
+        var mail = await ComposeAsync(id, recipients, DashboardTemplate, values, cancellationToken);
+        return await EnqueueAsync(mail, cancellationToken);
+    }
+
+    /// <summary>Returns null if this kind of alert has no email, or if there is no valid recipient.</summary>
+    public async Task<OutgoingMail?> ComposeAlertAsync(
+        Dossier dossier,
+        PermitAlert alert,
+        CancellationToken cancellationToken
+    )
     {
         if (!AlertLifecycle.EmailedAlertCodes.Contains(alert.Code))
         {
-            return false;
+            return null;
         }
 
         var applicant = ParseRecipients([dossier.Email]);
@@ -47,57 +63,28 @@ internal sealed class PermitMailer(
 
         // If the applicant has no valid address, the instructors become the main recipients.
         var (to, copies) = applicant.IsEmpty ? (instructors, applicant) : (applicant, instructors);
-        var id = $"{GetAlertMailIdPrefix(dossier.Key, alert.Code)}{alert.OpenedAt.ToUnixTimeMilliseconds()}";
-        return await SendAsync(
-            id,
-            to,
-            GetTemplateName(alert.Code),
-            PermitMailValues.From(dossier, MailLanguage),
-            mail => mail with { Cc = copies },
-            cancellationToken
-        );
+        var id = PermitMailIds.ForAlert(dossier.Key, alert);
+        var values = PermitMailValues.From(dossier, MailLanguage);
+        var mail = await ComposeAsync(id, to, GetTemplateName(alert.Code), values, cancellationToken);
+        return mail is null ? null : mail with { Cc = copies };
     }
 
-    public async ValueTask<bool> SendReportAsync(StoredReport report, CancellationToken cancellationToken)
+    /// <summary>Returns null if no recipient is set.</summary>
+    public async Task<OutgoingMail?> ComposeReportAsync(StoredReport report, CancellationToken cancellationToken)
     {
         var recipients = ParseRecipients(MailAddresses.Split(options.Value.ReportRecipient));
-        if (recipients.IsEmpty)
+        var id = PermitMailIds.ForReport(report);
+        var values = PermitMailValues.From(report.Report, MailLanguage);
+        if (await ComposeAsync(id, recipients, ReportTemplate, values, cancellationToken) is not { } mail)
         {
-            return false;
+            return null;
         }
 
         var links = await linkProvider.GetAsync(cancellationToken);
         using var workbook = new MemoryStream();
         await ReportWorkbook.WriteAsync(report, links, MailLanguage, workbook, cancellationToken);
-        var attachment = new MailAttachment(
-            ReportWorkbook.GetFileName(report.Report),
-            Workbook.ContentType,
-            workbook.ToArray()
-        );
-        var id = $"{GetReportMailIdPrefix(report.Report)}{report.Revision}";
-        var values = PermitMailValues.From(report.Report, MailLanguage);
-        return await SendAsync(
-            id,
-            recipients,
-            ReportTemplate,
-            values,
-            mail => mail with { Attachments = [attachment] },
-            cancellationToken
-        );
-    }
-
-    public ValueTask<bool> SendDashboardAsync(Dashboard dashboard, CancellationToken cancellationToken)
-    {
-        var id = $"permit-dashboard-{dashboard.From:yyyy-MM-dd}-{dashboard.To:yyyy-MM-dd}";
-        var recipients = ParseRecipients(MailAddresses.Split(options.Value.DashboardTo));
-        return SendAsync(
-            id,
-            recipients,
-            DashboardTemplate,
-            PermitMailValues.From(dashboard, MailLanguage),
-            static mail => mail,
-            cancellationToken
-        );
+        var fileName = ReportWorkbook.GetFileName(report.Report);
+        return mail with { Attachments = [new(fileName, Workbook.ContentType, workbook.ToArray())] };
     }
 
     private static string GetTemplateName(AlertCode code) => $"alert-{(int)code}";
@@ -117,18 +104,17 @@ internal sealed class PermitMailer(
                 .Take(MaxRecipients),
         ];
 
-    private async ValueTask<bool> SendAsync(
+    private async Task<OutgoingMail?> ComposeAsync(
         string id,
         ImmutableArray<MailParty> to,
         string template,
         Dictionary<string, object> values,
-        Func<OutgoingMail, OutgoingMail> complete,
         CancellationToken cancellationToken
     )
     {
         if (to.IsEmpty)
         {
-            return false;
+            return null;
         }
 
         var mapping = await source.ReadMappingAsync(cancellationToken);
@@ -136,16 +122,16 @@ internal sealed class PermitMailer(
         // The mapping describes the source's procedure, to which manual permits do not belong.
         var isManual = Equals(values.GetValueOrDefault("department"), ManualPermits.Group.Id);
         var content = templates.Render(template, values, MailLanguage, !isManual && mapping.IsForWorkPermits());
-        await mails.EnqueueAsync(
-            complete(
-                new OutgoingMail(id, to, content.Subject, content.Text)
-                {
-                    Html = content.Html,
-                    Mailing = $"permits/{template}",
-                }
-            ),
-            cancellationToken
-        );
-        return true;
+        return new(id, to, content.Subject, content.Text) { Html = content.Html, Mailing = $"permits/{template}" };
+    }
+
+    private async Task<bool> EnqueueAsync(OutgoingMail? mail, CancellationToken cancellationToken)
+    {
+        if (mail is not null)
+        {
+            await mails.EnqueueAsync(mail, cancellationToken);
+        }
+
+        return mail is not null;
     }
 }

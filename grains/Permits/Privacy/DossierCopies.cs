@@ -12,12 +12,12 @@ internal sealed class DossierCopies(IGrainFactory grains, ReportStore reports)
         var reportMails = await reports
             .ReadAllAsync(cancellationToken)
             .Where(report => report.Refused.Keys.Contains(key))
-            .Select(report => PermitMailer.GetReportMailIdPrefix(report))
+            .Select(report => PermitMailIds.GetReportPrefix(report))
             .ToListAsync(cancellationToken);
-        var alertMails = AlertLifecycle.EmailedAlertCodes.Select(code => PermitMailer.GetAlertMailIdPrefix(key, code));
+        var alertMails = AlertLifecycle.EmailedAlertCodes.Select(code => PermitMailIds.GetAlertPrefix(key, code));
         return new RecordTraces
         {
-            MailIdPrefixes = [.. alertMails, .. reportMails, PermitReminders.GetMailIdPrefix(key)],
+            MailIdPrefixes = [.. alertMails, .. reportMails, PermitMailIds.GetReminderPrefix(key)],
             Webhooks = [new WebhookTrace(AlertWebhookEvents.EventType, "dossier", key)],
         };
     }

@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// The statements that change reminders in the transaction of their permit. A renewal or a withdrawal therefore also
-/// stops an email that is waiting in the queue.
+/// The statements that change reminders in the transaction of their permit. <see cref="PermitReminders"/> recalls a
+/// waiting email to which no reminder refers any more.
 /// </summary>
 /// <remarks>In a condition, <c>r</c> is the row of <c>permit_reminder</c>.</remarks>
 internal static class PermitReminderSql
@@ -33,20 +33,19 @@ internal static class PermitReminderSql
                 AND NOT EXISTS (SELECT 1 FROM permit_reminder r WHERE r.key = @key AND r.ends >= @reminderDay);
             """;
 
-    /// <summary>Deletes reminders that have not been sent, with their emails.</summary>
+    /// <summary>Deletes reminders that have not been sent.</summary>
     /// <remarks>The first statement waits for a transaction that is queuing the reminder.</remarks>
     public static string Drop(string condition) =>
         $"""
             DELETE FROM permit_reminder AS r WHERE {IsPlanned} AND {condition};
-            {Recall(condition)}
+            {Settle(condition)}
             DELETE FROM permit_reminder AS r WHERE NOT {s_isSent} AND {condition};
             """;
 
-    /// <summary>Takes emails out of the queue, so that their reminders are planned again.</summary>
-    public static string Recall(string condition) =>
+    /// <summary>Plans the reminders again whose emails are still waiting.</summary>
+    public static string Postpone(string condition) =>
         $"""
             {Settle(condition)}
-            DELETE FROM mail WHERE id IN (SELECT r.mail_id FROM permit_reminder r WHERE {IsQueued} AND {condition});
             UPDATE permit_reminder AS r SET state = {(int)PermitReminderState.Planned}, mail_id = NULL
               WHERE {IsQueued} AND {condition};
             """;

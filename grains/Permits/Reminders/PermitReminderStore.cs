@@ -8,6 +8,8 @@ public sealed class PermitReminderStore(Tables tables)
     private const string IsEnabledSql = "EXISTS (SELECT 1 FROM permit_reminder_setting WHERE is_enabled)";
 
     private static readonly string s_isDueSql = $"{IsPlanned} AND r.day <= @today AND r.ends >= @today";
+    private static readonly string s_selectQueuedSql =
+        $"SELECT 1 FROM permit_reminder r WHERE r.key = @key AND r.mail_id = @mailId AND {IsQueued}";
 
     public async Task<PermitReminderSettings> ReadSettingsAsync(CancellationToken cancellationToken) =>
         await tables.FindAsync<PermitReminderSettings>(
@@ -24,7 +26,7 @@ public sealed class PermitReminderStore(Tables tables)
             INSERT INTO permit_reminder_setting (name, is_enabled, instructions)
               VALUES ('reminders', @IsEnabled, @instructions)
               ON CONFLICT (name) DO UPDATE SET is_enabled = excluded.is_enabled, instructions = excluded.instructions;
-            {Recall($"NOT {IsEnabledSql}")}
+            {Postpone($"NOT {IsEnabledSql}")}
             """,
             new { settings.IsEnabled, instructions = settings.Instructions?.Trim() ?? "" },
             cancellationToken
@@ -93,15 +95,10 @@ public sealed class PermitReminderStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var queued = await tables.WriteAndSignalAsync<int>(
-            [MailQueue.SignalName],
+        var markQueued = new SqlStatement(
             $"""
             UPDATE permit_reminder AS r SET state = {(int)PermitReminderState.Queued}, mail_id = @Id, day = @today
-              WHERE r.key = @Key AND r.ends = @ends AND r.address = @Email AND {s_isDueSql} AND {IsEnabledSql};
-            INSERT INTO mail (id, state, tries, next_attempt_at, payload, mailing)
-              SELECT r.mail_id, {(int)MailState.Queued}, 0, @now, @Payload, @Mailing FROM permit_reminder r
-              WHERE r.key = @Key AND r.mail_id = @Id AND {IsQueued}
-              ON CONFLICT (id) DO NOTHING RETURNING 1
+              WHERE r.key = @Key AND r.ends = @ends AND r.address = @Email AND {s_isDueSql} AND {IsEnabledSql}
             """,
             new
             {
@@ -109,20 +106,26 @@ public sealed class PermitReminderStore(Tables tables)
                 permit.Email,
                 ends = permit.Ends?.DayNumber,
                 mail.Id,
-                mail.Payload,
-                mail.Mailing,
                 today = today.DayNumber,
-                now,
-            },
+            }
+        );
+        var isQueued = new SqlStatement(s_selectQueuedSql, new { key = permit.Key, mailId = mail.Id });
+        var written = await tables.WriteAndSignalAsync(
+            [MailQueue.SignalName],
+            [markQueued, MailStatements.Enqueue(mail, now, isQueued)],
             cancellationToken
         );
-        return queued.Any();
+        return written > 0;
     }
+
+    /// <summary>Returns whether a reminder of the permit is waiting for this row of the mail queue.</summary>
+    internal ValueTask<bool> IsQueuedAsync(string key, string mailId, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(s_selectQueuedSql, new { key, mailId }, cancellationToken);
 
     /// <summary>Records the outcome of queued emails, and stops those whose permit has expired meanwhile.</summary>
     internal async Task SettleAsync(DateOnly today, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            Settle("r.ends >= @today") + Recall("r.ends < @today"),
+            Settle("r.ends >= @today") + Postpone("r.ends < @today"),
             new { today = today.DayNumber },
             cancellationToken
         );

@@ -6,8 +6,9 @@ public sealed class PermitReminders(
     PermitRegister register,
     MailQueue mails,
     OrganisationProvider organisation,
-    WorkCalendar calendar
-)
+    WorkCalendar calendar,
+    TimeProvider time
+) : IMailReviewer
 {
     /// <summary>Reminders go out once a day, which leaves time to undo a wrong import.</summary>
     internal const string Cron = "0 0 9 * * *";
@@ -18,7 +19,31 @@ public sealed class PermitReminders(
     public static DateOnly GetNextRunDay(DateTimeOffset now, WorkCalendar calendar) =>
         calendar.GetLocalDate(ScheduleTimes.GetNext(Cron, now, calendar.Zone) ?? now);
 
-    internal static string GetMailIdPrefix(string key) => $"permit-reminder-{key}/";
+    public bool CanReview(string mailId) => PermitMailIds.FindReminder(mailId) is not null;
+
+    /// <summary>Writes a waiting reminder again from its permit, or recalls it if it has been dropped.</summary>
+    public async Task<OutgoingMail?> ReviewAsync(WaitingMail waiting, CancellationToken cancellationToken)
+    {
+        var key = PermitMailIds.FindReminder(waiting.Mail.Id)!;
+        if (
+            !await store.IsQueuedAsync(key, waiting.RowId, cancellationToken)
+            || await register.FindAsync(key, cancellationToken) is not { Record: { Email: { } address } permit }
+        )
+        {
+            return null;
+        }
+
+        var today = calendar.GetLocalDate(time.GetUtcNow());
+        if (permit.Ends < today)
+        {
+            // Do not wait for the hourly job, which would take the missing email for a failed one.
+            await store.SettleAsync(today, cancellationToken);
+            return null;
+        }
+
+        var settings = await store.ReadSettingsAsync(cancellationToken);
+        return Compose(permit, address, settings.Instructions);
+    }
 
     /// <summary>Returns the address to remind, or an empty string if the permit gets no reminder.</summary>
     internal static string GetAddress(StoredDossier stored) =>
@@ -79,7 +104,7 @@ public sealed class PermitReminders(
             )
             .AddRemark(language.L("If you have already asked to renew it, you can ignore this email."))
             .Build(
-                $"{GetMailIdPrefix(permit.Key)}{entry.Ends:O}",
+                PermitMailIds.ForReminder(permit.Key, entry.Ends),
                 MailAddresses.Parse(address),
                 language.L("Your permit expires on {date}", lastDay)
             );

@@ -223,6 +223,57 @@ public sealed class PermitMailsTests : IDisposable
         Assert.Equal("ada@example.org", (string?)(await server.WaitForNextMailAsync())["to"]![0]);
     }
 
+    [Theory]
+    [InlineData("address corrected", "new@example.org")]
+    [InlineData("closed", null)]
+    [InlineData("reopened", null)]
+    [InlineData("reopened too late for an email", "ada@example.org")]
+    public async Task WaitingAlert_ItsDossierChanges_GoesOnlyWhereItIsStillNeeded(string change, string? recipient)
+    {
+        var alert = CreateAlert() with { Key = AcceptedDossier.Key, Mail = AlertMail.Sent };
+        var dossier = AcceptedDossier with { Instructors = [] };
+        await Mails.SendAlertAsync(dossier, alert, Cancellation);
+        var later = alert.OpenedAt.AddDays(1);
+        var changed = change switch
+        {
+            "closed" => alert with { ClosedAt = later },
+            "reopened" => alert with { OpenedAt = later, Mail = AlertMail.ToSend },
+            "reopened too late for an email" => alert with { OpenedAt = later, Mail = AlertMail.Blocked },
+            _ => alert,
+        };
+        var record = change is "address corrected" ? dossier with { Email = recipient } : dossier;
+        var dossiers = TestStorage.CreateStore<DossierStore>();
+        var stored = StoredDossier.From(old: null, record, later) with { Version = 1, Alerts = [changed] };
+        Assert.True(await dossiers.WriteAsync(stored, Cancellation));
+
+        var mail = await new AlertMailReviewer(dossiers, Mails).ReviewAsync(await ClaimAsync(), Cancellation);
+
+        Assert.Equal(recipient, mail?.To.Single().Address);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task WaitingReport_ComputedAgain_HasTheNewRevisionUnlessThatIsEmailed(bool isEmailed)
+    {
+        _options.ReportRecipient = "chief@example.org";
+        var now = _time.GetUtcNow();
+        var first = new StoredReport(PermitMailExamples.Report, Revision: 1, now, MailedAt: now);
+        var second = first with { Revision = 2, MailedAt = null };
+        var reports = TestStorage.CreateStore<ReportStore>();
+        Assert.True(await reports.WriteAsync(first, Cancellation));
+        await Mails.SendReportAsync(first, Cancellation);
+        Assert.True(await reports.WriteAsync(second, Cancellation));
+        if (isEmailed)
+        {
+            await reports.MarkMailedAsync(first.Report.Group.Id, first.Report.Month, 2, now, Cancellation);
+        }
+
+        var mail = await new ReportMailReviewer(reports, Mails).ReviewAsync(await ClaimAsync(), Cancellation);
+
+        Assert.Equal(isEmailed ? null : PermitMailIds.ForReport(second), mail?.Id);
+    }
+
     public void Dispose() => File.Delete(_caCertificatePath);
 
     private PermitMailer Mails =>
@@ -250,6 +301,12 @@ public sealed class PermitMailsTests : IDisposable
             Authority = _caCertificatePath,
             From = "Work In France <wif@example.org>",
         };
+
+    private async Task<WaitingMail> ClaimAsync()
+    {
+        var now = _time.GetUtcNow();
+        return Assert.Single(await Outbox.Store.ClaimDueAsync(now, now, limit: 10, Cancellation)).ToWaiting();
+    }
 
     private Task<int> SendDueMailsAsync(MailServer server) => SendDueMailsAsync(CreateMailOptions(server.Port));
 

@@ -36,6 +36,20 @@ public sealed class PermitSimulationTests : SimulationTests
         };
 
     [Fact]
+    public Task Alert_ClosedDuringAnOutage_IsNotEmailed() =>
+        ReplayAsync(
+            """
+            PermitOffice(MidJune)
+            StopMailServer()
+            SendDossier(AcceptedWithoutEnd, Current, AsFile: true)
+            Wait(ADay)
+            Wait(ADay)
+            SendDossier(Refused, Current, AsFile: true)
+            StartMailServer()
+            """
+        );
+
+    [Fact]
     public Task UndoImport_PermitWithdrawnSince_KeepsItWithdrawn() =>
         ReplayAsync(
             """

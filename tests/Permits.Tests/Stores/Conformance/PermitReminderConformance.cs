@@ -105,7 +105,26 @@ public abstract class PermitReminderConformance<THarness> : StorageConformance<T
         };
         await changing;
 
-        Assert.Empty(await ClaimMailsAsync());
+        Assert.Null(await ReviewAsync());
+        Assert.Empty(await Reminders.ListHistoryAsync(Key, Cancellation));
+    }
+
+    [Fact]
+    public async Task QueuedReminder_PermitCorrected_IsSentWithTheNewValues()
+    {
+        await QueueAsync();
+
+        await SaveAsync(Expiring with { Reference = "RP-8" });
+
+        Assert.Contains("RP-8", (await ReviewAsync())?.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task QueuedReminder_TurnComesAfterTheLastDay_IsNeitherSentNorFailed()
+    {
+        await QueueAsync();
+
+        Assert.Null(await ReviewAsync(daysLater: 21));
         Assert.Empty(await Reminders.ListHistoryAsync(Key, Cancellation));
     }
 
@@ -133,17 +152,22 @@ public abstract class PermitReminderConformance<THarness> : StorageConformance<T
         Assert.Equal(1, await RunAsync());
     }
 
-    private Task<long> RunAsync(int daysLater = 0)
-    {
-        var job = new PermitReminders(
+    private PermitReminders CreateJob(int daysLater) =>
+        new(
             Reminders,
             Storage.GetService<PermitRegister>(),
             new MailQueue(Mails, Storage.GetService<Tables>().Signals, TimeProvider.System),
             OrganisationProvider.Fixed(new OrganisationProfile()),
-            new WorkCalendar(Options.Create(new PermitOptions()), Options.Create(new PublicOptions()))
+            new WorkCalendar(Options.Create(new PermitOptions()), Options.Create(new PublicOptions())),
+            new FakeTimeProvider(PermitSample.Noon.AddDays(daysLater))
         );
-        return job.QueueDueAsync(PermitSample.Noon.AddDays(daysLater), Cancellation);
-    }
+
+    private Task<long> RunAsync(int daysLater = 0) =>
+        CreateJob(daysLater).QueueDueAsync(PermitSample.Noon.AddDays(daysLater), Cancellation);
+
+    /// <summary>Returns what would be sent for the one email in the queue.</summary>
+    private async Task<OutgoingMail?> ReviewAsync(int daysLater = 0) =>
+        await CreateJob(daysLater).ReviewAsync(Assert.Single(await ClaimMailsAsync()).ToWaiting(), Cancellation);
 
     private ValueTask<ImmutableArray<QueuedMail>> ClaimMailsAsync() =>
         Mails.ClaimDueAsync(PermitSample.Noon, PermitSample.Noon.AddMinutes(1), 10, lastMailing: "", Cancellation);
