@@ -111,6 +111,9 @@ internal sealed partial class SignUpGrain(
     public Task<ImmutableArray<SignUpOutlook>> ReviewAsync(Guid id) =>
         _places.DecideAsync(PlaceScope.ForSignUp(id), ledger => ledger.Review(id));
 
+    public Task<ImmutableArray<Guid>> ListWaitingOnlyAsync(Guid form) =>
+        _places.DecideAsync(PlaceScope.ForSignUp(form), ledger => ledger.ListWaitingOnly(form).ToImmutableArray());
+
     public async Task<bool> ChangeAnswersAsync(Guid id, ImmutableArray<string> answers)
     {
         var settings = await _places.DecideAsync(PlaceScope.None, ledger => ledger.Setup.Settings);

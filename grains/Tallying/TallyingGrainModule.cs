@@ -57,7 +57,10 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddSingleton<WalkInIssuer>();
         services.AddSingleton<SignUpTickets>();
         services.AddSingleton<SignUpFollowUps>();
+        services.AddSingleton<IMailReviewer, SignUpNoticeReviewer>();
+        services.AddSingleton<IMailReviewer, OutboxReviewer>();
         services.AddSingleton<AnonymisationMailer>();
+        services.AddSingleton<IMailReviewer>(provider => provider.GetRequiredService<AnonymisationMailer>());
         services.AddSingleton<CampaignRetention>();
         services.AddSingleton<SignUpRetention>();
         services.AddSingleton<BulkActionRetention>();
@@ -184,6 +187,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton(TallyingRetention.ScanLog)
             .AddSingleton<SnapshotStore>()
             .AddSingleton<MailboxQuotaStore>()
+            .AddSingleton<SignUpNotices>()
             .AddSingleton<SignUpMailer>()
             .AddSingleton<TicketMailCounter>()
             .AddSingleton<OutboxStore>()

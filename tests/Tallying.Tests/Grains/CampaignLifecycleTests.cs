@@ -125,7 +125,16 @@ public sealed class CampaignLifecycleTests
         Assert.Equal(1, await CountNoticesAsync(world, coordinator));
         Assert.Equal(0, await CountNoticesAsync(world, stranger));
 
+        var services = world.Cluster.Services;
+        var queued = await services
+            .GetRequiredService<MailStore>()
+            .ClaimDueAsync(world.Now, world.Now, 1, Cancellation);
+        var warning = queued.Single().ToWaiting();
+        var reviewer = services.GetServices<IMailReviewer>().Single(one => one.CanReview(warning.Mail.Id));
+        Assert.NotNull(await reviewer.ReviewAsync(warning, Cancellation));
+
         var afterDowntime = await ApplyRetentionAsync(world, afterDays: 30);
+        Assert.Null(await reviewer.ReviewAsync(warning, Cancellation));
         Assert.Equal(world.Now.AddDays(14), afterDowntime.AnonymiseAt);
         Assert.Empty(await ListErasedAsync(world, expired));
         Assert.NotEqual(CampaignStage.Open, (await ApplyRetentionAsync(world, afterDays: 14)).Stage);

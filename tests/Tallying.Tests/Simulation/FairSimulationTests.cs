@@ -183,6 +183,58 @@ public sealed class FairSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Confirmation_SessionMovedDuringAnOutage_ArrivesWithTheNewTimes() =>
+        ReplayAsync(
+            """
+            Fair(Daily, TwoDaysAhead, Empty)
+            StopMailServer()
+            SendForm(Ada, First, Alone)
+            Move(First, AnHourLater)
+            StartMailServer()
+            Confirm(Ada)
+            """
+        );
+
+    [Fact]
+    public Task Confirmation_OneOfItsSessionsCalledOffDuringAnOutage_ArrivesOnlyForTheOthers() =>
+        ReplayAsync(
+            """
+            Fair(Daily, TwoDaysAhead, Empty)
+            StopMailServer()
+            SendForm(Ada, First, Alone, AndNext: true)
+            SendForm(Bob, First, Alone)
+            CallOff(First)
+            StartMailServer()
+            Confirm(Ada)
+            """
+        );
+
+    [Fact]
+    public Task Offer_SessionMovedDuringAnOutage_ArrivesWithTheNewTimes() =>
+        ReplayAsync(
+            """
+            Fair(Daily, TwoDaysAhead, OneWaiting)
+            StopMailServer()
+            Revoke(Ada)
+            Move(First, AnHourLater)
+            StartMailServer()
+            AcceptOffer(Cleo)
+            """
+        );
+
+    [Fact]
+    public Task Offer_PlaceGivenDuringAnOutage_IsNotSent() =>
+        ReplayAsync(
+            """
+            Fair(Daily, TwoDaysAhead, OneWaiting)
+            StopMailServer()
+            Revoke(Ada)
+            GivePlace(Cleo)
+            StartMailServer()
+            """
+        );
+
+    [Fact]
     public Task Replace_RevokedTicketWhoseHolderHasLeftSince_KeepsTheExit() =>
         ReplayAsync(
             """

@@ -13,7 +13,7 @@ internal sealed class MessageComposer(EventMail eventMail, BundleReader bundles)
     {
         var template = eventMail.GetTemplate(requested);
         var bundle = await bundles.ReadAsync(requested, context, cancellationToken);
-        var mail = eventMail.CreateMessage($"attendees-{Guid.NewGuid():N}", template, bundle);
+        var mail = eventMail.CreateMessage($"{TallyingMailKinds.MessageIdPrefix}{Guid.NewGuid():N}", template, bundle);
         return mail with { Mailing = $"messages/{template.Campaign}" };
     }
 }

@@ -33,7 +33,6 @@ internal sealed class OutboxSender(
             return;
         }
 
-        await outbox.RecallWithdrawnAsync(cancellationToken);
         if (mailServer.Current.IsSendingEnabled)
         {
             await AddMissingTemplatesAsync(cancellationToken);

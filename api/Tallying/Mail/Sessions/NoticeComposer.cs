@@ -42,7 +42,7 @@ internal sealed class NoticeComposer(
         return mail with { Mailing = $"messages/{template.Campaign}", ExpiresAt = requested.ExpiresAt };
     }
 
-    private static string CreateId() => $"attendees-{Guid.NewGuid():N}";
+    private static string CreateId() => $"{TallyingMailKinds.MessageIdPrefix}{Guid.NewGuid():N}";
 
     private static List<MailLink> ListLinks(IssuedTicket ticket, Language language)
     {

@@ -18,7 +18,7 @@ internal sealed class TicketMailComposer(BundleReader bundles, EventMail eventMa
         };
         var wording = eventMail.GetTemplate(requested);
         var template = DefaultTicketMail.Translate(wording, eventMail.GetLanguage(wording));
-        return ticketMail.Create($"code-{Guid.NewGuid():N}", template, bundle) with
+        return ticketMail.Create($"{TallyingMailKinds.TicketIdPrefix}{Guid.NewGuid():N}", template, bundle) with
         {
             Mailing = $"tickets/{template.Campaign}",
         };

@@ -53,6 +53,10 @@ public interface ISignUpGrain : IGrainWithStringKey
     [Alias("review"), Idempotent]
     Task<ImmutableArray<SignUpOutlook>> ReviewAsync(Guid id);
 
+    /// <summary>Returns the sign-ups of a form that have no hold, and would now join a waiting list.</summary>
+    [Alias("list-waiting-only"), Idempotent]
+    Task<ImmutableArray<Guid>> ListWaitingOnlyAsync(Guid form);
+
     /// <summary>Replaces a form's answers to the current questions. Returns false if they are not valid.</summary>
     [Alias("change-answers"), Idempotent]
     Task<bool> ChangeAnswersAsync(Guid id, ImmutableArray<string> answers);

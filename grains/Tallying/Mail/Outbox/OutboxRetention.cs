@@ -12,7 +12,7 @@ internal sealed class OutboxRetention(Tables tables, TimeProvider time)
         await Tables.DeleteInBatchesAsync(async limit =>
         {
             // Search outside the write, which makes scans wait on SQLite.
-            var rows = await tables.ListAsync(
+            var rows = await tables.ListAsync<long>(
                 $"""
                 SELECT m.id FROM tally_message l CROSS JOIN tally_outbox m
                 WHERE m.message = l.id AND l.created_at < @cutoff
@@ -20,30 +20,32 @@ internal sealed class OutboxRetention(Tables tables, TimeProvider time)
                 LIMIT @limit
                 """,
                 new { cutoff, limit },
-                (long wanted) => new { wanted },
                 cancellationToken
             );
             if (!rows.IsEmpty)
             {
-                await DeleteAsync(ColumnTypes.ToJson(rows), cutoff, cancellationToken);
+                await DeleteAsync(rows, cutoff, cancellationToken);
             }
 
             return rows.Length;
         });
     }
 
-    private async Task DeleteAsync(string ids, DateTimeOffset cutoff, CancellationToken cancellationToken)
+    private async Task DeleteAsync(IEnumerable<long> ids, DateTimeOffset cutoff, CancellationToken cancellationToken)
     {
-        var batch = $"FROM tally_outbox WHERE id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted bigint")})";
-        await tables.WriteAsync(
-            $"""
-            {tables.AdvisoryLockSql(AdvisoryLock.TallyOutbox)}
-            {OutboxSql.Recall($"(SELECT mail {batch})")}
-            DELETE {batch};
+        var deleteEmptyMessages = new SqlStatement(
+            """
             DELETE FROM tally_message AS l
             WHERE created_at < @cutoff AND NOT EXISTS (SELECT 1 FROM tally_outbox m WHERE m.message = l.id)
             """,
-            new { ids, cutoff },
+            new { cutoff }
+        );
+        await tables.WriteAsync(
+            [
+                tables.Lock(AdvisoryLock.TallyOutbox),
+                .. OutboxStatements.Delete(OutboxStatements.SelectRows(tables, ids)),
+                deleteEmptyMessages,
+            ],
             cancellationToken
         );
     }

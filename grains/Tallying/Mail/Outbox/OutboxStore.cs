@@ -4,6 +4,7 @@ namespace Actors.Tallying.Mail;
 /// <remarks>
 /// <see cref="TicketMailStore"/> and <see cref="AttendeeMessageStore"/> request the emails, with one row for each
 /// ticket. A mailing is a message, or a campaign's ticket emails. Its rows for one recipient become one email.
+/// <see cref="OutboxReviewer"/> recalls an email that becomes untrue in the queue.
 /// </remarks>
 public sealed class OutboxStore(Tables tables, TimeProvider time)
 {
@@ -13,16 +14,7 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     /// </summary>
     public const int MaxQueued = 2_000;
 
-    /// <summary>The notice of a move delivers the tickets, so their earlier emails are no longer outdated.</summary>
-    private static readonly string s_recordNewTimesSql = $"""
-        UPDATE tally_outbox AS earlier SET times = m.times, sent_times = m.times
-        FROM tally_outbox m
-        WHERE {OutboxSql.IsQueued} AND m.mail = @Id AND earlier.certificate = m.certificate
-          AND earlier.message IS NULL AND earlier.sent_times IS NOT NULL;
-        {OutboxSql.IncrementRevision} = @Campaign;
-        """;
-
-    private string LockSql => tables.AdvisoryLockSql(AdvisoryLock.TallyOutbox);
+    private SqlStatement Lock => tables.Lock(AdvisoryLock.TallyOutbox);
 
     private string ListedSql => tables.JsonRowsSql("@rows", "row_id bigint, change bigint, times text");
 
@@ -82,32 +74,42 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        const string IsEnqueued = "EXISTS (SELECT 1 FROM mail q WHERE q.id = @Id)";
-        await tables.WriteAndSignalAsync(
-            [MailQueue.SignalName],
+        var now = time.GetUtcNow();
+        var rows = ListRows(requested, requested.DeliversTickets ? rules : null);
+        var isUnchanged = new SqlStatement(
             $"""
-            {LockSql}
-            {PreparedMail.InsertWhereSql} NOT EXISTS (
+            SELECT 1 WHERE NOT EXISTS (
               SELECT 1 FROM {ListedSql} WHERE NOT EXISTS (
                 SELECT 1 FROM {OutboxConditions.Rows}
-                WHERE m.id = item.row_id AND (m.is_sign_up OR c.change = item.change) AND {OutboxConditions.IsDue}));
-            UPDATE tally_outbox AS m SET state = {(int)OutboxState.Queued}, mail = @Id, times = item.times,
-              ticket_change = CASE WHEN item.times IS NOT NULL THEN item.change END
-            FROM {ListedSql} WHERE m.id = item.row_id AND {IsEnqueued};
-            {(requested.Notice is ScheduleNoticeKind.Moved ? s_recordNewTimesSql : "")}
-            {GetFollowUpSql(requested)} AND {IsEnqueued}
+                WHERE m.id = item.row_id AND (m.is_sign_up OR c.change = item.change) AND {OutboxConditions.IsDue}))
             """,
-            new
-            {
-                requested.Template.Campaign,
-                requested.Message,
-                requested.Recipient,
-                mail.Id,
-                mail.Payload,
-                mail.Mailing,
-                now = time.GetUtcNow(),
-                rows = ListRows(requested, requested.DeliversTickets ? rules : null),
-            },
+            new { rows }
+        );
+        var markQueued = new SqlStatement(
+            $"""
+            UPDATE tally_outbox AS m SET state = {(int)OutboxState.Queued}, mail = @Id, times = item.times,
+              ticket_change = item.change
+            FROM {ListedSql} WHERE m.id = item.row_id AND EXISTS (SELECT 1 FROM mail q WHERE q.id = @Id)
+            """,
+            new { mail.Id, rows }
+        );
+
+        // This finds nothing unless the email has been queued.
+        var campaign = new SqlStatement(
+            $"SELECT m.campaign FROM tally_outbox m WHERE {OutboxSql.IsQueued} AND m.mail = @Id",
+            new { mail.Id }
+        );
+        await tables.WriteAndSignalAsync(
+            [MailQueue.SignalName],
+            [
+                Lock,
+                // A reminder expires too, but must not overtake the emails that a person is waiting for.
+                MailStatements.Enqueue(mail with { ExpiresAt = null }, now, isUnchanged),
+                markQueued,
+                requested.Notice is ScheduleNoticeKind.Moved ? RecordNewTimes(mail.Id) : SqlStatement.None,
+                requested.DeliversTickets ? OutboxStatements.MarkRevised(campaign, now) : SqlStatement.None,
+                SkipOtherRows(requested, condition: campaign),
+            ],
             cancellationToken
         );
     }
@@ -120,40 +122,64 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     public Task SkipAsync(RequestedMail requested, CancellationToken cancellationToken) =>
         DropAsync(requested, OutboxState.Cancelled, error: null, cancellationToken);
 
-    /// <summary>
-    /// Takes back the waiting emails of a stopped message, those with a ticket that no longer qualifies, and those
-    /// that show a ticket which has changed. Their rows are requested again.
-    /// </summary>
-    public Task RecallWithdrawnAsync(CancellationToken cancellationToken) =>
-        UpdateQueuedAsync(
-            $"""
-            SELECT DISTINCT m.mail FROM {OutboxConditions.Rows} CROSS JOIN mail q
-            WHERE q.id = m.mail AND {OutboxSql.IsQueued} AND {OutboxSql.IsWaiting}
-              AND (l.state = {(int)MessageState.Stopped} OR NOT {OutboxConditions.Qualifies}
-                OR c.change <> m.ticket_change)
-            """,
-            ids =>
-                $"""
-                    DELETE FROM mail AS q WHERE q.id IN {ids} AND {OutboxSql.IsWaiting};
-                    {OutboxSql.RequestUnqueued(ids)}
-                    """,
-            cancellationToken
-        );
-
     /// <summary>Copies the delivery states from the mail queue. An email that left it unsent is cancelled.</summary>
-    public Task SyncWithQueueAsync(CancellationToken cancellationToken) =>
-        UpdateQueuedAsync(
+    public async Task SyncWithQueueAsync(CancellationToken cancellationToken)
+    {
+        // Read first, because on SQLite even an empty write makes scans wait.
+        var changed = await tables.ListAsync<string>(
             $"""
             SELECT DISTINCT m.mail FROM tally_outbox m LEFT JOIN mail q ON q.id = m.mail WHERE {OutboxSql.IsQueued}
               AND (q.id IS NULL OR q.state <> {(int)MailState.Queued} OR q.last_error <> coalesce(m.error, ''))
             """,
-            ids =>
-                $"""
-                    {OutboxSql.CopyState(ids)}
-                    {OutboxSql.CancelUnqueued} AND {OutboxSql.IsQueued} AND m.mail IN {ids}
-                    """,
+            parameters: null,
             cancellationToken
         );
+        if (changed.IsEmpty)
+        {
+            return;
+        }
+
+        var mailIds = SelectMails(changed);
+        var queuedRows = new SqlStatement(
+            $"SELECT m.id FROM tally_outbox m WHERE {OutboxSql.IsQueued} AND m.mail IN @mailIds",
+            new { mailIds }
+        );
+        await tables.WriteAsync(
+            [
+                Lock,
+                MarkTicketMailsRevised(mailIds),
+                OutboxStatements.CopyState(mailIds),
+                OutboxStatements.CancelUnqueued(queuedRows),
+            ],
+            cancellationToken
+        );
+    }
+
+    /// <summary>Takes a queued email back and requests its rows again, if it is no longer true.</summary>
+    /// <param name="getRules">Returns the current rules of a campaign.</param>
+    /// <returns>Whether the email was taken back.</returns>
+    internal async Task<bool> RecallIfUntrueAsync(
+        string mailId,
+        Func<string, Task<EntryRules>> getRules,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            !await IsWithdrawnAsync(mailId, cancellationToken)
+            && !await HasOutdatedTimesAsync(mailId, getRules, cancellationToken)
+        )
+        {
+            return false;
+        }
+
+        var mailIds = SelectMails([mailId]);
+        await tables.WriteAndSignalAsync(
+            [TallySignals.Outbox],
+            [Lock, MarkTicketMailsRevised(mailIds), .. OutboxStatements.Recall(mailIds)],
+            cancellationToken
+        );
+        return true;
+    }
 
     /// <summary>
     /// Deletes a certificate's emails, and the messages that have no other recipient. The other tickets of a queued
@@ -176,25 +202,26 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
             AttendeeMailKind.Message => "AND message IS NOT NULL",
             _ => "",
         };
-        var fromOwnRows = $"""
-            FROM tally_outbox WHERE certificate = @certificate AND campaign = @campaign {ofKind}
-              AND address = coalesce(CAST(@address AS text), address)
-            """;
-        await tables.WriteAsync(
+        var rowIds = new SqlStatement(
             $"""
-            {LockSql} {OutboxSql.IncrementRevision} IN (SELECT campaign {fromOwnRows});
-            {OutboxSql.Recall($"(SELECT mail {fromOwnRows})")}
-            DELETE {fromOwnRows};
-            DELETE FROM tally_message AS l WHERE campaign = @campaign AND state <> {(int)MessageState.Preparing}
-              AND NOT EXISTS (SELECT 1 FROM tally_outbox m WHERE m.message = l.id)
+            SELECT id FROM tally_outbox WHERE certificate = @certificate AND campaign = @campaign {ofKind}
+              AND address = coalesce(CAST(@address AS text), address)
             """,
             new
             {
                 campaign,
                 certificate,
                 address,
-                now = time.GetUtcNow(),
-            },
+            }
+        );
+        var campaigns = new SqlStatement("SELECT campaign FROM tally_outbox WHERE id IN @rowIds", new { rowIds });
+        await tables.WriteAsync(
+            [
+                Lock,
+                OutboxStatements.MarkRevised(campaigns, time.GetUtcNow()),
+                .. OutboxStatements.Delete(rowIds),
+                OutboxStatements.DeleteEmptyMessages(campaign),
+            ],
             cancellationToken
         );
     }
@@ -214,17 +241,92 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     private static string GetMailingSql(Guid? message) =>
         message is null ? $"m.campaign = @Campaign AND {OutboxSql.IsTicketMail}" : "m.message = @Message";
 
+    /// <summary>The notice of a move delivers the tickets, so their earlier emails are no longer outdated.</summary>
+    private static SqlStatement RecordNewTimes(string mailId) =>
+        new(
+            $"""
+            UPDATE tally_outbox AS earlier SET times = m.times, sent_times = m.times
+            FROM tally_outbox m
+            WHERE {OutboxSql.IsQueued} AND m.mail = @mailId AND earlier.certificate = m.certificate
+              AND earlier.message IS NULL AND earlier.sent_times IS NOT NULL
+            """,
+            new { mailId }
+        );
+
     /// <summary>
-    /// Returns the statement that ends an email's turn. A message reaches an address once, so its other rows for that
-    /// address are skipped. Tickets that did not fit get another email.
+    /// A message reaches an address once, so its other rows for that address are skipped. Tickets that did not fit into
+    /// a ticket email get another one.
     /// </summary>
-    private static string GetFollowUpSql(RequestedMail requested) =>
-        requested.Kind is AttendeeMailKind.Ticket
-            ? $"{OutboxSql.IncrementRevision} = @Campaign"
-            : $"""
+    /// <param name="condition">A query that must find a row.</param>
+    private static SqlStatement SkipOtherRows(RequestedMail requested, SqlStatement condition) =>
+        requested.Message is not { } message
+            ? SqlStatement.None
+            : new(
+                $"""
                 UPDATE tally_outbox AS m SET state = {(int)OutboxState.Cancelled}
-                WHERE m.message = @Message AND m.recipient = @Recipient AND {OutboxSql.IsRequested}
-                """;
+                WHERE m.message = @message AND m.recipient = @Recipient AND {OutboxSql.IsRequested}
+                  AND EXISTS @condition
+                """,
+                new
+                {
+                    message,
+                    requested.Recipient,
+                    condition,
+                }
+            );
+
+    private SqlStatement SelectMails(IEnumerable<string> ids) =>
+        new($"SELECT value FROM {tables.JsonValuesSql("@ids")} AS ids", new { ids = ColumnTypes.ToJson(ids) });
+
+    private SqlStatement MarkTicketMailsRevised(SqlStatement mailIds)
+    {
+        var campaigns = new SqlStatement(
+            $"""
+            SELECT m.campaign FROM tally_outbox m
+            WHERE {OutboxSql.IsQueued} AND m.mail IN @mailIds AND {OutboxSql.IsTicketMail}
+            """,
+            new { mailIds }
+        );
+        return OutboxStatements.MarkRevised(campaigns, time.GetUtcNow());
+    }
+
+    /// <summary>Returns whether an email's message is stopped, or a ticket has changed or does not qualify.</summary>
+    private ValueTask<bool> IsWithdrawnAsync(string mailId, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            $"""
+            SELECT EXISTS (SELECT 1 FROM {OutboxConditions.Rows} WHERE {OutboxSql.IsQueued} AND m.mail = @mailId
+              AND (l.state = {(int)MessageState.Stopped} OR NOT {OutboxConditions.Qualifies}
+                OR c.change <> m.ticket_change))
+            """,
+            new { mailId, now = time.GetUtcNow() },
+            cancellationToken
+        );
+
+    /// <summary>A ticket without times of its own follows the rules, and is not changed with them.</summary>
+    private async Task<bool> HasOutdatedTimesAsync(
+        string mailId,
+        Func<string, Task<EntryRules>> getRules,
+        CancellationToken cancellationToken
+    )
+    {
+        var delivered = await tables.ListAsync<DeliveredRow>(
+            $"""
+            SELECT m.id, {PrintableTicketRow.PrintableColumns}, m.times FROM {OutboxSql.WithCertificate}
+            WHERE {OutboxSql.IsQueued} AND m.mail = @mailId AND m.times IS NOT NULL
+            """,
+            new { mailId },
+            cancellationToken
+        );
+        if (delivered.IsEmpty)
+        {
+            return false;
+        }
+
+        var rules = await getRules(delivered[0].Campaign);
+        return delivered.Any(row =>
+            new RequestedTicket(row.Id, row.ToPrintable(), row.Times).GetTimes(rules) != row.Times
+        );
+    }
 
     /// <summary>Only a campaign's oldest message is listed, so that a correction follows what it corrects.</summary>
     private async Task<List<Mailing>> ListMailingsAsync(CancellationToken cancellationToken)
@@ -386,50 +488,20 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
         OutboxState state,
         string? error,
         CancellationToken cancellationToken
-    ) =>
-        await tables.WriteAsync(
-            $"""
-            {LockSql}
-            UPDATE tally_outbox AS m SET state = {(int)state}, error = @error
-            WHERE m.id IN (SELECT row_id FROM {ListedSql}) AND {OutboxSql.IsRequested};
-            {GetFollowUpSql(requested)}
-            """,
-            new
-            {
-                requested.Template.Campaign,
-                requested.Message,
-                requested.Recipient,
-                error,
-                now = time.GetUtcNow(),
-                rows = ListRows(requested, rules: null),
-            },
-            cancellationToken
-        );
-
-    /// <summary>Reads the IDs of the emails first, because on SQLite even an empty write makes scans wait.</summary>
-    private async Task UpdateQueuedAsync(
-        string selectIds,
-        Func<string, string> createUpdate,
-        CancellationToken cancellationToken
     )
     {
-        var found = await tables.ListAsync<string>(selectIds, new { now = time.GetUtcNow() }, cancellationToken);
-        if (found.IsEmpty)
-        {
-            return;
-        }
-
-        var ids = tables.JsonValuesSql("@ids");
-        await tables.WriteAsync(
+        var drop = new SqlStatement(
             $"""
-            {LockSql}
-            {OutboxSql.IncrementRevision} IN (SELECT m.campaign FROM tally_outbox m
-              WHERE {OutboxSql.IsQueued} AND m.mail IN {ids} AND {OutboxSql.IsTicketMail});
-            {createUpdate(ids)}
+            UPDATE tally_outbox AS m SET state = {(int)state}, error = @error
+            WHERE m.id IN (SELECT row_id FROM {ListedSql}) AND {OutboxSql.IsRequested}
             """,
-            new { now = time.GetUtcNow(), ids = ColumnTypes.ToJson(found) },
-            cancellationToken
+            new { error, rows = ListRows(requested, rules: null) }
         );
+        var followUp =
+            requested.Kind is AttendeeMailKind.Ticket
+                ? OutboxStatements.MarkRevised(requested.Template.Campaign, time.GetUtcNow())
+                : SkipOtherRows(requested, condition: new("SELECT 1"));
+        await tables.WriteAsync([Lock, drop, followUp], cancellationToken);
     }
 
     private sealed record Mailing(string Campaign, Guid? Message);
@@ -449,6 +521,8 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     private sealed record QueueUsage(int Queued, int Unattempted);
 
     private sealed record RecipientRow(string Campaign, Guid? Message, string Recipient);
+
+    private sealed record DeliveredRow(long Id, string Times) : PrintableTicketRow;
 
     private sealed record RequestedRow(long Id, string? SentTimes, string? Language) : PrintableTicketRow;
 }

@@ -12,9 +12,9 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
     private const string InsertTemplateSql =
         "INSERT INTO tally_letter (campaign, subject, body, site, language) "
         + "VALUES (@Campaign, @Subject, @Text, @Site, @Language)";
-
-    private string BeginWriteSql =>
-        $"{tables.AdvisoryLockSql(AdvisoryLock.TallyOutbox)} {OutboxSql.IncrementRevision} = @campaign;";
+    private const string NewRowColumns =
+        "certificate uuid, recipient text, name_key text, address text, state smallint, error text, "
+        + "language text, confirmed_language text, is_awaited boolean";
 
     public async Task SaveTemplateAsync(AttendeeMailTemplate template, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
@@ -113,7 +113,7 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
         await RequestAsync(campaign, found, statesToResend: [], origin, cancellationToken);
     }
 
-    private async Task<MailingSize> RequestAsync(
+    private Task<MailingSize> RequestAsync(
         string campaign,
         IEnumerable<CertificateInfo> people,
         MailState[] statesToResend,
@@ -121,34 +121,44 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
         CancellationToken cancellationToken
     )
     {
-        const string Types =
-            "certificate uuid, recipient text, name_key text, address text, state smallint, error text, "
-            + "language text, confirmed_language text, is_awaited boolean";
-        var rowSource = tables.JsonRowsSql("@rows", Types);
+        var rows = people
+            .Where(ticket => ticket.CanBeIssued && ticket.Recipient.Length > 0)
+            .Select(ticket => ToRow(ticket, origin));
+        return RequestInBatchesAsync(
+            campaign,
+            Recipients.Batch(rows, row => row.Recipient).Select(batch => Request(campaign, batch, statesToResend)),
+            cancellationToken
+        );
+    }
+
+    /// <summary>Returns the statements that request a batch of ticket emails and return their recipients.</summary>
+    private SqlStatement[] Request(string campaign, List<NewRow> batch, MailState[] statesToResend)
+    {
+        var parameters = new { campaign, rows = ColumnTypes.ToJson(batch) };
+        var rowSource = tables.JsonRowsSql("@rows", NewRowColumns);
         var resendStates = string.Join(
             ", ",
             statesToResend.Select(state => (int)state).Append((int)OutboxState.Cancelled)
         );
-        var replaced = $"""
-            (SELECT prior.mail FROM {rowSource} CROSS JOIN tally_outbox prior
-             WHERE prior.certificate = item.certificate AND prior.message IS NULL
-               AND (prior.address <> item.address OR prior.state IN ({resendStates})))
-            """;
-        return await RequestInBatchesAsync(
-            campaign,
-            Recipients.Batch(
-                people
-                    .Where(ticket => ticket.CanBeIssued && ticket.Recipient.Length > 0)
-                    .Select(ticket => ToRow(ticket, origin)),
-                row => row.Recipient
-            ),
+        var replaced = new SqlStatement(
             $"""
-            {OutboxSql.Recall(replaced)}
-            UPDATE mail SET mailing = '' WHERE id IN (
-              SELECT prior.mail FROM {rowSource} CROSS JOIN tally_outbox prior
-              WHERE item.is_awaited AND prior.certificate = item.certificate AND prior.message IS NULL);
-            INSERT INTO tally_outbox AS m (campaign, {Tables.GetColumnNames(Types)})
-            SELECT @campaign, {Tables.GetColumnNames(Types)} FROM {rowSource}
+            SELECT prior.mail FROM {rowSource} CROSS JOIN tally_outbox prior
+            WHERE prior.certificate = item.certificate AND prior.message IS NULL
+              AND (prior.address <> item.address OR prior.state IN ({resendStates}))
+            """,
+            parameters
+        );
+        var awaited = new SqlStatement(
+            $"""
+            SELECT prior.mail FROM {rowSource} CROSS JOIN tally_outbox prior
+            WHERE item.is_awaited AND prior.certificate = item.certificate AND prior.message IS NULL
+            """,
+            parameters
+        );
+        var insert = new SqlStatement(
+            $"""
+            INSERT INTO tally_outbox AS m (campaign, {Tables.GetColumnNames(NewRowColumns)})
+            SELECT @campaign, {Tables.GetColumnNames(NewRowColumns)} FROM {rowSource}
             WHERE EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = item.certificate AND NOT c.erased)
             ON CONFLICT (certificate) WHERE message IS NULL DO UPDATE SET mail = '', recipient = excluded.recipient,
               name_key = excluded.name_key, address = excluded.address, state = excluded.state,
@@ -158,9 +168,11 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
               confirmed_language = coalesce(excluded.confirmed_language, m.confirmed_language)
             WHERE m.address <> excluded.address OR m.state IN ({resendStates})
               OR (excluded.is_awaited AND NOT m.is_awaited AND {OutboxSql.IsRequested})
+            RETURNING recipient
             """,
-            cancellationToken
+            parameters
         );
+        return [.. OutboxStatements.Recall(replaced), MailStatements.Expedite(awaited), insert];
     }
 
     /// <summary>Requests new emails for outdated tickets, unless that has happened since they were listed.</summary>
@@ -178,18 +190,8 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
             statesToResend: [],
             cancellationToken
         );
-        var rowSource = tables.JsonRowsSql("@rows", "certificate uuid, mail text");
-        var repeated = await RequestInBatchesAsync(
-            campaign,
-            Recipients.Batch(tickets.Where(ticket => ticket.Mail is not null), ticket => ticket.Recipient),
-            $"""
-            {OutboxSql.Recall($"(SELECT item.mail FROM {rowSource})")}
-            UPDATE tally_outbox AS m SET state = {(int)OutboxState.Requested}, mail = '', error = NULL,
-              is_awaited = FALSE, language = NULL
-            FROM {rowSource} WHERE m.certificate = item.certificate AND {OutboxSql.IsTicketMail} AND m.mail = item.mail
-            """,
-            cancellationToken
-        );
+        var batches = Recipients.Batch(tickets.Where(ticket => ticket.Mail is not null), ticket => ticket.Recipient);
+        var repeated = await RequestInBatchesAsync(campaign, batches.Select(RequestAgain), cancellationToken);
         return new(added.Tickets + repeated.Tickets, added.Emails + repeated.Emails);
     }
 
@@ -197,7 +199,7 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
     /// <returns>The number of tickets whose email was cancelled.</returns>
     public async Task<int> CancelPendingAsync(string campaign, CancellationToken cancellationToken)
     {
-        var waiting = await tables.ListAsync(
+        var waiting = await tables.ListAsync<long>(
             $"""
             SELECT m.id FROM tally_outbox m WHERE m.campaign = @campaign AND {OutboxSql.IsTicketMail}
               AND m.state IN ({(int)OutboxState.Requested}, {(int)OutboxState.Queued})
@@ -205,26 +207,18 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
             ORDER BY m.state DESC, m.recipient
             """,
             new { campaign },
-            (long wanted) => new { wanted },
             cancellationToken
         );
-        var batchFilter = $"m.id IN (SELECT wanted FROM {tables.JsonRowsSql("@rows", "wanted bigint")})";
         var count = 0;
         foreach (var batch in waiting.Chunk(RowsPerWrite))
         {
-            var stopped = await tables.WriteAsync<int>(
-                $"""
-                {BeginWriteSql}
-                DELETE FROM mail AS q WHERE id IN (SELECT m.mail FROM tally_outbox m WHERE {batchFilter})
-                  AND {OutboxSql.IsWaiting};
-                {OutboxSql.CancelUnqueued} AND {batchFilter} RETURNING 1
-                """,
-                new
-                {
-                    campaign,
-                    now = time.GetUtcNow(),
-                    rows = ColumnTypes.ToJson(batch),
-                },
+            var rowIds = OutboxStatements.SelectRows(tables, batch);
+            var stopped = await tables.WriteAsync<long>(
+                [
+                    .. BeginWrite(campaign),
+                    MailStatements.Cancel(OutboxStatements.SelectMails(rowIds)),
+                    OutboxStatements.CancelUnqueued(rowIds),
+                ],
                 cancellationToken
             );
             count += stopped.Length;
@@ -273,10 +267,29 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
             cancellationToken
         );
 
-    private async Task<MailingSize> RequestInBatchesAsync<T>(
+    private SqlStatement[] BeginWrite(string campaign) =>
+        [tables.Lock(AdvisoryLock.TallyOutbox), OutboxStatements.MarkRevised(campaign, time.GetUtcNow())];
+
+    /// <summary>Returns the statements that request outdated tickets again and return their recipients.</summary>
+    private SqlStatement[] RequestAgain(List<OutdatedTicket> batch)
+    {
+        var parameters = new { rows = ColumnTypes.ToJson(batch) };
+        var rowSource = tables.JsonRowsSql("@rows", "certificate uuid, mail text");
+        var update = new SqlStatement(
+            $"""
+            UPDATE tally_outbox AS m SET state = {(int)OutboxState.Requested}, mail = '', error = NULL,
+              is_awaited = FALSE, language = NULL
+            FROM {rowSource} WHERE m.certificate = item.certificate AND {OutboxSql.IsTicketMail} AND m.mail = item.mail
+            RETURNING recipient
+            """,
+            parameters
+        );
+        return [.. OutboxStatements.Recall(new($"SELECT item.mail FROM {rowSource}", parameters)), update];
+    }
+
+    private async Task<MailingSize> RequestInBatchesAsync(
         string campaign,
-        IEnumerable<List<T>> batches,
-        string sql,
+        IEnumerable<SqlStatement[]> batches,
         CancellationToken cancellationToken
     )
     {
@@ -285,16 +298,7 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
         {
             var requested = await tables.WriteAndSignalAsync<string>(
                 [TallySignals.Outbox],
-                $"""
-                {BeginWriteSql}
-                {sql} RETURNING recipient
-                """,
-                new
-                {
-                    campaign,
-                    now = time.GetUtcNow(),
-                    rows = ColumnTypes.ToJson(batch),
-                },
+                [.. BeginWrite(campaign), .. batch],
                 cancellationToken
             );
             recipients.AddRange(requested);

@@ -3,14 +3,19 @@ namespace Actors.Tallying.Privacy;
 /// <summary>Warns a campaign's administrators and coordinators by email that retention will anonymise it.</summary>
 internal sealed class AnonymisationMailer(
     StaffAccountStore accounts,
+    CampaignLifecycleStore lifecycles,
     MailQueue mails,
     MailServerProvider mailServer,
     IOptions<PublicOptions> organisation,
     OrganisationProvider organisations,
     TimeProvider time
-)
+) : IMailReviewer
 {
     private const string CoordinatorRole = "tallying";
+    private const string Topic = "anonymisation";
+
+    /// <summary>A warning is stored after its emails are queued, and this is ample time for that.</summary>
+    private static readonly TimeSpan s_storeDelay = TimeSpan.FromMinutes(1);
 
     /// <summary>Queues the emails, if mail is configured. It is idempotent for a given campaign and day.</summary>
     public async Task SendAsync(CampaignLine campaign, DateTimeOffset anonymiseAt, CancellationToken cancellationToken)
@@ -20,7 +25,7 @@ internal sealed class AnonymisationMailer(
             return;
         }
 
-        var day = DateOnly.FromDateTime(organisation.Value.Zone.ToLocalTime(anonymiseAt));
+        var day = GetDay(anonymiseAt);
         var offset = 0;
         ListPage<StaffAccount> page;
         do
@@ -34,6 +39,20 @@ internal sealed class AnonymisationMailer(
             offset += page.Items.Count;
         } while (page.Items.Count > 0 && offset < page.Total);
     }
+
+    public bool CanReview(string mailId) => mailId.Split(':') is ["staff-notice", .., Topic, _, _];
+
+    /// <summary>Recalls a warning that has been lifted or postponed. A new date has its own email.</summary>
+    public async Task<OutgoingMail?> ReviewAsync(WaitingMail waiting, CancellationToken cancellationToken)
+    {
+        var parts = waiting.Mail.Id.Split(':');
+        var day = DateOnly.FromDayNumber(int.Parse(parts[^1], CultureInfo.InvariantCulture));
+        var lifecycle = await lifecycles.GetAsync(campaign: parts[^2], cancellationToken);
+        var isAnnounced = lifecycle is { Stage: CampaignStage.Open, AnonymiseAt: { } at } && GetDay(at) == day;
+        return isAnnounced || time.GetUtcNow() - waiting.QueuedAt < s_storeDelay ? waiting.Mail : null;
+    }
+
+    private DateOnly GetDay(DateTimeOffset at) => DateOnly.FromDateTime(organisation.Value.Zone.ToLocalTime(at));
 
     private bool IsRecipient(StaffAccount account, string campaign) =>
         account.IsActive
@@ -63,7 +82,7 @@ internal sealed class AnonymisationMailer(
         }
 
         return new OutgoingMail(
-            $"{StaffAccount.GetNoticeMailIdPrefix(account.Id)}anonymisation:{campaign.Slug}:{day.DayNumber}",
+            $"{StaffAccount.GetNoticeMailIdPrefix(account.Id)}{Topic}:{campaign.Slug}:{day.DayNumber}",
             [new MailParty(account.Email, account.Name)],
             language.L("The event “{name}” will be anonymised", campaign.Name),
             string.Join("\n\n", paragraphs)

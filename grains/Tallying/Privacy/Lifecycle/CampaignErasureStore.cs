@@ -168,14 +168,13 @@ internal sealed class CampaignErasureStore(Tables tables, ImportMemory importMem
     public async Task<bool> DeleteMailsAsync(string campaign, CancellationToken cancellationToken)
     {
         const string HasMessages = "SELECT EXISTS (SELECT 1 FROM tally_message WHERE campaign = @campaign)";
-        var rows = await tables.ListAsync(
+        var rows = await tables.ListAsync<long>(
             $"""
             SELECT m.id FROM tally_outbox m WHERE m.campaign = @campaign AND {OutboxSql.IsTicketMail}
             UNION ALL SELECT m.id FROM tally_message l CROSS JOIN tally_outbox m
             WHERE l.campaign = @campaign AND m.message = l.id LIMIT {BatchSize}
             """,
             new { campaign },
-            (long wanted) => new { wanted },
             cancellationToken
         );
         if (rows.IsEmpty && !await tables.FindAsync<bool>(HasMessages, new { campaign }, cancellationToken))
@@ -183,17 +182,13 @@ internal sealed class CampaignErasureStore(Tables tables, ImportMemory importMem
             return false;
         }
 
-        var batch = $"FROM tally_outbox WHERE id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted bigint")})";
         await tables.WriteAsync(
-            $"""
-            {tables.AdvisoryLockSql(AdvisoryLock.TallyOutbox)}
-            UPDATE tally_message SET state = {(int)MessageState.Stopped} WHERE campaign = @campaign;
-            DELETE FROM mail WHERE id IN (SELECT mail {batch});
-            DELETE {batch};
-            DELETE FROM tally_message AS l
-            WHERE campaign = @campaign AND NOT EXISTS (SELECT 1 FROM tally_outbox m WHERE m.message = l.id)
-            """,
-            new { campaign, ids = ColumnTypes.ToJson(rows) },
+            [
+                tables.Lock(AdvisoryLock.TallyOutbox),
+                OutboxStatements.StopMessages(campaign),
+                .. OutboxStatements.Delete(OutboxStatements.SelectRows(tables, rows)),
+                OutboxStatements.DeleteEmptyMessages(campaign),
+            ],
             cancellationToken
         );
         return true;
@@ -203,14 +198,8 @@ internal sealed class CampaignErasureStore(Tables tables, ImportMemory importMem
     /// <returns>False if there were none.</returns>
     public async Task<bool> DeleteSignUpMailsAsync(string campaign, CancellationToken cancellationToken)
     {
-        // A hexadecimal ID follows the prefix.
-        var first = SignUpNotice.GetIdPrefix(campaign);
-        var deleted = await tables.WriteAsync(
-            $"DELETE FROM mail WHERE id IN (SELECT id FROM mail WHERE id > @first AND id < @last LIMIT {BatchSize})",
-            new { first, last = $"{first}g" },
-            cancellationToken
-        );
-        return deleted > 0;
+        var delete = MailStatements.DeleteByPrefix(SignUpNotice.GetIdPrefix(campaign), limit: BatchSize);
+        return await tables.WriteAsync([delete], cancellationToken) > 0;
     }
 
     public async Task DeleteReaderAsync(string campaign, Guid reader, CancellationToken cancellationToken) =>

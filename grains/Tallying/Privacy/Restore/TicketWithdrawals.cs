@@ -159,21 +159,20 @@ internal static class TicketWithdrawals
         }
     }
 
-    /// <summary>Does what <see cref="TicketDeleter"/> does. A queued email that other tickets share stays.</summary>
-    private static Task<int> DeletePersonalDataAsync(RestoreComparison comparison, Guid id) =>
-        comparison.ExecuteAsync(
+    /// <summary>Does what <see cref="TicketDeleter"/> does.</summary>
+    private static Task<int> DeletePersonalDataAsync(RestoreComparison comparison, Guid id)
+    {
+        var erase = new SqlStatement(
             $"""
             UPDATE tally_certificate SET {CertificateRow.ErasePersonalDataSql}, import_baseline = NULL,
               erased = TRUE, deleted = TRUE
-            WHERE certificate = @id;
-            DELETE FROM mail WHERE id IN (
-              SELECT own.mail FROM tally_outbox own WHERE own.certificate = @id AND NOT EXISTS (
-                SELECT 1 FROM tally_outbox m
-                WHERE {OutboxSql.IsQueued} AND m.mail = own.mail AND m.certificate <> @id));
-            DELETE FROM tally_outbox WHERE certificate = @id
+            WHERE certificate = @id
             """,
             new { id }
         );
+        var emails = new SqlStatement("SELECT id FROM tally_outbox WHERE certificate = @id", new { id });
+        return comparison.ExecuteAsync([erase, .. OutboxStatements.Delete(emails)]);
+    }
 
     /// <summary>Appends the row that <see cref="CertificateGrain"/> logs for a revocation.</summary>
     private static async Task LogRevocationAsync(RestoreComparison comparison, CertificateInfo ticket)

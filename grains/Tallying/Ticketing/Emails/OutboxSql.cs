@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Ticketing;
 
-/// <summary>SQL for a row <c>m</c> of the outbox, its certificate <c>c</c> and its row <c>q</c> in the queue.</summary>
+/// <summary>Expressions for the queries that read a row <c>m</c> of the outbox and its certificate <c>c</c>.</summary>
 /// <remarks>
 /// The area Mail owns the outbox. This class is below it, because bookings and the attendee list read its rows too.
 /// States are literals and not parameters, so that partial indexes apply.
@@ -33,10 +33,6 @@ internal static class OutboxSql
           ORDER BY coalesce(sent.ticket_change, 0) DESC LIMIT 1))
         """;
 
-    /// <summary>Records that ticket emails have changed, for their cached counts. Append the campaigns.</summary>
-    public const string IncrementRevision =
-        "UPDATE tally_letter SET revision = revision + 1, revised_at = @now WHERE campaign";
-
     public static readonly string IsRequested = $"m.state = {(int)OutboxState.Requested}";
 
     public static readonly string IsQueued = $"m.state = {(int)OutboxState.Queued}";
@@ -45,46 +41,11 @@ internal static class OutboxSql
     public static readonly string IsDueTicketMail =
         $"{IsTicketMail} AND {IsRequested} AND {TicketStore.CanBeIssuedSql} AND {IsCurrentAddress}";
 
-    /// <summary>The condition that the email is neither finished nor in its first attempt.</summary>
-    public static readonly string IsWaiting =
-        $"(q.state = {(int)MailState.Queued} AND (q.tries = 0 OR q.last_error IS NOT NULL))";
-
     /// <summary>The state of the email <c>m</c> of a certificate <c>c</c>. It needs an outer join.</summary>
     public static readonly string TicketMailState =
         $"CASE WHEN {IsCurrentAddress} THEN m.state "
         + $"WHEN {CertificateRow.RecipientSql} IS NOT NULL THEN {(int)OutboxState.Cancelled} "
         + $"ELSE {NoAddress} END";
-
-    /// <summary>Cancels rows that are not in the mail queue. A ticket that was sent earlier counts as sent.</summary>
-    public static readonly string CancelUnqueued = $"""
-        UPDATE tally_outbox AS m
-        SET state = CASE WHEN m.sent_times IS NULL THEN {(int)OutboxState.Cancelled} ELSE {(int)OutboxState.Sent} END,
-          times = m.sent_times, error = NULL
-        WHERE NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail)
-        """;
-
-    /// <summary>Returns the statement that copies the state of some emails from the queue to their rows.</summary>
-    public static string CopyState(string mailIds) =>
-        $"""
-            UPDATE tally_outbox AS m SET state = q.state, error = q.last_error,
-              sent_times = CASE WHEN q.state = {(int)MailState.Sent} THEN m.times ELSE m.sent_times END
-            FROM mail q WHERE q.id = m.mail AND {IsQueued} AND m.mail IN {mailIds};
-            """;
-
-    /// <summary>Returns the statements that delete emails, and request the rows of unfinished ones again.</summary>
-    public static string Recall(string mailIds) =>
-        $"""
-            {CopyState(mailIds)}
-            DELETE FROM mail WHERE id IN {mailIds};
-            {RequestUnqueued(mailIds)}
-            """;
-
-    /// <summary>Returns the statement that requests the rows of some emails again, if these left the queue.</summary>
-    public static string RequestUnqueued(string mailIds) =>
-        $"""
-            UPDATE tally_outbox AS m SET state = {(int)OutboxState.Requested}, error = NULL
-            WHERE {IsQueued} AND m.mail IN {mailIds} AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail);
-            """;
 
     /// <summary>
     /// Selects the language of an address's newest confirmed sign-up. It thus follows a replacement, but not a transfer

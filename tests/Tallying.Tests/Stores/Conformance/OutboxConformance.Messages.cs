@@ -45,7 +45,7 @@ public abstract partial class OutboxConformance<THarness>
         await Messages.AddAsync(_message, template, new("inside"), [new(ada, "ada@example.org")], Cancellation);
 
         Assert.Equal(["ada@example.org"], await QueueMessageAsync());
-        await Outbox.RecallWithdrawnAsync(Cancellation);
+        await ReviewQueueAsync();
         Assert.True(await Queue.IsQueuedAsync("ada@example.org", Cancellation));
     }
 
@@ -115,7 +115,7 @@ public abstract partial class OutboxConformance<THarness>
     }
 
     [Fact]
-    public async Task Message_BesideTheTicketEmail_IsNeitherCountedNorRecalledNorCancelledWithIt()
+    public async Task Message_BesideTheTicketEmail_IsNeitherCountedNorCancelledWithIt()
     {
         var ada = await SaveCertificateAsync("Ada", "ada@example.org");
         await AddMessageAsync();
@@ -125,13 +125,25 @@ public abstract partial class OutboxConformance<THarness>
         var ticket = Assert.Single(await QueueAllAsync());
         Assert.Single((await Store.ListAsync("expo", new(), onlyWithErrors: false, Cancellation)).Items);
 
-        await SaveCertificateAsync("Ada Roy", "ada@example.org", ada);
-        await Outbox.RecallWithdrawnAsync(Cancellation);
-        Assert.False(await Queue.IsQueuedAsync(GetQueueId(ticket), Cancellation));
         Assert.Equal(1, await Store.CancelPendingAsync("expo", Cancellation));
+        Assert.False(await Queue.IsQueuedAsync(GetQueueId(ticket), Cancellation));
         await Outbox.EraseAsync("expo", ada, Cancellation, AttendeeMailKind.Ticket);
 
         Assert.True(await Queue.IsQueuedAsync("ada@example.org", Cancellation));
+    }
+
+    [Fact]
+    public async Task QueuedMessage_ItsTicketChanges_IsNotSentButWrittenAgain()
+    {
+        var ada = await SaveCertificateAsync("Ada", "ada@example.org");
+        await AddMessageAsync();
+        await QueueMessageAsync();
+
+        await SaveCertificateAsync("Ada Roy", "ada@example.org", ada);
+        await ReviewQueueAsync();
+
+        Assert.False(await Queue.IsQueuedAsync("ada@example.org", Cancellation));
+        Assert.Equal(["ada@example.org"], await QueueMessageAsync());
     }
 
     [Fact]
@@ -160,7 +172,7 @@ public abstract partial class OutboxConformance<THarness>
     /// <summary>Runs one round of sending, and returns the recipients, which are also the emails' IDs.</summary>
     private async Task<List<string>> QueueMessageAsync()
     {
-        await Outbox.RecallWithdrawnAsync(Cancellation);
+        await ReviewQueueAsync();
         List<string> recipients = [];
         foreach (var mail in await Outbox.ListRequestedAsync(10, Cancellation))
         {

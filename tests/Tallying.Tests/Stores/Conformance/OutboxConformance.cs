@@ -66,7 +66,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
     }
 
     [Fact]
-    public async Task RecallWithdrawn_OneOfTwoTicketsRevoked_RemovesOnlyItsEmail()
+    public async Task Review_OneOfTwoTicketsRevoked_RemovesOnlyItsEmail()
     {
         var queue = Storage.GetService<MailStore>();
         var zoe = await SaveCertificateAsync("Zoé", "zoe@example.org");
@@ -80,7 +80,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         }
 
         await SaveCertificateAsync("Zoé", "zoe@example.org", zoe, revoked: true);
-        await Outbox.RecallWithdrawnAsync(Cancellation);
+        await ReviewQueueAsync();
 
         foreach (var mail in requested)
         {
@@ -237,7 +237,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
                 _ => Outbox.EraseAsync("expo", zoe, Cancellation),
             }
         );
-        await Outbox.RecallWithdrawnAsync(Cancellation);
+        await ReviewQueueAsync();
 
         Assert.False(await Queue.IsQueuedAsync(GetQueueId(queued), Cancellation));
         var next = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
@@ -319,11 +319,25 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         var usages = await Storage.GetService<TicketUsageStore>().ReadAsync("expo", [id], Cancellation);
 
         await SaveCertificateAsync("Zoé Roy", "zoe@example.org", id);
-        await Outbox.RecallWithdrawnAsync(Cancellation);
+        await ReviewQueueAsync();
 
         Assert.False(usages[id].WasSent);
         var next = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
         Assert.Equal("Zoé Roy", next.Tickets[0].Certificate.Name);
+    }
+
+    [Fact]
+    public async Task QueuedEmail_ItsEventMoves_IsNotSentButWrittenAgain()
+    {
+        await SaveCertificateAsync("Zoé", "zoe@example.org");
+        var queued = Assert.Single(await QueueAllAsync());
+        await ReviewQueueAsync(_june);
+        Assert.True(await Queue.IsQueuedAsync(GetQueueId(queued), Cancellation));
+
+        await ReviewQueueAsync(_july);
+
+        Assert.False(await Queue.IsQueuedAsync(GetQueueId(queued), Cancellation));
+        Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
     }
 
     private static EntryRules CreateRules(DateOnly day) =>
@@ -333,6 +347,16 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         };
 
     private static string GetQueueId(RequestedMail mail) => $"code>{mail.Tickets[0].Certificate.Recipient}";
+
+    /// <summary>Does what <see cref="OutboxReviewer"/> does when the turn of each queued email comes.</summary>
+    private async Task ReviewQueueAsync(EntryRules? rules = null)
+    {
+        const string SelectQueued = "SELECT id FROM mail WHERE state = 1";
+        foreach (var id in await Storage.GetService<Tables>().ListAsync<string>(SelectQueued, null, Cancellation))
+        {
+            await Outbox.RecallIfUntrueAsync(id, _ => Task.FromResult(rules ?? _june), Cancellation);
+        }
+    }
 
     private Task EnqueueAsync(RequestedMail mail) =>
         Outbox.EnqueueAsync(mail, new(GetQueueId(mail), [1]), _june, Cancellation);

@@ -31,6 +31,14 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
         );
     }
 
+    /// <summary>Returns the key that an email was counted with, or null if the count has been reset since.</summary>
+    internal ValueTask<Guid?> FindKeyAsync(string address, string mailId, CancellationToken cancellationToken) =>
+        tables.FindAsync<Guid?>(
+            "SELECT reset_key FROM tally_mailbox_quota WHERE mailbox = @mailbox AND mail = @mail",
+            new { mailbox = GetKey(address), mail = Hash(mailId) },
+            cancellationToken
+        );
+
     /// <summary>Counts an email with lost tickets. Their holder can always get them once a day.</summary>
     internal async Task<bool> TryCountTicketsAsync(string campaign, string address, CancellationToken cancellationToken)
     {

@@ -5,17 +5,13 @@ namespace Actors.Tallying.Sources;
 /// Tickets go through the outbox. Every method is durable and idempotent.
 /// </summary>
 /// <remarks>
-/// A path is appended to Public:Url, or else to the address at which staff published the page, and never to a host
-/// that a visitor sent. An email that a stranger can cause is dropped silently if its mailbox has had too many.
+/// An email that a stranger can cause is dropped silently if its mailbox has had too many.
+/// <see cref="SignUpNoticeReviewer"/> keeps a waiting notice true.
 /// </remarks>
 internal sealed class SignUpMailer(
-    EntryRulesCache rules,
-    CertificateSecrets secrets,
-    EventSessionStore sessions,
+    SignUpNotices notices,
     SignUpStore signUps,
-    SignUpPageStore signUpPages,
     MailQueue queue,
-    OrganisationProvider organisations,
     MailboxQuotaStore quota,
     TicketStore ticketStore,
     TicketMailStore ticketMails,
@@ -28,8 +24,7 @@ internal sealed class SignUpMailer(
     /// <summary>Normally longer than queueing a notice, which a full quota skips sooner for a new address.</summary>
     private static readonly TimeSpan s_noticeDuration = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>The expiry of an email without a deadline. The mail queue gives up at about the same time.</summary>
-    private DateTimeOffset DefaultExpiry => time.GetUtcNow().AddDays(3);
+    private DateTimeOffset DefaultExpiry => time.GetUtcNow() + SignUpNotice.DefaultLifetime;
 
     /// <summary>Asks to confirm the address, once for each form and deadline.</summary>
     /// <param name="waitingOnly">The result of <see cref="PlaceLedger.ListWaitingOnly"/>.</param>
@@ -39,23 +34,14 @@ internal sealed class SignUpMailer(
         CancellationToken cancellationToken
     )
     {
-        var until = form[0].CreatedAt + SignUpLimits.UnconfirmedLifetime;
-        var notice = await CreateAsync(SignUpNoticeKind.Confirmation, form, until, cancellationToken);
-        var withoutHold = form.Where(signUp => signUp.ExpiresAt is null)
-            .ToLookup(signUp => waitingOnly.Contains(signUp.Id), signUp => signUp.SessionId);
-        notice = notice with
-        {
-            HeldUntil = form.Min(signUp => signUp.ExpiresAt),
-            Unreserved = [.. withoutHold[false]],
-            WaitingOnly = [.. withoutHold[true]],
-        };
+        var notice = await notices.CreateConfirmationAsync(form, waitingOnly, cancellationToken);
         await SendWithinQuotaAsync(notice, cancellationToken);
     }
 
     /// <summary>Says for which of its sessions a confirmed form is on the waiting list, once.</summary>
     public async Task SendWaitingAsync(List<SignUp> form, CancellationToken cancellationToken)
     {
-        var notice = await CreateAsync(SignUpNoticeKind.Waiting, form, DefaultExpiry, cancellationToken);
+        var notice = await notices.CreateAsync(SignUpNoticeKind.Waiting, form, DefaultExpiry, cancellationToken);
         await EnqueueAsync(notice with { Number = 0 }, cancellationToken);
         await quota.ResetAsync(form[0].Email, cancellationToken);
     }
@@ -63,10 +49,10 @@ internal sealed class SignUpMailer(
     /// <summary>Offers a place, once for each sign-up and deadline, unless it has been called off since.</summary>
     public async Task SendOfferAsync(SignUp offer, CancellationToken cancellationToken)
     {
-        var notice = await CreateAsync(SignUpNoticeKind.Offer, [offer], offer.ExpiresAt!.Value, cancellationToken);
-        var details = (await rules.GetAsync(offer.Campaign)).GetCurrent().Event;
-        if (!details.IsCalledOff && !notice.Sessions.Any(session => session.IsCalledOff))
+        if (await notices.RemoveCalledOffAsync([offer], cancellationToken) is [_])
         {
+            var until = offer.ExpiresAt!.Value;
+            var notice = await notices.CreateAsync(SignUpNoticeKind.Offer, [offer], until, cancellationToken);
             await EnqueueAsync(notice, cancellationToken);
         }
     }
@@ -74,7 +60,7 @@ internal sealed class SignUpMailer(
     /// <summary>Says that a confirmed sign-up gets no tickets, once. The call-off's own notice misses it.</summary>
     public async Task SendCalledOffAsync(SignUp signUp, CancellationToken cancellationToken)
     {
-        var notice = await CreateAsync(SignUpNoticeKind.CalledOff, [signUp], DefaultExpiry, cancellationToken);
+        var notice = await notices.CreateAsync(SignUpNoticeKind.CalledOff, [signUp], DefaultExpiry, cancellationToken);
         var path = SignUpPageRules.GetPagePath(signUp.Campaign);
         await EnqueueAsync(notice with { Number = 0, Path = path }, cancellationToken);
     }
@@ -146,7 +132,12 @@ internal sealed class SignUpMailer(
             if (await signUps.GetLinkGenerationAsync(signUp.Id, cancellationToken) is { Length: > 0 } generation)
             {
                 await signUps.NoteLostTicketsAsync(signUp.Id, cancellationToken);
-                var notice = await CreateAsync(SignUpNoticeKind.NewLink, [signUp], DefaultExpiry, cancellationToken);
+                var notice = await notices.CreateAsync(
+                    SignUpNoticeKind.NewLink,
+                    [signUp],
+                    DefaultExpiry,
+                    cancellationToken
+                );
                 await EnqueueAsync(
                     isRepeat ? notice : notice with { Number = Convert.ToInt64(generation, 16) },
                     cancellationToken
@@ -155,31 +146,6 @@ internal sealed class SignUpMailer(
 
             return;
         }
-    }
-
-    private async Task<SignUpNotice> CreateAsync(
-        SignUpNoticeKind kind,
-        List<SignUp> form,
-        DateTimeOffset until,
-        CancellationToken cancellationToken
-    )
-    {
-        var first = form[0];
-        var campaign = first.Campaign;
-        var found = await sessions.FindManyAsync(campaign, form.Select(signUp => signUp.SessionId), cancellationToken);
-
-        // The form's link works for as long as any of its sessions is left.
-        var linked = kind == SignUpNoticeKind.Offer ? first.Id : first.FormId;
-        var generation = await signUps.GetLinkGenerationAsync(first.Id, cancellationToken);
-        var path = await secrets.FindAsync(campaign) is { } secret
-            ? SignUpLinks.GetPath(campaign, secret, linked, generation)
-            : "";
-        return new(kind, new(campaign, first.Id, first.Email, first.Language ?? ""), path, until)
-        {
-            Sessions = [.. found.Values.OrderBy(session => session.Start)],
-            Type = first.Type,
-            Places = form.Max(signUp => signUp.Places),
-        };
     }
 
     private async Task SendWithinQuotaAsync(SignUpNotice notice, CancellationToken cancellationToken)
@@ -194,20 +160,11 @@ internal sealed class SignUpMailer(
         await padding;
     }
 
-    /// <summary>Does nothing if the campaign is archived or being erased.</summary>
     private async Task EnqueueAsync(SignUpNotice notice, CancellationToken cancellationToken)
     {
-        if (
-            await signUpPages.FindEventAsync(notice.Recipient.Campaign, cancellationToken)
-            is not { IsActive: true } page
-        )
+        if (await notices.WriteAsync(notice, cancellationToken) is { } mail)
         {
-            return;
+            await queue.EnqueueAsync(mail, cancellationToken);
         }
-
-        var site = page.GetSite(organisations.Current);
-        var current = (await rules.GetAsync(page.Slug)).GetCurrent();
-        var writer = new SignUpNoticeWriter(organisations.Current, site, page.Name, current);
-        await queue.EnqueueAsync(writer.Write(notice), cancellationToken);
     }
 }

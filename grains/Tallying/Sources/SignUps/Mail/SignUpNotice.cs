@@ -4,6 +4,9 @@ namespace Actors.Tallying.Sources;
 /// <param name="Until">The deadline that the email states, or after which it is no longer worth sending.</param>
 internal sealed record SignUpNotice(SignUpNoticeKind Kind, SignUpRecipient Recipient, string Path, DateTimeOffset Until)
 {
+    /// <summary>How long a notice without a deadline may wait, about as long as the mail queue retries.</summary>
+    public static TimeSpan DefaultLifetime { get; } = TimeSpan.FromDays(3);
+
     /// <summary>Tells apart the emails of one kind and sign-up.</summary>
     public long Number { get; init; } = Until.ToUnixTimeSeconds();
 
@@ -28,7 +31,10 @@ internal sealed record SignUpNotice(SignUpNoticeKind Kind, SignUpRecipient Recip
     /// <summary>The number of places in each session.</summary>
     public int Places { get; init; } = 1;
 
-    public string MailId => $"{GetIdPrefix(Recipient.Campaign, Recipient.SignUp)}{Kind}:{Number}";
+    /// <summary>See <see cref="SignUp.FormId"/>.</summary>
+    public Guid Form { get; init; } = Recipient.SignUp;
+
+    public string MailId => new SignUpNoticeId(Recipient.Campaign, Recipient.SignUp, Form, Kind, Number).ToString();
 
     public static string GetIdPrefix(string campaign) => $"sign-up:{campaign}:";
 
