@@ -13,7 +13,6 @@ namespace Actors.Tallying;
 [GrainType("attendee")]
 internal sealed class TicketReplacementGrain(
     [PersistentState("attendee-intent")] IPersistentState<ReplacementIntent> state,
-    AttendanceStore attendance,
     CertificateStore certificates,
     TicketStore ticketStore,
     EventSessionStore sessions,
@@ -55,6 +54,12 @@ internal sealed class TicketReplacementGrain(
         // A replacement would revive a ticket that the call-off has revoked.
         var session = await sessions.FindAsync(campaign, certificate.SessionId, CancellationToken.None);
         if (session?.IsCalledOff ?? (await rules.GetAsync(campaign)).GetCurrent().Event.IsCalledOff)
+        {
+            return null;
+        }
+
+        // The replacement would get the UUID of the lost transfer, and so revive the other person's code and link.
+        if (await ticketStore.IsTransferLostAsync(Id, CancellationToken.None))
         {
             return null;
         }
@@ -129,19 +134,15 @@ internal sealed class TicketReplacementGrain(
             return RevokeStatus.Transferred;
         }
 
-        if (!await HasReplacementAsync(campaign))
+        var current = await ticketStore.FindCurrentAsync(campaign, Id, CancellationToken.None);
+        if (current is null || current.Id == Id)
         {
             return status;
         }
 
-        if (unless.HasFlag(RevokeUnless.Replaced))
-        {
-            return RevokeStatus.Replaced;
-        }
-
-        // After an undone transfer, the chain leads through another person's certificate back to this holder.
-        var replacement = GrainFactory.GetTicketReplacementGrain(await GetReplacementIdAsync(campaign));
-        return await replacement.RevokeAsync(campaign, unless & ~RevokeUnless.Transferred);
+        return unless.HasFlag(RevokeUnless.Replaced)
+            ? RevokeStatus.Replaced
+            : await GrainFactory.GetTicketReplacementGrain(current.Id).RevokeAsync(campaign, unless);
     }
 
     public async Task UndoAsync(Guid undoId, Scan scan)
@@ -234,15 +235,14 @@ internal sealed class TicketReplacementGrain(
 
         // Record the replacement first. Otherwise, sign-up could give the revoked ticket's place away.
         var replacementId = await GetReplacementIdAsync(campaign);
-        await attendance.SaveReplacementAsync(Id, replacementId, CancellationToken.None);
+        await ticketStore.MarkReplacementStartedAsync(Id, CancellationToken.None);
         await GrainFactory.GetCertificateGrain(Id).RevokeAsync(campaign);
         var old = await GrainFactory.GetCertificateGrain(Id).GetAsync()
             ?? throw new InvalidOperationException("The certificate to replace does not exist.");
         var ticket = TicketChange.CopyFrom(old);
         if (newHolder is not null)
         {
-            await attendance.SaveTransferAsync(Id, replacementId, CancellationToken.None);
-            var booking = await bookings.ChooseBookingAsync(old, replacementId, newHolder, CancellationToken.None);
+            var booking = await bookings.ChooseBookingAsync(old, newHolder, CancellationToken.None);
             ticket = TicketCommands.CompleteTransfer(change, old, replacementId, booking);
         }
 

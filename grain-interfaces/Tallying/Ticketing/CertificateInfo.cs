@@ -53,6 +53,10 @@ public sealed record CertificateInfo(
     [JsonIgnore]
     public Guid HolderId => Lineage?.HolderId ?? Id;
 
+    /// <summary>The number of the ticket's certificates before this one.</summary>
+    [JsonIgnore]
+    public int Ordinal => Lineage?.Ordinal ?? 0;
+
     public TicketTerms GetCurrentTerms() =>
         new(Type, ValidityStart, ValidityEnd, Revoked, Blocked, Pass?.ExtraEntries ?? 0, SessionId);
 

@@ -16,7 +16,8 @@ public interface ITicketReplacementGrain : IGrainWithStringKey
     /// </summary>
     /// <returns>
     /// The replacement's UUID, which is the same for every call, or null if the certificate does not exist in this
-    /// campaign, has been erased, or is for a session or an event that was called off.
+    /// campaign, has been erased, is for a session or an event that was called off, or was revoked by a transfer
+    /// that a restore has lost.
     /// </returns>
     [Alias("replace"), Idempotent]
     Task<Guid?> ReplaceAsync(string campaign);

@@ -10,5 +10,5 @@ public sealed record TicketLineage(Guid TicketId, Guid HolderId, int Ordinal)
 {
     /// <summary>Returns the lineage of the certificate that follows this one.</summary>
     public static TicketLineage After(CertificateInfo previous, Guid holderId) =>
-        new(previous.TicketId, holderId, (previous.Lineage?.Ordinal ?? 0) + 1);
+        new(previous.TicketId, holderId, previous.Ordinal + 1);
 }

@@ -166,8 +166,9 @@ public sealed class BadgeJobStore(Tables tables, TimeProvider time)
               AND EXISTS (SELECT 1 FROM tally_certificate c
                 WHERE c.certificate = e.certificate AND {TicketStore.CanBeIssuedSql})
               AND NOT EXISTS (SELECT 1 FROM print_badge b WHERE b.certificate = e.certificate)
-              AND NOT EXISTS (SELECT 1 FROM tally_replacement r CROSS JOIN print_badge b
-                WHERE r.replacement = e.certificate AND r.last_held IS NULL AND b.certificate = r.certificate)
+              AND NOT EXISTS (SELECT 1 FROM tally_certificate c CROSS JOIN tally_certificate lost CROSS JOIN print_badge b
+                WHERE c.certificate = e.certificate AND {TicketSql.PrecedesForHolder("lost", "c")}
+                  AND b.certificate = lost.certificate)
             ORDER BY e.id LIMIT {BatchSize}
             """,
             new

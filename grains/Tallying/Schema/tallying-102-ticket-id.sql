@@ -4,8 +4,20 @@ ALTER TABLE tally_certificate ADD COLUMN ticket_id $uuid$;
 ALTER TABLE tally_certificate ADD COLUMN holder_id $uuid$;
 ALTER TABLE tally_certificate ADD COLUMN ordinal integer;
 
+-- is_replacement_started: set before a replacement or a transfer revokes the certificate. The ticket keeps its place
+-- until the next certificate is stored.
+ALTER TABLE tally_certificate ADD COLUMN is_replacement_started boolean NOT NULL DEFAULT FALSE;
+
+-- is_transfer_lost: TRUE if the next certificate was another person's and a restore has lost it, or else NULL.
+ALTER TABLE tally_certificate ADD COLUMN is_transfer_lost boolean;
+
+-- has_own_document_id: version 2.1 derived the calendar UID and the Wallet serial from this later certificate, and not
+-- from its holder's ID. The holder's next certificates continue them.
+ALTER TABLE tally_certificate ADD COLUMN has_own_document_id boolean NOT NULL DEFAULT FALSE;
+
 -- Version 2.1 stored which certificates belong together, but not their order. They were revoked in that order. If
 -- retention has deleted the log rows of the oldest revocations, the order in which the rows last changed decides.
+-- Owner: grains/Tallying/Ticketing
 CREATE TABLE tally_lineage_upgrade (
   certificate $uuid$  NOT NULL PRIMARY KEY,
   newest      $uuid$  NOT NULL,
@@ -35,6 +47,13 @@ UPDATE tally_certificate SET (ticket_id, holder_id, ordinal) = (
   FROM tally_lineage_upgrade own WHERE own.certificate = tally_certificate.certificate)
 WHERE certificate IN (SELECT certificate FROM tally_lineage_upgrade WHERE ordinal > 0);
 
+UPDATE tally_certificate SET has_own_document_id = TRUE
+WHERE certificate IN (SELECT certificate FROM tally_lineage_upgrade) AND holder_id <> certificate;
+
+UPDATE tally_certificate SET is_replacement_started = TRUE
+WHERE certificate IN (SELECT certificate FROM tally_replacement);
+
 DROP TABLE tally_lineage_upgrade;
+DROP TABLE tally_replacement;
 
 CREATE INDEX tally_certificate_ticket ON tally_certificate (ticket_id, ordinal) WHERE ticket_id IS NOT NULL;

@@ -6,13 +6,9 @@ internal record PrintableTicketRow : CertificateRow
     /// <summary>The columns for a query that aliases <c>tally_certificate</c> as <c>c</c>.</summary>
     public static readonly string PrintableColumns =
         $"{AliasedColumns}, c.code, c.change, {SessionTimesSql.Columns}, "
-        + "(EXISTS (SELECT 1 FROM tally_walk_in walk_in WHERE walk_in.certificate = c.certificate) "
-        + "OR EXISTS (SELECT 1 FROM tally_replacement lost CROSS JOIN tally_walk_in walk_in "
-        + "WHERE lost.replacement = c.certificate AND lost.last_held IS NULL "
-        + "AND walk_in.certificate = lost.certificate)) AS is_walk_in, "
-        + "(c.is_from_desk OR EXISTS (SELECT 1 FROM tally_replacement lost CROSS JOIN tally_certificate issued "
-        + "WHERE lost.replacement = c.certificate AND lost.last_held IS NULL "
-        + "AND issued.certificate = lost.certificate AND issued.is_from_desk)) AS is_from_desk";
+        + $"EXISTS (SELECT 1 FROM tally_walk_in walk_in WHERE walk_in.certificate = {TicketSql.HolderId("c")}) "
+        + "AS is_walk_in, (c.is_from_desk OR EXISTS (SELECT 1 FROM tally_certificate issued "
+        + $"WHERE {TicketSql.PrecedesForHolder("issued", "c")} AND issued.is_from_desk)) AS is_from_desk";
 
     public required string Code { get; init; }
 

@@ -114,25 +114,54 @@ public sealed class TicketStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns the earlier certificates of a ticket, given its current one, in order of change.</summary>
-    internal ValueTask<ImmutableArray<CertificateInfo>> ListReplacedAsync(
-        Guid current,
+    /// <summary>Returns the newest stored certificate of a ticket, or null if the campaign has no such ticket.</summary>
+    /// <remarks>Call it through <see cref="Tickets.FindCurrentAsync"/>, which waits for an unfinished one.</remarks>
+    internal ValueTask<CertificateInfo?> FindCurrentAsync(
+        string campaign,
+        Guid anyCertificate,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.FindAsync(
             $"""
-            SELECT {CertificateRow.AliasedColumns} FROM tally_replacement r CROSS JOIN tally_certificate c
-            WHERE r.replacement = @current AND c.certificate = r.certificate ORDER BY c.change
+            SELECT {CertificateRow.Columns} FROM tally_certificate
+            WHERE certificate = {TicketSql.CurrentOf("@anyCertificate")} AND campaign = @campaign
             """,
-            new { current },
+            new { campaign, anyCertificate },
             (CertificateRow row) => row.ToCertificate(),
             cancellationToken
         );
 
+    /// <summary>Returns all certificates of a ticket, oldest first.</summary>
+    public ValueTask<ImmutableArray<CertificateInfo>> ListCertificatesAsync(
+        Guid ticketId,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT {CertificateRow.Columns} FROM tally_certificate c
+            WHERE {TicketSql.BelongsTo("c", "@ticketId")} ORDER BY {TicketSql.Ordinal("c")}
+            """,
+            new { ticketId },
+            (CertificateRow row) => row.ToCertificate(),
+            cancellationToken
+        );
+
+    /// <summary>Returns whether a certificate has a successor, because it was lost or transferred.</summary>
+    public ValueTask<bool> IsReplacedAsync(Guid certificate, CancellationToken cancellationToken) =>
+        SatisfiesAsync(certificate, TicketSql.IsReplaced("c"), cancellationToken);
+
     /// <summary>Returns whether a certificate belonged to an attendee whose ticket has since been transferred.</summary>
     public ValueTask<bool> IsTransferredAsync(Guid certificate, CancellationToken cancellationToken) =>
-        tables.FindAsync<bool>(
-            "SELECT 1 FROM tally_replacement WHERE certificate = @certificate AND last_held IS NOT NULL",
+        SatisfiesAsync(certificate, TicketSql.IsTransferred("c"), cancellationToken);
+
+    /// <summary>Returns whether a restore has lost the transfer that revoked a certificate.</summary>
+    internal ValueTask<bool> IsTransferLostAsync(Guid certificate, CancellationToken cancellationToken) =>
+        SatisfiesAsync(certificate, "c.is_transfer_lost", cancellationToken);
+
+    /// <summary>Keeps a ticket's place between the revocation of a certificate and the creation of the next.</summary>
+    internal async Task MarkReplacementStartedAsync(Guid certificate, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_certificate SET is_replacement_started = TRUE WHERE certificate = @certificate",
             new { certificate },
             cancellationToken
         );
@@ -147,4 +176,11 @@ public sealed class TicketStore(Tables tables)
 
     private static long ToPosition(DateTimeOffset? time) =>
         LogPositionCounter.GetPositionAt(time ?? DateTimeOffset.UnixEpoch);
+
+    private ValueTask<bool> SatisfiesAsync(Guid certificate, string condition, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            $"SELECT 1 FROM tally_certificate c WHERE c.certificate = @certificate AND {condition}",
+            new { certificate },
+            cancellationToken
+        );
 }

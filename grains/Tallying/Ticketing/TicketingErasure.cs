@@ -28,7 +28,6 @@ internal static class TicketingErasure
     public static SqlStatement DeleteCertificates(Tables tables, IEnumerable<Guid> certificates) =>
         new(
             """
-            DELETE FROM tally_replacement WHERE certificate IN @ids;
             DELETE FROM tally_certificate WHERE certificate IN @ids
             """,
             new { ids = tables.SelectIds(certificates) }

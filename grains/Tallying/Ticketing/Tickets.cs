@@ -9,12 +9,14 @@ namespace Actors.Tallying.Ticketing;
 /// because that could deadlock.
 /// </para>
 /// </remarks>
-public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore, CertificateSecrets secrets)
+public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
 {
     /// <summary>Bounds the size of a grain call. Ordinary rows reach <see cref="BulkWriteSize.Large"/> first.</summary>
     public const int MaxTextLengthPerCall = 4_000_000;
 
-    /// <summary>Returns the ticket that a certificate belongs to, or null if the campaign has none.</summary>
+    /// <summary>Returns a ticket with its current certificate, or null if the campaign has none.</summary>
+    /// <param name="anyCertificate">The ticket's ID, or the UUID of any of its later certificates.</param>
+    /// <remarks>Never call it for a code or a link that was presented, because its finder would get the ticket.</remarks>
     public async Task<Ticket?> FindCurrentAsync(
         string campaign,
         Guid anyCertificate,
@@ -26,10 +28,18 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore, Certi
             return null;
         }
 
+        // A replacement that is still being created looks like a revocation.
         var current = found;
-        while (current.Revoked && await FindReplacementAsync(campaign, current.Id, cancellationToken) is { } next)
+        while (current.Revoked)
         {
-            current = next;
+            await FinishReplacementAsync(campaign, current.Id);
+            var newest = await ticketStore.FindCurrentAsync(campaign, anyCertificate, cancellationToken);
+            if (newest is null || newest.Id == current.Id)
+            {
+                break;
+            }
+
+            current = newest;
         }
 
         return new(current, found.Revoked && await ticketStore.IsTransferredAsync(anyCertificate, cancellationToken));
@@ -187,18 +197,6 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore, Certi
         {
             yield return call.DrainToImmutable();
         }
-    }
-
-    private async Task<CertificateInfo?> FindReplacementAsync(
-        string campaign,
-        Guid id,
-        CancellationToken cancellationToken
-    )
-    {
-        await FinishReplacementAsync(campaign, id);
-        return await secrets.FindAsync(campaign) is { } secret
-            ? await ticketStore.FindAsync(campaign, secret.GetReplacementId(id), cancellationToken)
-            : null;
     }
 
     /// <remarks>The calling method must be async, so that the hint ends with it.</remarks>

@@ -130,6 +130,29 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
     }
 
     [Fact]
+    public async Task TicketId_AtTheDoorOrInALink_NeverLeadsToTheCurrentCertificate()
+    {
+        var lost = await ImportAdaAsync();
+        var current = await TestTicket.LoadAsync(_campaign, await ReplaceAsync(await ReplaceAsync(lost.Uuid)));
+        var withOldKey = new Uri($"{current.Page.GetLeftPart(UriPartial.Path)}{lost.Page.Query}");
+        var withNewKey = new Uri($"{lost.Page.GetLeftPart(UriPartial.Path)}{current.Page.Query}");
+
+        foreach (
+            var link in (Uri[])
+                [lost.Page, lost.GetFileUrl("ticket.pdf"), lost.GetFileUrl("event.ics"), withOldKey, withNewKey]
+        )
+        {
+            using var response = await _campaign.AnonymousClient.GetAsync(link, Cancellation);
+            var content = await response.Content.ReadAsStringAsync(Cancellation);
+            Assert.Contains(response.StatusCode, (HttpStatusCode[])[HttpStatusCode.Gone, HttpStatusCode.NotFound]);
+            Assert.DoesNotContain(current.Code, content, StringComparison.Ordinal);
+        }
+
+        Assert.Equal("revoked", await _door.AskAsync(lost.Uuid));
+        Assert.Equal("admitted", await _door.AskAsync(current.Uuid));
+    }
+
+    [Fact]
     public async Task Revoke_OfALostTicket_RevokesItsReplacement()
     {
         var lost = await ImportAdaAsync();

@@ -46,7 +46,7 @@ internal sealed class SampleScans(IStorageHarness storage)
     public async Task MoveAsync(Guid lost, Guid replacement)
     {
         var passages = storage.GetService<PassageStore>();
-        await storage.GetService<AttendanceStore>().SaveReplacementAsync(lost, replacement, CancellationToken.None);
+        await storage.ContinueTicketAsync(lost, replacement);
         List<PassageMoves.Step> steps;
         do
         {

@@ -11,6 +11,8 @@ public sealed class TicketsTests(SharedCluster shared) : IClassFixture<SharedClu
 
     private Tickets Tickets => _world.Cluster.Services.GetRequiredService<Tickets>();
 
+    private TicketStore Store => _world.Cluster.Services.GetRequiredService<TicketStore>();
+
     public async ValueTask InitializeAsync()
     {
         _world = await shared.CreateWorldAsync();
@@ -96,6 +98,70 @@ public sealed class TicketsTests(SharedCluster shared) : IClassFixture<SharedClu
         Assert.True(wasTransferred);
         Assert.Equal(("Bo Kern", "", "vip"), (current.Name, current.Email, current.Type));
         Assert.Null(await Tickets.FindCurrentAsync("other", _id, Cancellation));
+    }
+
+    [Fact]
+    public async Task Lineage_ThroughReplacementsAndATransfer_KeepsTheTicketAndChangesTheHolderOnce()
+    {
+        var second = await Tickets.ReplaceAsync(Slug, _id);
+        var third = (await Tickets.TransferAsync(Slug, second!.Value, new(Name: "Bo Kern"))).Certificate!.Id;
+        await Tickets.ReplaceAsync(Slug, third);
+
+        var certificates = await Store.ListCertificatesAsync(_id, Cancellation);
+
+        Assert.Equal(
+            [(_id, _id, 0), (_id, _id, 1), (_id, third, 2), (_id, third, 3)],
+            certificates.Select(certificate => (certificate.TicketId, certificate.HolderId, certificate.Ordinal))
+        );
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Issue_RepeatedWithTheIdOfAReplacedTicket_LeavesTheSuccessorAlone(bool isBatch)
+    {
+        await Tickets.ReplaceAsync(Slug, _id);
+        var before = await GetCurrentAsync(_id);
+        var repeated = new NewTicket(_id, new(Name: "Mallory"));
+
+        var outcome = isBatch
+            ? Assert.Single(await Tickets.IssueAsync(Slug, [repeated], Cancellation))
+            : await Tickets.IssueAsync(Slug, repeated);
+
+        var after = await GetCurrentAsync(_id);
+        Assert.Equal(SaveCertificateStatus.Revoked, outcome.Status);
+        Assert.Equal((before.Id, before.Revision, "Ada Veld"), (after.Id, after.Revision, after.Name));
+    }
+
+    [Fact]
+    public async Task Revoke_OfALostTicketWhileItsReplacementIsTransferred_SparesTheNewHolder()
+    {
+        var second = (await Tickets.ReplaceAsync(Slug, _id))!.Value;
+        shared.Outage.Start(Slug, afterSaves: 1);
+        await Assert.ThrowsAsync<TimeoutException>(() => Tickets.TransferAsync(Slug, second, new(Name: "Bo Kern")));
+        shared.Outage.End(Slug);
+
+        Assert.Equal(RevokeStatus.Transferred, await Tickets.RevokeAsync(Slug, _id, RevokeUnless.Transferred));
+
+        var current = await GetCurrentAsync(_id);
+        Assert.Equal(("Bo Kern", false), (current.Name, current.Revoked));
+    }
+
+    [Fact]
+    public async Task Replace_AfterARestoreLostTheTransfer_DoesNotReviveTheOtherPersonsCode()
+    {
+        await Tickets.RevokeAsync(Slug, _id);
+        await _world
+            .Cluster.Services.GetRequiredService<Tables>()
+            .WriteAsync(
+                "UPDATE tally_certificate SET is_transfer_lost = TRUE WHERE certificate = @id",
+                new { id = _id },
+                Cancellation
+            );
+
+        Assert.Null(await Tickets.ReplaceAsync(Slug, _id));
+
+        Assert.Single(await Store.ListCertificatesAsync(_id, Cancellation));
     }
 
     [Theory]

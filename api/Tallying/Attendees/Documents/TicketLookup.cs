@@ -146,8 +146,7 @@ internal sealed class TicketLookup(
             return TicketStatus.Transferred;
         }
 
-        var replacementId = context.Secret.GetReplacementId(certificate.Id);
-        var replacement = await ticketStore.FindAsync(context.Campaign.Slug, replacementId, cancellationToken);
-        return replacement is null ? TicketStatus.Revoked : TicketStatus.Replaced;
+        var isReplaced = await ticketStore.IsReplacedAsync(certificate.Id, cancellationToken);
+        return isReplaced ? TicketStatus.Replaced : TicketStatus.Revoked;
     }
 }

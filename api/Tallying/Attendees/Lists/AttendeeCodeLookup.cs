@@ -2,7 +2,7 @@ namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>Finds the certificate that a search names exactly. It checks no scope.</summary>
 internal sealed class AttendeeCodeLookup(
-    AttendanceStore store,
+    TicketStore ticketStore,
     CertificateStore certificates,
     BarcodeStore barcodes,
     CertificateSecrets secrets,
@@ -49,7 +49,7 @@ internal sealed class AttendeeCodeLookup(
     /// <remarks>Its codes must not find the replacement, because their finder would be taken for the attendee.</remarks>
     public async Task<AttendeeLine?> FindReplacedAsync(string slug, Guid? match, CancellationToken cancellationToken)
     {
-        if (match is not { } id || !await store.IsReplacedAsync(id, cancellationToken))
+        if (match is not { } id || !await ticketStore.IsReplacedAsync(id, cancellationToken))
         {
             return null;
         }

@@ -19,6 +19,7 @@ internal sealed class ReplacementService(
             var id = lost.Id;
             if (await tickets.ReplaceAsync(slug, id) is not { } replacement)
             {
+                await ticketStore.EnsureNotTransferredAsync(id);
                 var isErased = (await GetTicketAsync(slug, uuid)).Erased;
                 throw new ProblemException(isErased ? TallyProblems.CertificateErased : TallyProblems.SessionCalledOff);
             }

@@ -49,12 +49,16 @@ public sealed class AttestationReader(
             return default;
         }
 
-        var current = await attendance.FindReplacementAsync(certificate, cancellationToken) ?? certificate;
-        var rows = await attendance.ReadRowsAsync([current], cancellationToken);
-        var history = new AttendeeHistory([.. rows[current]]);
+        // The entries have been moved to the ticket's current certificate, even if that is another person's.
+        if (await attendance.FindAsync(campaign, [certificate], cancellationToken) is not [var current])
+        {
+            return default;
+        }
+
+        var history = current.History;
         var own = chain.Select(ticket => ticket.Certificate).ToHashSet();
         var entries = history
-            .GetEntries(current)
+            .GetEntries(current.Certificate.Id)
             .Where(entry => own.Contains(history.GetScannedCertificate(entry)))
             .ToList();
         var times = entries.ConvertAll(entry => entry.Scan.Time);

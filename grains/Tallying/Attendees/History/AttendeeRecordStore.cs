@@ -62,35 +62,25 @@ public sealed class AttendeeRecordStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        const string FromOwnRow = "FROM tally_replacement WHERE certificate = @certificate";
-        const string Newest = $"coalesce((SELECT replacement {FromOwnRow}), @certificate)";
-        const string LastHeld = $"coalesce((SELECT coalesce(last_held, replacement) {FromOwnRow}), @certificate)";
+        var holderId =
+            $"(SELECT {TicketSql.HolderId("own")} FROM tally_certificate own WHERE own.certificate = @certificate)";
         const string FromMail = $"FROM tally_outbox m WHERE {OutboxSql.IsOwnTicketMail}";
-        var tickets = await tables.ListAsync<AttendeeTicket>(
+        return await tables.ListAsync<AttendeeTicket>(
             $"""
             SELECT {CertificateRow.Columns}, change, before_import,
               coalesce((SELECT l.name FROM tally_campaign_list l WHERE l.slug = c.campaign), campaign) AS campaign_name,
               (SELECT m.address {FromMail}) AS mail_address,
               (SELECT coalesce(m.confirmed_language, m.language) {FromMail}) AS mail_language,
               (SELECT CAST(m.state AS integer) {FromMail}) AS mail_status, (SELECT m.error {FromMail}) AS mail_error,
-              EXISTS (SELECT 1 {FromOwnRow} AND last_held IS NOT NULL) AS is_transferred
-            FROM tally_certificate c WHERE c.certificate IN (
-              SELECT {LastHeld} UNION SELECT r.certificate FROM tally_replacement r
-              WHERE r.replacement = {Newest} AND coalesce(r.last_held, r.replacement) = {LastHeld})
+              {TicketSql.IsTransferred("c")} AS is_transferred
+            FROM tally_certificate c
+            WHERE {TicketSql.BelongsTo("c", TicketSql.TicketIdOf("@certificate"))}
+              AND {TicketSql.HolderId("c")} = {holderId}
+            ORDER BY {TicketSql.Ordinal("c")}
             """,
             new { certificate },
             cancellationToken
         );
-
-        // A certificate is revoked before its replacement is created. After that, only an erasure changes it, and that
-        // works in this order too. The erased ones therefore precede the others, although they changed later.
-        return
-        [
-            .. tickets
-                .OrderByDescending(ticket => ticket.Erased)
-                .ThenByDescending(ticket => ticket.Revoked)
-                .ThenBy(ticket => ticket.Change),
-        ];
     }
 
     /// <summary>Returns the messages that were written to the holder of some certificates, oldest first.</summary>

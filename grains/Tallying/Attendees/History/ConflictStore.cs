@@ -10,8 +10,7 @@ internal sealed class ConflictStore(Tables tables, AttendanceStore attendance)
     /// <summary>The number of attendees whose histories are in memory at the same time.</summary>
     private const int HistoriesPerRead = 100;
 
-    private const string HolderSql =
-        "coalesce((SELECT replacement FROM tally_replacement r WHERE r.certificate = e.certificate), e.certificate)";
+    private static readonly string s_currentSql = TicketSql.CurrentOf("e.certificate");
 
     /// <summary>Returns a page of conflicts, in the order of the log rows that opened them.</summary>
     /// <param name="limit">
@@ -26,7 +25,7 @@ internal sealed class ConflictStore(Tables tables, AttendanceStore attendance)
     {
         var candidates = await tables.ListAsync<CandidateRow>(
             $"""
-            SELECT id, {HolderSql} AS holder FROM tally_event e
+            SELECT id, {s_currentSql} AS holder FROM tally_event e
             WHERE campaign = @campaign AND id > @after AND conflicts IS NOT NULL
             ORDER BY id LIMIT @limit
             """,
@@ -61,7 +60,7 @@ internal sealed class ConflictStore(Tables tables, AttendanceStore attendance)
     public async Task<ConflictInfo?> FindAsync(string campaign, Guid eventId, CancellationToken cancellationToken)
     {
         var entry = await tables.FindAsync<EntryRow>(
-            $"SELECT campaign, {HolderSql} AS holder FROM tally_event e WHERE event_id = @eventId",
+            $"SELECT campaign, {s_currentSql} AS holder FROM tally_event e WHERE event_id = @eventId",
             new { eventId },
             cancellationToken
         );

@@ -44,6 +44,11 @@ internal sealed class AttendanceWriter(Tables tables)
                 nextPlace = to.Position,
                 ids = ToIdsJson(changes.Select(GetCertificateId)),
                 rebuilt = ToIdsJson(changes.Where(change => change.IsRebuild).Select(GetCertificateId)),
+                successors = ToIdsJson(
+                    changes
+                        .Where(change => change is { IsRebuild: true, Attendee.Certificate.Ordinal: > 0 })
+                        .Select(GetCertificateId)
+                ),
                 removed = ToIdsJson(changes.Where(change => change.IsRemoval).Select(GetCertificateId)),
                 undone = ToIdsJson(changes.SelectMany(change => change.UndoneEntries)),
                 closed = ToIdsJson(changes.SelectMany(change => change.ClosedConflicts)),
@@ -119,7 +124,10 @@ internal sealed class AttendanceWriter(Tables tables)
 
     private string BuildDeleteOutdatedSql()
     {
-        var replaced = $"SELECT certificate FROM tally_replacement WHERE replacement IN ({SelectIds("@rebuilt")})";
+        var replaced = $"""
+            SELECT earlier.certificate FROM tally_certificate c CROSS JOIN tally_certificate earlier
+            WHERE c.certificate IN ({SelectIds("@successors")}) AND {TicketSql.Precedes("earlier", "c")}
+            """;
         var outdated = $"{SelectIds("@rebuilt")} UNION {replaced}";
         return $"""
             DELETE FROM tally_entry WHERE certificate IN ({outdated}) AND {IsCurrent};

@@ -78,7 +78,7 @@ internal sealed class AttendeeChangeReader(Tables tables, AttendanceStore store,
 
             // On a replacement, the conflict of a copied entry may have been resolved under the ID of the original.
             var needsHistory = rows.Exists(row =>
-                AttendeeHistory.IsCopy(row.Scan) || (stored.IsReplacement && OpensConflictOfOtherEntry(row))
+                AttendeeHistory.IsCopy(row.Scan) || (stored.Ordinal > 0 && OpensConflictOfOtherEntry(row))
             );
             var state = ColumnTypes.FromJson<AdmissionState>(stored.State);
             return needsHistory ? null : AttendeeChange.FromNewRows(stored.ToCertificate(), state, rows);
@@ -104,8 +104,7 @@ internal sealed class AttendeeChangeReader(Tables tables, AttendanceStore store,
             SELECT {CertificateRow.Columns},
               (SELECT state FROM tally_event e WHERE e.certificate = c.certificate AND e.number IS NOT NULL
                 ORDER BY e.number DESC LIMIT 1) AS state,
-              EXISTS (SELECT 1 FROM tally_replacement r WHERE r.certificate = c.certificate) AS is_replaced,
-              EXISTS (SELECT 1 FROM tally_replacement r WHERE r.replacement = c.certificate) AS is_replacement
+              {TicketSql.IsReplaced("c")} AS is_replaced
             FROM tally_certificate c WHERE certificate IN (SELECT wanted FROM {tables.JsonRowsSql(
                 "@ids",
                 "wanted uuid"
@@ -149,7 +148,5 @@ internal sealed class AttendeeChangeReader(Tables tables, AttendanceStore store,
         public required string? State { get; init; }
 
         public required bool IsReplaced { get; init; }
-
-        public required bool IsReplacement { get; init; }
     }
 }

@@ -41,11 +41,7 @@ public sealed class AttendanceStore(Tables tables)
         var found = await tables.ListAsync(
             $"""
             SELECT {CertificateRow.Columns} FROM (
-              SELECT DISTINCT coalesce(
-                (SELECT c.certificate FROM tally_certificate c
-                 WHERE c.certificate = (SELECT r.replacement FROM tally_replacement r WHERE r.certificate = wanted)),
-                wanted) AS held
-              FROM {WantedIdsSql}) AS codes
+              SELECT DISTINCT {TicketSql.CurrentOf("wanted")} AS held FROM {WantedIdsSql}) AS codes
             CROSS JOIN tally_certificate WHERE certificate = held
             """,
             ToIdsParameter(certificates),
@@ -55,25 +51,6 @@ public sealed class AttendanceStore(Tables tables)
         found = found.RemoveAll(certificate => certificate.Campaign != campaign);
         var rows = await ReadRowsAsync(found.Select(certificate => certificate.Id), cancellationToken);
         return [.. found.Select(certificate => new Attendee(certificate, [.. rows[certificate.Id]]))];
-    }
-
-    /// <summary>Returns whether a certificate has been replaced, because it was lost or transferred.</summary>
-    public ValueTask<bool> IsReplacedAsync(Guid certificate, CancellationToken cancellationToken) =>
-        tables.FindAsync<bool>(
-            "SELECT 1 FROM tally_replacement WHERE certificate = @certificate",
-            new { certificate },
-            cancellationToken
-        );
-
-    /// <summary>Returns the current certificate of a replaced one, or null if it has not been replaced.</summary>
-    internal async Task<Guid?> FindReplacementAsync(Guid certificate, CancellationToken cancellationToken)
-    {
-        var found = await tables.ListAsync<Guid>(
-            "SELECT replacement FROM tally_replacement WHERE certificate = @certificate",
-            new { certificate },
-            cancellationToken
-        );
-        return found.IsEmpty ? null : found[0];
     }
 
     /// <summary>Returns the log rows of certificates and of all that they replaced, in log order.</summary>
@@ -86,8 +63,10 @@ public sealed class AttendanceStore(Tables tables)
             $"""
             SELECT {TallyLog.Columns}, id, holder FROM (
               SELECT wanted AS holder, wanted AS held FROM {WantedIdsSql}
-              UNION ALL SELECT replacement, certificate FROM tally_replacement
-              WHERE replacement IN (SELECT wanted FROM {WantedIdsSql})) AS codes
+              UNION ALL SELECT c.certificate, earlier.certificate
+              FROM tally_certificate c CROSS JOIN tally_certificate earlier
+              WHERE c.certificate IN (SELECT wanted FROM {WantedIdsSql})
+                AND {TicketSql.Precedes("earlier", "c")}) AS codes
             CROSS JOIN tally_event WHERE certificate = held
             """,
             ToIdsParameter(certificates),
@@ -97,36 +76,14 @@ public sealed class AttendanceStore(Tables tables)
         return rows.OrderBy(row => row.Row.Position).ToLookup(row => row.Holder, row => row.Row);
     }
 
-    /// <summary>
-    /// Records that a certificate has been replaced. Call this method before saving the new certificate. Otherwise,
-    /// <see cref="AttendanceIndex"/> could list the old and the new certificate as two attendees.
-    /// </summary>
-    internal async Task SaveReplacementAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            """
-            UPDATE tally_replacement SET replacement = @replacement WHERE replacement = @certificate;
-            INSERT INTO tally_replacement (certificate, replacement) VALUES (@certificate, @replacement)
-            ON CONFLICT DO NOTHING
-            """,
-            new { certificate, replacement },
-            cancellationToken
-        );
-
-    /// <summary>
-    /// Records that a replacement is for another person. Call this method after <see cref="SaveReplacementAsync"/>, and
-    /// before saving the new certificate.
-    /// </summary>
-    internal async Task SaveTransferAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            "UPDATE tally_replacement SET last_held = @certificate WHERE replacement = @replacement AND last_held IS NULL",
-            new { certificate, replacement },
-            cancellationToken
-        );
-
     /// <summary>Returns those of a ticket's earlier certificates that a transfer revoked.</summary>
     public ValueTask<ImmutableArray<Guid>> ListTransferredAsync(Guid current, CancellationToken cancellationToken) =>
         tables.ListAsync<Guid>(
-            "SELECT certificate FROM tally_replacement WHERE replacement = @current AND last_held = certificate",
+            $"""
+            SELECT earlier.certificate FROM tally_certificate c CROSS JOIN tally_certificate earlier
+            WHERE c.certificate = @current AND {TicketSql.Precedes("earlier", "c")}
+              AND NOT {TicketSql.IsReplacedForHolder("earlier")}
+            """,
             new { current },
             cancellationToken
         );

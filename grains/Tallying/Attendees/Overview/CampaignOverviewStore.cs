@@ -15,8 +15,8 @@ public sealed class CampaignOverviewStore(Tables tables)
     /// <summary>Replacing a ticket also undoes its passages, but they still count as long as their copies do.</summary>
     private static readonly string s_isUndoneSql = $"""
         (e.answer < {(int)ScanAnswer.Revoked} AND NOT {PassageSql.IsNotUndone("e")} AND NOT EXISTS (
-          SELECT 1 FROM tally_replacement r JOIN tally_event moved ON moved.certificate = r.replacement
-          WHERE r.certificate = e.certificate AND moved.passage = e.type AND moved.time = e.time
+          SELECT 1 FROM tally_event moved WHERE moved.certificate = {TicketSql.CurrentOf("e.certificate")}
+            AND moved.certificate <> e.certificate AND moved.passage = e.type AND moved.time = e.time
             AND {PassageSql.IsNotUndone("moved")}))
         """;
 

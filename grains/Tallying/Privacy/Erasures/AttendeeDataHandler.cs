@@ -16,7 +16,6 @@ internal sealed class AttendeeDataHandler(
     BuyerDataHandler buyers,
     SignUpDataHandler signUps,
     LostTicketStore lostTickets,
-    CertificateSecrets secrets,
     Tickets tickets,
     TimeProvider time
 ) : IPersonalDataHandler
@@ -132,7 +131,7 @@ internal sealed class AttendeeDataHandler(
 
         // Include the erased certificates, because an earlier call may have ended before it reached their copies.
         await EraseTicketsAsync(chain, cancellationToken);
-        await FinishReplacementsAsync(chain);
+        await FinishReplacementAsync(chain[^1]);
         var current = await ReadChainAsync(id, cancellationToken);
         return current.All(IsClosed) && await index.TryCatchUpAsync(campaign, cancellationToken);
     }
@@ -192,18 +191,6 @@ internal sealed class AttendeeDataHandler(
     /// Waits for a replacement that started before the erasure, and may have copied the data. No other one can start,
     /// because an erased certificate cannot be replaced. The ticket of a later holder is left alone.
     /// </summary>
-    private async Task FinishReplacementsAsync(ImmutableArray<AttendeeTicket> chain)
-    {
-        var campaign = chain[0].Campaign;
-        if (chain[0].IsTransferred || await secrets.FindAsync(campaign) is not { } secret)
-        {
-            return;
-        }
-
-        var ids = chain.Select(ticket => ticket.Certificate).ToHashSet();
-        foreach (var newest in ids.Where(certificate => !ids.Contains(secret.GetReplacementId(certificate))))
-        {
-            await tickets.RevokeAsync(campaign, newest);
-        }
-    }
+    private async Task FinishReplacementAsync(AttendeeTicket newest) =>
+        await tickets.RevokeAsync(newest.Campaign, newest.Certificate, RevokeUnless.Transferred);
 }

@@ -10,8 +10,9 @@ internal static class LostTicketFinder
         WITH erased AS (SELECT unhex(record_id, '-') AS id FROM erasure WHERE kind = '{ErasureKeys.AttendeeKind}')
         DELETE FROM tally_lost_ticket
         WHERE certificate IN (SELECT id FROM erased) OR (replaces IN (SELECT id FROM erased) AND NOT is_transfer)
-          OR certificate IN (SELECT replacement FROM replaced.tally_replacement
-            WHERE last_held IS NULL AND certificate IN (SELECT id FROM erased))
+          OR certificate IN (SELECT certificate FROM replaced.tally_certificate WHERE holder_id IN (
+            SELECT {TicketSql.HolderId("c")} FROM replaced.tally_certificate c
+            WHERE c.certificate IN (SELECT id FROM erased)))
           OR campaign IN (SELECT campaign FROM replaced.tally_campaign_lifecycle
             WHERE stage > {(int)CampaignStage.Open})
         """;
@@ -20,10 +21,11 @@ internal static class LostTicketFinder
     public static async Task<int> ListAsync(RestoreComparison comparison)
     {
         var replacements = await comparison.ListAsync<ReplacementRow>(
-            """
-            SELECT certificate, replacement, last_held IS NOT NULL AS is_transfer
-            FROM replaced.tally_replacement JOIN main.tally_certificate USING (certificate)
-            ORDER BY is_transfer, change
+            $"""
+            SELECT kept.certificate, lost.certificate AS replacement,
+              {TicketSql.HolderId("kept")} <> lost.holder_id AS is_transfer
+            FROM replaced.tally_certificate lost CROSS JOIN main.tally_certificate kept
+            WHERE {TicketSql.Precedes("kept", "lost")} ORDER BY is_transfer, {TicketSql.Ordinal("kept")}
             """
         );
         var predecessors = replacements.ToLookup(row => row.Replacement);

@@ -9,7 +9,7 @@ internal static class TallyingRestoreKinds
         "campaign, code, version, revoked, validity_start, validity_end, data, metadata, qr_text, revision, "
             + "ticket_type, blocked, note, past_terms, barcodes, erased, booking, booking_reference, buyer_name, "
             + "buyer_email, holder_email, pass, extra_entries, deleted, is_self_cancelled, session_id, "
-            + "ticket_id, holder_id, ordinal"
+            + "ticket_id, holder_id, ordinal, is_transfer_lost"
     );
     public static readonly ComparedTable Readers = ComparedTable.ForState("reader");
     public static readonly ComparedTable Campaigns = ComparedTable.ForState("campaign");
@@ -21,11 +21,6 @@ internal static class TallyingRestoreKinds
     private static readonly ComparedTable s_readerList = new("tally_reader_list", "reader");
     private static readonly ComparedTable s_signUps = new("tally_sign_up", "id", "state");
     private static readonly ComparedTable s_pages = new("tally_sign_up_page", "campaign", "settings");
-    private static readonly ComparedTable s_replacements = new(
-        "tally_replacement",
-        "certificate",
-        "replacement, last_held"
-    );
     private static readonly ComparedTable s_lifecycles = new(
         "tally_campaign_lifecycle",
         "campaign",
@@ -143,13 +138,13 @@ internal static class TallyingRestoreKinds
         new(
             "tickets",
             Translatable("tickets"),
-            [Certificates, s_replacements, s_lifecycles, s_lostTickets],
+            [Certificates, s_lifecycles, s_lostTickets],
             LostTicketFinder.ListAsync
         ),
         new(
             "replacement-tickets",
             Translatable("tickets among them that replace a revoked one"),
-            [s_replacements],
+            [Certificates],
             LostTicketFinder.CountReplacementsAsync
         ),
         RestoreKind.FromAdditions(

@@ -20,7 +20,9 @@ internal static class TicketWithdrawals
             WHERE certificate IN (SELECT certificate FROM replaced.tally_certificate WHERE is_self_cancelled)
             """
         );
-        return revoked + await AddRevokedAsync(comparison);
+        var added = await AddRevokedAsync(comparison);
+        await MarkLostTransfersAsync(comparison);
+        return revoked + added;
     }
 
     public static Task<int> KeepBlocksAsync(RestoreComparison comparison) =>
@@ -69,6 +71,19 @@ internal static class TicketWithdrawals
             new { last = await comparison.ReservePositionsAsync(TallyCounters.Certificates, count) }
         );
     }
+
+    /// <summary>Keeps a ticket transferred although the backup lacks the new holder's certificate.</summary>
+    private static Task<int> MarkLostTransfersAsync(RestoreComparison comparison) =>
+        comparison.ExecuteAsync(
+            $"""
+            UPDATE tally_certificate SET is_transfer_lost = TRUE WHERE certificate IN (
+              SELECT certificate FROM replaced.tally_certificate WHERE is_transfer_lost
+              UNION SELECT kept.certificate FROM replaced.tally_certificate lost CROSS JOIN main.tally_certificate kept
+              WHERE {TicketSql.Precedes("kept", "lost")} AND {TicketSql.Ordinal("kept")} = lost.ordinal - 1
+                AND {TicketSql.HolderId("kept")} <> lost.holder_id
+                AND lost.certificate NOT IN (SELECT certificate FROM main.tally_certificate))
+            """
+        );
 
     /// <param name="condition">Selects the tickets, by their rows <c>own</c> and, when replaced, <c>other</c>.</param>
     /// <param name="withdraw">Returns the ticket with the withdrawal of its later version, or else unchanged.</param>

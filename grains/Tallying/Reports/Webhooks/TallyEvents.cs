@@ -15,10 +15,9 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped) : I
     /// The SQL condition that the attendee checked in before the row <c>e</c> with another of their certificates.
     /// </summary>
     private static readonly string s_hasEarlierVisitSql = $"""
-        EXISTS (SELECT 1 FROM tally_replacement r CROSS JOIN tally_event earlier
-          WHERE r.replacement = coalesce(
-              (SELECT replacement FROM tally_replacement own WHERE own.certificate = e.certificate), e.certificate)
-            AND earlier.certificate IN (r.certificate, r.replacement) AND earlier.certificate <> e.certificate
+        EXISTS (SELECT 1 FROM tally_certificate other CROSS JOIN tally_event earlier
+          WHERE {TicketSql.BelongsTo("other", TicketSql.TicketIdOf("e.certificate"))}
+            AND other.certificate <> e.certificate AND earlier.certificate = other.certificate
             AND earlier.id < e.id AND earlier.passage = {PassageSql.Entry})
         """;
 

@@ -20,22 +20,24 @@ public sealed class ImportBaselines
 
     internal ImportBaselines(EventTickets known)
     {
-        var secret = known.Secret;
-        var stored = known.Baselines;
-        _secret = secret;
-        _stored = stored;
+        _secret = known.Secret;
+        _stored = known.Baselines;
         _tickets = known.Tickets;
 
         // The replacement of a lost ticket continues its history.
-        var revoked = known.Tickets.Where(ticket => ticket.Revoked).Select(ticket => ticket.Id).ToHashSet();
-        var erased = known.Tickets.Where(ticket => ticket.Erased).Select(ticket => ticket.Id);
-        foreach (var lost in revoked.Except(erased).Where(stored.ContainsKey))
+        foreach (var chain in new TicketChains(known.Tickets).All)
         {
-            var current = lost;
-            while (revoked.Contains(current) && !stored.ContainsKey(secret.GetReplacementId(current)))
+            string? latest = null;
+            foreach (var certificate in chain)
             {
-                current = secret.GetReplacementId(current);
-                _inherited[current] = stored[lost];
+                if (_stored.TryGetValue(certificate.Id, out var own))
+                {
+                    latest = certificate.Erased ? null : own;
+                }
+                else if (latest is not null)
+                {
+                    _inherited[certificate.Id] = latest;
+                }
             }
         }
     }

@@ -34,10 +34,10 @@ public sealed class ShopOverviewStore(Tables tables)
     public async Task<bool> IsLinkedAsync(Guid certificate, CancellationToken cancellationToken)
     {
         var links = await tables.FindAsync<long>(
-            """
-            SELECT count(*) FROM tally_shop_ticket t
-            WHERE t.source = (SELECT source FROM tally_shop WHERE campaign = t.campaign) AND t.certificate IN (
-              SELECT certificate FROM tally_replacement WHERE replacement = @certificate UNION ALL SELECT @certificate)
+            $"""
+            SELECT count(*) FROM tally_certificate c CROSS JOIN tally_shop_ticket t
+            WHERE {TicketSql.BelongsTo("c", TicketSql.TicketIdOf("@certificate"))} AND t.certificate = c.certificate
+              AND t.source = (SELECT source FROM tally_shop WHERE campaign = t.campaign)
             """,
             new { certificate },
             cancellationToken

@@ -189,10 +189,9 @@ public sealed class SignUpStore(Tables tables, SignUpWriter writer)
         var replaced = await tables.ListAsync<Guid>(
             $"""
             SELECT c.certificate FROM tally_sign_up own CROSS JOIN tally_sign_up s CROSS JOIN tally_certificate c
-              CROSS JOIN tally_replacement r
             WHERE {HasSameAddressSql} AND c.campaign = s.campaign AND c.booking = s.booking
               AND lower({CertificateRow.RecipientSql}) = lower(s.email)
-              AND r.certificate = c.certificate AND (r.last_held IS NULL OR r.last_held <> r.certificate)
+              AND {TicketSql.IsReplacedForHolder("c")}
             """,
             new { signUp },
             cancellationToken

@@ -5,7 +5,6 @@ internal sealed class SignUpTickets(
     Tickets tickets,
     CertificateSecrets secrets,
     TicketStore ticketStore,
-    AttendanceStore attendance,
     EventSessionStore sessions,
     TicketOriginStore origins,
     EntryRulesCache rules,
@@ -75,7 +74,7 @@ internal sealed class SignUpTickets(
         var certificate = ticket.Id;
         if (
             ticket is not { Blocked: false, Erased: false }
-            || await attendance.IsReplacedAsync(certificate, cancellationToken)
+            || await ticketStore.IsReplacedAsync(certificate, cancellationToken)
         )
         {
             return CancelTicketStatus.NotCancellable;

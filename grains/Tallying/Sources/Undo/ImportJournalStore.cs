@@ -126,14 +126,6 @@ public sealed class ImportJournalStore(Tables tables, ImportBaselineStore baseli
     public async Task SettleAsync(Guid id, IEnumerable<TicketUsage> before, CancellationToken cancellationToken) =>
         await tables.WriteAsync(baselines.Restore(id, before), cancellationToken);
 
-    /// <summary>Records that a ticket is back with its former holder, so that one erasure covers both codes.</summary>
-    public async Task SaveReturnAsync(Guid former, Guid current, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            "UPDATE tally_replacement SET last_held = NULL WHERE replacement = @current AND last_held = @former",
-            new { former, current },
-            cancellationToken
-        );
-
     /// <summary>Deletes what is stored about imports that have expired, or are no longer the latest.</summary>
     public async Task DeleteObsoleteAsync(CancellationToken cancellationToken)
     {

@@ -176,12 +176,11 @@ public sealed class TicketUndoer(
         CancellationToken cancellationToken
     )
     {
-        if (await tickets.TransferBackAsync(current, former) is not { Certificate: { } returned })
+        if (await tickets.TransferBackAsync(current, former) is { Certificate: null })
         {
             return false;
         }
 
-        await journal.SaveReturnAsync(former.Id, returned.Id, cancellationToken);
         await deleter.DeleteAsync(former.Campaign, [current.Id], unusedRevision: null, cancellationToken);
         return true;
     }

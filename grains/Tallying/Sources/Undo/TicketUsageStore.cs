@@ -21,7 +21,7 @@ public sealed class TicketUsageStore(Tables tables)
                   OR m.sent_times IS NOT NULL)) AS mail_id,
               EXISTS (SELECT 1 FROM tally_outbox m WHERE m.certificate = wanted AND {OutboxSql.IsTicketMail}
                 AND (m.state = {(int)OutboxState.Sent} OR m.sent_times IS NOT NULL)) AS was_sent,
-              EXISTS (SELECT 1 FROM tally_replacement r WHERE r.certificate = wanted) AS is_replaced,
+              {TicketSql.IsReplaced("tally_certificate")} AS is_replaced,
               EXISTS (SELECT 1 FROM tally_shop_ticket t WHERE t.certificate = wanted
                 AND t.source = (SELECT s.source FROM tally_shop s WHERE s.campaign = t.campaign)) AS follows_shop
             FROM {WantedSql} CROSS JOIN tally_certificate WHERE certificate = wanted
@@ -55,7 +55,10 @@ public sealed class TicketUsageStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<Guid>(
-            $"SELECT certificate FROM {WantedSql} CROSS JOIN tally_replacement WHERE certificate = wanted",
+            $"""
+            SELECT c.certificate FROM {WantedSql} CROSS JOIN tally_certificate c
+            WHERE c.certificate = wanted AND {TicketSql.IsReplaced("c")}
+            """,
             ToParameters(ids),
             cancellationToken
         );
@@ -66,7 +69,10 @@ public sealed class TicketUsageStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<Guid>(
-            $"SELECT certificate FROM {WantedSql} CROSS JOIN tally_replacement WHERE replacement = wanted",
+            $"""
+            SELECT earlier.certificate FROM {WantedSql} CROSS JOIN tally_certificate c CROSS JOIN tally_certificate earlier
+            WHERE c.certificate = wanted AND {TicketSql.Precedes("earlier", "c")}
+            """,
             ToParameters(ids),
             cancellationToken
         );

@@ -24,11 +24,11 @@ internal static class OutboxSql
     public const string IsCurrentAddress = $"(m.address = coalesce({CertificateRow.RecipientSql}, ''))";
 
     /// <summary>The times that an attendee last got, even at a former address or on a ticket since replaced.</summary>
-    public const string KnownTimes = """
+    public static readonly string KnownTimes = $"""
         coalesce(m.sent_times, m.former_times, (
           SELECT coalesce(sent.sent_times, sent.former_times)
-          FROM tally_replacement lost CROSS JOIN tally_outbox sent
-          WHERE lost.replacement = c.certificate AND lost.last_held IS NULL AND sent.certificate = lost.certificate
+          FROM tally_certificate lost CROSS JOIN tally_outbox sent
+          WHERE {TicketSql.PrecedesForHolder("lost", "c")} AND sent.certificate = lost.certificate
             AND coalesce(sent.sent_times, sent.former_times) IS NOT NULL
           ORDER BY coalesce(sent.ticket_change, 0) DESC LIMIT 1))
         """;

@@ -4,25 +4,20 @@ namespace Actors.Tallying.Ticketing;
 public sealed class TicketOriginStore(Tables tables)
 {
     /// <summary>
-    /// A SQL expression for the name of the reader that added a certificate, or one that it replaces. It is NULL for
-    /// other certificates. The query must have a table <c>a</c> with <c>certificate</c> and <c>campaign</c> columns.
+    /// A SQL expression for the name of the reader that added a certificate's ticket. It is NULL for other tickets.
+    /// The query must have a table <c>a</c> with <c>certificate</c> and <c>campaign</c> columns.
     /// </summary>
-    internal const string WalkInReaderNameSql = """
-        coalesce(
-          (SELECT w.reader_name FROM tally_walk_in w WHERE w.certificate = a.certificate AND w.campaign = a.campaign),
-          (SELECT w.reader_name FROM tally_replacement r CROSS JOIN tally_walk_in w
-            WHERE r.replacement = a.certificate AND w.certificate = r.certificate AND w.campaign = a.campaign LIMIT 1))
+    internal static readonly string WalkInReaderNameSql = $"""
+        (SELECT w.reader_name FROM tally_walk_in w
+          WHERE w.certificate = {TicketSql.TicketIdOf("a.certificate")} AND w.campaign = a.campaign)
         """;
 
     /// <summary>Returns whether a sign-up created a ticket, even if it has been transferred since.</summary>
-    /// <param name="certificate">The ticket's current certificate.</param>
     public ValueTask<bool> IsFromSignUpAsync(Guid certificate, CancellationToken cancellationToken) =>
         tables.FindAsync<bool>(
-            """
+            $"""
             SELECT 1 FROM tally_certificate c CROSS JOIN tally_sign_up s
-            WHERE c.certificate IN (
-              SELECT @certificate
-              UNION SELECT r.certificate FROM tally_replacement r WHERE r.replacement = @certificate)
+            WHERE {TicketSql.BelongsTo("c", TicketSql.TicketIdOf("@certificate"))}
               AND s.campaign = c.campaign AND s.booking = c.booking LIMIT 1
             """,
             new { certificate },

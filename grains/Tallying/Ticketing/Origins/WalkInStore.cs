@@ -71,8 +71,7 @@ internal sealed class WalkInStore(Tables tables, TimeProvider time)
             WHERE reader_id = @readerId AND added_at >= @since AND state < {(int)WalkInState.Voided}
               AND NOT EXISTS (SELECT 1 FROM tally_certificate c
                 WHERE (c.import_baseline IS NOT NULL OR c.barcodes IS NOT NULL) AND c.certificate IN (
-                  tally_walk_in.certificate,
-                  (SELECT r.replacement FROM tally_replacement r WHERE r.certificate = tally_walk_in.certificate)))
+                  tally_walk_in.certificate, {TicketSql.Current("tally_walk_in.certificate")}))
             """,
             new { readerId, since = since ?? DateTimeOffset.MinValue },
             cancellationToken

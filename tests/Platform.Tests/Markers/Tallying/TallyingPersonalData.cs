@@ -36,7 +36,6 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("tally_bulk_action", NotPersonal, "What a bulk action does, and when it was requested"),
             new("tally_bulk_batch", Pseudonymous, "The tickets of a bulk action, and their results"),
             new("tally_import_batch", Pseudonymous, "Which tickets the latest import added"),
-            new("tally_replacement", Pseudonymous, "Which ticket replaced which"),
             new("tally_shop_scan", Pseudonymous, "Which scans a ticket shop has received"),
             new("tally_stay", Pseudonymous, "Until when a ticket is inside a zone"),
             new("tally_contact", Pseudonymous, "When a scanner was last online"),

@@ -73,6 +73,10 @@ public sealed record Installation(string Folder, string? Database)
             ALTER TABLE tally_certificate DROP COLUMN ticket_id;
             ALTER TABLE tally_certificate DROP COLUMN holder_id;
             ALTER TABLE tally_certificate DROP COLUMN ordinal;
+            ALTER TABLE tally_certificate DROP COLUMN is_replacement_started;
+            ALTER TABLE tally_certificate DROP COLUMN is_transfer_lost;
+            ALTER TABLE tally_certificate DROP COLUMN has_own_document_id;
+            CREATE TABLE tally_replacement (certificate blob NOT NULL PRIMARY KEY, replacement blob, last_held blob);
             ALTER TABLE tally_sign_up DROP COLUMN lost_tickets
             """
         );

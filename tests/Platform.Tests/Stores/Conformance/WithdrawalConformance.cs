@@ -45,6 +45,41 @@ public abstract class WithdrawalConformance : IDisposable
         await AssertWithdrawnAsync(after);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    public async Task Restore_OfABackupFromBeforeATransfer_KeepsTheTicketTransferred(int replacementsBefore)
+    {
+        var installation = await CreateInstallationAsync();
+        await ChangeAsync(installation, sample => sample.GrantAsync());
+        var backup = await installation.BackUpAsync();
+        var last = CreateTicket(Revoked) with { Revoked = true, Revision = 2 };
+        await ChangeAsync(installation, async sample =>
+        {
+            await sample.SaveAsync(last);
+            for (var count = 0; count < replacementsBefore; count++)
+            {
+                last = last with { Id = Guid.NewGuid(), Lineage = TicketLineage.After(last, last.HolderId) };
+                await sample.SaveAsync(last);
+            }
+
+            var lineage = TicketLineage.After(last, holderId: Replacement);
+            await sample.SaveAsync(CreateTicket(Replacement, "Bo Kern") with { Lineage = lineage });
+        });
+
+        // The second restore replaces a database that no longer has the new holder's certificate.
+        await installation.RestoreAsync(backup, replace: true);
+        await installation.RestoreAsync(backup, replace: true);
+
+        await using var services = installation.OpenStorageServices();
+        var tickets = services.GetRequiredService<TicketStore>();
+        Assert.True(await tickets.IsTransferLostAsync(last.Id, Cancellation));
+        Assert.True(await tickets.IsTransferredAsync(Revoked, Cancellation));
+        Assert.False(await tickets.IsTransferredAsync(Blocked, Cancellation));
+        var lost = Assert.Single(await services.GetRequiredService<LostTicketStore>().ListAllAsync(null, Cancellation));
+        Assert.Equal((Replacement, (Guid?)Revoked, true), (lost.Id, lost.ReplacedId, lost.IsTransfer));
+    }
+
     [Fact]
     public async Task Restore_Twice_KeepsTheWithdrawalsAndTheLoss()
     {
@@ -247,6 +282,7 @@ public abstract class WithdrawalConformance : IDisposable
         Assert.True(await sample.FindTicketAsync(WithBarcodes) is { Barcodes: [{ Value: "kept" }] });
         Assert.Equal(["kept"], await sample.ListAsync("SELECT hash FROM tally_barcode"));
         Assert.Null(await sample.FindTicketAsync(Replacement));
+        Assert.False(await services.GetRequiredService<TicketStore>().IsTransferredAsync(Revoked, Cancellation));
         var lost = Assert.Single(await services.GetRequiredService<LostTicketStore>().ListAllAsync(null, Cancellation));
         Assert.Equal(
             (Replacement, "Ada Lovelace", "ada@example.org", (Guid?)Revoked),

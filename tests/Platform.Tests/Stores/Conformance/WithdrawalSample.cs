@@ -125,10 +125,8 @@ internal sealed class WithdrawalSample(IServiceProvider services)
     /// <summary>Withdraws everything, and also grants a few things.</summary>
     public async Task WithdrawAsync()
     {
-        var attendance = services.GetRequiredService<AttendanceStore>();
         await SaveAsync(CreateTicket(Revoked) with { Revoked = true, Revision = 2 });
-        await attendance.SaveReplacementAsync(Revoked, Replacement, Cancellation);
-        await SaveAsync(CreateTicket(Replacement, "Ada Lovelace"));
+        await SaveAsync(CreateTicket(Replacement, "Ada Lovelace") with { Lineage = new(Revoked, Revoked, 1) });
         await SaveAsync(CreateTicket(AddedAndRevoked) with { Revoked = true });
         await SaveAsync(CreateTicket(Blocked) with { Blocked = true, Revision = 7 });
         await SaveAsync(CertificateEdits.Delete(CreateTicket(Deleted), s_now) with { Revision = 2 });

@@ -80,9 +80,8 @@ public abstract class BadgePrintingConformance<THarness> : StorageConformance<TH
         var third = await SaveTicketAsync();
         await AppendAsync(first, CreateEntry());
         await ReadWholeLogAsync();
-        var attendance = Storage.GetService<AttendanceStore>();
-        await attendance.SaveReplacementAsync(first, second, Cancellation);
-        await attendance.SaveReplacementAsync(second, third, Cancellation);
+        await Storage.ContinueTicketAsync(first, second);
+        await Storage.ContinueTicketAsync(second, third);
 
         await AppendAsync(third, CreateEntry());
 

@@ -39,7 +39,6 @@ public abstract partial class AttendanceConformance<THarness>
         var lost = await SaveCertificateAsync(Guid.NewGuid());
         var replacement = Guid.NewGuid();
         await Scans.EnterAsync(lost);
-        await Store.SaveReplacementAsync(lost, replacement, Cancellation);
         await Scans.MoveAsync(lost, replacement);
 
         var scans = await Overviews.ListLatestScansAsync("expo", refusedOnly: false, limit: 8, Cancellation);

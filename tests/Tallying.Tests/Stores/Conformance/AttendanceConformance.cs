@@ -35,9 +35,8 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
 
         await Scans.ResolveAsync(again);
         await Scans.ExitAsync(zoe);
-        var replacement = Guid.NewGuid();
+        var replacement = await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Zoé"));
         await Scans.MoveAsync(zoe, replacement);
-        await SaveCertificateAsync(replacement, new TextPair("name", "Zoé"));
 
         Assert.Equal(["Zoé left"], await ListAttendeesAsync(new(), AttendeeStatuses.Came, replacement));
         Assert.Empty((await Store.ListConflictsAsync("expo", new(), Cancellation)).Items);

@@ -34,7 +34,7 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
         var lost = await AddCertificateAsync("expo", "Zoé Müller");
         var replacement = await AddCertificateAsync("expo", "Léo");
         var other = await AddCertificateAsync("gala", "MULLER Zoe");
-        await Storage.GetService<AttendanceStore>().SaveReplacementAsync(lost.Id, replacement.Id, Cancellation);
+        await Storage.ContinueTicketAsync(lost.Id, replacement.Id);
 
         var found = await Records.SearchAsync(new PersonMatch("zoe muller"), Cancellation).ToListAsync(Cancellation);
 
@@ -52,19 +52,14 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
     public async Task ReadChain_TicketTransferredTwice_KeepsEachHoldersCertificatesApart()
     {
         string[] holders = ["Ada", "Ada", "Bo", "Cy", "Cy"];
-        var attendance = Storage.GetService<AttendanceStore>();
+        var tickets = Storage.GetService<TicketStore>();
         var ids = new List<Guid>();
         foreach (var (index, holder) in holders.Index())
         {
             ids.Add((await AddCertificateAsync("expo", holder)).Id);
             if (index > 0)
             {
-                await attendance.SaveReplacementAsync(ids[^2], ids[^1], Cancellation);
-            }
-
-            if (index > 0 && holder != holders[index - 1])
-            {
-                await attendance.SaveTransferAsync(ids[^2], ids[^1], Cancellation);
+                await Storage.ContinueTicketAsync(ids[^2], ids[^1], isTransfer: holder != holders[index - 1]);
             }
         }
 
@@ -73,9 +68,15 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
             var chain = await Records.ReadChainAsync(id, Cancellation);
             Assert.Equal(ids.Where((_, index) => holders[index] == holder), chain.Select(ticket => ticket.Certificate));
             Assert.Equal(holder != "Cy", chain[0].IsTransferred);
-            Assert.Equal(holder != "Cy", await Storage.GetService<TicketStore>().IsTransferredAsync(id, Cancellation));
-            Assert.Equal(id != ids[^1], await attendance.IsReplacedAsync(id, Cancellation));
+            Assert.Equal(holder != "Cy", await tickets.IsTransferredAsync(id, Cancellation));
+            Assert.Equal(id != ids[^1], await tickets.IsReplacedAsync(id, Cancellation));
+            Assert.Equal(ids[^1], (await tickets.FindCurrentAsync("expo", id, Cancellation))!.Id);
         }
+
+        Assert.Equal(ids, (await tickets.ListCertificatesAsync(ids[0], Cancellation)).Select(ticket => ticket.Id));
+        Assert.Null(await tickets.FindCurrentAsync("gala", ids[0], Cancellation));
+        var transferred = await Storage.GetService<AttendanceStore>().ListTransferredAsync(ids[^1], Cancellation);
+        Assert.Equal([ids[1], ids[2]], transferred.OrderBy(ids.IndexOf));
     }
 
     [Fact]
@@ -83,7 +84,7 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
     {
         var lost = await AddCertificateAsync("expo", "Zoé");
         var replacement = await AddCertificateAsync("expo", "Zoé");
-        await Storage.GetService<AttendanceStore>().SaveReplacementAsync(lost.Id, replacement.Id, Cancellation);
+        await Storage.ContinueTicketAsync(lost.Id, replacement.Id);
         await SaveAsync(ToErased(lost) with { Revoked = true });
 
         var chain = await Records.ReadChainAsync(replacement.Id, Cancellation);

@@ -84,16 +84,25 @@ public abstract partial class CertificateStoreConformance<THarness>
     }
 
     [Fact]
-    public async Task SaveReturn_TransferredTicket_BelongsToItsHolderAgain()
+    public async Task Save_TicketBackWithItsFormerHolder_IsNoLongerTransferred()
     {
-        var current = Guid.NewGuid();
-        await Storage.GetService<AttendanceStore>().SaveReplacementAsync(_certificateId, current, Cancellation);
-        await Storage.GetService<AttendanceStore>().SaveTransferAsync(_certificateId, current, Cancellation);
+        var (imported, returned) = (Guid.NewGuid(), Guid.NewGuid());
+        await Storage.ContinueTicketAsync(_certificateId, imported, isTransfer: true);
+        var former = (await Store.FindAsync(_certificateId)).Content!;
+        var lineage = new TicketLineage(_certificateId, _certificateId, Ordinal: 2);
 
-        await Journal.SaveReturnAsync(_certificateId, current, Cancellation);
+        await Store.SaveAsync(former with { Id = returned, Lineage = lineage }, "ABCD1234");
 
-        Assert.False(await Storage.GetService<TicketStore>().IsTransferredAsync(_certificateId, Cancellation));
-        Assert.Equal([_certificateId], await Usages.ListReplacedAsync([current], Cancellation));
+        var tickets = Storage.GetService<TicketStore>();
+        Assert.Equal(lineage, (await Store.FindAsync(returned)).Content!.Lineage);
+        Assert.False(await tickets.IsTransferredAsync(_certificateId, Cancellation));
+        Assert.True(await tickets.IsTransferredAsync(imported, Cancellation));
+        Assert.Equivalent(
+            new[] { _certificateId, imported },
+            await Usages.ListReplacedAsync([returned], Cancellation),
+            strict: true
+        );
+        Assert.Equal([imported], await Usages.ListWithReplacementAsync([imported, returned], Cancellation));
     }
 
     [Fact]

@@ -271,19 +271,13 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         await SendOneTicketAsync();
         var id = Assert.Single(await TicketStore.ListAsync("expo", since: null, Cancellation)).Id;
         var current = change == "corrected" ? id : Guid.NewGuid();
-        var attendees = new AttendanceStore(Storage.GetService<Tables>());
+        await SaveCertificateAsync("Zoé", "roy@example.org", current);
         if (current != id)
         {
             await SaveCertificateAsync("Zoé", "zoe@example.org", id, revoked: true);
-            await attendees.SaveReplacementAsync(id, current, Cancellation);
+            await Storage.ContinueTicketAsync(id, current, isTransfer: change == "transferred");
         }
 
-        if (change == "transferred")
-        {
-            await attendees.SaveTransferAsync(id, current, Cancellation);
-        }
-
-        await SaveCertificateAsync("Zoé", "roy@example.org", current);
         Assert.Equal(0, (await CountAsync(_june)).Outdated);
         Assert.Equal(count, (await CountAsync(_july)).Outdated);
 

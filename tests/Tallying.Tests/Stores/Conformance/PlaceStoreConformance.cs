@@ -38,8 +38,7 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         var former = await SaveTicketAsync(booking, isRevoked: true, "Ada");
         var current = await SaveTicketAsync(name: "Bob");
 
-        await Storage.GetService<AttendanceStore>().SaveReplacementAsync(former, current, Cancellation);
-        await Storage.GetService<AttendanceStore>().SaveTransferAsync(former, current, Cancellation);
+        await Storage.ContinueTicketAsync(former, current, isTransfer: true);
 
         Assert.True(await Origins.IsFromSignUpAsync(current, Cancellation));
         Assert.False(await Origins.IsFromSignUpAsync(await SaveTicketAsync(), Cancellation));
@@ -139,7 +138,7 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         await SaveTicketAsync(SignUpTickets.GetBooking(_secret, id));
         await SaveTicketAsync(isRevoked: true);
         var lost = await SaveTicketAsync(isRevoked: true);
-        await Storage.GetService<AttendanceStore>().SaveReplacementAsync(lost, Guid.NewGuid(), Cancellation);
+        await Storage.GetService<TicketStore>().MarkReplacementStartedAsync(lost, Cancellation);
 
         Assert.Equal(2, CreateLedger(await ReadAsync()).GetPlaces().Total.Tickets);
         await ApplyAsync(ledger => ledger.Complete(id, SignUpState.Issuing));

@@ -73,7 +73,7 @@ public abstract class WalkInStoreConformance<THarness> : StorageConformance<THar
         await SaveCertificateAsync(walkIn);
         await SaveCertificateAsync(foreign);
         var replacement = await SaveCertificateAsync(Guid.NewGuid());
-        await attendance.SaveReplacementAsync(walkIn, replacement, Cancellation);
+        await Storage.ContinueTicketAsync(walkIn, replacement);
 
         Assert.Equal("Desk", await attendance.FindWalkInReaderNameAsync(Campaign, walkIn, Cancellation));
         Assert.Equal("Desk", await attendance.FindWalkInReaderNameAsync(Campaign, replacement, Cancellation));

@@ -3,33 +3,26 @@ namespace Actors.Tallying.Sources;
 /// <summary>The existing certificates that rows can be matched to.</summary>
 internal sealed class TicketIndex
 {
-    private readonly CertificateSecret _secret;
+    private readonly TicketChains _chains;
     private readonly Dictionary<Guid, CertificateInfo> _byId;
     private readonly Dictionary<Guid, PersonKey> _keys;
 
-    /// <summary>The revoked certificates, by the UUID that their replacement has or would have.</summary>
-    private readonly Dictionary<Guid, CertificateInfo> _replaced;
-
     public TicketIndex(EventTickets known, ImportBaselines baselines)
     {
-        _secret = known.Secret;
-        WalkIns = FindWalkIns(known, baselines, _secret);
+        _chains = new(known.Tickets);
+        WalkIns = FindWalkIns(known, baselines);
         All = [.. known.Tickets.Where(ticket => !WalkIns.Contains(ticket.Id))];
         _byId = All.ToDictionary(ticket => ticket.Id);
         _keys = known.Tickets.ToDictionary(ticket => ticket.Id, PersonKey.From);
-        _replaced = known
-            .Tickets.Where(ticket => ticket.Revoked)
-            .ToDictionary(ticket => _secret.GetReplacementId(ticket.Id));
         HasErased = known.Tickets.Any(ticket => ticket is { Erased: true, Deleted: false });
     }
 
     /// <summary>Creates an index that lists only some certificates, but still finds all of them by UUID.</summary>
     public TicketIndex(TicketIndex whole, IEnumerable<CertificateInfo> listed)
     {
-        _secret = whole._secret;
+        _chains = whole._chains;
         _byId = whole._byId;
         _keys = whole._keys;
-        _replaced = whole._replaced;
         WalkIns = whole.WalkIns;
         HasErased = whole.HasErased;
         All = [.. listed];
@@ -62,47 +55,31 @@ internal sealed class TicketIndex
 
     public PersonKey GetKey(CertificateInfo ticket) => _keys[ticket.Id];
 
-    public bool IsReplaced(CertificateInfo ticket) => FindReplacement(ticket) is not null;
+    public bool IsReplaced(CertificateInfo ticket) => ListReplacements(ticket).Any();
 
     /// <summary>Returns the last replacement of a certificate, or the certificate itself if it has none.</summary>
-    public CertificateInfo GetLatest(CertificateInfo ticket) =>
-        FindReplacement(ticket) is { } next ? GetLatest(next) : ticket;
+    public CertificateInfo GetLatest(CertificateInfo ticket) => ListReplacements(ticket).LastOrDefault(ticket);
 
     /// <summary>Returns whether retention anonymised an ended ticket. An erasure on request also revokes it.</summary>
     public bool HasLapsed(CertificateInfo ticket) => GetLatest(ticket) is { Erased: true, Revoked: false };
 
     /// <summary>Returns the lost and transferred certificates that came before one.</summary>
-    public IEnumerable<CertificateInfo> ListEarlier(Guid id)
-    {
-        while (_replaced.TryGetValue(id, out var earlier))
-        {
-            yield return earlier;
-            id = earlier.Id;
-        }
-    }
-
-    private CertificateInfo? FindReplacement(CertificateInfo ticket) =>
-        ticket.Revoked ? Find(_secret.GetReplacementId(ticket.Id)) : null;
+    public IEnumerable<CertificateInfo> ListEarlier(Guid id) => _chains.ListEarlier(id);
 
     /// <summary>
     /// Returns the certificates that readers added and their replacements, except those that staff have linked to a
     /// row by a ticket number or a barcode.
     /// </summary>
-    private static HashSet<Guid> FindWalkIns(EventTickets known, ImportBaselines baselines, CertificateSecret secret)
-    {
-        var byId = known.Tickets.ToDictionary(ticket => ticket.Id);
-        var walkIns = new HashSet<Guid>();
-        foreach (var first in known.Tickets.Where(ticket => known.WalkIns.Contains(ticket.Id)))
-        {
-            for (var link = first; link is not null; link = byId.GetValueOrDefault(secret.GetReplacementId(link.Id)))
-            {
-                if (link is { Reference: "", Barcodes: null } && baselines.FindIdentity(link.Id) is null)
-                {
-                    walkIns.Add(link.Id);
-                }
-            }
-        }
+    private static HashSet<Guid> FindWalkIns(EventTickets known, ImportBaselines baselines) =>
+        [
+            .. known
+                .Tickets.Where(ticket => known.WalkIns.Contains(ticket.TicketId))
+                .Where(ticket =>
+                    ticket is { Reference: "", Barcodes: null } && baselines.FindIdentity(ticket.Id) is null
+                )
+                .Select(ticket => ticket.Id),
+        ];
 
-        return walkIns;
-    }
+    private IEnumerable<CertificateInfo> ListReplacements(CertificateInfo ticket) =>
+        ticket.Revoked ? _chains.ListLater(ticket).TakeWhile(later => _byId.ContainsKey(later.Id)) : [];
 }

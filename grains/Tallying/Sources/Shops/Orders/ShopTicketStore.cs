@@ -133,8 +133,8 @@ internal sealed class ShopTicketStore(Tables tables)
     ) =>
         tables.ListAsync<ShopTicketRow>(
             $"""
-            SELECT ticket_id, coalesce(r.replacement, t.certificate) AS certificate, is_adopted, baseline, person
-            FROM tally_shop_ticket t LEFT JOIN tally_replacement r ON r.certificate = t.certificate
+            SELECT ticket_id, {TicketSql.CurrentOf("t.certificate")} AS certificate, is_adopted, baseline, person
+            FROM tally_shop_ticket t
             WHERE campaign = @campaign AND source = @source AND NOT is_adopted LIMIT {RemovalBatchSize}
             """,
             new { campaign, source },

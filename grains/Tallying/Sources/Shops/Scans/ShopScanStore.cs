@@ -15,18 +15,13 @@ internal sealed class ShopScanStore(Tables tables, AttendanceStore attendance)
     /// Returns an expression for the shop's ID of a certificate, which may be replaced or a replacement. It is NULL for
     /// a ticket from elsewhere. The query needs the parameter <c>@source</c>.
     /// </summary>
-    public static string GetTicketIdSql(string certificate)
-    {
-        var replacement = $"SELECT p.replacement FROM tally_replacement p WHERE p.certificate = {certificate}";
-        var current = $"coalesce(({replacement}), {certificate})";
-        return $"""
-            coalesce({Select(current)},
-              (SELECT min({Select("r.certificate")}) FROM tally_replacement r WHERE r.replacement = {current}))
+    public static string GetTicketIdSql(string certificate) =>
+        $"""
+            (SELECT t.ticket_id FROM tally_certificate linked CROSS JOIN tally_shop_ticket t
+              WHERE {TicketSql.BelongsTo("linked", TicketSql.TicketIdOf(certificate))}
+                AND t.certificate = linked.certificate AND t.source = @source
+              ORDER BY {TicketSql.Ordinal("linked")} DESC, t.ticket_id LIMIT 1)
             """;
-
-        static string Select(string id) =>
-            $"(SELECT min(t.ticket_id) FROM tally_shop_ticket t WHERE t.certificate = {id} AND t.source = @source)";
-    }
 
     /// <summary>Loads the histories and records of the certificates from the shop, by its ticket ID.</summary>
     public async Task<Dictionary<string, ShopScanComparison>> CompareAsync(

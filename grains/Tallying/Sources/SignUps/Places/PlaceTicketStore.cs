@@ -6,17 +6,14 @@ internal sealed class PlaceTicketStore(Tables tables, TimeProvider time)
     private const int MaxChangesToFollow = 500;
 
     /// <summary>The condition that the ticket <c>c</c> takes a place that no earlier count can include.</summary>
-    private const string IsNewSql = """
-        (coalesce(c.revision, 0) = 1 AND NOT c.revoked
-          AND NOT EXISTS (SELECT 1 FROM tally_replacement r WHERE r.replacement = c.certificate))
-        """;
+    private const string IsNewSql = "(coalesce(c.revision, 0) = 1 AND NOT c.revoked AND c.ticket_id IS NULL)";
 
     /// <summary>
     /// The condition that an offline reader reported an entry only after the ticket <c>c</c> was revoked. Its place
     /// was given back in the belief that it was unused.
     /// </summary>
     private static readonly string s_wasUsedUnnoticedSql = $"""
-        NOT EXISTS (SELECT 1 FROM tally_replacement r WHERE r.certificate = c.certificate)
+        NOT {TicketSql.IsReplaced("c")}
         AND EXISTS (SELECT 1 FROM tally_event e
           WHERE e.certificate = c.certificate AND e.passage = {PassageSql.Entry} AND {PassageSql.IsNotUndone("e")}
             AND NOT EXISTS (SELECT 1 FROM tally_event later
@@ -88,8 +85,7 @@ internal sealed class PlaceTicketStore(Tables tables, TimeProvider time)
             $"""
             SELECT c.session_id, c.ticket_type, count(*) AS count FROM tally_certificate c
             WHERE {isWanted} AND (c.change <= @Change OR NOT {IsNewSql})
-              AND (NOT c.revoked OR EXISTS (SELECT 1 FROM tally_replacement r WHERE r.certificate = c.certificate
-                AND NOT EXISTS (SELECT 1 FROM tally_certificate n WHERE n.certificate = r.replacement))
+              AND (NOT c.revoked OR (c.is_replacement_started AND NOT {TicketSql.IsReplaced("c")})
                 OR ({s_wasUsedUnnoticedSql}))
             GROUP BY c.session_id, c.ticket_type
             """,

@@ -64,8 +64,8 @@ internal sealed class RollCaseWriter(IStorageHarness storage, string campaign)
         if (isReplaced)
         {
             var replacement = ticket with { Id = Guid.NewGuid() };
-            await _scans.MoveAsync(ticket.Id, replacement.Id);
             await SaveAsync(replacement);
+            await _scans.MoveAsync(ticket.Id, replacement.Id);
         }
     }
 
