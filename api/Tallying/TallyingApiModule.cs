@@ -49,7 +49,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AttendeeMessageService>();
         services.AddSingleton<IMailComposer, MessageComposer>();
         services.AddSingleton<IMailComposer, NoticeComposer>();
-        services.AddSingleton<CalendarCancellations>();
+        services.AddSingleton<CalendarAttachments>();
         services.AddSingleton<BundleReader>();
         services.AddSingleton<TicketMail>();
         services.AddSingleton<EventMail>();

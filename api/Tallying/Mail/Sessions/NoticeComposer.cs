@@ -5,7 +5,7 @@ internal sealed class NoticeComposer(
     BundleReader bundles,
     EventMail eventMail,
     TicketMail ticketMail,
-    CalendarCancellations calendars,
+    CalendarAttachments calendars,
     EventSessionStore sessions,
     SignUpPageStore signUpPages,
     TimeProvider time

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying.Mail;
 
 /// <summary>Adds to an email the cancellations of the calendar entries that its tickets offered.</summary>
-internal sealed class CalendarCancellations(
+internal sealed class CalendarAttachments(
     TicketLookup lookup,
     MailIdentity identity,
     MailServerProvider mailServer,
