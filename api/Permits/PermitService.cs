@@ -8,6 +8,7 @@ internal sealed class PermitService(
     DossierStore dossiers,
     PermitStore permits,
     CertificateLinks links,
+    Tickets tickets,
     DossierLinkProvider linkProvider,
     ErasureStore erasures,
     AttendeeErasures attendeeErasures,
@@ -44,7 +45,12 @@ internal sealed class PermitService(
         var grain = await GetDossierGrainAsync(key);
         var dossier = await grain.GetAsync() ?? throw new ProblemException(PermitProblems.DossierUnknown);
         await access.RecordReadAsync(subject: key);
-        return dossier;
+        return dossier.Certificate is { } issued
+            ? dossier with
+            {
+                Certificate = issued with { Id = await GetCurrentCodeAsync(issued.Campaign, issued.Id) },
+            }
+            : dossier;
     }
 
     /// <summary>Deletes a dossier, its alerts and its permit, and requests the erasure of its copies.</summary>
@@ -97,7 +103,7 @@ internal sealed class PermitService(
             var grain = await GetDossierGrainAsync(key);
             var previous = await grain.GetAsync();
             var outcome = await grain.IssueCertificateAsync(campaign);
-            var id = outcome.Status switch
+            var ticketId = outcome.Status switch
             {
                 IssueStatus.UnknownDossier => throw new ProblemException(PermitProblems.DossierUnknown),
                 IssueStatus.UnknownCampaign => throw new ProblemException(PermitProblems.CampaignUnknown),
@@ -105,7 +111,8 @@ internal sealed class PermitService(
                 IssueStatus.NotValid => throw new ProblemException(PermitProblems.NoValidPermit),
                 _ => outcome.Certificate!.Id,
             };
-            return (id, await links.CreateAsync(caller, campaign, id), id != previous?.Certificate?.Id);
+            var id = await GetCurrentCodeAsync(campaign, ticketId);
+            return (id, await links.CreateAsync(caller, campaign, id), ticketId != previous?.Certificate?.Id);
         });
 
     /// <summary>Returns a page of the log of validity checks, newest first.</summary>
@@ -125,4 +132,10 @@ internal sealed class PermitService(
         DossierReader.IsValidKey(key)
             ? grains.GetDossierGrain(await dossiers.FindMergedKeyAsync(key, CancellationToken.None) ?? key)
             : throw new ProblemException(PermitProblems.DossierUnknown);
+
+    /// <summary>Returns the certificate that the permit's holder has now. Staff may have replaced the first.</summary>
+    private async Task<Guid> GetCurrentCodeAsync(string campaign, Guid ticketId) =>
+        await tickets.FindCurrentAsync(campaign, ticketId, CancellationToken.None) is { WasTransferred: false } ticket
+            ? ticket.Current.Id
+            : ticketId;
 }

@@ -214,8 +214,8 @@ internal sealed class DossierHandler(
     }
 
     /// <summary>
-    /// Erases every certificate that names the dossier. The dossier knows only its current one, but staff can replace
-    /// a certificate.
+    /// Erases every certificate that names the dossier. The dossier knows only its current ticket, and forgets
+    /// one that staff have revoked.
     /// </summary>
     private async Task EraseCertificatesAsync(string key, CancellationToken cancellationToken)
     {

@@ -7,6 +7,7 @@ internal sealed class PermitCertificates(
     CertificateEraser certificates,
     WorkCalendar calendar,
     Tickets tickets,
+    TicketStore ticketStore,
     TimeProvider time
 )
 {
@@ -86,24 +87,50 @@ internal sealed class PermitCertificates(
             period?.Starts is { } starts ? calendar.GetStartOfDay(starts) : null,
             period?.Ends is { } ends ? calendar.GetStartOfDay(ends.AddDays(1)) : null
         );
-        var ticket = new NewTicket(certificate.Id, new(Fields: fields, Validity: validity));
-        var status = (await tickets.IssueAsync(certificate.Campaign, ticket)).Status;
+        var status = await SaveToCurrentAsync(certificate, new(Fields: fields, Validity: validity));
         if (status is SaveCertificateStatus.Revoked)
         {
-            // The dossier is about to forget this certificate, and could then no longer withdraw a replacement of it.
+            // The dossier is about to forget this ticket, and could then no longer withdraw it from another holder.
             await tickets.RevokeAsync(certificate.Campaign, certificate.Id);
         }
 
         return status;
     }
 
+    /// <summary>Creates the ticket or updates its current certificate, also if staff replace that meanwhile.</summary>
+    private async Task<SaveCertificateStatus> SaveToCurrentAsync(DossierCertificate certificate, TicketEdit edit)
+    {
+        var id = certificate.Id;
+        while (true)
+        {
+            var status = (await tickets.IssueAsync(certificate.Campaign, new NewTicket(id, edit))).Status;
+            if (status is not SaveCertificateStatus.Revoked)
+            {
+                return status;
+            }
+
+            // A permit's details must not reach a person to whom its ticket was transferred.
+            var ticket = await tickets.FindCurrentAsync(certificate.Campaign, certificate.Id, CancellationToken.None);
+            if (ticket is not { WasTransferred: false } || ticket.Current.Id == id)
+            {
+                return status;
+            }
+
+            id = ticket.Current.Id;
+        }
+    }
+
     /// <summary>
-    /// Revokes a certificate with any replacements that staff have made, and removes its data. The dossier then forgets
+    /// Revokes a certificate with any replacements that staff have made, and removes their data. The dossier then forgets
     /// the certificate, so a later erasure could not find it.
     /// </summary>
     private async Task RevokeAsync(DossierCertificate certificate)
     {
         await tickets.RevokeAsync(certificate.Campaign, certificate.Id);
-        await certificates.EraseAsync(certificate.Campaign, certificate.Id, revoke: true, CancellationToken.None);
+        var issued = await ticketStore.ListCertificatesAsync(certificate.Id, CancellationToken.None);
+        foreach (var own in issued.Where(other => other.HolderId == certificate.Id))
+        {
+            await certificates.EraseAsync(certificate.Campaign, own.Id, revoke: true, CancellationToken.None);
+        }
     }
 }

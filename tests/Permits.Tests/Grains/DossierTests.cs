@@ -118,9 +118,14 @@ public sealed class DossierTests
     }
 
     [Theory]
-    [InlineData("refused", 300)]
-    [InlineData("closed", 200)]
-    public async Task PermitQrCode_ReplacedByStaff_IsRevokedWhenThePermitChanges(string state, int days)
+    [InlineData("refused", false, true)]
+    [InlineData("closed", false, false)]
+    [InlineData("closed", true, true)]
+    public async Task PermitQrCode_ReplacedByStaff_FollowsThePermitUnlessItWasTransferred(
+        string state,
+        bool isTransferred,
+        bool isRevoked
+    )
     {
         await using var world = await PermitWorld.StartAsync();
         var dossier = new SampleDossier()
@@ -130,18 +135,21 @@ public sealed class DossierTests
         var grains = world.Cluster.Grains;
         await grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
         var issued = (await world.GetDossierGrain(dossier).IssueCertificateAsync("permits")).Certificate!;
-        var replacement = await grains.GetTicketReplacementGrain(issued.Id).ReplaceAsync("permits");
+        var tickets = world.Cluster.Services.GetRequiredService<Actors.Tallying.Ticketing.Tickets>();
+        var second = (await tickets.ReplaceAsync("permits", issued.Id))!.Value;
+        var third = isTransferred
+            ? (await tickets.TransferAsync("permits", second, new(Name: "Bo Kern"))).Certificate!.Id
+            : (await tickets.ReplaceAsync("permits", second))!.Value;
+        var before = (await grains.GetCertificateGrain(third).GetAsync())!;
 
         await world.SaveDossierAsync(
-            dossier
-                .WithState(state, world.Now.AddSeconds(1))
-                .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(days))
+            dossier.WithState(state, world.Now.AddSeconds(1)).WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(200))
         );
 
-        await world.AdvanceUntilAsync(async () =>
-            (await world.GetDossierGrain(dossier).GetAsync())!.Certificate is null
-        );
-        Assert.True((await grains.GetCertificateGrain(replacement!.Value).GetAsync())!.Revoked);
+        var after = (await grains.GetCertificateGrain(third).GetAsync())!;
+        Assert.Equal((isRevoked, state is "refused"), (after.Revoked, after.Erased));
+        Assert.Equal(!isRevoked, after.ValidityEnd < before.ValidityEnd);
+        Assert.Equal(isRevoked ? null : issued, (await world.GetDossierGrain(dossier).GetAsync())!.Certificate);
     }
 
     [Fact]

@@ -73,4 +73,19 @@ public sealed class PermitSimulationTests : SimulationTests
             ScanCode(Ada)
             """
         );
+
+    [Fact]
+    public Task Renew_AfterTheQrCodeWasReplacedTwice_ExtendsTheNewestCode() =>
+        ReplayAsync(
+            """
+            PermitOffice(MidJune, HasPermits: true)
+            IssueCode(Ada)
+            ReplaceCode(Ada)
+            Renew(Ada)
+            IssueCode(Ada)
+            ReplaceCode(Ada)
+            Renew(Ada)
+            ScanCode(Ada)
+            """
+        );
 }
