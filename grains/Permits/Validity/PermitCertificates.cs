@@ -121,8 +121,8 @@ internal sealed class PermitCertificates(
     }
 
     /// <summary>
-    /// Revokes a certificate with any replacements that staff have made, and removes their data. The dossier then forgets
-    /// the certificate, so a later erasure could not find it.
+    /// Revokes a certificate with any replacements that staff have made, and removes their data. The dossier then
+    /// forgets the certificate, so a later erasure could not find it.
     /// </summary>
     private async Task RevokeAsync(DossierCertificate certificate)
     {

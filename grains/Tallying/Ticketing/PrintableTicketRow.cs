@@ -8,7 +8,10 @@ internal record PrintableTicketRow : CertificateRow
         $"{AliasedColumns}, c.code, c.change, {SessionTimesSql.Columns}, "
         + $"EXISTS (SELECT 1 FROM tally_walk_in walk_in WHERE walk_in.certificate = {TicketSql.HolderId("c")}) "
         + "AS is_walk_in, (c.is_from_desk OR EXISTS (SELECT 1 FROM tally_certificate issued "
-        + $"WHERE {TicketSql.PrecedesForHolder("issued", "c")} AND issued.is_from_desk)) AS is_from_desk";
+        + $"WHERE {TicketSql.PrecedesForHolder("issued", "c")} AND issued.is_from_desk)) AS is_from_desk, "
+        + "coalesce((SELECT sent.certificate FROM tally_certificate sent "
+        + "WHERE sent.ticket_id = c.ticket_id AND sent.holder_id = c.holder_id AND sent.has_own_document_id "
+        + $"ORDER BY sent.ordinal DESC LIMIT 1), {TicketSql.HolderId("c")}) AS document_id";
 
     public required string Code { get; init; }
 
@@ -17,6 +20,8 @@ internal record PrintableTicketRow : CertificateRow
     public required bool IsWalkIn { get; init; }
 
     public required bool IsFromDesk { get; init; }
+
+    public required Guid DocumentId { get; init; }
 
     public required DateTimeOffset? SessionStart { get; init; }
 
@@ -28,6 +33,7 @@ internal record PrintableTicketRow : CertificateRow
             Change = Change,
             IsWalkIn = IsWalkIn,
             IsFromDesk = IsFromDesk,
+            DocumentId = DocumentId,
             SessionTimes = SessionTimesSql.ToWindow(SessionStart, SessionEnd),
         };
 }

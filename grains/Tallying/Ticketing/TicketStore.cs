@@ -114,7 +114,7 @@ public sealed class TicketStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns the newest stored certificate of a ticket, or null if the campaign has no such ticket.</summary>
+    /// <summary>Returns a ticket's newest stored certificate, or null if the campaign has none.</summary>
     /// <remarks>Call it through <see cref="Tickets.FindCurrentAsync"/>, which waits for an unfinished one.</remarks>
     internal ValueTask<CertificateInfo?> FindCurrentAsync(
         string campaign,
@@ -150,7 +150,7 @@ public sealed class TicketStore(Tables tables)
     public ValueTask<bool> IsReplacedAsync(Guid certificate, CancellationToken cancellationToken) =>
         SatisfiesAsync(certificate, TicketSql.IsReplaced("c"), cancellationToken);
 
-    /// <summary>Returns whether a certificate belonged to an attendee whose ticket has since been transferred.</summary>
+    /// <summary>Returns whether a certificate's ticket has since gone to another holder.</summary>
     public ValueTask<bool> IsTransferredAsync(Guid certificate, CancellationToken cancellationToken) =>
         SatisfiesAsync(certificate, TicketSql.IsTransferred("c"), cancellationToken);
 

@@ -16,7 +16,7 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
 
     /// <summary>Returns a ticket with its current certificate, or null if the campaign has none.</summary>
     /// <param name="anyCertificate">The ticket's ID, or the UUID of any of its later certificates.</param>
-    /// <remarks>Never call it for a code or a link that was presented, because its finder would get the ticket.</remarks>
+    /// <remarks>Never call it for a scanned code or an opened link, whose finder would get the ticket.</remarks>
     public async Task<Ticket?> FindCurrentAsync(
         string campaign,
         Guid anyCertificate,

@@ -9,6 +9,9 @@ public sealed class EpochStore(Tables tables, TimeProvider time)
     /// <summary>The SQL condition that writes may be lost, and that no administrator has confirmed this yet.</summary>
     public const string HasUnconfirmedLossSql = "EXISTS (SELECT 1 FROM storage_epoch WHERE is_unconfirmed)";
 
+    /// <summary>A SQL expression that rises with each restore or loss of writes.</summary>
+    public const string CurrentNumberSql = "(SELECT coalesce(max(number), 0) FROM storage_epoch)";
+
     internal const string TableName = "storage_epoch";
 
     /// <summary>The number of the next epoch. If two processes start one at the same time, their numbers collide.</summary>

@@ -78,12 +78,14 @@ public sealed class UpgradeTests : IDisposable
         using var admin = await JsonClient.CreateWithNewApiKeyAsync(api);
         var fair = new RunningEvent(admin, installation, servers.Webhooks);
         var club = new ClientTickets(admin);
+        var play = new ReplacedTickets(admin, installation);
         using var errands = new OpenErrands(admin, installation, servers);
         var permits = new RenewedPermits(admin);
         var emails = new WaitingEmails(admin, installation);
 
         await fair.BeginAsync();
         await club.BeginAsync();
+        await play.BeginAsync();
         await permits.BeginAsync();
         var tooEarly = await RunAsync(
             programs: null,
@@ -114,6 +116,7 @@ public sealed class UpgradeTests : IDisposable
 
         await fair.ContinueAsync();
         await club.ContinueAsync();
+        await play.ContinueAsync();
         await errands.FinishAsync();
         await emails.FinishAsync();
         await permits.ContinueAsync();

@@ -247,4 +247,34 @@ public sealed class FairSimulationTests : SimulationTests
             CheckIn(Ada, Scanner)
             """
         );
+
+    [Fact]
+    public Task Move_BeforeAndAfterAReplacement_UpdatesTheCalendarEntry() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, OneBooked)
+            Move(First, AnHourLater)
+            Replace(Ada)
+            Move(First, AnHourLater)
+            """
+        );
+
+    [Fact]
+    public Task CallOff_AfterAReplacement_CancelsTheCalendarEntry() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, OneBooked)
+            Replace(Ada)
+            CallOff(First)
+            """
+        );
+
+    [Fact]
+    public Task Cancel_ByTheHolder_CancelsTheCalendarEntry() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, OneBooked)
+            Cancel(Ada)
+            """
+        );
 }

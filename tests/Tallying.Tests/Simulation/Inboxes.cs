@@ -66,6 +66,9 @@ internal sealed partial class Inboxes(FairWorld world)
         _calendar.Clear();
     }
 
+    /// <summary>A person adds a cancelled ticket to the calendar again if staff issue it anew.</summary>
+    public void OnReissued(TicketView ticket) => _calendar.RemoveAll(saved => saved.Chain == ticket.Chain);
+
     /// <summary>Checks that each new email is true.</summary>
     public async Task ReadAsync()
     {
@@ -149,7 +152,7 @@ internal sealed partial class Inboxes(FairWorld world)
         Invariant.Holds(
             "messages: cancelling a ticket cancels its calendar entry",
             world.Mail.IsDown
-                || _calendar.Find(entry => entry.Certificate == ticket.Id) is not { } saved
+                || _calendar.Find(entry => entry.Chain == ticket.Chain && entry.Owner == ticket.Owner) is not { } saved
                 || GetShown(saved).IsCancelled,
             $"{ticket}"
         );

@@ -110,6 +110,11 @@ internal sealed record Replace(Person Person, bool Revoked) : TicketStep(Person)
 
         // Replacing a revoked ticket is a way to add one.
         world.Places.MayOverbook = Revoked;
+        if (Revoked)
+        {
+            world.Inboxes.OnReissued(ticket);
+        }
+
         return Expect(world, reply, ticket, current =>
             current.Id != ticket.Id
             && !current.IsRevoked

@@ -53,8 +53,11 @@ public sealed record IssuedTicket(
 
     public string Description => Event.Description ?? "";
 
-    /// <summary>The ID by which calendars and wallets recognise the ticket. It does not reveal the UUID.</summary>
-    public string PublicId => TextHash.ToHex($"ticket:{Links.Campaign}:{Links.Certificate}", bytes: 16);
+    /// <inheritdoc cref="PrintableTicket.DocumentId"/>
+    public Guid DocumentId { get; init; }
+
+    /// <summary>The ID by which calendars and wallets recognise a holder's ticket. It does not reveal a UUID.</summary>
+    public string PublicId => TextHash.ToHex($"ticket:{Links.Campaign}:{DocumentId}", bytes: 16);
 
     public static string GetSampleNotice(Language language) => language.L("Sample ticket, not valid for entry");
 

@@ -11,7 +11,7 @@ internal static class TicketCalendar
 {
     private const int MaxDaysPerEntry = 7;
 
-    /// <summary>Returns the file's content, or null if the ticket has no dates. A call-off cancels them.</summary>
+    /// <summary>Returns the file, or null if the ticket has no dates. One that is not valid cancels them.</summary>
     /// <param name="sequence">A number that rises whenever anything in the entries changes.</param>
     public static MailCalendar? Write(IssuedTicket ticket, int sequence, Language language, DateTimeOffset now)
     {
@@ -22,8 +22,8 @@ internal static class TicketCalendar
         }
 
         var description = $"{ticket.Description}\n\n{times.Describe(language)}".TrimStart();
-        var isCalledOff = ticket.Status is TicketStatus.CalledOff;
-        var method = isCalledOff ? MailCalendar.Cancel : MailCalendar.Publish;
+        var isCancelled = ticket.Status is not TicketStatus.Valid;
+        var method = isCancelled ? MailCalendar.Cancel : MailCalendar.Publish;
         var calendar = new Calendar { Method = method, ProductId = MailCalendar.ProductId };
         calendar.AddProperty("X-WR-TIMEZONE", ticket.Event.TimeZone);
         var hours = new EventHours(ticket.Validity.Rules);
@@ -41,7 +41,7 @@ internal static class TicketCalendar
                 entry.Location = ticket.Place;
             }
 
-            if (isCalledOff)
+            if (isCancelled)
             {
                 entry.Status = Ical.Net.EventStatus.Cancelled;
             }

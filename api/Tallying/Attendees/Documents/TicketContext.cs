@@ -36,6 +36,7 @@ public sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Cert
         )
         {
             IsNameless = certificate.NameOrEmpty.Length == 0,
+            DocumentId = printable.DocumentId,
         };
         return printable.IsWalkIn ? WithoutTypedText(ticket, type) : ticket;
     }

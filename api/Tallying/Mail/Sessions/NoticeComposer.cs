@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying.Mail;
 
-/// <summary>Writes the email of a move, a call-off or a reminder, in the recipient's language.</summary>
+/// <summary>Writes the email of a move, a call-off, a reminder or a cancelled ticket.</summary>
 internal sealed class NoticeComposer(
     BundleReader bundles,
     EventMail eventMail,
@@ -29,15 +29,9 @@ internal sealed class NoticeComposer(
         {
             ScheduleNoticeKind.CalledOff => await WriteCallOffAsync(requested, bundle, language, cancellationToken),
             ScheduleNoticeKind.Reminder => WriteReminder(bundle, language),
+            ScheduleNoticeKind.Cancelled => await WriteCancellationAsync(bundle, language, cancellationToken),
             _ when requested.Tickets.IsEmpty => WriteMoveForWaitingList(bundle, language),
-            _ => ticketMail.Create(
-                CreateId(),
-                DefaultTicketMail.Create(template.Campaign, template.Site, language),
-                bundle with
-                {
-                    HasNewTimes = true,
-                }
-            ),
+            _ => await WriteMoveAsync(template, bundle, language, cancellationToken),
         };
         return mail with { Mailing = $"messages/{template.Campaign}", ExpiresAt = requested.ExpiresAt };
     }
@@ -89,6 +83,36 @@ internal sealed class NoticeComposer(
         return Finish(ScheduleNoticeKind.Reminder, body, bundle, language);
     }
 
+    private Task<OutgoingMail> WriteCancellationAsync(
+        TicketBundle bundle,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        var ticket = bundle.Tickets[0] with { Status = TicketStatus.Revoked };
+        var body = Begin(
+            ScheduleNoticeKind.Cancelled,
+            language.L("Thank you for freeing your place."),
+            bundle,
+            language
+        );
+        body.AddText($"{ticket.Name.Full}\n{language.L("Ticket code: {code}", ticket.Code)}".TrimStart());
+        var mail = Finish(ScheduleNoticeKind.Cancelled, body, bundle, language);
+        return calendars.AttachAsync(mail, [ticket], language, cancellationToken);
+    }
+
+    private Task<OutgoingMail> WriteMoveAsync(
+        AttendeeMailTemplate template,
+        TicketBundle bundle,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        var wording = DefaultTicketMail.Create(template.Campaign, template.Site, language);
+        var mail = ticketMail.Create(CreateId(), wording, bundle with { HasNewTimes = true });
+        return calendars.AttachAsync(mail, bundle.Tickets, language, cancellationToken);
+    }
+
     private OutgoingMail WriteMoveForWaitingList(TicketBundle bundle, Language language)
     {
         var body = Begin(ScheduleNoticeKind.Moved, language.L("The date or time has changed."), bundle, language);
@@ -125,9 +149,10 @@ internal sealed class NoticeComposer(
         }
 
         var mail = Finish(ScheduleNoticeKind.CalledOff, body, bundle, language);
+        var calledOff = bundle.Tickets.Select(ticket => ticket with { Status = TicketStatus.CalledOff });
         return requested.Tickets.IsEmpty
             ? mail
-            : await calendars.AttachAsync(mail, bundle.Tickets, language, cancellationToken);
+            : await calendars.AttachAsync(mail, calledOff, language, cancellationToken);
     }
 
     private MailBuilder Begin(ScheduleNoticeKind kind, string headline, TicketBundle bundle, Language language)

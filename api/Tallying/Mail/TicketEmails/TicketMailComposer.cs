@@ -1,8 +1,12 @@
 namespace Actors.Api.Tallying.Mail;
 
-/// <summary>Chooses the language of a ticket email, which <see cref="TicketMail"/> words.</summary>
-internal sealed class TicketMailComposer(BundleReader bundles, EventMail eventMail, TicketMail ticketMail)
-    : IMailComposer
+/// <summary>Chooses a ticket email's language and calendar updates. <see cref="TicketMail"/> words it.</summary>
+internal sealed class TicketMailComposer(
+    BundleReader bundles,
+    EventMail eventMail,
+    TicketMail ticketMail,
+    CalendarAttachments calendars
+) : IMailComposer
 {
     public AttendeeMailKind Kind => AttendeeMailKind.Ticket;
 
@@ -17,10 +21,15 @@ internal sealed class TicketMailComposer(BundleReader bundles, EventMail eventMa
             HasNewTimes = requested.ChangesTimes(context.Rules),
         };
         var wording = eventMail.GetTemplate(requested);
-        var template = DefaultTicketMail.Translate(wording, eventMail.GetLanguage(wording));
-        return ticketMail.Create($"{TallyingMailKinds.TicketIdPrefix}{Guid.NewGuid():N}", template, bundle) with
+        var language = eventMail.GetLanguage(wording);
+        var template = DefaultTicketMail.Translate(wording, language);
+        var mail = ticketMail.Create($"{TallyingMailKinds.TicketIdPrefix}{Guid.NewGuid():N}", template, bundle) with
         {
             Mailing = $"tickets/{template.Campaign}",
         };
+        var changed = bundle.Tickets.IntersectBy(requested.ListWithNewTimes(context.Rules), ticket =>
+            ticket.Links.Certificate
+        );
+        return await calendars.AttachAsync(mail, changed, language, cancellationToken);
     }
 }

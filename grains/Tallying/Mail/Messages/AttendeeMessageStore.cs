@@ -5,10 +5,10 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
 {
     private const string Columns = "id, subject, body, audience, created_at, state, notice";
 
-    /// <summary>Reminders are left out, because every session has one.</summary>
+    /// <summary>Reminders and cancelled tickets are left out, because they would bury the others.</summary>
     private static readonly string s_isListedSql =
         $"campaign = @campaign AND state <> {(int)MessageState.Preparing} "
-        + $"AND (notice IS NULL OR notice <> {(int)ScheduleNoticeKind.Reminder})";
+        + $"AND (notice IS NULL OR notice IN ({(int)ScheduleNoticeKind.Moved}, {(int)ScheduleNoticeKind.CalledOff}))";
 
     private string LockSql => tables.AdvisoryLockSql(AdvisoryLock.TallyOutbox);
 

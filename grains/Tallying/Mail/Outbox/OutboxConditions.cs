@@ -18,6 +18,7 @@ internal static class OutboxConditions
           WHEN NOT m.is_sign_up AND {HasLeftSession} THEN FALSE
           WHEN l.notice = {(int)ScheduleNoticeKind.CalledOff} THEN m.is_sign_up OR NOT c.erased
           WHEN l.expires_at <= @now OR {IsSuperseded} THEN FALSE
+          WHEN l.notice = {(int)ScheduleNoticeKind.Cancelled} THEN NOT c.erased AND NOT {TicketSql.IsReplaced("c")}
           WHEN m.is_sign_up THEN {HasSignUp}
           ELSE {AttendeeMessageStore.MayBeWrittenToSql("l.is_for_blocked", "l.is_for_inside")} END)
         """;

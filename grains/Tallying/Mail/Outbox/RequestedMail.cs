@@ -48,8 +48,13 @@ public sealed record RequestedMail(
             .FirstOrDefault(code => code is not null);
 
     /// <summary>Returns whether the recipient got any of the tickets with other times before.</summary>
-    public bool ChangesTimes(EntryRules rules) =>
-        Tickets.Any(ticket => ticket.SentTimes is not null && ticket.SentTimes != ticket.GetTimes(rules));
+    public bool ChangesTimes(EntryRules rules) => ListWithNewTimes(rules).Any();
+
+    /// <summary>Returns the certificates of the tickets that the recipient got with other times before.</summary>
+    public IEnumerable<Guid> ListWithNewTimes(EntryRules rules) =>
+        Tickets
+            .Where(ticket => ticket.SentTimes is not null && ticket.SentTimes != ticket.GetTimes(rules))
+            .Select(ticket => ticket.Printable.Certificate.Id);
 }
 
 /// <summary>A ticket of a <see cref="RequestedMail"/>.</summary>

@@ -3,6 +3,9 @@ namespace Actors.Tallying.Mail;
 /// <summary>Stores a <see cref="ScheduleNotice"/> as a message, which the outbox then delivers (ADR 123).</summary>
 public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages, TimeProvider time)
 {
+    /// <summary>As long as the mail queue retries. A notice that expires is also deleted by retention.</summary>
+    private static readonly TimeSpan s_cancellationLifetime = TimeSpan.FromDays(3);
+
     /// <summary>Requests one email for each address. It is durable, and a repeat only adds missing addresses.</summary>
     /// <remarks>Request a call-off before its tickets are revoked and its waiting list is removed.</remarks>
     public async Task RequestAsync(string campaign, ScheduleNotice notice, CancellationToken cancellationToken)
@@ -33,6 +36,25 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
         CancellationToken cancellationToken
     ) => ListAudienceAsync(campaign, new ScheduleNotice(kind, sessionId, Revision: 0, Site: ""), cancellationToken);
 
+    /// <summary>Requests the email that confirms a holder's cancellation, with its calendar entry, once.</summary>
+    internal async Task RequestCancellationAsync(CertificateInfo ticket, CancellationToken cancellationToken)
+    {
+        var addressee = new Addressee(ticket.Id, ticket.Recipient);
+        if (addressee.Recipient.Length == 0)
+        {
+            return;
+        }
+
+        var now = time.GetUtcNow();
+        var notice = new ScheduleNotice(ScheduleNoticeKind.Cancelled, SessionId: null, Revision: 0, Site: "")
+        {
+            Certificate = ticket.Id,
+            Window = new(now, now + s_cancellationLifetime),
+        };
+        await AddMessageAsync(ticket.Campaign, notice, cancellationToken);
+        await messages.SendAsync(notice.GetId(ticket.Campaign), [addressee], cancellationToken);
+    }
+
     /// <summary>Returns whether a request for a notice has been completed.</summary>
     internal ValueTask<bool> IsRequestedAsync(
         string campaign,
@@ -50,10 +72,10 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
     {
         var now = time.GetUtcNow();
         var running = await tables.ListAsync<ReminderRow>(
-            """
+            $"""
             SELECT l.id, l.revision, d.details
             FROM tally_message l JOIN tally_campaign_details d ON d.campaign = l.campaign
-            WHERE l.session_id IS NULL AND l.expires_at > @now
+            WHERE l.notice = {(int)ScheduleNoticeKind.Reminder} AND l.session_id IS NULL AND l.expires_at > @now
             """,
             new { now },
             cancellationToken

@@ -7,6 +7,7 @@ internal sealed class SignUpTickets(
     TicketStore ticketStore,
     EventSessionStore sessions,
     TicketOriginStore origins,
+    ScheduleNotices notices,
     EntryRulesCache rules,
     TimeProvider time
 )
@@ -100,6 +101,7 @@ internal sealed class SignUpTickets(
         if (!ticket.Revoked)
         {
             await origins.MarkSelfCancelledAsync(certificate, cancellationToken);
+            await notices.RequestCancellationAsync(ticket, cancellationToken);
         }
 
         return CancelTicketStatus.Cancelled;

@@ -5,14 +5,42 @@ public sealed class TicketTimesStore(Tables tables)
 {
     private const int PageSize = 2_000;
 
-    /// <summary>Returns a number that rises whenever a certificate, or its campaign's name, changes.</summary>
+    /// <summary>More changes than a restore can have lost of one ticket and its event.</summary>
+    private const int RevisionsPerEpoch = 10_000;
+
+    private static readonly string s_fromHoldersCertificatesSql = $"""
+        FROM tally_certificate c CROSS JOIN tally_certificate own
+        WHERE c.certificate = @certificate AND {TicketSql.BelongsTo("own", TicketSql.TicketId("c"))}
+          AND {TicketSql.HolderId("own")} = {TicketSql.HolderId("c")}
+        """;
+
+    /// <summary>
+    /// Returns a number that rises whenever a holder's ticket or its campaign's name changes. It also rises with a
+    /// replacement and a restore, although both start from a lower revision.
+    /// </summary>
     public ValueTask<long> GetRevisionAsync(string campaign, Guid certificate, CancellationToken cancellationToken) =>
         tables.FindAsync<long>(
-            """
+            $"""
             SELECT coalesce((SELECT version FROM tally_campaign_list WHERE slug = @campaign), 0)
-              + coalesce((SELECT revision FROM tally_certificate WHERE certificate = @certificate), 0)
+              + coalesce((SELECT CAST(sum(own.revision) AS bigint) {s_fromHoldersCertificatesSql}), 0)
+              + {EpochStore.CurrentNumberSql} * {RevisionsPerEpoch}
             """,
             new { campaign, certificate },
+            cancellationToken
+        );
+
+    /// <summary>Returns each <see cref="PrintableTicket.DocumentId"/> that a certificate's holder has had.</summary>
+    public ValueTask<ImmutableArray<Guid>> ListDocumentIdsAsync(
+        Guid certificate,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<Guid>(
+            $"""
+            SELECT own.certificate {s_fromHoldersCertificatesSql}
+              AND (own.has_own_document_id OR own.certificate = {TicketSql.HolderId("c")})
+            ORDER BY {TicketSql.Ordinal("own")} DESC
+            """,
+            new { certificate },
             cancellationToken
         );
 

@@ -20,6 +20,8 @@ public sealed class SessionMailTests(MailFixture shared) : IClassFixture<MailFix
 
     private IEventSessionsGrain Schedule => Grains.GetEventSessionsGrain(_campaign.Slug);
 
+    private Tickets Tickets => shared.Api.Services.GetRequiredService<Tickets>();
+
     private ISignUpGrain SignUps => Grains.GetSignUpGrain(_campaign.Slug);
 
     public async ValueTask InitializeAsync()
@@ -103,6 +105,73 @@ public sealed class SessionMailTests(MailFixture shared) : IClassFixture<MailFix
     }
 
     [Fact]
+    public async Task Move_OfAReplacedTicketAndBack_UpdatesTheSameEntryEachTime()
+    {
+        var ticket = await IssueAsync("ada", _first);
+        await Tickets.ChangeAsync(_campaign.Slug, Guid.Parse(ticket.Uuid), new(Note: "Raises the revision"));
+        var saved = await ReadEntryAsync(ticket);
+        await Tickets.ReplaceAsync(_campaign.Slug, Guid.Parse(ticket.Uuid));
+
+        await Schedule.ChangeAsync(_first, new(GetTimes(days: 1)));
+        var moved = await ReadUpdateAsync(saved);
+        await Schedule.ChangeAsync(_first, new(GetTimes(days: 0)));
+
+        await ReadUpdateAsync(moved);
+    }
+
+    [Fact]
+    public async Task TicketEmail_AfterAChangeOfSession_UpdatesTheEntry()
+    {
+        var ticket = await IssueAsync("ada", _first);
+        var saved = await ReadEntryAsync(ticket);
+        await PostAsync("mailing", new TicketMessage("Clay", "Hello"));
+        Assert.Empty((await shared.ReadMailAsync())["appointments"]!.AsArray());
+        await Poll.UntilAsync(
+            async () => (int)(await _campaign.GetAsync("/mailing"))["counts"]!["sent"]! == 1,
+            Cancellation
+        );
+
+        await Tickets.ChangeAsync(_campaign.Slug, Guid.Parse(ticket.Uuid), new(SessionId: _second));
+        await PostAsync("mailing/outdated", new { });
+
+        await ReadUpdateAsync(saved);
+    }
+
+    [Fact]
+    public async Task Calendar_OfATransferredTicket_HasAnotherUid()
+    {
+        var ticket = await IssueAsync("ada", _first);
+        var uid = await ReadCalendarAsync(ticket, "UID");
+
+        var transfer = await Tickets.TransferAsync(_campaign.Slug, Guid.Parse(ticket.Uuid), new(Name: "Bob"));
+
+        var transferred = await TestTicket.LoadAsync(_campaign, $"{transfer.Certificate!.Id}");
+        Assert.NotEqual(uid, await ReadCalendarAsync(transferred, "UID"));
+    }
+
+    [Fact]
+    public async Task CallOff_OfATicketThatVersion21Replaced_CancelsBothUids()
+    {
+        var lost = await IssueAsync("ada", _first);
+        var firstUid = await ReadCalendarAsync(lost, "UID");
+        var id = await Tickets.ReplaceAsync(_campaign.Slug, Guid.Parse(lost.Uuid));
+        await shared
+            .Api.Services.GetRequiredService<Tables>()
+            .WriteAsync(
+                "UPDATE tally_certificate SET has_own_document_id = TRUE WHERE certificate = @id",
+                new { id },
+                Cancellation
+            );
+        var secondUid = await ReadCalendarAsync(await TestTicket.LoadAsync(_campaign, $"{id}"), "UID");
+
+        await Schedule.CallOffAsync(_first, site: "", "");
+
+        var entries = (await shared.ReadMailAsync())["appointments"]!.AsArray();
+        Assert.Equal([secondUid, firstUid], entries.Select(entry => (string?)entry!["uid"]).Distinct());
+        Assert.All(entries, entry => Assert.Equal("CANCEL", (string?)entry!["method"]));
+    }
+
+    [Fact]
     public async Task Confirmation_OfAFormThatIsNotHeldInFull_NamesTheOtherDates()
     {
         await IssueAsync("ada", _first);
@@ -135,6 +204,10 @@ public sealed class SessionMailTests(MailFixture shared) : IClassFixture<MailFix
         Assert.Equal($"Reminder – Clay, {FirstDate}", (string?)mail["subject"]);
         var link = ((string)mail["text"]!).Split().Single(word => word.Contains("/cancel", StringComparison.Ordinal));
         await (await OpenAsync(link)).PressAsync("");
+        var cancelled = await shared.ReadMailAsync();
+        Assert.Equal($"This ticket has been cancelled – Clay, {FirstDate}", (string?)cancelled["subject"]);
+        Assert.Equal("CANCEL", (string?)cancelled["appointments"]![0]!["method"]);
+        Assert.Empty((await _campaign.GetAsync("/messages"))["items"]!.AsArray());
         Assert.Empty(
             await notices.ListAudienceAsync(_campaign.Slug, ScheduleNoticeKind.Reminder, _first, Cancellation)
         );
@@ -210,6 +283,28 @@ public sealed class SessionMailTests(MailFixture shared) : IClassFixture<MailFix
     {
         var file = await _campaign.AnonymousClient.GetStringAsync(ticket.GetFileUrl("event.ics"), Cancellation);
         return file.Split("\r\n").Select(line => line.Split(':')).Single(parts => parts[0] == property)[1];
+    }
+
+    private async Task<(string Uid, int Sequence)> ReadEntryAsync(TestTicket ticket) =>
+        (
+            await ReadCalendarAsync(ticket, "UID"),
+            int.Parse(await ReadCalendarAsync(ticket, "SEQUENCE"), CultureInfo.InvariantCulture)
+        );
+
+    /// <summary>Reads the next email, which must have a newer version of a calendar entry.</summary>
+    private async Task<(string Uid, int Sequence)> ReadUpdateAsync((string Uid, int Sequence) saved)
+    {
+        var entry = (await shared.ReadMailAsync())["appointments"]![0]!;
+        Assert.Equal((saved.Uid, "PUBLISH"), ((string?)entry["uid"], (string?)entry["method"]));
+        Assert.True((int)entry["sequence"]! > saved.Sequence);
+        return (saved.Uid, (int)entry["sequence"]!);
+    }
+
+    private async Task PostAsync(string path, object body)
+    {
+        var url = $"/api/campaigns/{_campaign.Slug}/{path}";
+        using var response = await _campaign.StaffClient.PostAsJsonAsync(url, body, Cancellation);
+        response.EnsureSuccessStatusCode();
     }
 
     private async Task<HttpStatusCode> WriteAsync(string text, MessageAudience audience)

@@ -74,6 +74,8 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
         }
 
         Assert.Equal(ids, (await tickets.ListCertificatesAsync(ids[0], Cancellation)).Select(ticket => ticket.Id));
+        Assert.Equal([ids[3]], await Storage.GetService<TicketTimesStore>().ListDocumentIdsAsync(ids[4], Cancellation));
+        Assert.Equal(ids[3], (await tickets.FindPrintableAsync("expo", ids[4], Cancellation))!.DocumentId);
         Assert.Null(await tickets.FindCurrentAsync("gala", ids[0], Cancellation));
         var transferred = await Storage.GetService<AttendanceStore>().ListTransferredAsync(ids[^1], Cancellation);
         Assert.Equal([ids[1], ids[2]], transferred.OrderBy(ids.IndexOf));
