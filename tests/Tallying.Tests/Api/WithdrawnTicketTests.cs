@@ -132,7 +132,7 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
     [Fact]
     public async Task TicketId_AtTheDoorOrInALink_NeverLeadsToTheCurrentCertificate()
     {
-        var lost = await ImportAdaAsync();
+        var lost = await TestTicket.IssueAsync(_campaign, "Ada Veld");
         var current = await TestTicket.LoadAsync(_campaign, await ReplaceAsync(await ReplaceAsync(lost.Uuid)));
         var withOldKey = new Uri($"{current.Page.GetLeftPart(UriPartial.Path)}{lost.Page.Query}");
         var withNewKey = new Uri($"{lost.Page.GetLeftPart(UriPartial.Path)}{current.Page.Query}");

@@ -9,8 +9,7 @@ public sealed class TicketUndoer(
     ImportJournalStore journal,
     TicketUsageStore usages,
     TicketCountStore typeUsages,
-    TicketDeleter deleter,
-    CertificateSecrets secrets
+    TicketDeleter deleter
 )
 {
     private static readonly ParallelOptions s_parallel = new() { MaxDegreeOfParallelism = FanOut.DefaultLimit };
@@ -125,23 +124,18 @@ public sealed class TicketUndoer(
 
     private async Task<UndoStep[]> PlanChangedAsync(string campaign, Guid[] ids, CancellationToken cancellationToken)
     {
-        var secret = await secrets.FindAsync(campaign)
-            ?? throw new InvalidOperationException($"Campaign {campaign} does not exist.");
         var found = await usages.ReadAsync(campaign, ids, cancellationToken);
         var withdrawn = found
             .Values.Where(now => now.BeforeImport?.Action is ImportAction.Revoke or ImportAction.Transfer)
-            .SelectMany(now => new[] { now.Ticket.Id, secret.GetReplacementId(now.Ticket.Id) })
+            .Select(now => now.Ticket.Id)
             .ToList();
 
         // An interrupted transfer would otherwise look like a revocation, and finish after the undo.
-        await Parallel.ForEachAsync(withdrawn, s_parallel, async (id, _) =>
-            await tickets.FinishReplacementAsync(campaign, id)
-        );
-        var replacements = await usages.ReadAsync(
-            campaign,
-            withdrawn.Select(secret.GetReplacementId),
-            cancellationToken
-        );
+        await FinishReplacementsAsync(campaign, withdrawn);
+        await FinishReplacementsAsync(campaign, await usages.ListSuccessorsAsync(withdrawn, cancellationToken));
+        var successors = await usages.ListSuccessorsAsync(withdrawn, cancellationToken);
+        var later = await usages.ReadAsync(campaign, successors, cancellationToken);
+        var replacements = later.Values.ToDictionary(usage => (usage.Ticket.TicketId, usage.Ticket.Ordinal));
         return [.. found.Values.Select(Plan)];
 
         UndoStep Plan(TicketUsage now)
@@ -152,8 +146,13 @@ public sealed class TicketUndoer(
         }
 
         TicketUsage? FindReplacement(TicketUsage? usage) =>
-            usage is null ? null : replacements.GetValueOrDefault(secret.GetReplacementId(usage.Ticket.Id));
+            usage is null ? null : replacements.GetValueOrDefault((usage.Ticket.TicketId, usage.Ticket.Ordinal + 1));
     }
+
+    private Task FinishReplacementsAsync(string campaign, IEnumerable<Guid> certificates) =>
+        Parallel.ForEachAsync(certificates, s_parallel, async (id, _) =>
+            await tickets.FinishReplacementAsync(campaign, id)
+        );
 
     private async Task<bool> TryRevertAsync(UndoStep step, CancellationToken cancellationToken)
     {

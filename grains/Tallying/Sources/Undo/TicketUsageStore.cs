@@ -77,6 +77,21 @@ public sealed class TicketUsageStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns the certificates that came after the given ones in their tickets.</summary>
+    internal ValueTask<ImmutableArray<Guid>> ListSuccessorsAsync(
+        IEnumerable<Guid> ids,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<Guid>(
+            $"""
+            SELECT later.certificate FROM {WantedSql} CROSS JOIN tally_certificate c CROSS JOIN tally_certificate later
+            WHERE c.certificate = wanted AND later.ticket_id = {TicketSql.TicketId("c")}
+              AND later.ordinal > {TicketSql.Ordinal("c")}
+            """,
+            ToParameters(ids),
+            cancellationToken
+        );
+
     /// <summary>Returns those of the certificates that have a ticket email or a message, in any state.</summary>
     public ValueTask<ImmutableArray<Guid>> ListWithMailAsync(
         IEnumerable<Guid> ids,

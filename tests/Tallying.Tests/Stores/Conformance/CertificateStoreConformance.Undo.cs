@@ -102,6 +102,7 @@ public abstract partial class CertificateStoreConformance<THarness>
             await Usages.ListReplacedAsync([returned], Cancellation),
             strict: true
         );
+        Assert.Equal([returned], await Usages.ListSuccessorsAsync([imported], Cancellation));
         Assert.Equal([imported], await Usages.ListWithReplacementAsync([imported, returned], Cancellation));
     }
 
