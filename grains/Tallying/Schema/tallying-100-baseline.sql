@@ -409,7 +409,7 @@ CREATE INDEX tally_shop_scan_open ON tally_shop_scan (list, state) WHERE state <
 -- The template of a campaign's ticket email. site: the base address of the link in the email.
 -- language: of the texts around the organiser's message. NULL stands for Public:Language.
 -- revision: rises whenever the campaign's rows in tally_outbox change. revised_at: when it last rose.
--- Owner: grains/Tallying/Mail
+-- Owner: grains/Tallying/Outbox
 CREATE TABLE tally_letter (
   campaign   $key$  NOT NULL PRIMARY KEY,
   subject    text   NOT NULL,
@@ -426,7 +426,7 @@ CREATE TABLE tally_letter (
 -- A notice is a message that the schedule causes. notice: a ScheduleNoticeKind, or NULL for a message from staff.
 -- session_id, revision: the session that it is about, or NULL for the whole event, and that session's revision.
 -- expires_at: the time from which it is no longer sent, or NULL.
--- Owner: grains/Tallying/Mail
+-- Owner: grains/Tallying/Outbox
 CREATE TABLE tally_message (
   id             $uuid$   NOT NULL PRIMARY KEY,
   campaign       $key$    NOT NULL,
@@ -464,7 +464,7 @@ CREATE INDEX tally_message_campaign ON tally_message (campaign, created_at);
 -- is_sign_up: whether the row is for a party on the waiting list. certificate then has the ID of its sign-up.
 -- confirmed_language: that of the confirmed sign-up that a ticket came from, which the address's later emails follow.
 -- The column "language" applies to one email only, because anyone can ask for an address's lost tickets.
--- Owner: grains/Tallying/Mail
+-- Owner: grains/Tallying/Outbox
 CREATE TABLE tally_outbox (
   id                 $id$,
   campaign           $key$    NOT NULL,

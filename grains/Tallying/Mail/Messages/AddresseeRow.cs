@@ -1,4 +1,0 @@
-namespace Actors.Tallying.Mail;
-
-/// <summary>The stored parts of an <see cref="Addressee"/>.</summary>
-internal sealed record AddresseeRow(Guid Id, string Address, string? Language);

@@ -1,0 +1,10 @@
+namespace Actors.Tallying.Outbox;
+
+/// <summary>Whether a message's emails may be sent. The values are persisted: do not renumber.</summary>
+internal enum MessageState
+{
+    /// <summary>Its recipients are being stored. It has not been acknowledged, and is not listed.</summary>
+    Preparing = 0,
+    Released = 1,
+    Stopped = 2,
+}
