@@ -161,6 +161,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<SignUpPageStore>()
             .AddSingleton<SignUpWriter>()
             .AddSingleton<BookingStore>()
+            .AddSingleton<BuyerCopyStore>()
             .AddSingleton<BookingWriter>()
             .AddSingleton<BookingTransfers>()
             .AddSingleton<BuyerDataHandler>()
@@ -191,10 +192,12 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<SignUpMailer>()
             .AddSingleton<TicketMailCounter>()
             .AddSingleton<OutboxStore>()
+            .AddSingleton<HolderLanguageStore>()
             .AddSingleton<OutboxRetention>()
             .AddSingleton<ScheduleNotices>()
             .AddSingleton<AttendeeReminders>()
             .AddSingleton<AttendeeMessageStore>()
+            .AddSingleton<AudienceStore>()
             .AddSingleton<TicketMailStore>();
 
     private static CampaignErasureHandler CreateHandler(IServiceProvider provider, CampaignErasure erasure) =>

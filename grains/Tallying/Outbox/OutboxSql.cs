@@ -1,10 +1,7 @@
 namespace Actors.Tallying.Outbox;
 
 /// <summary>Expressions for the queries that read a row <c>m</c> of the outbox and its certificate <c>c</c>.</summary>
-/// <remarks>
-/// The area Mail owns the outbox. This class is below it, because bookings and the attendee list read its rows too.
-/// States are literals and not parameters, so that partial indexes apply.
-/// </remarks>
+/// <remarks>States are literals and not parameters, so that partial indexes apply.</remarks>
 internal static class OutboxSql
 {
     /// <summary>The <see cref="TicketMailState"/> of a certificate without a recipient. It is never stored.</summary>

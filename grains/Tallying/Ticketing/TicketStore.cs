@@ -37,22 +37,6 @@ public sealed class TicketStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns the code of the language that a holder signed up in or that staff entered, or null.</summary>
-    public async Task<string?> FindLanguageAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
-    {
-        if (await FindAsync(campaign, certificate, cancellationToken) is not { } ticket)
-        {
-            return null;
-        }
-
-        var confirmed = await tables.FindAsync<string>(
-            OutboxSql.SelectConfirmedLanguage("@campaign", "nullif(@recipient, '')"),
-            new { campaign, recipient = Recipients.GetKey(ticket.Recipient) },
-            cancellationToken
-        );
-        return confirmed ?? HolderLanguage.Find(ticket);
-    }
-
     /// <summary>Returns a campaign's certificates, including revoked ones.</summary>
     /// <param name="since">
     /// Restricts the result to certificates created or changed since this time, if not null.

@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Attendees;
 /// <summary>Gives staff the QR code and the PDF of a ticket.</summary>
 internal sealed class TicketFileService(
     TicketLookup tickets,
-    TicketStore ticketStore,
+    HolderLanguageStore languages,
     OrganisationProvider organisations,
     TicketPdf pdf,
     TicketFileLimiter limiter,
@@ -41,9 +41,7 @@ internal sealed class TicketFileService(
     )
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.AnyState);
-        return organisations.Current.FindLanguage(
-            await ticketStore.FindLanguageAsync(slug, certificate, cancellationToken)
-        );
+        return organisations.Current.FindLanguage(await languages.FindAsync(slug, certificate, cancellationToken));
     }
 
     public Task<byte[]> WritePdfAsync(

@@ -3,6 +3,7 @@ namespace Actors.Api.Tallying.Mail;
 /// <summary>Finds the attendees that a message is for, with the filters and the search of the attendee list.</summary>
 internal sealed class AudienceService(
     AttendeeMessageStore store,
+    AudienceStore audiences,
     AttendeeListReader lists,
     AttendeeCodeLookup codes,
     EntryRulesLookup rules,
@@ -51,6 +52,6 @@ internal sealed class AudienceService(
         var exact = await codes.FindExactMatchAsync(slug, audience.Search, includeCodes: true, cancellationToken);
         await lists.WaitUntilCurrentAsync(slug, cancellationToken);
         var search = exact is null ? audience.Search : null;
-        return await store.ListAddresseesAsync(slug, filter, search, exact, cancellationToken);
+        return await audiences.ListAddresseesAsync(slug, filter, search, exact, cancellationToken);
     }
 }

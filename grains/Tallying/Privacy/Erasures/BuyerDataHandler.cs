@@ -9,6 +9,7 @@ namespace Actors.Tallying.Privacy;
 /// </remarks>
 internal sealed class BuyerDataHandler(
     BookingStore bookings,
+    BuyerCopyStore buyers,
     OutboxStore outbox,
     SignUpDataHandler signUps,
     AttendanceIndex index,
@@ -27,7 +28,7 @@ internal sealed class BuyerDataHandler(
         var match = new PersonMatch(query.Text);
         var found = new Dictionary<string, PersonalRecord>(StringComparer.Ordinal);
         var matches = ReadCopiesAsync(cancellationToken)
-            .Concat(bookings.ReadFormerBuyersAsync(booking: null, cancellationToken))
+            .Concat(buyers.ReadFormerBuyersAsync(booking: null, cancellationToken))
             .Where(buyer => match.IsMatch([buyer.Name, buyer.Email, buyer.Reference]));
         await foreach (var copy in matches.WithCancellation(cancellationToken))
         {
@@ -164,7 +165,7 @@ internal sealed class BuyerDataHandler(
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var pages = KeysetPaging.ReadAsync<BuyerCopy>(last => bookings.ReadBuyerCopiesAsync(last, cancellationToken));
+        var pages = KeysetPaging.ReadAsync<BuyerCopy>(last => buyers.ReadBuyerCopiesAsync(last, cancellationToken));
         await foreach (var page in pages.WithCancellation(cancellationToken))
         {
             foreach (var copy in page)
@@ -182,12 +183,12 @@ internal sealed class BuyerDataHandler(
 
     private Task<List<BuyerCopy>> ListCopiesAsync(string id, CancellationToken cancellationToken) =>
         SelectCopiesAsync(id, async (campaign, booking) =>
-            await bookings.ListBuyerCopiesAsync(campaign, booking, cancellationToken)
+            await buyers.ListBuyerCopiesAsync(campaign, booking, cancellationToken)
         );
 
     private Task<List<BuyerCopy>> ListFormerCopiesAsync(string id, CancellationToken cancellationToken) =>
         SelectCopiesAsync(id, async (_, booking) =>
-            await bookings.ReadFormerBuyersAsync(booking, cancellationToken).ToListAsync(cancellationToken)
+            await buyers.ReadFormerBuyersAsync(booking, cancellationToken).ToListAsync(cancellationToken)
         );
 
     /// <summary>Reads the buyers of an ID's campaign and booking, and returns the copies of the ID's buyer.</summary>

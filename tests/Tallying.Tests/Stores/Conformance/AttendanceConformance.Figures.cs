@@ -73,8 +73,8 @@ public abstract partial class AttendanceConformance<THarness>
 
         Assert.Equal(("inside", "inside"), (revoked.Status, attendee.GetStatus(filter.Now)));
         Assert.Equal((2, 0, 1), (counts.Inside, counts.CheckedOut, counts.Revoked));
-        var messages = Storage.GetService<AttendeeMessageStore>();
-        var addressees = await messages.ListAddresseesAsync("expo", filter, null, null, Cancellation);
+        var audiences = Storage.GetService<AudienceStore>();
+        var addressees = await audiences.ListAddresseesAsync("expo", filter, null, null, Cancellation);
         Assert.Equal(2, addressees.Count);
         Assert.Equal(2, await CountExportedAsync(filter));
     }

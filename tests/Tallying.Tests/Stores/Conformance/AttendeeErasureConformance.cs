@@ -165,10 +165,12 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
 
         var revoked = booked with { Revision = 3, Revoked = true };
         await SaveAsync(revoked);
-        Assert.Single(await bookings.ListBuyerCopiesAsync("expo", booking.Id, Cancellation));
+        Assert.Single(
+            await Storage.GetService<BuyerCopyStore>().ListBuyerCopiesAsync("expo", booking.Id, Cancellation)
+        );
         Assert.True(await SaveAsync(revoked with { Revision = 4, Booking = new(booking.Id) }));
         Assert.False(await SaveAsync(revoked with { Revision = 5 }));
-        Assert.Empty(await bookings.ReadBuyerCopiesAsync(after: null, Cancellation));
+        Assert.Empty(await Storage.GetService<BuyerCopyStore>().ReadBuyerCopiesAsync(after: null, Cancellation));
     }
 
     private static CertificateInfo ToErased(CertificateInfo certificate) =>

@@ -60,7 +60,10 @@ public abstract partial class CertificateStoreConformance<THarness>
         var bookings = Storage.GetService<BookingStore>();
 
         var former = Assert.Single(
-            await bookings.ReadFormerBuyersAsync(ticket.Booking!.Id, Cancellation).ToListAsync(Cancellation)
+            await Storage
+                .GetService<BuyerCopyStore>()
+                .ReadFormerBuyersAsync(ticket.Booking!.Id, Cancellation)
+                .ToListAsync(Cancellation)
         );
         await bookings.EraseFormerBuyerAsync(former.Certificate, Cancellation);
 

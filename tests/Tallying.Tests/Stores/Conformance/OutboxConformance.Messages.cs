@@ -101,7 +101,7 @@ public abstract partial class OutboxConformance<THarness>
 
         await SaveCertificateAsync("Léo", "", guest, buyer: "new@example.org");
 
-        var copies = await Storage.GetService<BookingStore>().ReadBuyerCopiesAsync(after: null, Cancellation);
+        var copies = await Storage.GetService<BuyerCopyStore>().ReadBuyerCopiesAsync(after: null, Cancellation);
         Assert.Equal(guest, Assert.Single(copies, copy => copy.WasSentToBuyer).Certificate);
         Assert.Equal(guest, Assert.Single(copies, copy => copy.HasMessages).Certificate);
         Assert.Empty(await records.SearchAsync(buyer, Cancellation).ToListAsync(Cancellation));
@@ -164,7 +164,9 @@ public abstract partial class OutboxConformance<THarness>
     {
         Assert.True(await Storage.GetService<AttendanceIndex>().TryCatchUpAsync("expo", Cancellation));
         var all = new AttendeeFilter(_june, Storage.Clock.GetUtcNow());
-        var addressees = await Messages.ListAddresseesAsync("expo", all, search, certificate: null, Cancellation);
+        var addressees = await Storage
+            .GetService<AudienceStore>()
+            .ListAddresseesAsync("expo", all, search, certificate: null, Cancellation);
         var template = new AttendeeMailTemplate("expo", "Rain", "Bring a coat.", "");
         return await Messages.AddAsync(id ?? _message, template, new(Search: search), addressees, Cancellation);
     }

@@ -63,7 +63,10 @@ public abstract partial class OutboxConformance<THarness>
         var mails = await Outbox.ListRequestedAsync(10, Cancellation);
         Assert.Equal("ru", Assert.Single(mails, mail => mail.Message is null).Language);
         Assert.Equal(confirmed, Assert.Single(mails, mail => mail.Message is not null).Language);
-        Assert.Equal(confirmed, await TicketStore.FindLanguageAsync("expo", ticket, Cancellation));
+        Assert.Equal(
+            confirmed,
+            await Storage.GetService<HolderLanguageStore>().FindAsync("expo", ticket, Cancellation)
+        );
     }
 
     [Fact]
