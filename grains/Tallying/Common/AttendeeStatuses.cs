@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Attendees;
+namespace Actors.Tallying.Common;
 
 /// <summary>The statuses of an attendee, as they appear in the API.</summary>
 public static class AttendeeStatuses
