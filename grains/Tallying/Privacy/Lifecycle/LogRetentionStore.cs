@@ -33,7 +33,7 @@ internal class LogRetentionStore(Tables tables)
             {
                 var expired = await tables.ListAsync<Guid>(
                     $"""
-                    SELECT event_id FROM tally_event
+                    SELECT event_id FROM tally_event expired
                     WHERE campaign = @campaign AND id > @from AND id <= @to AND {RetentionSql.CanDelete}
                     """,
                     new

@@ -4,7 +4,7 @@ namespace Actors.Tallying.Privacy;
 internal static class RetentionSql
 {
     /// <summary>
-    /// The condition that an expired row of <c>tally_event</c> may be deleted. It needs the parameters <c>@cutoff</c>
+    /// The condition that the log row <c>expired</c> may be deleted. It needs the parameters <c>@cutoff</c>
     /// (a time), <c>@limit</c> (the highest number of entries that a zone counts) and <c>@staff</c>.
     /// </summary>
     /// <remarks>
@@ -19,15 +19,15 @@ internal static class RetentionSql
     public static string CanDelete { get; } =
         $"""
             (number IS NULL OR (
-              number < (SELECT max(number) FROM tally_event newer WHERE newer.certificate = tally_event.certificate)
+              number < (SELECT max(number) FROM tally_event newer WHERE newer.certificate = expired.certificate)
               AND (type NOT IN ({PassageSql.Undo}, {(int)TallyEventType.Resolve})
-                OR NOT EXISTS (SELECT 1 FROM tally_event target WHERE target.event_id = tally_event.related_event))
-              AND (passage IS NULL OR NOT {PassageSql.IsNotUndone("tally_event")} OR (
+                OR NOT EXISTS (SELECT 1 FROM tally_event target WHERE target.event_id = expired.related_event))
+              AND (passage IS NULL OR NOT {PassageSql.IsNotUndone("expired")} OR (
                 EXISTS (SELECT 1 {SameKind} AND other.time < @cutoff
-                  AND (other.time, other.event_id) > (tally_event.time, tally_event.event_id))
+                  AND (other.time, other.event_id) > (expired.time, expired.event_id))
                 AND NOT ({IsCardEntry})
                 AND (passage = {PassageSql.Exit} OR @limit = (SELECT count(*) FROM (
-                  SELECT 1 {SameKind} AND (other.time, other.event_id) < (tally_event.time, tally_event.event_id)
+                  SELECT 1 {SameKind} AND (other.time, other.event_id) < (expired.time, expired.event_id)
                   LIMIT @limit) AS earlier))))))
             """;
 
@@ -37,13 +37,13 @@ internal static class RetentionSql
             passage = {PassageSql.Entry} AND zone = '{Zone.MainId}'
               AND (coalesce(terms, '') LIKE '%"policy":{(int)EntryPolicy.Limited},%' OR EXISTS (
                 SELECT 1 FROM tally_certificate card
-                WHERE card.certificate = tally_event.certificate AND card.extra_entries > 0))
+                WHERE card.certificate = expired.certificate AND card.extra_entries > 0))
             """;
 
     private static string SameKind =>
         $"""
             FROM tally_event other
-            WHERE other.certificate = tally_event.certificate AND other.zone = tally_event.zone
-              AND other.passage = tally_event.passage AND {PassageSql.IsNotUndone("other")}
+            WHERE other.certificate = expired.certificate AND other.zone = expired.zone
+              AND other.passage = expired.passage AND {PassageSql.IsNotUndone("other")}
             """;
 }

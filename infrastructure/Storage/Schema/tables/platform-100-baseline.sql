@@ -26,7 +26,7 @@ INSERT INTO log_head (name, place, previous) VALUES ('log', 0, 0), ('audit', 0, 
 -- survived_until: the time up to which the data is known to have survived, or NULL.
 -- is_unconfirmed: writes may be lost, and no administrator has confirmed seeing that.
 -- report: the RestoreReport as JSON, if the command restore began the epoch.
--- Owner: infrastructure/Storage/Epochs
+-- Owner: infrastructure/Storage
 CREATE TABLE storage_epoch (
   number         integer NOT NULL PRIMARY KEY,
   id             $uuid$  NOT NULL,
