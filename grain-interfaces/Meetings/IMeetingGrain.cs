@@ -16,16 +16,28 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("get"), Idempotent, AlwaysInterleave]
     Task<MeetingInfo?> GetAsync();
 
-    /// <summary>Returns the cached participant counts, or null if the meeting does not exist.</summary>
-    [Alias("presence"), Idempotent, AlwaysInterleave]
-    Task<MeetingPresence?> GetPresenceAsync();
-
     /// <summary>
-    /// Validates the key of a shared join link, creates the conference if necessary and returns the BigBlueButton join
-    /// URL. A meeting has two shared links: one for users and one for agents.
+    /// Moves the meeting and emails an updated invitation to each invitee. Only used single-use links get new URLs.
+    /// A request that changes nothing sends nothing.
     /// </summary>
-    [Alias("join"), Idempotent]
-    Task<JoinOutcome> JoinAsync(JoinMeeting command);
+    [Alias("reschedule"), Idempotent]
+    Task<RescheduleStatus> RescheduleAsync(RescheduleMeeting command);
+
+    /// <summary>Ends the conference for all participants.</summary>
+    /// <param name="close">
+    /// Whether to also close the meeting, which permanently disables all its links. Closing takes effect even if the
+    /// BigBlueButton server is unreachable.
+    /// </param>
+    [Alias("end"), Idempotent]
+    Task<MeetingStatus> EndConferenceAsync(bool close);
+
+    /// <summary>Closes the meeting and emails a cancellation to each invitee, even if its start has passed.</summary>
+    /// <returns>
+    /// <c>TooLate</c> if the meeting was already closed without being cancelled. <c>Unavailable</c> if it is now
+    /// cancelled, but its running conference could not be ended.
+    /// </returns>
+    [Alias("cancel"), Idempotent]
+    Task<MeetingStatus> CancelAsync();
 
     /// <summary>Creates a personal link. If it already exists with the same content, returns that link.</summary>
     /// <remarks>Reusing the ID of a revoked link creates a new link with a different key.</remarks>
@@ -40,22 +52,10 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("assign-host"), Idempotent]
     Task<LinkStatus> AssignHostAsync(AssignHost command);
 
-    /// <summary>Revokes the links of hosts who have left, and writes the meeting and its hosts to the list.</summary>
-    [Alias("update-list"), Idempotent]
-    Task UpdateListAsync();
-
-    /// <summary>Returns the personal links, oldest first, or null if the meeting does not exist.</summary>
-    [Alias("links"), Idempotent, AlwaysInterleave]
-    Task<ImmutableArray<LinkInfo>?> GetLinksAsync();
-
     /// <summary>Revokes a personal link. By default, a holder who was invited gets a cancellation.</summary>
     /// <remarks>A participant who has already joined stays in the conference.</remarks>
     [Alias("revoke-link"), AtMostOnce]
     Task<LinkOutcome> RevokeLinkAsync(string id, bool notifies = true);
-
-    /// <summary>Disables or enables the shared link for users. Returns false if the meeting does not exist.</summary>
-    [Alias("set-invitation-only"), Idempotent]
-    Task<bool> SetInvitationOnlyAsync(bool isInvitationOnly);
 
     /// <summary>Emails a link's invitation again, at most once per minute.</summary>
     /// <remarks>A single-use link that has been used is always sent, with a new key.</remarks>
@@ -63,6 +63,29 @@ public interface IMeetingGrain : IWatchedGrain
     /// <param name="address">The base URL without a trailing slash, or null to keep the link's.</param>
     [Alias("invite"), Idempotent]
     Task<LinkOutcome> SendInvitationAsync(string id, string? address);
+
+    /// <summary>Disables or enables the shared link for users. Returns false if the meeting does not exist.</summary>
+    [Alias("set-invitation-only"), Idempotent]
+    Task<bool> SetInvitationOnlyAsync(bool isInvitationOnly);
+
+    /// <summary>Returns the personal links, oldest first, or null if the meeting does not exist.</summary>
+    [Alias("links"), Idempotent, AlwaysInterleave]
+    Task<ImmutableArray<LinkInfo>?> GetLinksAsync();
+
+    /// <summary>Returns the link with this key, even if it is revoked, or null if there is none.</summary>
+    [Alias("find-link"), Idempotent, AlwaysInterleave]
+    Task<LinkInfo?> FindLinkAsync(string key);
+
+    /// <summary>Revokes the links of hosts who have left, and writes the meeting and its hosts to the list.</summary>
+    [Alias("update-list"), Idempotent]
+    Task UpdateListAsync();
+
+    /// <summary>
+    /// Validates the key of a shared join link, creates the conference if necessary and returns the BigBlueButton join
+    /// URL. A meeting has two shared links: one for users and one for agents.
+    /// </summary>
+    [Alias("join"), Idempotent]
+    Task<JoinOutcome> JoinAsync(JoinMeeting command);
 
     /// <summary>Validates a personal link, creates the conference if necessary and returns its join URL.</summary>
     /// <remarks>
@@ -72,17 +95,9 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("join-by-link"), Idempotent]
     Task<LinkJoinOutcome> JoinByLinkAsync(JoinByLink command);
 
-    /// <summary>Returns the link with this key, even if it is revoked, or null if there is none.</summary>
-    [Alias("find-link"), Idempotent, AlwaysInterleave]
-    Task<LinkInfo?> FindLinkAsync(string key);
-
-    /// <summary>Ends the conference for all participants.</summary>
-    /// <param name="close">
-    /// Whether to also close the meeting, which permanently disables all its links. Closing takes effect even if the
-    /// BigBlueButton server is unreachable.
-    /// </param>
-    [Alias("end"), Idempotent]
-    Task<MeetingStatus> EndConferenceAsync(bool close);
+    /// <summary>Returns the cached participant counts, or null if the meeting does not exist.</summary>
+    [Alias("presence"), Idempotent, AlwaysInterleave]
+    Task<MeetingPresence?> GetPresenceAsync();
 
     /// <summary>
     /// Updates the meeting's participant counts after a poll of a BigBlueButton server. Does nothing if the meeting is
@@ -94,21 +109,6 @@ public interface IMeetingGrain : IWatchedGrain
     /// <summary>Handles BigBlueButton's end-of-conference callback. Returns false if the token is invalid.</summary>
     [Alias("ended"), Idempotent, AlwaysInterleave]
     Task<bool> HandleEndedCallbackAsync(string token);
-
-    /// <summary>
-    /// Moves the meeting and emails an updated invitation to each invitee. Only used single-use links get new URLs.
-    /// A request that changes nothing sends nothing.
-    /// </summary>
-    [Alias("reschedule"), Idempotent]
-    Task<RescheduleStatus> RescheduleAsync(RescheduleMeeting command);
-
-    /// <summary>Closes the meeting and emails a cancellation to each invitee, even if its start has passed.</summary>
-    /// <returns>
-    /// <c>TooLate</c> if the meeting was already closed without being cancelled. <c>Unavailable</c> if it is now
-    /// cancelled, but its running conference could not be ended.
-    /// </returns>
-    [Alias("cancel"), Idempotent]
-    Task<MeetingStatus> CancelAsync();
 
     /// <summary>Returns the people who have attended, in the order of their first arrival.</summary>
     [Alias("attendance"), Idempotent, AlwaysInterleave]

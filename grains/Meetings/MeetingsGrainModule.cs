@@ -36,26 +36,19 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddHostedService<ServerWatch>()
             .AddHostedService<ConferenceEndPoller>();
 
-        // The collaborators of MeetingGrain. Each activation has its own scope.
+        // The collaborators of MeetingGrain. Each activation has its own scope, and so its own ConferenceManager.
         services
-            .AddScoped<SavedMeeting>()
-            .AddScoped<MeetingLifecycle>()
-            .AddScoped<MeetingAdmission>()
-            .AddScoped<HostAccounts>()
-            .AddScoped<HostAssignment>()
-            .AddScoped<PersonalLinks>()
-            .AddScoped<BbbApiProvider>()
-            .AddScoped<BbbServerSelector>()
             .AddScoped<ConferenceManager>()
-            .AddScoped<ConferenceTracker>()
-            .AddScoped<AttendanceRecorder>()
-            .AddScoped<InvitationOutbox>()
-            .AddScoped<WaitingInvitations>()
-            .AddScoped<PushReminders>()
-            .AddScoped<MeetingIndexer>()
-            .AddScoped<RecordingRemover>()
-            .AddScoped<MeetingEraser>()
-            .AddScoped<MeetingExpiry>();
+            .AddSingleton<ConferenceMonitor>()
+            .AddSingleton<BbbApiProvider>()
+            .AddSingleton<BbbServerSelector>()
+            .AddSingleton<HostAccounts>()
+            .AddSingleton<InvitationOutbox>()
+            .AddSingleton<WaitingInvitations>()
+            .AddSingleton<PushReminders>()
+            .AddSingleton<MeetingIndexer>()
+            .AddSingleton<RecordingRemover>()
+            .AddSingleton<MeetingExpiry>();
     }
 
     public void AddServices(IServiceCollection services) =>

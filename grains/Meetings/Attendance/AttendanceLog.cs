@@ -27,6 +27,13 @@ internal static class AttendanceLog
         return [.. known.Concat(present).DistinctBy(entry => entry.Id).Take(MaxEntries)];
     }
 
+    /// <summary>Corrects the entries that are still stored as present because a conference's end was missed.</summary>
+    public static ImmutableArray<AttendanceEntry> AsOf(
+        ImmutableArray<AttendanceEntry> entries,
+        DateTimeOffset now,
+        TimeSpan maxGap
+    ) => [.. entries.Select(entry => entry.LastSeen < now - maxGap ? entry with { IsPresent = false } : entry)];
+
     private static AttendanceEntry Advance(AttendanceEntry entry, bool isPresent, DateTimeOffset at, TimeSpan maxGap)
     {
         var elapsed = at - entry.LastSeen;

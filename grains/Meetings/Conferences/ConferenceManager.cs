@@ -1,11 +1,13 @@
 namespace Actors.Meetings;
 
 /// <summary>Creates and ends a meeting's conference on a BigBlueButton server.</summary>
-/// <remarks>Interleaved grain calls must not use this class, so that it never runs concurrently.</remarks>
+/// <remarks>
+/// Each activation of a meeting has its own instance, which remembers BigBlueButton's latest answer. Interleaved grain
+/// calls may use only <see cref="ForgetConfirmation"/>, so that requests never run concurrently.
+/// </remarks>
 internal sealed partial class ConferenceManager(
     BbbServerSelector selector,
-    ConferenceTracker tracker,
-    SavedMeeting saved,
+    MeetingSecrets secrets,
     BbbApiProvider bbb,
     BbbServerProvider servers,
     IGrainFactory grains,
@@ -28,6 +30,9 @@ internal sealed partial class ConferenceManager(
 
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(400);
 
+    /// <summary>The conference that BigBlueButton last confirmed, or null if the next join must ask again.</summary>
+    private Conference? _confirmed;
+
     private string? _lastConferenceCreateTime;
     private long? _gaveUpTimestamp;
 
@@ -35,10 +40,10 @@ internal sealed partial class ConferenceManager(
     /// Finds or creates the conference. If the BigBlueButton server is unreachable, keeps retrying for up to
     /// <see cref="MeetingOptions.RetryTimeout"/>, and may switch to another server in the pool.
     /// </summary>
-    public async Task<ConferenceOutcome> FindOrCreateAsync(StoredMeeting meeting)
+    public async Task<ConferenceOutcome> FindOrCreateAsync(Guid meetingId, StoredMeeting meeting, bool isRunning)
     {
         if (
-            tracker.Confirmed is { } known
+            _confirmed is { } known
             && known.Server == meeting.Server
             && time.GetUtcNow() - known.ConfirmedAt < s_conferenceCacheDuration
         )
@@ -53,25 +58,25 @@ internal sealed partial class ConferenceManager(
 
         if (SampleIds.IsSample(meeting.Content.Slug))
         {
-            return await TryCreateConferenceAsync(meeting, server: meeting.Content.Slug);
+            return await TryCreateConferenceAsync(meetingId, meeting, server: meeting.Content.Slug);
         }
 
         var started = time.GetTimestamp();
         var pool = await servers.ReadOrUseCacheAsync();
-        var isRunning = tracker.Confirmed is not null && tracker.IsRunning;
-        var canUseAnyServer = await selector.NeedsNewServerAsync(pool, saved.Id, meeting, isRunning);
+        var isKnownToRun = _confirmed is not null && isRunning;
+        var canUseAnyServer = await selector.NeedsNewServerAsync(pool, meetingId, meeting, isKnownToRun);
         var server = canUseAnyServer ? "" : meeting.Server;
         var refusingServers = new HashSet<string>(StringComparer.Ordinal);
-        tracker.Confirmed = null;
+        _confirmed = null;
         while (await selector.ChooseServerAsync(pool, meeting.Content.Slug, server) is { } next)
         {
             if (server.Length > 0 && next != server)
             {
-                LogMoved(saved.Id, server, next);
+                LogMoved(meetingId, server, next);
             }
 
             server = next;
-            var outcome = await TryCreateConferenceAsync(meeting, server);
+            var outcome = await TryCreateConferenceAsync(meetingId, meeting, server);
             if (outcome.Status is not MeetingStatus.Unavailable)
             {
                 _gaveUpTimestamp = null;
@@ -110,48 +115,94 @@ internal sealed partial class ConferenceManager(
         );
     }
 
-    /// <summary>Chooses a server without creating a conference. Returns null if none accepts new ones.</summary>
-    public async Task<string?> ChooseServerAsync(string slug) =>
-        await selector.ChooseServerAsync(await servers.ReadOrUseCacheAsync(), slug, current: "");
-
-    public async Task<MeetingStatus> EndAsync(StoredMeeting meeting)
+    /// <summary>Creates the conference of a new meeting, and returns its server, or null if it has none.</summary>
+    /// <param name="canWait">Whether to choose a server without creating the conference if none is available.</param>
+    public async Task<(string? Server, ConferenceOutcome Outcome)> PlaceAsync(
+        Guid meetingId,
+        StoredMeeting meeting,
+        bool canWait
+    )
     {
-        tracker.Confirmed = null;
+        var outcome = await FindOrCreateAsync(meetingId, meeting, isRunning: false);
+        if (outcome.Status is MeetingStatus.Unavailable && canWait)
+        {
+            var pool = await servers.ReadOrUseCacheAsync();
+            return (await selector.ChooseServerAsync(pool, meeting.Content.Slug, current: ""), outcome);
+        }
+
+        return (outcome.Conference?.Server, outcome);
+    }
+
+    /// <param name="link">The participant's personal link, or null for a shared link.</param>
+    public async Task<string> GetJoinUrlAsync(
+        Guid meetingId,
+        StoredMeeting meeting,
+        Conference conference,
+        JoinMeeting command,
+        StoredLink? link
+    )
+    {
+        var keys = new MeetingKeys(meetingId, secrets);
+        var parameters = BbbParameterBuilder.BuildJoinParameters(
+            meetingId,
+            command,
+            meeting.Content,
+            await keys.DerivePasswordAsync(command.Role),
+            conference.CreateTime,
+            link is null ? null : await keys.DeriveUserIdAsync(link)
+        );
+        var url = bbb.For(conference.Server).GetJoinUrl(conference.Server, parameters);
+        return url.IsAbsoluteUri ? url.AbsoluteUri : url.OriginalString;
+    }
+
+    /// <summary>Makes the next join ask BigBlueButton whether the conference exists.</summary>
+    public void ForgetConfirmation() => _confirmed = null;
+
+    public async Task<MeetingStatus> EndAsync(Guid meetingId, StoredMeeting meeting)
+    {
+        _confirmed = null;
         if (!await servers.ExistsAsync(meeting.Server))
         {
             return MeetingStatus.Done;
         }
 
-        var password = await saved.Keys.DerivePasswordAsync(MeetingRole.Agent);
+        var password = await new MeetingKeys(meetingId, secrets).DerivePasswordAsync(MeetingRole.Agent);
         try
         {
-            await bbb.For(meeting.Server).EndAsync(meeting.Server, $"{saved.Id:D}", password, CancellationToken.None);
+            await bbb.For(meeting.Server).EndAsync(meeting.Server, $"{meetingId:D}", password, CancellationToken.None);
         }
         catch (IOException exception)
         {
-            LogUnreachable(meeting.Server, saved.Id, exception.Message);
+            LogUnreachable(meeting.Server, meetingId, exception.Message);
             return MeetingStatus.Unavailable;
         }
 
         // Ignore the result. The call only triggers a poll, which updates this meeting's participant counts.
-        await grains.GetBbbServerGrain(meeting.Server).PollWhetherConferenceEndedAsync(saved.Id);
+        await grains.GetBbbServerGrain(meeting.Server).PollWhetherConferenceEndedAsync(meetingId);
         return MeetingStatus.Done;
     }
 
     /// <summary>Calls BigBlueButton's idempotent <c>create</c>.</summary>
     /// <returns>Unavailable if a retry may succeed. It has a problem only if the server answered.</returns>
-    private async Task<ConferenceOutcome> TryCreateConferenceAsync(StoredMeeting meeting, string server)
+    private async Task<ConferenceOutcome> TryCreateConferenceAsync(Guid meetingId, StoredMeeting meeting, string server)
     {
-        var attendee = await saved.Keys.DerivePasswordAsync(MeetingRole.User);
-        var moderator = await saved.Keys.DerivePasswordAsync(MeetingRole.Agent);
-        var endedToken = await saved.Keys.DeriveEndedTokenAsync();
-        var endedUrl = $"{meeting.Content.GetUrl(meeting.Address, saved.Id)}ended/{endedToken}/";
+        var keys = new MeetingKeys(meetingId, secrets);
+        var attendee = await keys.DerivePasswordAsync(MeetingRole.User);
+        var moderator = await keys.DerivePasswordAsync(MeetingRole.Agent);
+        var endedToken = await keys.DeriveEndedTokenAsync();
+        var endedUrl = $"{meeting.Content.GetUrl(meeting.Address, meetingId)}ended/{endedToken}/";
         try
         {
             var response = await bbb.For(server)
                 .CreateAsync(
                     server,
-                    BbbParameterBuilder.BuildCreateParameters(saved.Id, meeting.Content, attendee, moderator, endedUrl),
+                    BbbParameterBuilder.BuildCreateParameters(
+                        meetingId,
+                        meeting.Content,
+                        attendee,
+                        moderator,
+                        endedUrl
+                    ),
                     CancellationToken.None
                 );
             if (response.Problem is { } problem)
@@ -161,7 +212,7 @@ internal sealed partial class ConferenceManager(
                     return new(MeetingStatus.Refused, Problem: problem);
                 }
 
-                LogUnreachable(server, saved.Id, problem.Key);
+                LogUnreachable(server, meetingId, problem.Key);
                 return new(MeetingStatus.Unavailable, Problem: problem);
             }
 
@@ -172,13 +223,13 @@ internal sealed partial class ConferenceManager(
                 await grains.GetBbbServerGrain(server).RecordNewConferenceAsync();
             }
 
-            await grains.GetBbbServerGrain(server).ExpectConferenceAsync(saved.Id);
-            tracker.Confirmed = conference;
+            await grains.GetBbbServerGrain(server).ExpectConferenceAsync(meetingId);
+            _confirmed = conference;
             return new(MeetingStatus.Done, conference);
         }
         catch (IOException exception)
         {
-            LogUnreachable(server, saved.Id, exception.Message);
+            LogUnreachable(server, meetingId, exception.Message);
             await grains.GetBbbServerGrain(server).PollUnlessRecentAsync();
             return new(MeetingStatus.Unavailable);
         }

@@ -17,6 +17,9 @@ internal sealed class HostAccounts(StaffAccountStore accounts, TimeProvider time
             ? account.Id
             : null;
 
+    public async Task<StaffAccount?> FindActiveAccountAsync(string id) =>
+        await accounts.FindAsync(id, CancellationToken.None) is { IsActive: true } account ? account : null;
+
     /// <summary>Returns the holder of each host link.</summary>
     public async Task<List<MeetingHost>> IdentifyAsync(IEnumerable<StoredLink> links)
     {
@@ -51,7 +54,7 @@ internal sealed class HostAccounts(StaffAccountStore accounts, TimeProvider time
 
     /// <summary>Returns whether one of the links is revoked, or belongs to a holder who has left.</summary>
     /// <param name="meetingClosed">Closing the meeting revokes links too, which does not count.</param>
-    public async Task<bool> HasAnyEndedAsync(ImmutableArray<StoredLink> links, DateTimeOffset? meetingClosed)
+    public async Task<bool> HasAnyEndedAsync(IEnumerable<StoredLink> links, DateTimeOffset? meetingClosed)
     {
         foreach (var link in links)
         {
@@ -68,6 +71,18 @@ internal sealed class HostAccounts(StaffAccountStore accounts, TimeProvider time
     /// <summary>Returns a revoked copy of the link if its holder has left, or else the link itself.</summary>
     public async Task<StoredLink> RevokeIfLeftAsync(StoredLink link) =>
         link.Revoked is null && await FindDepartureAsync(link) is { } left ? link.RevokeSilently(left) : link;
+
+    /// <summary>Returns the links, with a revoked copy in place of each whose holder has left.</summary>
+    public async Task<List<StoredLink>> RevokeIfLeftAsync(IEnumerable<StoredLink> links)
+    {
+        var effective = new List<StoredLink>();
+        foreach (var link in links)
+        {
+            effective.Add(await RevokeIfLeftAsync(link));
+        }
+
+        return effective;
+    }
 
     /// <remarks>A deleted account or role leaves no date, so the link's creation stands in for it.</remarks>
     private async Task<DateTimeOffset?> FindDepartureAsync(StoredLink link) =>

@@ -1,83 +1,58 @@
 namespace Actors.Meetings;
 
-/// <summary>Makes a member of the team a meeting's host, alone or in place of another host.</summary>
-/// <remarks>One write stores the links and the pending emails, so the meeting is never left without a host.</remarks>
+/// <summary>Computes how a member of the team becomes a meeting's host, alone or in place of another host.</summary>
+/// <param name="hosts">The holders of the meeting's active host links.</param>
 internal sealed class HostAssignment(
-    PersonalLinks personalLinks,
-    SavedMeeting saved,
-    HostAccounts hosts,
-    StaffAccountStore accounts,
-    IOptions<MeetingOptions> options,
-    TimeProvider time
+    MeetingState state,
+    List<MeetingHost> hosts,
+    StaffAccount account,
+    AssignHost command
 )
 {
-    public async Task<LinkStatus> AssignAsync(AssignHost command)
+    public bool ChangesAnything => !IsHostAlready || (Replaced is { } replaced && replaced.Key != account.Id);
+
+    private MeetingHost? Replaced => hosts.Find(host => host.Link == command.ReplacedLink);
+
+    /// <summary>Joining from the console does not make a member of the team the host.</summary>
+    private bool IsHostAlready => ListLinksOf(account.Id).Any(link => !link.IsOwnHostLink());
+
+    /// <summary>Returns why the host cannot be assigned, or null.</summary>
+    public LinkStatus? FindObstacle(int maxLinks)
     {
-        if (saved.Meeting is not { } meeting)
+        if (!ChangesAnything || Replaced is not null)
         {
-            return LinkStatus.UnknownMeeting;
+            return null;
         }
 
-        if (meeting.Closed is not null)
-        {
-            return LinkStatus.Closed;
-        }
-
-        if (await accounts.FindAsync(command.Account, CancellationToken.None) is not { IsActive: true } account)
-        {
-            return LinkStatus.UnknownHost;
-        }
-
-        await personalLinks.RevokeFormerHostsAsync();
-        var active = saved.Links.Where(link => link.Revoked is null).ToList();
-        var current = await hosts.IdentifyAsync(active);
-        var chosen = await hosts.IdentifyAsync(active.Where(link => !link.IsOwnHostLink()));
-        var isHost = chosen.Exists(host => host.Key == account.Id);
-        var replaced = current.Find(host => host.Link == command.ReplacedLink);
-        if (isHost && (replaced is null || replaced.Key == account.Id))
-        {
-            await personalLinks.FinishChangeAsync(meeting);
-            return LinkStatus.Done;
-        }
-
-        if (replaced is null && command.ReplacedLink is not null)
+        if (command.ReplacedLink is not null)
         {
             return LinkStatus.UnknownLink;
         }
 
-        if (replaced is null && active.Count >= options.Value.MaxLinks)
-        {
-            return LinkStatus.Full;
-        }
-
-        var ending = current.Where(host => host.Key == replaced?.Key).Select(host => host.Link).ToHashSet();
-        var added = isHost ? null : CreateLink(meeting, account, command, replaced);
-        await personalLinks.StoreChangeAsync(meeting, added, link => Update(meeting, link, ending));
-        return LinkStatus.Done;
+        return state.CountActiveLinks() >= maxLinks ? LinkStatus.Full : null;
     }
 
-    private StoredLink Update(StoredMeeting meeting, StoredLink link, HashSet<int> ending)
+    /// <summary>Returns one change for both hosts, so that the meeting is never left without a host.</summary>
+    public LinkChange ToChange(DateTimeOffset now) =>
+        new(
+            IsHostAlready ? null : CreateLink(now),
+            [.. ListLinksOf(Replaced?.Key).Select(link => link.Revoke(now))],
+            RoleToUpdate: MeetingRole.User
+        );
+
+    private IEnumerable<StoredLink> ListLinksOf(string? hostKey)
     {
-        if (ending.Contains(link.Number))
-        {
-            return link.Revoke(time.GetUtcNow());
-        }
-
-        return link.Content.Role is MeetingRole.User ? personalLinks.AnnounceIfAhead(meeting, link) : link;
+        var numbers = hosts.Where(host => host.Key == hostKey).Select(host => host.Link).ToHashSet();
+        return state.Links.Where(link => numbers.Contains(link.Number));
     }
 
-    private StoredLink CreateLink(
-        StoredMeeting meeting,
-        StaffAccount account,
-        AssignHost command,
-        MeetingHost? replaced
-    )
+    private StoredLink CreateLink(DateTimeOffset now)
     {
         var content = new LinkDefinition(
             account.Id,
             MeetingRole.Agent,
             account.Name,
-            SampleIds.IsSample(meeting.Content.Slug) ? null : account.Email,
+            SampleIds.IsSample(state.GetMeeting().Content.Slug) ? null : account.Email,
             User: null,
             IsSingle: false,
             NotBefore: null,
@@ -86,8 +61,8 @@ internal sealed class HostAssignment(
         );
 
         // A meeting that is passed on again still goes back to its first host.
-        var firstHost = replaced is { IsTeamMember: true } ? replaced.StandsInFor ?? replaced.Key : null;
-        var link = personalLinks.CreateLink(new AddLink(content, Invites: true, command.Address), account.Id);
+        var firstHost = Replaced is { IsTeamMember: true } replaced ? replaced.StandsInFor ?? replaced.Key : null;
+        var link = LinkRules.Create(state, new AddLink(content, Invites: true, command.Address), account.Id, now);
         return link with { StandsInFor = firstHost == account.Id ? null : firstHost };
     }
 }

@@ -4,87 +4,21 @@ namespace Actors.Meetings;
 
 /// <summary>Sends a push notification to the holders of personal links shortly before the meeting.</summary>
 internal sealed class PushReminders(
-    SavedMeeting saved,
+    MeetingSecrets secrets,
     MessageStore messages,
     SkippedItemTracker skipped,
     IGrainFactory grains,
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,
-    OrganisationProvider organisations,
-    TimeProvider time
+    OrganisationProvider organisations
 )
 {
     private const int DefaultDurationMinutes = 60;
 
-    /// <summary>Schedules an Orleans reminder to fire when the next push notification is due.</summary>
-    /// <remarks>
-    /// Call this before storing a new link. Otherwise a crash could leave the link without a reminder.
-    /// </remarks>
-    public async Task ScheduleNextAsync(StoredMeeting meeting, ImmutableArray<StoredLink> links)
-    {
-        if (links.All(link => link.Content.User is null))
-        {
-            return;
-        }
-
-        var now = time.GetUtcNow();
-        if (links.Select(link => GetPushReminderTime(meeting, link, now)).Min() is { } due)
-        {
-            await saved.Grain.RegisterOrUpdateReminder(
-                MeetingGrain.NotifyReminderName,
-                due > now ? due - now : TimeSpan.Zero,
-                ReminderExtensions.RetryInterval
-            );
-        }
-        else
-        {
-            await saved.Grain.UnregisterReminderIfExistsAsync(MeetingGrain.NotifyReminderName);
-        }
-    }
-
-    public async Task SendDueAsync()
-    {
-        if (saved.Meeting is not { } meeting || saved.Links.All(link => link.Content.User is null))
-        {
-            await saved.Grain.UnregisterReminderIfExistsAsync(MeetingGrain.NotifyReminderName);
-            return;
-        }
-
-        var now = time.GetUtcNow();
-        foreach (var link in saved.Links.Where(link => GetPushReminderTime(meeting, link, now) <= now))
-        {
-            var item = $"the reminder of link {link.Number} of meeting {new MaskedUuid(saved.Id)}";
-            await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, () => SendAsync(meeting, link, now));
-            await saved.StoreLinkAsync(link with { IsReminded = true });
-        }
-
-        await ScheduleNextAsync(meeting, saved.Links);
-    }
-
-    /// <summary>Deletes the notifications sent before the meeting. They contain its name and a link.</summary>
-    public async Task DeleteAsync(ImmutableArray<StoredLink> links)
-    {
-        var ids = await Task.WhenAll(
-            links.Where(link => link.Content.User is not null).Select(saved.Keys.DerivePushReminderIdAsync)
-        );
-        await messages.DeleteAsync([.. ids], CancellationToken.None);
-    }
-
-    private async Task SendAsync(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
-    {
-        var id = await saved.Keys.DerivePushReminderIdAsync(link);
-        var command = new SendMessage(
-            [.. SHA256.HashData(Encoding.UTF8.GetBytes(id))],
-            await CreateReminderContentAsync(meeting, link, now),
-            link.Content.User,
-            Users: [],
-            Group: null
-        );
-        await grains.GetMessageGrain(id).SendAsync(command);
-    }
+    public static bool HasRecipients(IEnumerable<StoredLink> links) => links.Any(link => link.Content.User is not null);
 
     /// <summary>Returns when to send the push reminder to a link's holder, or null if there is none to send.</summary>
-    private DateTimeOffset? GetPushReminderTime(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
+    public DateTimeOffset? GetDueTime(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
         var isPending = link is { IsReminded: false, Revoked: null, Content.User: not null } && !link.HasExpired(now);
         if (!isPending || options.Value.RemindBefore <= TimeSpan.Zero)
@@ -96,7 +30,38 @@ internal sealed class PushReminders(
         return start > now ? start - options.Value.RemindBefore : null;
     }
 
+    /// <summary>Sends a link's reminder. A bad one is skipped, so that it does not block the others.</summary>
+    public async Task SendOrSkipAsync(Guid meetingId, StoredMeeting meeting, StoredLink link, DateTimeOffset now)
+    {
+        var item = $"the reminder of link {link.Number} of meeting {new MaskedUuid(meetingId)}";
+        await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, () => SendAsync(meetingId, meeting, link, now));
+    }
+
+    /// <summary>Deletes the notifications sent before the meeting. They contain its name and a link.</summary>
+    public async Task DeleteAsync(Guid meetingId, IEnumerable<StoredLink> links)
+    {
+        var keys = new MeetingKeys(meetingId, secrets);
+        var ids = await Task.WhenAll(
+            links.Where(link => link.Content.User is not null).Select(keys.DerivePushReminderIdAsync)
+        );
+        await messages.DeleteAsync([.. ids], CancellationToken.None);
+    }
+
+    private async Task SendAsync(Guid meetingId, StoredMeeting meeting, StoredLink link, DateTimeOffset now)
+    {
+        var id = await new MeetingKeys(meetingId, secrets).DerivePushReminderIdAsync(link);
+        var command = new SendMessage(
+            [.. SHA256.HashData(Encoding.UTF8.GetBytes(id))],
+            await CreateReminderContentAsync(meetingId, meeting, link, now),
+            link.Content.User,
+            Users: [],
+            Group: null
+        );
+        await grains.GetMessageGrain(id).SendAsync(command);
+    }
+
     private async Task<NotificationContent> CreateReminderContentAsync(
+        Guid meetingId,
         StoredMeeting meeting,
         StoredLink link,
         DateTimeOffset now
@@ -112,7 +77,8 @@ internal sealed class PushReminders(
         var (summary, body) = texts.GetPushReminder(meeting.Content.Name, start);
         var site = link.GetSite(meeting, organisations.Current);
         var query = GuestLanguage.ToQuery(GuestLanguage.Find(link.Content, organisations.Current));
-        var url = $"{site}/meeting/{saved.Id:D}{query}#link={await saved.Keys.DeriveLinkKeyAsync(link)}";
+        var key = await new MeetingKeys(meetingId, secrets).DeriveLinkKeyAsync(link);
+        var url = $"{site}/meeting/{meetingId:D}{query}#link={key}";
         return new NotificationContent(
             "meetings",
             summary,

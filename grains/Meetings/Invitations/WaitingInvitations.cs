@@ -1,17 +1,17 @@
 namespace Actors.Meetings;
 
 /// <summary>Finds the emails of a personal link that are still in the mail queue, and takes them back.</summary>
-internal sealed class WaitingInvitations(SavedMeeting saved, MailStore mails, MailThrottle throttle, TimeProvider time)
+internal sealed class WaitingInvitations(MailStore mails, MailThrottle throttle, TimeProvider time)
 {
     /// <summary>Returns the rows of the queue whose calendar sequence is lower than the given one.</summary>
-    public async Task<WaitingEmails> FindAsync(StoredLink link, int beforeSequence)
+    public async Task<WaitingEmails> FindAsync(Guid meetingId, StoredLink link, int beforeSequence)
     {
         if (link is not { Invited: not null, Content.Email: { } email })
         {
             return WaitingEmails.None;
         }
 
-        var prefix = InvitationSender.GetMailIdPrefix(saved.Id, link.Number, link.Created);
+        var prefix = InvitationSender.GetMailIdPrefix(meetingId, link.Number, link.Created);
         var ids = new List<string>();
         var wasAnySent = false;
         for (var sequence = 0; sequence < beforeSequence; sequence++)
@@ -30,7 +30,7 @@ internal sealed class WaitingInvitations(SavedMeeting saved, MailStore mails, Ma
 
     /// <summary>Takes back a link's outdated emails if the mail server is down, and returns them.</summary>
     /// <remarks>While the mail server works, they are about to be sent, and the newer email follows them.</remarks>
-    public async Task<WaitingEmails> RecallDuringOutageAsync(StoredLink link, int beforeSequence)
+    public async Task<WaitingEmails> RecallDuringOutageAsync(Guid meetingId, StoredLink link, int beforeSequence)
     {
         if (
             beforeSequence == 0
@@ -41,7 +41,7 @@ internal sealed class WaitingInvitations(SavedMeeting saved, MailStore mails, Ma
             return WaitingEmails.None;
         }
 
-        var outdated = await FindAsync(link, beforeSequence);
+        var outdated = await FindAsync(meetingId, link, beforeSequence);
         await RecallAsync(outdated);
         return outdated;
     }

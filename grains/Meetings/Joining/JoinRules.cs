@@ -6,6 +6,21 @@ internal static class JoinRules
     /// <summary>How long the same browser can reuse a single-use link, in case the first response was lost.</summary>
     private static readonly TimeSpan s_rejoinGracePeriod = TimeSpan.FromMinutes(2);
 
+    /// <summary>Returns a Cancelled or InvitationOnly outcome if a shared link does not work, otherwise null.</summary>
+    public static JoinOutcome? RejectSharedLink(StoredMeeting meeting, MeetingRole role, bool isInvitationOnly)
+    {
+        if (meeting.IsCancelled)
+        {
+            return new(MeetingStatus.Cancelled);
+        }
+
+        return isInvitationOnly && role is MeetingRole.User ? new(MeetingStatus.InvitationOnly) : null;
+    }
+
+    /// <summary>Returns a NeedsConfirmation outcome if the request must not use the link yet, otherwise null.</summary>
+    public static JoinOutcome? RejectIfUnconfirmed(StoredLink link, JoinByLink command) =>
+        command.IsPreview || (link.Content.IsSingle && !command.Confirms) ? new(MeetingStatus.NeedsConfirmation) : null;
+
     /// <summary>Returns a Cancelled, Revoked or Used outcome if the link no longer works, otherwise null.</summary>
     public static JoinOutcome? RejectIfUnusable(
         StoredMeeting meeting,

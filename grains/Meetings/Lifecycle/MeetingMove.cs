@@ -67,6 +67,17 @@ internal sealed class MeetingMove
 
     public bool OpensTooLate => Content.NotBefore >= End;
 
+    /// <summary>Returns why the meeting cannot be moved, or null. A request that changes nothing is accepted.</summary>
+    public RescheduleStatus? FindObstacle(DateTimeOffset now) =>
+        this switch
+        {
+            { ChangesAnything: false } => null,
+            _ when End <= now => RescheduleStatus.InThePast,
+            { ClosesTooEarly: true } => RescheduleStatus.ClosesTooEarly,
+            { OpensTooLate: true } => RescheduleStatus.OpensTooLate,
+            _ => null,
+        };
+
     /// <summary>Returns a link's definition with its period of validity shifted along with the start.</summary>
     public LinkDefinition Apply(LinkDefinition link)
     {

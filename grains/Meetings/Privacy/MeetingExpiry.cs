@@ -2,65 +2,10 @@ using Actors.Privacy;
 
 namespace Actors.Meetings;
 
-/// <summary>Applies the periods of <see cref="MeetingRetention"/> to one meeting.</summary>
-internal sealed partial class MeetingExpiry(
-    ConferenceTracker tracker,
-    InvitationOutbox outbox,
-    MeetingIndexer indexer,
-    RecordingRemover recordings,
-    SavedMeeting saved,
-    RetentionPeriods retention,
-    IOptions<PublicOptions> organisation,
-    TimeProvider time,
-    ILogger<MeetingGrain> logger
-)
+/// <summary>Decides what has expired in one meeting, by the periods of <see cref="MeetingRetention"/>.</summary>
+internal sealed class MeetingExpiry(RetentionPeriods retention, IOptions<PublicOptions> organisation)
 {
-    /// <summary>Deletes what has expired, and completes the steps that a crash may have interrupted.</summary>
-    public async Task RunDailyCheckAsync()
-    {
-        if (!await DeleteIfExpiredAsync())
-        {
-            await outbox.SendAllPendingAsync(saved.Meeting!);
-            await indexer.UpdateMeetingListAsync();
-            await ExpireRecordingsAndAttendanceAsync(saved.Meeting!);
-
-            // Remove the rows that a crash left.
-            await indexer.UpdateRecordIndexAsync();
-        }
-    }
-
-    public async Task<bool> DeleteIfExpiredAsync()
-    {
-        if (saved.Meeting is { } meeting && !await HasExpiredAsync(meeting))
-        {
-            return false;
-        }
-
-        var cutoff = await retention.GetCutoffAsync(MeetingRetention.Meetings, CancellationToken.None);
-        var keepsErasureTime = saved.State.ErasedAt > cutoff;
-        if (saved.Meeting is { } expired)
-        {
-            await recordings.QueueDeletionAsync(expired, time.GetUtcNow(), isErasure: false);
-        }
-
-        if (saved.RecordExists && !keepsErasureTime)
-        {
-            await saved.ClearAsync();
-            tracker.Reset();
-            LogExpired(saved.Id);
-        }
-
-        await indexer.RemoveRowsAsync();
-        await saved.Grain.UnregisterReminderIfExistsAsync(MeetingGrain.NotifyReminderName);
-        if (!keepsErasureTime)
-        {
-            await saved.Grain.UnregisterReminderIfExistsAsync(MeetingGrain.ExpiryReminderName);
-        }
-
-        return true;
-    }
-
-    private async Task<bool> HasExpiredAsync(StoredMeeting meeting)
+    public async Task<bool> HasExpiredAsync(StoredMeeting meeting, DateTimeOffset? lastTimeRunning)
     {
         var cutoff = await retention.GetCutoffAsync(MeetingRetention.Meetings, CancellationToken.None);
         if (meeting.Closed is { } closed)
@@ -68,7 +13,7 @@ internal sealed partial class MeetingExpiry(
             return closed <= cutoff;
         }
 
-        var lastUsed = new[] { meeting.Updated, tracker.LastTimeRunning }.Max();
+        var lastUsed = new[] { meeting.Updated, lastTimeRunning }.Max();
         var lastPlanned = new[]
         {
             lastUsed,
@@ -85,34 +30,28 @@ internal sealed partial class MeetingExpiry(
         return lastUsed <= cutoff && lastUsed <= unusedCutoff;
     }
 
-    /// <summary>Applies the retention period of recordings and attendance to a meeting that is still kept.</summary>
-    private async Task ExpireRecordingsAndAttendanceAsync(StoredMeeting meeting)
+    /// <summary>Returns whether the meeting was erased so recently that its GUID must not be used again.</summary>
+    public async Task<bool> KeepsErasureTimeAsync(MeetingState state) =>
+        state.ErasedAt > await retention.GetCutoffAsync(MeetingRetention.Meetings, CancellationToken.None);
+
+    /// <summary>Returns the cutoff of recordings and attendance, or null if none are left to delete.</summary>
+    public async Task<DateTimeOffset?> FindRecordingCutoffAsync(
+        StoredMeeting meeting,
+        ImmutableArray<AttendanceEntry> attendance
+    )
     {
         if (meeting.LastTimeRunning is not { } lastRunning)
         {
-            return;
+            return null;
         }
 
         var until = await retention.GetCutoffAsync(MeetingRetention.Recordings, CancellationToken.None);
         if (until <= meeting.Created)
         {
-            return;
+            return null;
         }
 
         var hasRecordingsLeft = meeting.RecordingsExpiredUntil is not { } done || done <= lastRunning;
-        if (hasRecordingsLeft || saved.Attendance.Any(entry => entry.LastSeen <= until))
-        {
-            await recordings.QueueDeletionAsync(meeting, until, isErasure: false);
-            await saved.StoreAsync(
-                saved.State with
-                {
-                    Meeting = meeting with { RecordingsExpiredUntil = until },
-                    Attendance = [.. saved.Attendance.Where(entry => entry.LastSeen > until)],
-                }
-            );
-        }
+        return hasRecordingsLeft || attendance.Any(entry => entry.LastSeen <= until) ? until : null;
     }
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "Deleted expired meeting {Meeting}.")]
-    private partial void LogExpired(Guid meeting);
 }

@@ -2,15 +2,19 @@ namespace Actors.Meetings;
 
 /// <summary>Queues the deletion of a meeting's recordings on the BigBlueButton servers that it has used.</summary>
 internal sealed class RecordingRemover(
-    ConferenceTracker tracker,
-    SavedMeeting saved,
     BbbServerProvider servers,
     RecordingDeletionQueue recordingDeletions,
     TimeProvider time
 )
 {
     /// <remarks>Call it before the write that removes the reason, so that a crash cannot lose the deletion.</remarks>
-    public async Task QueueDeletionAsync(StoredMeeting meeting, DateTimeOffset startedBefore, bool isErasure)
+    public async Task QueueDeletionAsync(
+        Guid meetingId,
+        StoredMeeting meeting,
+        DateTimeOffset? lastTimeRunning,
+        DateTimeOffset startedBefore,
+        bool isErasure
+    )
     {
         var pool = await servers.ReadOrUseCacheAsync();
 
@@ -18,11 +22,11 @@ internal sealed class RecordingRemover(
         var hosts = meeting.UsedServers.Where(server =>
             pool.All.ContainsKey(server) || AllowsRecording(meeting.Content)
         );
-        var lastUsed = tracker.LastTimeRunning is { } seen && seen > meeting.Updated ? seen : meeting.Updated;
+        var lastUsed = lastTimeRunning is { } seen && seen > meeting.Updated ? seen : meeting.Updated;
         var lastCovered = lastUsed < startedBefore ? lastUsed : startedBefore;
         var watchUntil = lastCovered + RecordingDeletion.MaxProcessingTime;
         await recordingDeletions.AddAsync(
-            hosts.Select(server => new RecordingDeletion(saved.Id, server, startedBefore, watchUntil)),
+            hosts.Select(server => new RecordingDeletion(meetingId, server, startedBefore, watchUntil)),
             isErasure,
             time.GetUtcNow(),
             CancellationToken.None

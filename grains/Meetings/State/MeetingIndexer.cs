@@ -6,7 +6,6 @@ namespace Actors.Meetings;
 /// even after a crash.
 /// </remarks>
 internal sealed class MeetingIndexer(
-    SavedMeeting saved,
     MeetingList list,
     AppointmentStore appointments,
     HostAccounts hosts,
@@ -21,24 +20,24 @@ internal sealed class MeetingIndexer(
     /// <remarks>
     /// If a crash prevents this update, the row is updated by the caller's retry or by the daily expiry check.
     /// </remarks>
-    public async Task UpdateMeetingListAsync()
+    public async Task UpdateMeetingListAsync(Guid meetingId, MeetingState state)
     {
-        await list.SaveAsync(saved.Id, saved.Meeting!, organisation.Value.Zone, CancellationToken.None);
-        await UpdateAppointmentAsync();
+        await list.SaveAsync(meetingId, state.GetMeeting(), organisation.Value.Zone, CancellationToken.None);
+        await UpdateAppointmentAsync(meetingId, state);
     }
 
     /// <summary>Updates only the people in that row. Call it after saving a change to the links.</summary>
-    public async Task UpdateAppointmentAsync()
+    public async Task UpdateAppointmentAsync(Guid meetingId, MeetingState state)
     {
-        if (saved.Meeting is not { } meeting)
+        if (state.Meeting is not { } meeting)
         {
             return;
         }
 
         // Cancelling revokes all links, but the list still shows whose meeting it was.
-        var links = saved.Links.Where(link => link.Revoked is null || link.Revoked == meeting.Closed).ToList();
+        var links = state.Links.Where(link => link.Revoked is null || link.Revoked == meeting.Closed).ToList();
         await appointments.SaveAsync(
-            saved.Id,
+            meetingId,
             meeting.GetEndTime(organisation.Value.Zone),
             await hosts.ListAsync(meeting, links),
             ParticipantNames.ListGuests(meeting.Content, links),
@@ -50,23 +49,36 @@ internal sealed class MeetingIndexer(
     public async Task AddRecordsAsync(IEnumerable<MeetingRecord> added) =>
         await records.AddAsync(added, CancellationToken.None);
 
-    public Task UpdateRecordIndexAsync()
+    /// <summary>Adds the new attendees who have no personal link, and therefore no record yet.</summary>
+    public async Task AddAttendeesAsync(Guid meetingId, IEnumerable<AttendanceEntry> arrivals)
     {
-        // An attendee has the same record ID as their personal link, and needs a record only without that link.
-        var attendees = saved.Attendance.Select(entry => MeetingRecord.ForAttendee(saved.Id, entry));
-        var all = MeetingRecord
-            .ListFor(saved.Id, saved.Meeting, saved.Links)
-            .Concat(attendees)
-            .DistinctBy(record => record.Id);
-        return records.ReplaceAsync(saved.Id, all, CancellationToken.None);
+        var added = arrivals
+            .Where(entry => entry.LinkId is null)
+            .Select(entry => MeetingRecord.ForAttendee(meetingId, entry))
+            .ToList();
+        if (added.Count > 0)
+        {
+            await AddRecordsAsync(added);
+        }
     }
 
-    public async Task RemoveRowsAsync()
+    public Task UpdateRecordIndexAsync(Guid meetingId, MeetingState state)
     {
-        await events.RemoveAsync(saved.Id, CancellationToken.None);
-        await list.RemoveAsync(saved.Id, CancellationToken.None);
+        // An attendee has the same record ID as their personal link, and needs a record only without that link.
+        var attendees = state.GetAttendance().Select(entry => MeetingRecord.ForAttendee(meetingId, entry));
+        var all = MeetingRecord
+            .ListFor(meetingId, state.Meeting, state.Links)
+            .Concat(attendees)
+            .DistinctBy(record => record.Id);
+        return records.ReplaceAsync(meetingId, all, CancellationToken.None);
+    }
+
+    public async Task RemoveRowsAsync(Guid meetingId)
+    {
+        await events.RemoveAsync(meetingId, CancellationToken.None);
+        await list.RemoveAsync(meetingId, CancellationToken.None);
 
         // An interrupted erasure finds the meeting through the index, so its rows are removed last.
-        await UpdateRecordIndexAsync();
+        await records.ReplaceAsync(meetingId, [], CancellationToken.None);
     }
 }

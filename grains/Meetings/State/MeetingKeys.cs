@@ -22,7 +22,7 @@ internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
     public async Task<bool> IsEndedTokenAsync(string token) =>
         SecretText.AreEqual(await DeriveEndedTokenAsync(), token);
 
-    public async Task<StoredLink?> FindLinkAsync(ImmutableArray<StoredLink> links, string key)
+    public async Task<StoredLink?> FindLinkAsync(IEnumerable<StoredLink> links, string key)
     {
         var isNumber = int.TryParse(key.Split('-')[0], NumberStyles.None, CultureInfo.InvariantCulture, out var number);
         var link = isNumber ? links.FirstOrDefault(link => link.Number == number) : null;

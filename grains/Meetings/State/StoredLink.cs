@@ -125,5 +125,28 @@ internal sealed record StoredLink(
     public StoredLink AnnounceChange(DateTimeOffset now) =>
         Invited is null ? this : this with { Sequence = Sequence + 1, Rescheduled = now };
 
+    /// <summary>Returns a copy with a pending invitation. A spent link is renewed.</summary>
+    /// <param name="address">The base URL to use in the invitation, or null to keep the link's.</param>
+    public StoredLink Invite(string? address, DateTimeOffset now) =>
+        RenewIfSpent() with
+        {
+            Invited = now,
+            Sequence = Invited is null ? 0 : Sequence + 1,
+            Address = address ?? Address,
+            Rescheduled = null,
+        };
+
+    /// <summary>Returns a copy with a pending invitation in place of those that are taken back.</summary>
+    /// <param name="isFirst">Whether the holder has received no email, so that there is no change to announce.</param>
+    public StoredLink ReplaceInvitation(bool isFirst) =>
+        this with
+        {
+            Sequence = Sequence + 1,
+            Rescheduled = isFirst ? null : Rescheduled,
+        };
+
+    /// <summary>Returns a copy whose latest email has been queued.</summary>
+    public StoredLink MarkMailed() => this with { Mailed = Sequence + 1 };
+
     public LinkInfo ToInfo(string key) => new(Content, key, Created, FirstUsed, Revoked, Invited, Joined, IsSpent());
 }
