@@ -41,11 +41,9 @@ public sealed class PrintingGrainModule : IGrainModule
             .AddHostedService<BadgeDispatcherActivator>()
             .AddHostedService<PrintFileListRepair>()
             // The collaborators of TerminalGrain. Each activation has its own scope.
-            .AddScoped<SavedTerminal>()
-            .AddScoped<TerminalLease>()
-            .AddScoped<QrTokenRotator>()
-            .AddScoped<TerminalQueue>()
-            .AddScoped<PrintProgressRecorder>();
+            .AddSingleton<QrTokenIssuer>()
+            .AddSingleton<SheetAccounts>()
+            .AddScoped<TerminalListUpdater>();
 
     public void AddStores(IServiceCollection services)
     {

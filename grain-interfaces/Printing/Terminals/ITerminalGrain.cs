@@ -11,6 +11,10 @@ namespace Actors.Printing;
 [Alias("actors.printing.terminal")]
 public interface ITerminalGrain : IGrainWithStringKey
 {
+    /// <summary>Returns the terminal's connection status and recent jobs.</summary>
+    [Alias("get"), Idempotent, ReadOnly]
+    Task<TerminalInfo> GetAsync();
+
     /// <summary>Registers a new connection from the terminal. Only one connection can be active at a time.</summary>
     /// <remarks>
     /// If another connection is active, the grain pings it and returns <see cref="ConnectStatus.Asked"/>. Call again
@@ -32,10 +36,6 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("heard"), Idempotent]
     Task MarkPingAnsweredAsync(Guid connection);
 
-    /// <summary>Records that a connection has closed. Does nothing unless it is the active connection.</summary>
-    [Alias("disconnect"), Idempotent]
-    Task DisconnectAsync(Guid connection);
-
     /// <summary>
     /// Records which optional protocol features the terminal supports, and resends the jobs and commands that it has
     /// not yet received.
@@ -43,9 +43,9 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("hello"), Idempotent]
     Task SetAbilitiesAsync(Guid connection, TerminalAbilities abilities);
 
-    /// <summary>Queues a print job and invalidates the QR token that the user scanned. Idempotent by job ID.</summary>
-    [Alias("print"), Idempotent]
-    Task<QueueStatus> QueueJobAsync(QueuePrintJob command);
+    /// <summary>Records that a connection has closed. Does nothing unless it is the active connection.</summary>
+    [Alias("disconnect"), Idempotent]
+    Task DisconnectAsync(Guid connection);
 
     /// <summary>Exchanges a scanned QR token for a claim: a longer-lived QR token that is never displayed.</summary>
     /// <param name="claim">
@@ -54,6 +54,14 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// <returns>False if the QR token is invalid.</returns>
     [Alias("claim"), Idempotent]
     Task<bool> ExchangeQrTokenForClaimAsync(string token, string claim, TimeSpan lifetime);
+
+    /// <summary>Queues a print job and invalidates the QR token that the user scanned. Idempotent by job ID.</summary>
+    [Alias("print"), Idempotent]
+    Task<QueueStatus> QueueJobAsync(QueuePrintJob command);
+
+    /// <summary>Queues a command. Idempotent by ID.</summary>
+    [Alias("command"), Idempotent]
+    Task<QueueStatus> QueueCommandAsync(Guid id, TerminalCommand command);
 
     /// <summary>Returns a job, or null if it is unknown. Only the last 20 finished jobs are kept.</summary>
     [Alias("get-job"), Idempotent, ReadOnly]
@@ -70,53 +78,6 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("abandon"), AtMostOnce]
     Task<bool> ForceCancelJobAsync(Guid job);
 
-    /// <summary>Marks the terminal as removed. Cancels all its jobs and rejects any new ones.</summary>
-    [Alias("remove"), Idempotent]
-    Task RemoveAsync();
-
-    /// <summary>Queues a command. Idempotent by ID.</summary>
-    [Alias("command"), Idempotent]
-    Task<QueueStatus> QueueCommandAsync(Guid id, TerminalCommand command);
-
-    /// <summary>
-    /// Records that jobs or commands were sent in the print-api format, which the terminal cannot acknowledge.
-    /// </summary>
-    /// <remarks>
-    /// A command sent in the print-api format is complete at once. A job counts as received when its files are
-    /// downloaded. This stays true even if the terminal later announces that it supports acknowledgements.
-    /// </remarks>
-    [Alias("sent"), Idempotent]
-    Task MarkSentInPrintApiFormatAsync(Guid connection, ImmutableArray<Guid> items);
-
-    /// <summary>
-    /// Records that the terminal downloaded a file. If the job was sent in the print-api format, the file then counts
-    /// as printed.
-    /// </summary>
-    /// <returns>
-    /// False if the file has been withdrawn. The download must not complete, or the file would print without a charge.
-    /// </returns>
-    [Alias("fetched"), Idempotent]
-    Task<bool> TryMarkFileDownloadedAsync(string storedName);
-
-    /// <summary>Records that the terminal received a job or command.</summary>
-    /// <returns>False if the terminal must discard the job or command, for example because it was cancelled.</returns>
-    [Alias("acknowledge"), Idempotent]
-    Task<bool> AcknowledgeAsync(Guid connection, Guid item);
-
-    /// <summary>
-    /// Records a job's progress. A job that is done is charged in full, and a failed job for the sheets that came out.
-    /// </summary>
-    [Alias("report"), Idempotent]
-    Task ReportProgressAsync(Guid connection, Guid item, PrintProgress progress);
-
-    /// <summary>Returns the terminal's connection status and recent jobs.</summary>
-    [Alias("get"), Idempotent, ReadOnly]
-    Task<TerminalInfo> GetAsync();
-
-    /// <summary>Records the printer's abilities and fault, unless the terminal has another connection.</summary>
-    [Alias("report-printer"), Idempotent]
-    Task ReportPrinterAsync(Guid connection, PrinterReport report);
-
     /// <summary>Cancels every job that has a file of these members, even if the terminal has received it.</summary>
     /// <remarks>
     /// An unfinished job holds the names and PINs of its files. A finished or cancelled job does not.
@@ -130,7 +91,46 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("withdraw-file"), Idempotent]
     Task WithdrawFileAsync(Guid file);
 
+    /// <summary>
+    /// Records that jobs or commands were sent in the print-api format, which the terminal cannot acknowledge.
+    /// </summary>
+    /// <remarks>
+    /// A command sent in the print-api format is complete at once. A job counts as received when its files are
+    /// downloaded. This stays true even if the terminal later announces that it supports acknowledgements.
+    /// </remarks>
+    [Alias("sent"), Idempotent]
+    Task MarkSentInPrintApiFormatAsync(Guid connection, ImmutableArray<Guid> items);
+
+    /// <summary>Records that the terminal received a job or command.</summary>
+    /// <returns>False if the terminal must discard the job or command, for example because it was cancelled.</returns>
+    [Alias("acknowledge"), Idempotent]
+    Task<bool> AcknowledgeAsync(Guid connection, Guid item);
+
+    /// <summary>
+    /// Records that the terminal downloaded a file. If the job was sent in the print-api format, the file then counts
+    /// as printed.
+    /// </summary>
+    /// <returns>
+    /// False if the file has been withdrawn. The download must not complete, or the file would print without a charge.
+    /// </returns>
+    [Alias("fetched"), Idempotent]
+    Task<bool> TryMarkFileDownloadedAsync(string storedName);
+
+    /// <summary>
+    /// Records a job's progress. A job that is done is charged in full, and a failed job for the sheets that came out.
+    /// </summary>
+    [Alias("report"), Idempotent]
+    Task ReportProgressAsync(Guid connection, Guid item, PrintProgress progress);
+
+    /// <summary>Records the printer's abilities and fault, unless the terminal has another connection.</summary>
+    [Alias("report-printer"), Idempotent]
+    Task ReportPrinterAsync(Guid connection, PrinterReport report);
+
     /// <summary>Cancels old jobs, and frees the expired QR tokens of a terminal that is not connected.</summary>
     [Alias("clean-up"), Idempotent]
     Task CleanUpAsync(DateTimeOffset queuedBefore);
+
+    /// <summary>Marks the terminal as removed. Cancels all its jobs and rejects any new ones.</summary>
+    [Alias("remove"), Idempotent]
+    Task RemoveAsync();
 }

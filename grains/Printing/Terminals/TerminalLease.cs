@@ -11,8 +11,11 @@ internal sealed class TerminalLease(TimeProvider time)
     /// <summary>The latest connection, even if its lease has run out, or null.</summary>
     public TerminalConnection? Connection { get; set; }
 
-    public bool IsConnected =>
-        Connection is { } connection && time.GetUtcNow() - connection.RenewedAt < s_connectionLeaseDuration;
+    /// <summary>The connection while its lease lasts, or null.</summary>
+    public TerminalConnection? Active =>
+        time.GetUtcNow() - Connection?.RenewedAt < s_connectionLeaseDuration ? Connection : null;
+
+    public bool IsConnected => Active is not null;
 
     /// <remarks>
     /// A new activation knows no connection until the next renewal. It must accept reports meanwhile, because the
@@ -22,7 +25,7 @@ internal sealed class TerminalLease(TimeProvider time)
 
     /// <remarks>A print-api terminal never acknowledges a job, so assume that a connected one already has it.</remarks>
     public bool MayBeAtPrintApiTerminal(StoredQueueItem job) =>
-        job.IsPlain || !job.Fetched.IsEmpty || (IsConnected && !Connection!.Abilities.Acknowledges);
+        job.IsPlain || !job.Fetched.IsEmpty || Active is { Abilities.Acknowledges: false };
 }
 
 /// <summary>

@@ -9,6 +9,9 @@ internal sealed record TerminalState
     private const int MaxEndedJobs = 20;
     private const int MaxWithdrawnFiles = 1_000;
 
+    /// <summary>The maximum number of unused claims. At this limit, a new claim invalidates the oldest.</summary>
+    private const int MaxClaims = 30;
+
     private static readonly TimeSpan s_maxDownloadDuration = TimeSpan.FromHours(1);
 
     /// <summary>How long to wait for a job's final progress report after the terminal acknowledged the job.</summary>
@@ -100,6 +103,36 @@ internal sealed record TerminalState
     public IEnumerable<PrintJobInfo> GetJobs() =>
         Items.Where(item => item.Item.Command is null).Reverse().Select(item => item.ToJobInfo()).Concat(Ended);
 
+    /// <summary>Returns the state of each job that is new or has advanced since an earlier version.</summary>
+    public IEnumerable<PrintState> ListJobStatesReachedSince(TerminalState earlier) =>
+        GetJobs()
+            .ExceptBy(earlier.GetJobs().Select(job => (job.Id, job.Progress.State)), job =>
+                (job.Id, job.Progress.State)
+            )
+            .Select(job => job.Progress.State);
+
+    public QrToken? GetDisplayedToken() => Tokens is [.., var last] ? new QrToken(last.Text, last.ShownUntil) : null;
+
+    public StoredQrToken? FindValidToken(string text, DateTimeOffset now) =>
+        Tokens.FirstOrDefault(token => token.Text == text && token.GoodUntil > now);
+
+    public TerminalState InvalidateToken(string? text) =>
+        this with
+        {
+            Tokens = [.. Tokens.Select(token => token.Text == text ? token.Invalidate() : token)],
+        };
+
+    public TerminalState InvalidateSpareToken() =>
+        Spare is null ? this : this with { Tokens = [Spare.Invalidate(), .. Tokens], Spare = null };
+
+    /// <summary>Invalidates a scanned QR token, and adds the claim that replaces it.</summary>
+    public TerminalState ExchangeToken(string text, StoredQrToken claim, DateTimeOffset now)
+    {
+        var oldest = Tokens.Where(token => token.IsClaim && token.GoodUntil > now).ElementAtOrDefault(MaxClaims - 1);
+        var others = InvalidateToken(text).InvalidateToken(oldest?.Text).Tokens;
+        return this with { Tokens = [claim, .. others] };
+    }
+
     /// <summary>
     /// Updates the printer's status from a job's progress report. A failure that the printer did not cause, such as an
     /// unreadable PDF, leaves the status unchanged.
@@ -133,7 +166,7 @@ internal sealed record TerminalState
         };
     }
 
-    public TerminalState WithoutPrinterReport() =>
+    private TerminalState WithoutPrinterReport() =>
         this with
         {
             Printer = HasReportedFault ? null : Printer,
@@ -147,7 +180,9 @@ internal sealed record TerminalState
             ? null
             : new ListedPrinter(Abilities?.TwoSided ?? true, Abilities?.Colour is true, Printer?.Problem);
 
-    public bool IsQueuedOrEnded(Guid id) => FindQueuedItem(id) is not null || Ended.Any(job => job.Id == id);
+    public bool IsQueuedOrEnded(Guid id) => FindQueuedItem(id) is not null || FindEndedJob(id) is not null;
+
+    public PrintJobInfo? FindEndedJob(Guid id) => Ended.FirstOrDefault(job => job.Id == id);
 
     public StoredQueueItem? FindQueuedItem(Guid id) => Items.FirstOrDefault(item => item.Item.Id == id);
 
@@ -237,6 +272,9 @@ internal sealed record TerminalState
             Ended = item.Item.Command is null ? [item.ToJobInfo(), .. Ended.Take(MaxEndedJobs - 1)] : Ended,
         };
 
+    public TerminalState Cancel(StoredQueueItem item) =>
+        FinishItem(item with { Progress = item.Progress with { State = PrintState.Cancelled, Reason = null } });
+
     /// <summary>
     /// Marks jobs as sent in the print-api format, so that no acknowledgement is expected. Commands sent in that format
     /// are removed from the queue.
@@ -247,6 +285,15 @@ internal sealed record TerminalState
             .Aggregate(this, (next, item) =>
                 item.Item.Command is null ? next.ReplaceItem(item with { IsPlain = true }) : next.FinishItem(item)
             );
+
+    /// <summary>Returns the state for a new connection, which ends any earlier one.</summary>
+    public TerminalState Connect(TerminalAbilities abilities, DateTimeOffset now)
+    {
+        var next = Disconnect(now) with { SeenAt = now };
+
+        // A print-api terminal may have taken over the API token of a kiosk, and would never correct its reports.
+        return abilities.Reports ? next : next.WithoutPrinterReport();
+    }
 
     /// <summary>Returns the state after the terminal has disconnected.</summary>
     /// <remarks>
