@@ -1,6 +1,11 @@
 namespace Actors.Tallying;
 
 /// <summary>Owns one reader: its settings, its connected pages, and the order of its uploads.</summary>
+/// <remarks>
+/// The settings are stored before the caller gets an answer, and the reader list follows; activation repairs a stale
+/// row. Scans are not this grain's state: each is in the log before its answer, whereas gossip and counters may lag. If
+/// a write fails or conflicts, the grain deactivates, and the next call starts from what is stored.
+/// </remarks>
 [CampaignPlacement]
 [GrainType("reader")]
 internal sealed partial class ReaderGrain(
@@ -16,21 +21,25 @@ internal sealed partial class ReaderGrain(
     ILogger<ReaderGrain> logger
 ) : Grain, IReaderGrain, IMayBeEmpty, IMovesWithCampaign
 {
-    private const int MaxScansPerBatch = 1_000;
-
-    private static readonly TimeSpan s_useSaveInterval = TimeSpan.FromMinutes(10);
-
-    private readonly Watchers _watchers = new(time, logger);
-    private readonly LastSyncTracker _syncTracker = new();
-
     /// <summary>
-    /// The reader as last saved. Interleaved calls read this copy, so they never see a change that is still being
-    /// written.
+    /// The reader as last stored, or null if it does not exist. Interleaved calls read it, so they never see a write in
+    /// progress.
     /// </summary>
     private ReaderInfo? _reader;
+
+    /// <summary>How many scans the page last reported as waiting for upload, or null if it has not said.</summary>
     private int? _unsentScanCount;
 
     private DateTimeOffset _useSavedAt;
+
+    /// <summary>The connected pages.</summary>
+    private readonly Watchers _watchers = new(time, logger);
+
+    private readonly LastSyncTracker _syncTracker = new();
+
+    private const int MaxScansPerBatch = 1_000;
+
+    private static readonly TimeSpan s_useSaveInterval = TimeSpan.FromMinutes(10);
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
 
@@ -48,6 +57,18 @@ internal sealed partial class ReaderGrain(
     }
 
     public Task<ReaderInfo?> GetAsync() => Task.FromResult(_reader);
+
+    public async Task<SaveReaderStatus> CreateAsync(ReaderInfo reader)
+    {
+        if (_reader?.Campaign == reader.Campaign)
+        {
+            // The reader exists, but an earlier attempt may have failed before it updated the reader list.
+            await UpdateReaderListAsync();
+            return SaveReaderStatus.Saved;
+        }
+
+        return await SaveAsync(reader);
+    }
 
     public async Task<SaveReaderStatus> SaveAsync(ReaderInfo reader)
     {
@@ -67,20 +88,80 @@ internal sealed partial class ReaderGrain(
         }
 
         var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
-        var walkIns = reader.WalkIns ?? _reader?.WalkIns;
-        reader = ReaderZones.Merge(_reader?.AsOf(now), reader, now) with
-        {
-            PastDirections = DirectionRules.GetPastDirectionsAfterSave(_reader?.AsOf(now), reader.Direction, now),
-            CreatedAt = _reader is null ? ReaderRules.GetCreationTime(reader, now) : _reader.CreatedAt,
-            Supervisor = reader.Supervisor ?? _reader?.Supervisor,
-            WalkIns = reader.Tally ? walkIns : null,
-            ValidityChangedAt = ReaderRules.GetValidityChangedAt(_reader, reader, now),
-        };
-        await this.StoreAsync(state, reader);
-        ApplyState(reader);
+        await StoreAsync(ReaderRules.Save(_reader, reader, now));
+
         await _watchers.NotifyAsync(new ConfigurationPush());
         await this.WriteOrDeactivateAsync(UpdateReaderListAsync);
         return SaveReaderStatus.Saved;
+    }
+
+    public Task<ReaderInfo?> UpdateAsync(ReaderChange change) =>
+        ChangeAsync(reader => ReaderRules.Apply(reader, change));
+
+    public Task<ReaderInfo?> MoveAsync(EntryRulesHistory history) =>
+        ChangeAsync(reader => ReaderRules.Move(reader, new EventTimeline(history), time.GetUtcNow()));
+
+    public Task<ReaderInfo?> EndAsync() => ChangeAsync(reader => ReaderRules.End(reader, time.GetUtcNow()));
+
+    public Task<ReaderInfo?> ReopenAsync() => ChangeAsync(reader => ReaderRules.Reopen(reader, time.GetUtcNow()));
+
+    public async Task<ReaderInfo?> ReplaceAsync()
+    {
+        if (_reader is not { } reader || await secrets.FindAsync(reader.Campaign) is not { } secret)
+        {
+            return null;
+        }
+
+        var id = secret.GetReplacementId(Id);
+        while (
+            await GrainFactory.GetReaderGrain(id).GetAsync() is { } earlier
+            && ReaderRules.HasExpired(earlier, time.GetUtcNow())
+        )
+        {
+            id = secret.GetReplacementId(id);
+        }
+
+        // A crash between the next two steps needs no recovery. It leaves only an unused new reader, which a retry
+        // finds again because its ID is deterministic.
+        var status = await GrainFactory.GetReaderGrain(id).CreateAsync(ReaderRules.Reopen(reader, time.GetUtcNow()));
+        if (status == SaveReaderStatus.CampaignClosed)
+        {
+            return null;
+        }
+
+        if (status != SaveReaderStatus.Saved)
+        {
+            throw new InvalidOperationException($"The replacement reader was rejected: {status}.");
+        }
+
+        return await EndAsync() is null ? null : await GrainFactory.GetReaderGrain(id).GetAsync();
+    }
+
+    public async Task EraseAsync(string campaign, CampaignErasure erasure)
+    {
+        if (_reader is not { } reader || reader.Campaign != campaign)
+        {
+            // An earlier attempt may have deleted the reader, and then failed to reach the directory.
+            await GrainFactory.GetReaderDirectoryGrain(campaign).ForgetAsync(Id);
+            return;
+        }
+
+        // Let a write in progress finish first. Otherwise it could bring the name back.
+        await speed.PendingWrite;
+        var anonymous = ReaderRules.Anonymize(reader, time.GetUtcNow());
+        if (erasure == CampaignErasure.Deletion)
+        {
+            await this.ClearIfStoredAsync(state);
+            _reader = null;
+        }
+        else if (anonymous != reader)
+        {
+            await StoreAsync(anonymous);
+        }
+
+        await gossip.ForgetAsync(Id);
+        await _watchers.NotifyAsync(new ConfigurationPush());
+        await UpdateReaderListAsync();
     }
 
     public async Task<SyncOutcome> SyncAsync(SyncScans command, CancellationToken cancellationToken)
@@ -142,6 +223,45 @@ internal sealed partial class ReaderGrain(
         return new(status, results, counters, events, _reader!.ZoneId, gateway.Id);
     }
 
+    public async Task RecordUseAsync()
+    {
+        var now = time.GetUtcNow();
+        if (_reader is { } reader && (now - _useSavedAt).Duration() >= s_useSaveInterval)
+        {
+            _useSavedAt = now;
+            await campaigns.SaveContactsAsync(reader.Campaign, [new ReaderContact(Id, reader.Name, now)]);
+        }
+    }
+
+    public Task DismissSpeedWarningAsync() => _reader is { } reader ? speed.DismissAsync(reader) : Task.CompletedTask;
+
+    public Task OnGossipAsync(ImmutableArray<TallyEvent> events)
+    {
+        if (_reader is not null)
+        {
+            gossip.Receive(events);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public async Task OnConflictsAsync(ImmutableArray<ScanConflict> conflicts)
+    {
+        foreach (var conflict in conflicts)
+        {
+            await _watchers.NotifyAsync(new ConflictPush(conflict));
+        }
+    }
+
+    public Task OnConfigurationChangedAsync() => _watchers.NotifyAsync(new ConfigurationPush());
+
+    public Task<EventPage> ReadCachedEventsAsync(long after, int limit) =>
+        Task.FromResult(
+            _reader is null
+                ? new EventPage(after, More: false, [], HasGap: true)
+                : gossip.ReadCachedEvents(after, limit)
+        );
+
     public async Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId)
     {
         if (_reader is not { } reader)
@@ -150,7 +270,7 @@ internal sealed partial class ReaderGrain(
         }
 
         _watchers.Add(subscription);
-        if (HasExpired(reader))
+        if (ReaderRules.HasExpired(reader, time.GetUtcNow()))
         {
             // Stop pushing events to an expired reader. Its phone may have been lost and still be connected.
             await gossip.UnwatchAsync(subscription);
@@ -170,123 +290,11 @@ internal sealed partial class ReaderGrain(
         return _reader is null ? Task.CompletedTask : gossip.UnwatchAsync(subscription);
     }
 
-    public Task OnGossipAsync(ImmutableArray<TallyEvent> events)
+    private async Task StoreAsync(ReaderInfo next)
     {
-        if (_reader is not null)
-        {
-            gossip.Receive(events);
-        }
-
-        return Task.CompletedTask;
+        await this.StoreAsync(state, next);
+        ApplyState(next);
     }
-
-    public Task<EventPage> ReadCachedEventsAsync(long after, int limit) =>
-        Task.FromResult(
-            _reader is null
-                ? new EventPage(after, More: false, [], HasGap: true)
-                : gossip.ReadCachedEvents(after, limit)
-        );
-
-    public Task OnConfigurationChangedAsync() => _watchers.NotifyAsync(new ConfigurationPush());
-
-    public async Task OnConflictsAsync(ImmutableArray<ScanConflict> conflicts)
-    {
-        foreach (var conflict in conflicts)
-        {
-            await _watchers.NotifyAsync(new ConflictPush(conflict));
-        }
-    }
-
-    public async Task<SaveReaderStatus> CreateAsync(ReaderInfo reader)
-    {
-        if (_reader?.Campaign == reader.Campaign)
-        {
-            // The reader exists, but an earlier attempt may have failed before it updated the reader list.
-            await UpdateReaderListAsync();
-            return SaveReaderStatus.Saved;
-        }
-
-        return await SaveAsync(reader);
-    }
-
-    public Task<ReaderInfo?> UpdateAsync(ReaderChange change) =>
-        ChangeAsync(reader => ReaderRules.Apply(reader, change));
-
-    public Task<ReaderInfo?> MoveAsync(EntryRulesHistory history) =>
-        ChangeAsync(reader => ReaderRules.Move(reader, new EventTimeline(history), time.GetUtcNow()));
-
-    public Task<ReaderInfo?> EndAsync() => ChangeAsync(WithValidityEnded);
-
-    public Task<ReaderInfo?> ReopenAsync() => ChangeAsync(WithPastExpiryCleared);
-
-    public async Task<ReaderInfo?> ReplaceAsync()
-    {
-        if (_reader is not { } reader || await secrets.FindAsync(reader.Campaign) is not { } secret)
-        {
-            return null;
-        }
-
-        var id = secret.GetReplacementId(Id);
-        while (await GrainFactory.GetReaderGrain(id).GetAsync() is { } earlier && HasExpired(earlier))
-        {
-            id = secret.GetReplacementId(id);
-        }
-
-        // A crash between the next two steps needs no recovery. It leaves only an unused new reader, which a retry
-        // finds again because its ID is deterministic.
-        var status = await GrainFactory.GetReaderGrain(id).CreateAsync(WithPastExpiryCleared(reader));
-        if (status == SaveReaderStatus.CampaignClosed)
-        {
-            return null;
-        }
-
-        if (status != SaveReaderStatus.Saved)
-        {
-            throw new InvalidOperationException($"The replacement reader was rejected: {status}.");
-        }
-
-        return await EndAsync() is null ? null : await GrainFactory.GetReaderGrain(id).GetAsync();
-    }
-
-    public async Task RecordUseAsync()
-    {
-        var now = time.GetUtcNow();
-        if (_reader is { } reader && (now - _useSavedAt).Duration() >= s_useSaveInterval)
-        {
-            _useSavedAt = now;
-            await campaigns.SaveContactsAsync(reader.Campaign, [new ReaderContact(Id, reader.Name, now)]);
-        }
-    }
-
-    public async Task EraseAsync(string campaign, CampaignErasure erasure)
-    {
-        if (_reader is not { } reader || reader.Campaign != campaign)
-        {
-            // An earlier attempt may have deleted the reader, and then failed to reach the directory.
-            await GrainFactory.GetReaderDirectoryGrain(campaign).ForgetAsync(Id);
-            return;
-        }
-
-        // Let a write in progress finish first. Otherwise it could bring the name back.
-        await speed.PendingWrite;
-        var anonymous = WithValidityEnded(reader) with { Name = AnonymousReaders.Name, Gate = null };
-        if (erasure == CampaignErasure.Deletion)
-        {
-            await this.ClearIfStoredAsync(state);
-            _reader = null;
-        }
-        else if (anonymous != reader)
-        {
-            await this.StoreAsync(state, anonymous);
-            ApplyState(anonymous);
-        }
-
-        await gossip.ForgetAsync(Id);
-        await _watchers.NotifyAsync(new ConfigurationPush());
-        await UpdateReaderListAsync();
-    }
-
-    public Task DismissSpeedWarningAsync() => _reader is { } reader ? speed.DismissAsync(reader) : Task.CompletedTask;
 
     private void ApplyState(ReaderInfo stored)
     {
@@ -328,15 +336,6 @@ internal sealed partial class ReaderGrain(
             LogListNotRepaired(exception, new MaskedUuid(Id));
         }
     }
-
-    private bool HasExpired(ReaderInfo reader) =>
-        ReaderRules.GetValidityStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired;
-
-    private ReaderInfo WithValidityEnded(ReaderInfo reader) =>
-        HasExpired(reader) ? reader : reader with { ValidityEnd = time.GetUtcNow() };
-
-    private ReaderInfo WithPastExpiryCleared(ReaderInfo reader) =>
-        HasExpired(reader) ? reader with { ValidityEnd = null } : reader;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Failed to check the list entry of reader {Reader}.")]
     private partial void LogListNotRepaired(Exception exception, MaskedUuid reader);

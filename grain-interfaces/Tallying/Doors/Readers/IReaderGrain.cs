@@ -11,13 +11,44 @@ namespace Actors.Tallying;
 [Alias("actors.tallying.reader")]
 public interface IReaderGrain : IWatchedGrain
 {
+    /// <summary>Returns the reader, or null if it does not exist.</summary>
+    [Alias("get"), Idempotent, AlwaysInterleave]
+    Task<ReaderInfo?> GetAsync();
+
+    /// <summary>Creates the reader. A reader that already exists in the same campaign is left unchanged.</summary>
+    [Alias("create"), Idempotent]
+    Task<SaveReaderStatus> CreateAsync(ReaderInfo reader);
+
     /// <summary>Creates or updates the reader.</summary>
     [Alias("save"), Idempotent]
     Task<SaveReaderStatus> SaveAsync(ReaderInfo reader);
 
-    /// <summary>Returns the reader, or null if it does not exist.</summary>
-    [Alias("get"), Idempotent, AlwaysInterleave]
-    Task<ReaderInfo?> GetAsync();
+    /// <summary>Changes the given settings, and keeps the others.</summary>
+    [Alias("update"), Idempotent]
+    Task<ReaderInfo?> UpdateAsync(ReaderChange change);
+
+    /// <summary>Moves the validity to the event's current dates. An expired reader stays expired.</summary>
+    [Alias("move"), Idempotent]
+    Task<ReaderInfo?> MoveAsync(EntryRulesHistory history);
+
+    /// <summary>Makes the reader expire now. Does nothing if it has already expired.</summary>
+    [Alias("end"), Idempotent]
+    Task<ReaderInfo?> EndAsync();
+
+    /// <summary>Makes an expired reader valid again by clearing its expiry time.</summary>
+    [Alias("reopen"), Idempotent]
+    Task<ReaderInfo?> ReopenAsync();
+
+    /// <summary>Creates a new reader with the same settings, and then makes this reader expire.</summary>
+    /// <returns>The new reader. A repeated call returns the same new reader, unless that one has expired too.</returns>
+    [Alias("replace"), Idempotent]
+    Task<ReaderInfo?> ReplaceAsync();
+
+    /// <summary>
+    /// Deletes the reader, or ends it and removes its name and gate. Does nothing to a reader of another campaign.
+    /// </summary>
+    [Alias("erase"), Idempotent]
+    Task EraseAsync(string campaign, CampaignErasure erasure);
 
     /// <summary>
     /// Processes a batch of scans and returns once the decisions are durable. A scan that could not be decided in time
@@ -29,6 +60,17 @@ public interface IReaderGrain : IWatchedGrain
     /// <exception cref="ArgumentException">The batch has more than 1,000 scans.</exception>
     [Alias("sync"), Idempotent]
     Task<SyncOutcome> SyncAsync(SyncScans command, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Notes that a reader that only verifies is online. It sends no scans, so retention would otherwise take its
+    /// campaign for unused.
+    /// </summary>
+    [Alias("record-use"), Idempotent, AlwaysInterleave]
+    Task RecordUseAsync();
+
+    /// <summary>Deletes the warning that the reader scanned too fast. Further scans can raise a new one.</summary>
+    [Alias("dismiss-speed-warning"), Idempotent]
+    Task DismissSpeedWarningAsync();
 
     /// <summary>
     /// Receives the scans that a reader saw, on this silo or another. They are added to the cache that all of the
@@ -55,46 +97,4 @@ public interface IReaderGrain : IWatchedGrain
     /// <param name="limit">The maximum number of events.</param>
     [Alias("recall"), Idempotent, AlwaysInterleave]
     Task<EventPage> ReadCachedEventsAsync(long after, int limit);
-
-    /// <summary>Creates the reader. A reader that already exists in the same campaign is left unchanged.</summary>
-    [Alias("create"), Idempotent]
-    Task<SaveReaderStatus> CreateAsync(ReaderInfo reader);
-
-    /// <summary>Changes the given settings, and keeps the others.</summary>
-    [Alias("update"), Idempotent]
-    Task<ReaderInfo?> UpdateAsync(ReaderChange change);
-
-    /// <summary>Moves the validity to the event's current dates. An expired reader stays expired.</summary>
-    [Alias("move"), Idempotent]
-    Task<ReaderInfo?> MoveAsync(EntryRulesHistory history);
-
-    /// <summary>Makes the reader expire now. Does nothing if it has already expired.</summary>
-    [Alias("end"), Idempotent]
-    Task<ReaderInfo?> EndAsync();
-
-    /// <summary>Makes an expired reader valid again by clearing its expiry time.</summary>
-    [Alias("reopen"), Idempotent]
-    Task<ReaderInfo?> ReopenAsync();
-
-    /// <summary>Creates a new reader with the same settings, and then makes this reader expire.</summary>
-    /// <returns>The new reader. A repeated call returns the same new reader, unless that one has expired too.</returns>
-    [Alias("replace"), Idempotent]
-    Task<ReaderInfo?> ReplaceAsync();
-
-    /// <summary>Deletes the warning that the reader scanned too fast. Further scans can raise a new one.</summary>
-    [Alias("dismiss-speed-warning"), Idempotent]
-    Task DismissSpeedWarningAsync();
-
-    /// <summary>
-    /// Notes that a reader that only verifies is online. It sends no scans, so retention would otherwise take its
-    /// campaign for unused.
-    /// </summary>
-    [Alias("record-use"), Idempotent, AlwaysInterleave]
-    Task RecordUseAsync();
-
-    /// <summary>
-    /// Deletes the reader, or ends it and removes its name and gate. Does nothing to a reader of another campaign.
-    /// </summary>
-    [Alias("erase"), Idempotent]
-    Task EraseAsync(string campaign, CampaignErasure erasure);
 }

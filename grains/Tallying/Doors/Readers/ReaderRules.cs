@@ -4,7 +4,7 @@ namespace Actors.Tallying.Doors;
 public static class ReaderRules
 {
     /// <summary>No scan is older than its reader, so those of the sample event are backdated for its past.</summary>
-    internal static DateTimeOffset GetCreationTime(ReaderInfo reader, DateTimeOffset now) =>
+    private static DateTimeOffset GetCreationTime(ReaderInfo reader, DateTimeOffset now) =>
         SampleIds.IsSample(reader.Campaign) ? now.AddHours(-3) : now;
 
     /// <summary>
@@ -65,6 +65,36 @@ public static class ReaderRules
     public static bool HasOwnMetadataGrant(ReaderInfo reader) =>
         reader is { FollowsCampaign: false, NameSearch: not NameSearch.None };
 
+    /// <summary>Returns the reader to store. It keeps the stored history, and the options that are left out.</summary>
+    internal static ReaderInfo Save(ReaderInfo? stored, ReaderInfo reader, DateTimeOffset now)
+    {
+        var walkIns = reader.WalkIns ?? stored?.WalkIns;
+        return ReaderZones.Merge(stored?.AsOf(now), reader, now) with
+        {
+            PastDirections = DirectionRules.GetPastDirectionsAfterSave(stored?.AsOf(now), reader.Direction, now),
+            CreatedAt = stored is null ? GetCreationTime(reader, now) : stored.CreatedAt,
+            Supervisor = reader.Supervisor ?? stored?.Supervisor,
+            WalkIns = reader.Tally ? walkIns : null,
+            ValidityChangedAt = GetValidityChangedAt(stored, reader, now),
+        };
+    }
+
+    internal static ReaderInfo End(ReaderInfo reader, DateTimeOffset now) =>
+        HasExpired(reader, now) ? reader : reader with { ValidityEnd = now };
+
+    internal static ReaderInfo Reopen(ReaderInfo reader, DateTimeOffset now) =>
+        HasExpired(reader, now) ? reader with { ValidityEnd = null } : reader;
+
+    internal static ReaderInfo Anonymize(ReaderInfo reader, DateTimeOffset now) =>
+        End(reader, now) with
+        {
+            Name = AnonymousReaders.Name,
+            Gate = null,
+        };
+
+    internal static bool HasExpired(ReaderInfo reader, DateTimeOffset now) =>
+        GetValidityStatus(reader, now) == ReaderStatus.Expired;
+
     /// <summary>Returns a copy of the reader with the changed settings.</summary>
     public static ReaderInfo Apply(ReaderInfo reader, ReaderChange change)
     {
@@ -102,7 +132,7 @@ public static class ReaderRules
         return own.End <= now || end <= now ? reader : reader with { ValidityStart = start, ValidityEnd = end };
     }
 
-    internal static DateTimeOffset? GetValidityChangedAt(ReaderInfo? stored, ReaderInfo next, DateTimeOffset now) =>
+    private static DateTimeOffset? GetValidityChangedAt(ReaderInfo? stored, ReaderInfo next, DateTimeOffset now) =>
         stored is null || (stored.ValidityStart, stored.ValidityEnd) == (next.ValidityStart, next.ValidityEnd)
             ? stored?.ValidityChangedAt
             : now;
