@@ -1,7 +1,10 @@
+using System.Reflection;
+
 namespace Actors.Platform.Tests.Architecture;
 
 /// <summary>
-/// Checks that only conversions and backups query <c>grain_state</c>, the table in which Orleans stores grain state.
+/// Checks that a grain's state is written by the grain, and that only conversions and backups query <c>grain_state</c>,
+/// the table in which Orleans stores it.
 /// </summary>
 public sealed class GrainStateTests
 {
@@ -14,6 +17,22 @@ public sealed class GrainStateTests
             ["ComparedTable.cs", "SecretConverter.cs", "SqliteSnapshot.cs"],
             FindFilesContaining("grain_state")
         );
+    }
+
+    /// <summary>The three parts of <c>UserGrain</c> are older than this rule (ADR 155).</summary>
+    [Fact]
+    public void PersistentState_IsHeldOnlyByGrains()
+    {
+        var holders =
+            from type in ProductAssemblies.Types
+            where !type.IsNested && !type.IsSubclassOf(typeof(Grain))
+            from field in type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+            where
+                field.FieldType.IsGenericType
+                && field.FieldType.GetGenericTypeDefinition() == typeof(IPersistentState<>)
+            select type.Name;
+
+        Assert.Equal(["UserDevices", "UserInbox", "UserRegistration"], holders.Order(StringComparer.Ordinal));
     }
 
     private static string[] FindFilesContaining(string text) =>
