@@ -64,6 +64,10 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("invite"), Idempotent]
     Task<LinkOutcome> SendInvitationAsync(string id, string? address);
 
+    /// <summary>Returns whether a queued invitation is its link's latest email, and the link is not revoked.</summary>
+    [Alias("is-invitation-current"), Idempotent, AlwaysInterleave]
+    Task<bool> IsInvitationCurrentAsync(string mailId);
+
     /// <summary>Disables or enables the shared link for users. Returns false if the meeting does not exist.</summary>
     [Alias("set-invitation-only"), Idempotent]
     Task<bool> SetInvitationOnlyAsync(bool isInvitationOnly);

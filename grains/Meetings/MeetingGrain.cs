@@ -291,11 +291,6 @@ internal sealed partial class MeetingGrain(
         await StoreLinkChangeAsync(LinkRules.Revoke(_saved, revoked));
 
         await FinishLinkChangeAsync();
-        if (!notifies)
-        {
-            await outbox.RecallAsync(Id, revoked);
-        }
-
         return new(LinkStatus.Done, await ToInfoAsync(revoked));
     }
 
@@ -324,6 +319,10 @@ internal sealed partial class MeetingGrain(
 
         return await SendPendingEmailAsync(link);
     }
+
+    public async Task<bool> IsInvitationCurrentAsync(string mailId) =>
+        _saved.Links.FirstOrDefault(known => InvitationSender.IsLatest(mailId, Id, known)) is { } link
+        && await hosts.RevokeIfLeftAsync(link) is { Revoked: null };
 
     public async Task<bool> SetInvitationOnlyAsync(bool isInvitationOnly)
     {
@@ -570,11 +569,6 @@ internal sealed partial class MeetingGrain(
         var links = await hosts.RevokeIfLeftAsync(_saved.Links);
         if (!links.SequenceEqual(_saved.Links))
         {
-            foreach (var ended in links.Except(_saved.Links))
-            {
-                await outbox.RecallAsync(Id, ended);
-            }
-
             await StoreAsync(_saved with { Links = links });
             await indexer.UpdateAppointmentAsync(Id, _saved);
         }
@@ -692,7 +686,7 @@ internal sealed partial class MeetingGrain(
                 await StoreAsync(_saved.WithLink(host.ReplaceInvitation(isFirst: emails.IncludesFirst)));
             }
 
-            await outbox.RecallAsync(emails);
+            await outbox.EraseAsync(emails);
         }
     }
 

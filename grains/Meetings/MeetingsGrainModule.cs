@@ -45,6 +45,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddSingleton<HostAccounts>()
             .AddSingleton<InvitationOutbox>()
             .AddSingleton<WaitingInvitations>()
+            .AddSingleton<IMailReviewer, InvitationReviewer>()
             .AddSingleton<PushReminders>()
             .AddSingleton<MeetingIndexer>()
             .AddSingleton<RecordingRemover>()

@@ -33,8 +33,8 @@ internal sealed class InvitationOutbox(
     /// <summary>Queues a link's pending invitation or cancellation.</summary>
     public async Task QueueAsync(Guid meetingId, MeetingState state, StoredLink link)
     {
-        // A cancellation is sent even if the invitation is recalled, because a failed attempt may have delivered that.
-        var recalled = await waiting.RecallDuringOutageAsync(meetingId, link, link.Sequence);
+        // The earlier emails that are still waiting will be recalled, so this one may be the first to arrive.
+        var earlier = await waiting.FindAsync(meetingId, link, link.Sequence);
         var meeting = state.GetMeeting();
         var key = await new MeetingKeys(meetingId, secrets).DeriveLinkKeyAsync(link);
         var site = link.GetSite(meeting, organisations.Current);
@@ -50,7 +50,7 @@ internal sealed class InvitationOutbox(
             link.Created,
             link.Revoked ?? link.Rescheduled ?? link.Invited!.Value,
             url,
-            IsUpdate: link.Rescheduled is not null && !recalled.IncludesFirst,
+            IsUpdate: link.Rescheduled is not null && !earlier.IncludesFirst,
             IsOneOfMany: state.Links.Count(other => other.HasToNotify && other.Content.Role == link.Content.Role) > 1,
             HostNames: ParticipantNames.ListHostsFor(link, meeting.Content, state.Links),
             IsRenewed: link.Renewals > 0,
@@ -63,9 +63,5 @@ internal sealed class InvitationOutbox(
     public Task<WaitingEmails> FindWaitingInvitationsAsync(Guid meetingId, StoredLink link) =>
         waiting.FindAsync(meetingId, link, link.Revoked is null ? link.Sequence + 1 : link.Sequence);
 
-    /// <summary>Takes back the waiting emails of a link that has been revoked without a cancellation.</summary>
-    public Task RecallAsync(Guid meetingId, StoredLink link) =>
-        waiting.RecallDuringOutageAsync(meetingId, link, link.Sequence + 1);
-
-    public Task RecallAsync(WaitingEmails emails) => waiting.RecallAsync(emails);
+    public Task EraseAsync(WaitingEmails emails) => waiting.EraseAsync(emails);
 }

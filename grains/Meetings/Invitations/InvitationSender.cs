@@ -14,6 +14,18 @@ internal sealed class InvitationSender(
     public static string GetMailIdPrefix(Guid meeting, int link, DateTimeOffset linkCreatedAt) =>
         $"{GetMailIdPrefix(meeting)}{link}-{linkCreatedAt.ToUnixTimeSeconds()}-";
 
+    /// <summary>Returns the meeting that an email is about, or null for any other email.</summary>
+    public static Guid? FindMeeting(string mailId) =>
+        mailId.Split('-') is ["meeting", var meeting, ..] ? Guid.Parse(meeting) : null;
+
+    /// <summary>Returns whether an email belongs to a link, and no later one has been queued for it.</summary>
+    public static bool IsLatest(string mailId, Guid meeting, StoredLink link)
+    {
+        var prefix = GetMailIdPrefix(meeting, link.Number, link.Created);
+        return mailId.StartsWith(prefix, StringComparison.Ordinal)
+            && int.Parse(mailId.AsSpan(prefix.Length), CultureInfo.InvariantCulture) >= link.Mailed - 1;
+    }
+
     /// <summary>
     /// Adds an invitation or cancellation email to the mail queue. Queuing the same one again has no effect.
     /// </summary>

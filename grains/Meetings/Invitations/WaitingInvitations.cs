@@ -1,7 +1,7 @@
 namespace Actors.Meetings;
 
-/// <summary>Finds the emails of a personal link that are still in the mail queue, and takes them back.</summary>
-internal sealed class WaitingInvitations(MailStore mails, MailThrottle throttle, TimeProvider time)
+/// <summary>Finds the emails of a personal link that are still in the mail queue.</summary>
+internal sealed class WaitingInvitations(MailStore mails, TimeProvider time)
 {
     /// <summary>Returns the rows of the queue whose calendar sequence is lower than the given one.</summary>
     public async Task<WaitingEmails> FindAsync(Guid meetingId, StoredLink link, int beforeSequence)
@@ -28,25 +28,8 @@ internal sealed class WaitingInvitations(MailStore mails, MailThrottle throttle,
         return new(ids, IncludesFirst: ids.Count > 0 && !wasAnySent);
     }
 
-    /// <summary>Takes back a link's outdated emails if the mail server is down, and returns them.</summary>
-    /// <remarks>While the mail server works, they are about to be sent, and the newer email follows them.</remarks>
-    public async Task<WaitingEmails> RecallDuringOutageAsync(Guid meetingId, StoredLink link, int beforeSequence)
-    {
-        if (
-            beforeSequence == 0
-            || link.Invited is null
-            || await throttle.FindPauseAsync(CancellationToken.None) is null
-        )
-        {
-            return WaitingEmails.None;
-        }
-
-        var outdated = await FindAsync(meetingId, link, beforeSequence);
-        await RecallAsync(outdated);
-        return outdated;
-    }
-
-    public Task RecallAsync(WaitingEmails emails) =>
+    /// <summary>Deletes emails that name an erased person at once, without waiting for their review.</summary>
+    public Task EraseAsync(WaitingEmails emails) =>
         mails.EraseAsync(emails.Ids, prefixes: [], time.GetUtcNow(), CancellationToken.None);
 }
 

@@ -85,13 +85,7 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
             return;
         }
 
-        // An account's links are withdrawn from the queue within a minute (docs/operate/accounts.md).
-        var hasJustLeft =
-            wereDelayed && link.Person.IsStaff() && !link.IsAnnounced && world.Now < link.EndedAt + World.Margin;
-        if (!hasJustLeft)
-        {
-            CheckInvitation(email, link, booking, wereDelayed);
-        }
+        CheckInvitation(email, link, booking, wereDelayed);
     }
 
     private void CheckInvitation(Email email, HeldLink link, Booking booking, bool wereDelayed)
