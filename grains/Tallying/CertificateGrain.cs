@@ -2,11 +2,12 @@ using Orleans.Storage;
 
 namespace Actors.Tallying;
 
-/// <summary>Owns one certificate: stores its content, decides its scans, and appends them to the scan log.</summary>
+/// <summary>Owns one certificate: its values, and its check-in state, which follows from its scans.</summary>
 /// <remarks>
-/// The grain decides from cached state and relies on optimistic concurrency. Each log row carries the certificate's
-/// next sequence number. If a duplicate activation has already used that number, the write fails. The grain then
-/// reloads its state and retries. A retry of a scan that is already logged returns the stored decision.
+/// Every change is stored before the answer. Scans and reads use the state in memory, and the other commands reload it
+/// first, because a duplicate activation, a bulk insert or the erasure of a campaign may have written the row. The
+/// database rejects a write that is based on an outdated state: a scan then reloads and retries, and any other command
+/// fails and deactivates the grain.
 /// </remarks>
 // Most tickets are scanned once, and activating one again costs a single read.
 [CollectionAgeLimit(Minutes = 2)]
@@ -23,23 +24,24 @@ internal sealed partial class CertificateGrain(
     ActivationLimiter activations,
     TimeProvider time,
     ILogger<CertificateGrain> logger
-) : Grain, ICertificateGrain, IMayBeEmpty, IMovesWithCampaign, IIncomingGrainCallFilter
+) : Grain, ICertificateGrain, IMayBeEmpty, IMovesWithCampaign
 {
     private const int MaxAttempts = 5;
 
-    private StoredCertificate _cached = null!;
+    /// <summary>The certificate's row, and the check-in state in its newest log row.</summary>
+    private StoredCertificate _state = null!;
 
     private readonly PassageCache _passages = decider.CreatePassageCache();
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
 
-    string? IMovesWithCampaign.Campaign => _cached.Content?.Campaign;
+    string? IMovesWithCampaign.Campaign => _state.Content?.Campaign;
 
-    bool IMayBeEmpty.IsEmpty => _cached.Content is null;
+    bool IMayBeEmpty.IsEmpty => _state.Content is null;
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _cached = await store.FindAsync(Id);
+        await ReloadAsync();
         activations.Track(GrainContext);
     }
 
@@ -58,7 +60,7 @@ internal sealed partial class CertificateGrain(
             {
                 _passages.Apply(row);
                 LogDecided(new MaskedUuid(row.Certificate), scan.EventId, row.Scan.Answer, row.Decision.Effect);
-                decider.StartFollowUps(row, _cached.Content);
+                decider.StartFollowUps(row, _state.Content);
                 return CreateResponse(row, position);
             }
 
@@ -72,210 +74,109 @@ internal sealed partial class CertificateGrain(
                 }
 
                 // The first attempt may have ended with a crash before it started the follow-ups.
-                decider.StartFollowUps(stored, _cached.Content);
+                decider.StartFollowUps(stored, _state.Content);
                 return CreateResponse(stored, position: null);
             }
 
-            _cached = await store.FindAsync(Id);
+            await ReloadAsync();
         }
 
         throw CreateWriteConflictException();
     }
 
-    /// <remarks>This call interleaves with writes, so it must not change the cache.</remarks>
-    public async Task<CertificateInfo?> GetAsync() => _cached.Content ?? (await store.FindAsync(Id)).Content;
+    /// <remarks>This call interleaves with writes, so it must not change the state.</remarks>
+    public async Task<CertificateInfo?> GetAsync()
+    {
+        // Certificates are inserted in bulk, and those of a closed campaign are erased in bulk, without their grains.
+        if (_state.Content is not { } certificate || await IsClosedAsync(certificate.Campaign))
+        {
+            return (await store.FindAsync(Id)).Content;
+        }
+
+        return _state.Content;
+    }
 
     public async Task<ImmutableArray<TextPair>?> ReadMetadataAsync(string campaign, ImmutableArray<string> keys) =>
         await GetAsync() is { } certificate && certificate.Campaign == campaign
             ? [.. certificate.Metadata.Where(pair => keys.Contains(pair.Key))]
             : null;
 
-    public async Task<SaveCertificateOutcome> SaveAsync(SaveCertificate command)
+    public async Task<SaveCertificateOutcome> SaveAsync(string campaign, TicketEdit details, int openingEntries = 0)
     {
-        // Look the campaign up first, so that a made-up slug does not get rules in the cache.
-        var campaignExists = await writer.CampaignExistsAsync(command.Campaign);
-        if (campaignExists && await IsClosedAsync(command.Campaign))
-        {
-            return new(SaveCertificateStatus.CampaignClosed, Certificate: null);
-        }
-
-        command = CertificateEdits.TruncateValidity(command);
-        if (command.Expected is not null && !HasContent(command.Expected))
-        {
-            // Another activation may have changed the certificate, so reload it before rejecting the edit.
-            _cached = await store.FindAsync(Id);
-        }
-
-        if (CertificateEdits.Validate(_cached.Content, command) is { } problem)
-        {
-            return Reject(problem);
-        }
-
-        var sessionId = SessionTickets.GetSessionId(command, _cached.Content);
-        var session = await sessions.FindAsync(command.Campaign, sessionId, CancellationToken.None);
-        if (SessionTickets.Validate(command, _cached.Content, session) is { } refusal)
-        {
-            return Reject(refusal);
-        }
-
-        command = SessionTickets.ApplyTo(command, session);
-        if (campaignExists)
-        {
-            var currentRules = await GetRulesAsync(command.Campaign);
-            if (SessionTickets.IsTooLate(command, _cached.Content, currentRules.Event))
-            {
-                return Reject(SaveCertificateStatus.SessionCalledOff);
-            }
-
-            command = PassPeriods.ApplyTo(command, _cached.Content, currentRules, GetNow());
-        }
-
-        var next = _cached.Content;
-        if (!HasContent(new(command.Data, command.Metadata, command.ValidityStart, command.ValidityEnd)))
-        {
-            if (command.Expected is { } expected && !HasContent(expected))
-            {
-                return new(SaveCertificateStatus.Changed, Certificate: null);
-            }
-
-            next = await writer.SignAsync(Id, _cached.Content, command);
-        }
-
-        if (next is null)
-        {
-            return new(SaveCertificateStatus.UnknownCampaign, Certificate: null);
-        }
-
-        return await SaveWithChangeAsync(next, command.Ticket);
+        await ReloadAsync();
+        var current = _state.Content ?? CertificateEdits.CreateBlank(Id, campaign, openingEntries);
+        return current.Campaign == campaign
+            ? await EditAsync(current, CertificateEdits.AsOverwrite(details))
+            : CertificateEdits.Reject(SaveCertificateStatus.OtherCampaign);
     }
 
     public async Task<SaveCertificateOutcome> ChangeAsync(string campaign, TicketEdit edit)
     {
-        if (_cached.Content is not { } certificate || certificate.Campaign != campaign)
+        // An import changes thousands of certificates, and has just read each one. It need not be read a third time.
+        if (edit.Expected is not { } expected || _state.Content?.HasContent(expected) is not true)
         {
-            return new(SaveCertificateStatus.OtherCampaign, Certificate: null);
+            await ReloadAsync();
         }
 
-        return await SaveAsync(TicketCommands.Change(certificate, edit));
+        return FindIn(campaign) is { } current
+            ? await EditAsync(current, CertificateEdits.AsChange(edit, current))
+            : CertificateEdits.Reject(SaveCertificateStatus.OtherCampaign);
     }
 
     public async Task<PassStatus> ChangePassAsync(string campaign, PassCommand command)
     {
-        // Another activation may have applied this command.
-        _cached = await store.FindAsync(Id);
-        if (_cached.Content is not { Revoked: false, Erased: false } certificate || certificate.Campaign != campaign)
+        await ReloadAsync();
+        if (FindIn(campaign) is not { Revoked: false, Erased: false } current)
         {
             return PassStatus.Withdrawn;
         }
 
-        var used = _cached.State.GetVisit(Zone.MainId).Entries;
-        var (status, next) = PassRules.Apply(certificate, command, await GetRulesAsync(campaign), GetNow(), used);
+        var used = _state.State.GetVisit(Zone.MainId).Entries;
+        var (status, next) = PassRules.Apply(current, command, await GetRulesAsync(campaign), GetNow(), used);
         if (status != PassStatus.Saved)
         {
             return status;
         }
 
-        var saved = await SaveAsync(TicketCommands.Copy(next));
+        var saved = await EditAsync(current, new(Validity: new(next.ValidityStart, next.ValidityEnd), Pass: next.Pass));
         return saved.Status == SaveCertificateStatus.Saved ? PassStatus.Saved : PassStatus.Withdrawn;
     }
 
-    public async Task<RevokeStatus> RevokeAsync(string campaign, RevokeUnless unless = RevokeUnless.None)
+    public async Task<IssueWalkInStatus> IssueWalkInAsync(IssueWalkIn command)
     {
-        if (unless != RevokeUnless.None)
+        await ReloadAsync();
+        var (claim, status) = await walkIns.ClaimAsync(Id, _state.Content, command);
+        if (claim is null)
         {
-            // Another activation may have changed or admitted the certificate.
-            _cached = await store.FindAsync(Id);
+            return status;
         }
 
-        if (_cached.Content is not { } certificate || certificate.Campaign != campaign)
-        {
-            return RevokeStatus.Unknown;
-        }
-
-        if (unless.HasFlag(RevokeUnless.Purchased) && certificate.Barcodes is not null)
-        {
-            return RevokeStatus.Purchased;
-        }
-
-        var isInUse = !certificate.Revoked && _cached.State.Zones.Any(visit => visit.Entries > 0);
-        if (unless.HasFlag(RevokeUnless.CheckedIn) && isInUse)
-        {
-            return RevokeStatus.CheckedIn;
-        }
-
-        if (certificate.Revoked)
-        {
-            // An earlier attempt may have failed before it notified the readers.
-            writer.NotifyReaders(campaign);
-        }
-        else
-        {
-            await StoreIfChangedAsync(certificate with { Revoked = true });
-            LogRevoked(new MaskedUuid(Id));
-        }
-
-        await StopDuplicateActivationsAsync(campaign, isRevocation: true);
-        return certificate.Revoked ? RevokeStatus.AlreadyRevoked : RevokeStatus.Revoked;
+        var certificate = _state.Content ?? await CreateWalkInAsync(command);
+        return await walkIns.CompleteAsync(claim, certificate, command);
     }
 
-    public async Task EraseAsync(string campaign, bool revoke)
+    public async Task<SaveCertificateOutcome> CreateReplacementAsync(CertificateInfo replacement)
     {
-        // Another activation may have created or changed the certificate.
-        _cached = await store.FindAsync(Id);
-        if (_cached.Content is not { } certificate || certificate.Campaign != campaign)
+        await ReloadAsync();
+        if (_state.Content is { } existing)
         {
-            return;
+            return new(SaveCertificateStatus.Saved, existing);
         }
 
-        if (!certificate.Erased)
+        if (await IsClosedAsync(replacement.Campaign))
         {
-            await StoreIfChangedAsync(CertificateEdits.Erase(certificate, revoke, time.GetUtcNow()));
+            return CertificateEdits.Reject(SaveCertificateStatus.CampaignClosed);
         }
 
-        if (revoke)
-        {
-            await RevokeAsync(campaign);
-        }
-    }
-
-    public async Task EraseBuyerAsync(string campaign)
-    {
-        _cached = await store.FindAsync(Id);
-        if (_cached.Content is { Booking: { } booking } certificate && certificate.Campaign == campaign)
-        {
-            await StoreIfChangedAsync(certificate with { Booking = new(booking.Id, booking.Reference) });
-        }
-    }
-
-    public async Task<bool> DeleteAsync(string campaign, long? unusedRevision)
-    {
-        // Another activation may have created, changed or admitted the certificate.
-        _cached = await store.FindAsync(Id);
-        if (_cached.Content is not { } certificate || certificate.Campaign != campaign)
-        {
-            return false;
-        }
-
-        if (!certificate.Deleted)
-        {
-            var isUnused = certificate.Revision == unusedRevision && _cached.State.Zones.IsEmpty;
-            if (certificate is { Erased: true, Revoked: true } || (unusedRevision is not null && !isUnused))
-            {
-                return false;
-            }
-
-            await StoreIfChangedAsync(CertificateEdits.Delete(certificate, time.GetUtcNow()));
-        }
-
-        await StopDuplicateActivationsAsync(campaign, isRevocation: true);
-        DeactivateOnIdle();
-        return true;
+        var session = await sessions.FindAsync(replacement.Campaign, replacement.SessionId, CancellationToken.None);
+        var next = SessionTickets.ApplyTo(replacement, session);
+        return await SignAndStoreAsync(next with { Version = CertificateEdits.GetNextVersion(next, GetNow()) });
     }
 
     public async Task<SaveCertificateStatus> RestoreAsync(CertificateInfo former)
     {
-        _cached = await store.FindAsync(Id);
-        if (_cached.Content is not { Revoked: false, Erased: false } current || await IsClosedAsync(current.Campaign))
+        await ReloadAsync();
+        if (_state.Content is not { Revoked: false, Erased: false } current || await IsClosedAsync(current.Campaign))
         {
             return SaveCertificateStatus.Revoked;
         }
@@ -293,114 +194,216 @@ internal sealed partial class CertificateGrain(
             return SaveCertificateStatus.Changed;
         }
 
-        var next = CertificateEdits.Restore(current, former, time.GetUtcNow());
-        if (next.Version != current.Version)
-        {
-            next = (await writer.SignAsync(current.Campaign, [next])).Single();
-        }
-
-        return (await SaveWithChangeAsync(next, new TicketChange(Barcodes: former.Barcodes ?? []))).Status;
+        return (await SignAndStoreAsync(CertificateEdits.Restore(current, former, GetNow()))).Status;
     }
 
-    public async Task<IssueWalkInStatus> IssueWalkInAsync(IssueWalkIn command)
+    public async Task<RevokeStatus> RevokeAsync(string campaign, RevokeUnless unless = RevokeUnless.None)
     {
-        // Another activation may have created the certificate, which must not be overwritten.
-        _cached = await store.FindAsync(Id);
-        return await walkIns.IssueAsync(Id, _cached.Content, command, (edit, isReplacement) =>
-            SaveAsync(TicketCommands.IssueWalkIn(command.Campaign, edit, isReplacement))
+        await ReloadAsync();
+        if (FindIn(campaign) is not { } current)
+        {
+            return RevokeStatus.Unknown;
+        }
+
+        if (CertificateEdits.FindObstacleToRevocation(current, _state.State, unless) is { } obstacle)
+        {
+            return obstacle;
+        }
+
+        if (current.Revoked)
+        {
+            // An earlier attempt may have failed before it notified the readers.
+            writer.NotifyReaders(campaign);
+        }
+        else
+        {
+            await StoreAsync(current with { Revoked = true });
+            LogRevoked(new MaskedUuid(Id));
+        }
+
+        await StopDuplicateActivationsAsync(campaign, isRevocation: true);
+        return current.Revoked ? RevokeStatus.AlreadyRevoked : RevokeStatus.Revoked;
+    }
+
+    public async Task EraseAsync(string campaign, bool revoke)
+    {
+        await ReloadAsync();
+        if (FindIn(campaign) is { Erased: false } current)
+        {
+            await StoreAsync(CertificateEdits.Erase(current, revoke, GetNow()));
+        }
+
+        if (revoke)
+        {
+            await RevokeAsync(campaign);
+        }
+    }
+
+    public async Task EraseBuyerAsync(string campaign)
+    {
+        await ReloadAsync();
+        if (FindIn(campaign) is { Booking: { } booking } current)
+        {
+            await StoreAsync(current with { Booking = new(booking.Id, booking.Reference) });
+        }
+    }
+
+    public async Task<bool> DeleteAsync(string campaign, long? unusedRevision)
+    {
+        await ReloadAsync();
+        if (FindIn(campaign) is not { } current)
+        {
+            return false;
+        }
+
+        if (!current.Deleted)
+        {
+            var isUnused = current.Revision == unusedRevision && _state.State.Zones.IsEmpty;
+            if (current is { Erased: true, Revoked: true } || (unusedRevision is not null && !isUnused))
+            {
+                return false;
+            }
+
+            await StoreAsync(CertificateEdits.Delete(current, GetNow()));
+        }
+
+        await StopDuplicateActivationsAsync(campaign, isRevocation: true);
+        DeactivateOnIdle();
+        return true;
+    }
+
+    private async Task ReloadAsync() => _state = await store.FindAsync(Id);
+
+    /// <summary>Returns the certificate, or null if it does not exist in this campaign.</summary>
+    private CertificateInfo? FindIn(string campaign) => _state.Content?.Campaign == campaign ? _state.Content : null;
+
+    private async Task<CertificateInfo> CreateWalkInAsync(IssueWalkIn command)
+    {
+        var blank = CertificateEdits.CreateBlank(Id, command.Campaign);
+        var saved = await EditAsync(
+            blank,
+            WalkInIssuer.Describe(command, command.SessionId, command.NeedsSession, GetNow())
         );
-    }
-
-    /// <remarks>
-    /// A closed campaign is erased in bulk, without calling its certificate grains. This filter keeps an activation
-    /// from returning the content that it cached before, and from writing that content back. A scan does neither.
-    /// </remarks>
-    Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context) =>
-        _cached?.Content is { } certificate
-            ? ReloadAndInvokeAsync(certificate.Campaign, context)
-            : InvokeEmptyAsync(context);
-
-    /// <summary><see cref="CertificateIssuerGrain"/> may have created the certificate since it was looked up.</summary>
-    private async Task InvokeEmptyAsync(IIncomingGrainCallContext context)
-    {
-        var looksItUp = context.MethodName is nameof(ScanAsync) or nameof(GetAsync) or nameof(ReadMetadataAsync);
-        if (!looksItUp)
+        if (saved.Status is SaveCertificateStatus.UnknownSession or SaveCertificateStatus.SessionCalledOff)
         {
-            _cached = await store.FindAsync(Id);
+            // The visitor has already come in. The certificate replaces the phone's provisional ticket, even if the
+            // whole event is called off, but it must not be valid for all later sessions.
+            var forTheVisit = WalkInIssuer.Describe(command, sessionId: null, needsSession: true, GetNow());
+            saved = await EditAsync(blank, forTheVisit, ignoresCallOff: true);
         }
 
-        await context.Invoke();
+        return saved.Certificate
+            ?? throw new InvalidOperationException($"The walk-in's certificate was rejected: {saved.Status}.");
     }
 
-    private async Task<SaveCertificateOutcome> SaveWithChangeAsync(CertificateInfo certificate, TicketChange? change)
+    /// <inheritdoc cref="CertificateEdits.Decide" path="/param"/>
+    private async Task<SaveCertificateOutcome> EditAsync(
+        CertificateInfo current,
+        TicketEdit edit,
+        bool ignoresCallOff = false
+    )
     {
-        var next = change?.ApplyTo(certificate) ?? certificate;
-        if (change?.Barcodes is { } barcodes && !Barcodes.AreSame(barcodes, certificate.Barcodes))
+        // Look the campaign up first, so that a made-up slug does not get rules in the cache.
+        if (!await writer.CampaignExistsAsync(current.Campaign))
         {
-            var status = await writer.SaveWithBarcodesAsync(next, [.. barcodes.Distinct()], StoreIfChangedAsync);
-            return new(status, status == SaveCertificateStatus.Saved ? _cached.Content : null);
+            return CertificateEdits.Reject(SaveCertificateStatus.UnknownCampaign);
         }
 
-        await StoreIfChangedAsync(next);
-        return new(SaveCertificateStatus.Saved, _cached.Content);
+        var rules = await entryRules.GetAsync(current.Campaign);
+        if (rules.IsClosed)
+        {
+            return CertificateEdits.Reject(SaveCertificateStatus.CampaignClosed);
+        }
+
+        var sessionId = edit.MergeSession(current.SessionId);
+        var session = await sessions.FindAsync(current.Campaign, sessionId, CancellationToken.None);
+        var decided = CertificateEdits.Decide(current, edit, session, rules.GetCurrent(), GetNow(), ignoresCallOff);
+        return decided.Certificate is { } next ? await SignAndStoreAsync(next) : decided;
     }
 
-    private SaveCertificateOutcome Reject(SaveCertificateStatus status) =>
-        new(
-            status,
-            Certificate: null,
-            IsErased: status == SaveCertificateStatus.Revoked && _cached.Content is { Erased: true }
-        );
-
-    private bool HasContent(CertificateContent content) => _cached.Content?.HasContent(content) is true;
-
-    private async Task StoreIfChangedAsync(CertificateInfo next)
+    /// <summary>Signs a new version and stores it, unless another certificate has one of its barcodes.</summary>
+    private async Task<SaveCertificateOutcome> SignAndStoreAsync(CertificateInfo next)
     {
-        if (_cached.Content is not { } previous)
+        // The primary key of the index decides. Check first anyway, because a violation fails a whole batch of writes,
+        // which is then retried in parts.
+        var hasNewBarcodes = !Barcodes.AreSame(next.Barcodes, _state.Content?.Barcodes);
+        if (hasNewBarcodes && await writer.IsAnyBarcodeTakenAsync(next))
         {
-            await StoreAsync(next with { Revision = 1 });
-            return;
+            return CertificateEdits.Reject(SaveCertificateStatus.BarcodeTaken);
         }
 
+        if (next.Version != _state.Content?.Version)
+        {
+            if (await writer.SignAsync(next.Campaign, [next]) is not [var signed])
+            {
+                return CertificateEdits.Reject(SaveCertificateStatus.UnknownCampaign);
+            }
+
+            next = signed;
+        }
+
+        try
+        {
+            await StoreAsync(next);
+            return new(SaveCertificateStatus.Saved, _state.Content);
+        }
+        catch (RowRefusedException) when (hasNewBarcodes)
+        {
+            if (await writer.IsAnyBarcodeTakenAsync(next))
+            {
+                return CertificateEdits.Reject(SaveCertificateStatus.BarcodeTaken);
+            }
+
+            throw;
+        }
+    }
+
+    /// <summary>Stores the next revision, if it differs, and then informs the doors that it concerns.</summary>
+    private async Task StoreAsync(CertificateInfo next)
+    {
+        var previous = _state.Content;
         if (next == previous)
         {
             return;
         }
 
-        await StoreAsync(CertificateEdits.CreateRevision(previous, next, GetNow()));
-        if (CertificateEdits.ConcernsReaders(previous, next))
+        var concernsReaders = previous is null
+            ? next.Barcodes is { } barcodes && await writer.IsAnyFirstOfKindAsync(next.Campaign, barcodes)
+            : CertificateEdits.ConcernsReaders(previous, next);
+        next = previous is null
+            ? next with
+            {
+                Revision = 1,
+            }
+            : CertificateEdits.CreateRevision(previous, next, GetNow());
+        await this.WriteOrDeactivateAsync(() => writer.StoreAsync(next, hadBarcodes: previous?.Barcodes is not null));
+        _state = _state with { Content = next };
+
+        if (concernsReaders)
         {
             writer.NotifyReaders(next.Campaign);
         }
 
-        if (next.Blocked && !previous.Blocked)
+        if (next.Blocked && previous is { Blocked: false })
         {
             await StopDuplicateActivationsAsync(next.Campaign, isRevocation: false);
         }
     }
 
-    private DateTimeOffset GetNow() => TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
-
-    private async Task StoreAsync(CertificateInfo next)
-    {
-        await writer.StoreAsync(this, next, hadBarcodes: _cached.Content?.Barcodes is not null);
-        _cached = _cached with { Content = next };
-    }
-
     /// <remarks>
-    /// The cached certificate is stale if a duplicate activation of this grain created or edited it. The certificate is
+    /// The certificate in memory is stale if a duplicate activation of this grain created or edited it. The certificate is
     /// therefore reloaded before a scan is refused because of its content.
     /// </remarks>
     private async ValueTask<TallyRow> BuildRowAsync(Scan scan, EntryRulesHistory rules)
     {
-        var row = await decider.DecideAsync(Id, _cached, _passages, scan, rules);
-        if (_cached.Content is not null && !ScanDecider.DependsOnContent(row.Scan))
+        var row = await decider.DecideAsync(Id, _state, _passages, scan, rules);
+        if (_state.Content is not null && !ScanDecider.DependsOnContent(row.Scan))
         {
             return row;
         }
 
-        _cached = await store.FindAsync(Id);
-        return await decider.DecideAsync(Id, _cached, _passages, scan, rules);
+        await ReloadAsync();
+        return await decider.DecideAsync(Id, _state, _passages, scan, rules);
     }
 
     private async Task<long?> AppendAsync(TallyRow row)
@@ -408,7 +411,7 @@ internal sealed partial class CertificateGrain(
         var position = await tallyLog.AppendAsync(row);
         if (position is not null)
         {
-            _cached = _cached with { LastSequenceNumber = row.SequenceNumber!.Value, State = row.State! };
+            _state = _state with { LastSequenceNumber = row.SequenceNumber!.Value, State = row.State! };
         }
 
         return position;
@@ -416,7 +419,7 @@ internal sealed partial class CertificateGrain(
 
     private ScanResponse CreateResponse(TallyRow row, long? position)
     {
-        var certificate = _cached.Content?.Campaign == row.Scan.Campaign ? _cached.Content.ToChangeWithoutData() : null;
+        var certificate = _state.Content?.Campaign == row.Scan.Campaign ? _state.Content.ToChangeWithoutData() : null;
         return new ScanResponse(
             row.Decision,
             position,
@@ -435,17 +438,17 @@ internal sealed partial class CertificateGrain(
     {
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
-            if (_cached.State.Revoked)
+            if (_state.State.Revoked)
             {
                 return;
             }
 
             var row = new TallyRow(
                 Id,
-                _cached.LastSequenceNumber + 1,
+                _state.LastSequenceNumber + 1,
                 Scan.CreateForStaff(Guid.NewGuid(), campaign, TallyEventType.Revoked, GetNow()),
                 ScanDecisions.None,
-                _cached.State with
+                _state.State with
                 {
                     Revoked = isRevocation,
                 }
@@ -455,7 +458,7 @@ internal sealed partial class CertificateGrain(
                 return;
             }
 
-            _cached = await store.FindAsync(Id);
+            await ReloadAsync();
         }
 
         throw CreateWriteConflictException();
@@ -464,15 +467,7 @@ internal sealed partial class CertificateGrain(
     private static InconsistentStateException CreateWriteConflictException() =>
         new($"Write conflict after {MaxAttempts} attempts.");
 
-    private async Task ReloadAndInvokeAsync(string campaign, IIncomingGrainCallContext context)
-    {
-        if (await IsClosedAsync(campaign) && context.MethodName != nameof(ScanAsync))
-        {
-            _cached = await store.FindAsync(Id);
-        }
-
-        await context.Invoke();
-    }
+    private DateTimeOffset GetNow() => TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
 
     private async ValueTask<EntryRules> GetRulesAsync(string campaign) =>
         (await entryRules.GetAsync(campaign)).GetCurrent();

@@ -9,7 +9,6 @@ namespace Actors.Tallying;
 [GrainType("certificateissuer")]
 internal sealed class CertificateIssuerGrain(
     CertificateStore store,
-    BarcodeStore barcodeStore,
     EventSessionStore sessions,
     CertificateWriter writer,
     CertificateSecrets secrets,
@@ -23,7 +22,7 @@ internal sealed class CertificateIssuerGrain(
 
     private string Slug => this.GetId();
 
-    public async Task<ImmutableArray<CertificateInfo>> IssueAsync(ImmutableArray<BatchedSave> saves)
+    public async Task<ImmutableArray<CertificateInfo>> IssueAsync(ImmutableArray<NewTicket> tickets)
     {
         if (await secrets.FindAsync(Slug) is not { } secret)
         {
@@ -31,22 +30,15 @@ internal sealed class CertificateIssuerGrain(
         }
 
         var rules = (await entryRules.GetAsync(Slug)).GetCurrent();
-        if (rules.Event.IsCalledOff)
-        {
-            return [];
-        }
-
-        var candidates = saves.DistinctBy(save => save.Id).Where(IsValid).ToList();
-        var baselines = candidates.ToDictionary(save => save.Id, save => save.ImportBaseline);
+        var candidates = tickets.DistinctBy(ticket => ticket.Id).ToList();
+        var baselines = candidates.ToDictionary(ticket => ticket.Id, ticket => ticket.ImportBaseline);
         var seenBarcodes = new HashSet<BarcodeHash>();
         var pending = new List<NewCertificate>();
         var issued = new List<CertificateInfo>();
         foreach (var slice in candidates.Chunk(SignaturesPerCall))
         {
-            var available = await ListAvailableAsync(await ApplySessionsAsync(slice), seenBarcodes);
-            foreach (
-                var signed in await writer.SignAsync(Slug, available.ConvertAll(save => CreateUnsigned(save, rules)))
-            )
+            var available = await ListAvailableAsync(await DecideAsync(slice, rules), seenBarcodes);
+            foreach (var signed in await writer.SignAsync(Slug, available))
             {
                 pending.Add(new(signed, secret.GetShortCode(signed.Id), baselines[signed.Id]));
             }
@@ -62,55 +54,40 @@ internal sealed class CertificateIssuerGrain(
         return [.. issued];
     }
 
-    private static BarcodeHash[] GetBarcodes(BatchedSave save) =>
-        save.Command.Ticket?.Barcodes is { } barcodes ? [.. barcodes.Distinct()] : [];
-
-    private bool IsValid(BatchedSave save) =>
-        save.Command.Campaign == Slug
-        && save.Command.Expected is null
-        && CertificateEdits.Validate(current: null, save.Command) is null
-        && GetBarcodes(save).Length <= Barcodes.MaxPerCertificate;
-
-    /// <summary>Leaves out the saves whose session refuses them. Their own grains report the reason.</summary>
-    private async Task<BatchedSave[]> ApplySessionsAsync(BatchedSave[] saves)
+    /// <summary>Returns the unsigned certificates. The grain of a rejected one reports the reason.</summary>
+    private async Task<List<CertificateInfo>> DecideAsync(NewTicket[] tickets, EntryRules rules)
     {
-        var ids = Array.ConvertAll(saves, save => SessionTickets.GetSessionId(save.Command, current: null));
-        var found = await sessions.FindManyAsync(Slug, ids, CancellationToken.None);
-        var accepted = new List<BatchedSave>();
-        foreach (var (save, id) in saves.Zip(ids))
+        var sessionIds = Array.ConvertAll(tickets, ticket => ticket.Details.MergeSession(current: null));
+        var found = await sessions.FindManyAsync(Slug, sessionIds, CancellationToken.None);
+        var accepted = new List<CertificateInfo>();
+        foreach (var (ticket, sessionId) in tickets.Zip(sessionIds))
         {
-            var session = found.GetValueOrDefault(id ?? Guid.Empty);
-            if (SessionTickets.Validate(save.Command, current: null, session) is null)
+            var blank = CertificateEdits.CreateBlank(ticket.Id, Slug, ticket.OpeningEntries);
+            var session = found.GetValueOrDefault(sessionId ?? Guid.Empty);
+            if (
+                CertificateEdits.Decide(blank, ticket.Details, session, rules, time.GetUtcNow()).Certificate is { } next
+            )
             {
-                accepted.Add(save with { Command = SessionTickets.ApplyTo(save.Command, session) });
+                accepted.Add(next with { Revision = 1 });
             }
         }
 
-        return [.. accepted];
+        return accepted;
     }
 
-    /// <summary>Returns the saves whose UUID and barcodes are not in use.</summary>
-    private async Task<List<BatchedSave>> ListAvailableAsync(BatchedSave[] saves, HashSet<BarcodeHash> seenBarcodes)
+    /// <summary>Returns the certificates whose UUID and barcodes are not in use.</summary>
+    private async Task<List<CertificateInfo>> ListAvailableAsync(
+        List<CertificateInfo> certificates,
+        HashSet<BarcodeHash> seenBarcodes
+    )
     {
-        var existing = await store.ListExistingAsync(saves.Select(save => save.Id), CancellationToken.None);
-        var missing = saves
-            .Where(save => Array.TrueForAll(GetBarcodes(save), seenBarcodes.Add))
-            .ExceptBy(existing, save => save.Id)
+        var existing = await store.ListExistingAsync(certificates.Select(added => added.Id), CancellationToken.None);
+        var missing = certificates
+            .Where(added => Array.TrueForAll(added.Barcodes ?? [], seenBarcodes.Add))
+            .ExceptBy(existing, added => added.Id)
             .ToList();
-        var isTaken = await Task.WhenAll(
-            missing.Select(save => barcodeStore.IsAnyTakenAsync(Slug, GetBarcodes(save), except: save.Id))
-        );
+        var isTaken = await Task.WhenAll(missing.Select(writer.IsAnyBarcodeTakenAsync));
         return [.. missing.Where((_, index) => !isTaken[index])];
-    }
-
-    private CertificateInfo CreateUnsigned(BatchedSave save, EntryRules rules)
-    {
-        var command = CertificateEdits.TruncateValidity(save.Command);
-        command = PassPeriods.ApplyTo(command, current: null, rules, time.GetUtcNow());
-        var certificate = CertificateEdits.SetContent(save.Id, current: null, command, time.GetUtcNow());
-        certificate = command.Ticket?.ApplyTo(certificate) ?? certificate;
-        var barcodes = GetBarcodes(save);
-        return certificate with { Revision = 1, Barcodes = barcodes is [] ? null : barcodes };
     }
 
     private async Task<List<CertificateInfo>> StoreAsync(List<NewCertificate> certificates)

@@ -69,16 +69,20 @@ internal sealed class TicketReplacementGrain(
         return await GetReplacementIdAsync(campaign);
     }
 
-    public async Task<SaveCertificateOutcome> TransferAsync(SaveCertificate newHolder)
+    public async Task<SaveCertificateOutcome> TransferAsync(
+        string campaign,
+        TicketEdit newHolder,
+        Guid? holderId = null
+    )
     {
         await ResumeAsync();
-        var campaign = newHolder.Campaign;
         var certificate = await GrainFactory.GetCertificateGrain(Id).GetAsync();
         if (certificate?.Campaign != campaign)
         {
             return new(SaveCertificateStatus.OtherCampaign, Certificate: null);
         }
 
+        var transfer = ReplacementRules.PlanTransfer(certificate, newHolder, holderId);
         if (certificate is { Revoked: false, Erased: false })
         {
             if (await ValidateTransferAsync(certificate, newHolder) is { } problem)
@@ -86,16 +90,15 @@ internal sealed class TicketReplacementGrain(
                 return new(problem, Certificate: null);
             }
 
-            var content = newHolder with { Expected = null };
-            await BeginAsync(new ReplacementIntent(campaign, IsReplacement: true, content));
+            await BeginAsync(new ReplacementIntent(campaign, IsReplacement: true, transfer));
             await RunStepAsync(CancellationToken.None);
         }
 
         var replacement = (await certificates.FindAsync(await GetReplacementIdAsync(campaign))).Content;
         var isTransferred =
             replacement is not null
-            && replacement.Data.SequenceEqual(newHolder.Data)
-            && replacement.Metadata.SequenceEqual(newHolder.Metadata);
+            && replacement.Data.SequenceEqual(transfer.Data)
+            && replacement.Metadata.SequenceEqual(transfer.Metadata);
         return isTransferred
             ? new(SaveCertificateStatus.Saved, replacement)
             : new(SaveCertificateStatus.Revoked, Certificate: null, certificate.Erased);
@@ -203,35 +206,32 @@ internal sealed class TicketReplacementGrain(
     }
 
     /// <summary>Returns why the replacement would be rejected. After the revocation, it is too late for that.</summary>
-    private async Task<SaveCertificateStatus?> ValidateTransferAsync(CertificateInfo current, SaveCertificate newHolder)
+    private async Task<SaveCertificateStatus?> ValidateTransferAsync(CertificateInfo current, TicketEdit newHolder)
     {
         if (newHolder.Expected is { } expected && !current.HasContent(expected))
         {
             return SaveCertificateStatus.Changed;
         }
 
-        var sessionId = SessionTickets.GetSessionId(newHolder, current);
+        var sessionId = newHolder.MergeSession(current.SessionId);
         var session = await sessions.FindAsync(current.Campaign, sessionId, CancellationToken.None);
-        if (SessionTickets.Validate(newHolder, current, session) is { } refusal)
+        if (SessionTickets.Validate(current, newHolder, session) is { } refusal)
         {
             return refusal;
         }
 
-        var wanted = newHolder.Ticket?.Barcodes ?? [];
-        var fits = CertificateLimits.AreSatisfiedBy(newHolder.Data, newHolder.Metadata);
-        if (!fits || wanted.Length > Barcodes.MaxPerCertificate)
+        if (!CertificateLimits.AreSatisfiedBy(CertificateEdits.Apply(current.WithoutPerson(), newHolder)))
         {
             return SaveCertificateStatus.TooLarge;
         }
 
-        var isTaken = await barcodes.IsAnyTakenAsync(current.Campaign, wanted, except: Id);
+        var isTaken = await barcodes.IsAnyTakenAsync(current.Campaign, newHolder.Barcodes ?? [], except: Id);
         return isTaken ? SaveCertificateStatus.BarcodeTaken : null;
     }
 
-    private async Task RevokeAndReissueAsync(string campaign, SaveCertificate? newHolder)
+    private async Task RevokeAndReissueAsync(string campaign, AcceptedTransfer? newHolder)
     {
-        var change = newHolder?.Ticket ?? new TicketChange();
-        await ReleaseBarcodesAsync(campaign, change.Barcodes ?? []);
+        await ReleaseBarcodesAsync(campaign, newHolder?.Ticket.Barcodes ?? []);
 
         // Record the replacement first. Otherwise, sign-up could give the revoked ticket's place away.
         var replacementId = await GetReplacementIdAsync(campaign);
@@ -239,23 +239,21 @@ internal sealed class TicketReplacementGrain(
         await GrainFactory.GetCertificateGrain(Id).RevokeAsync(campaign);
         var old = await GrainFactory.GetCertificateGrain(Id).GetAsync()
             ?? throw new InvalidOperationException("The certificate to replace does not exist.");
-        var ticket = TicketChange.CopyFrom(old);
+        var next = ReplacementRules.Replace(old, replacementId);
         if (newHolder is not null)
         {
             var booking = await bookings.ChooseBookingAsync(old, newHolder, CancellationToken.None);
-            ticket = TicketCommands.CompleteTransfer(change, old, replacementId, booking);
+            var currentRules = (await rules.GetAsync(campaign)).GetCurrent();
+            next = ReplacementRules.Transfer(old, replacementId, newHolder, booking, currentRules, GetNow());
         }
 
-        var content = newHolder ?? TicketCommands.Copy(old);
-        var currentRules = (await rules.GetAsync(campaign)).GetCurrent();
-        content = PassPeriods.ApplyToReplacement(content with { Ticket = ticket }, old, currentRules, GetNow());
-        CampaignHint.Set(replacementId, content.Campaign);
+        CampaignHint.Set(replacementId, campaign);
         var replacement = GrainFactory.GetCertificateGrain(replacementId);
-        var saved = await replacement.SaveAsync(content);
+        var saved = await replacement.CreateReplacementAsync(next);
         if (saved.Status == SaveCertificateStatus.BarcodeTaken)
         {
             // Another ticket took a barcode after the validation. The new holder must still get a ticket.
-            saved = await replacement.SaveAsync(content with { Ticket = content.Ticket! with { Barcodes = null } });
+            saved = await replacement.CreateReplacementAsync(next with { Barcodes = null });
         }
 
         if (saved.Status != SaveCertificateStatus.Saved)

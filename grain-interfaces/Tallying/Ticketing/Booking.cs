@@ -8,6 +8,6 @@ namespace Actors.Tallying;
 [GenerateSerializer, Immutable, Alias("actors.tallying.booking")]
 public sealed record Booking(Guid Id, string Reference = "", string BuyerName = "", string BuyerEmail = "")
 {
-    /// <summary>In a <see cref="TicketChange"/>, takes the ticket out of its booking.</summary>
+    /// <summary>In a <see cref="TicketEdit"/>, takes the ticket out of its booking.</summary>
     public static Booking None { get; } = new(Guid.Empty);
 }

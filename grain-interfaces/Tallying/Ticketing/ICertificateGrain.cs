@@ -7,24 +7,6 @@ namespace Actors.Tallying;
 [Alias("actors.tallying.certificate")]
 public interface ICertificateGrain : IGrainWithStringKey
 {
-    /// <summary>Creates or updates the certificate and signs its new version.</summary>
-    [Alias("save"), Idempotent]
-    Task<SaveCertificateOutcome> SaveAsync(SaveCertificate command);
-
-    /// <summary>Returns the certificate, or null if it does not exist.</summary>
-    [Alias("get"), Idempotent, AlwaysInterleave]
-    Task<CertificateInfo?> GetAsync();
-
-    /// <summary>Revokes this certificate permanently. It is one step of revoking or replacing a ticket.</summary>
-    /// <param name="unless">This grain checks only the cases that do not concern replacements.</param>
-    [Alias("revoke"), Idempotent]
-    Task<RevokeStatus> RevokeAsync(string campaign, RevokeUnless unless = RevokeUnless.None);
-
-    /// <summary>Returns the requested fields of the certificate's metadata. Unknown keys are ignored.</summary>
-    /// <returns>The fields, or null if the certificate does not exist in this campaign.</returns>
-    [Alias("metadata"), Idempotent, AlwaysInterleave]
-    Task<ImmutableArray<TextPair>?> ReadMetadataAsync(string campaign, ImmutableArray<string> keys);
-
     /// <summary>
     /// Decides a scan and stores it durably before returning. A retry with the same event ID returns
     /// the original decision.
@@ -32,6 +14,22 @@ public interface ICertificateGrain : IGrainWithStringKey
     /// <returns>The decision, or null if the campaign is closed. Nothing is stored then.</returns>
     [Alias("scan"), Idempotent]
     Task<ScanResponse?> ScanAsync(Scan scan);
+
+    /// <summary>Returns the certificate, or null if it does not exist.</summary>
+    [Alias("get"), Idempotent, AlwaysInterleave]
+    Task<CertificateInfo?> GetAsync();
+
+    /// <summary>Returns the requested fields of the certificate's metadata. Unknown keys are ignored.</summary>
+    /// <returns>The fields, or null if the certificate does not exist in this campaign.</returns>
+    [Alias("metadata"), Idempotent, AlwaysInterleave]
+    Task<ImmutableArray<TextPair>?> ReadMetadataAsync(string campaign, ImmutableArray<string> keys);
+
+    /// <summary>
+    /// Creates the certificate, or overwrites its data, metadata and validity and applies the rest of the edit.
+    /// </summary>
+    /// <param name="openingEntries">The extra entries of a new certificate. An existing one ignores them.</param>
+    [Alias("save"), Idempotent]
+    Task<SaveCertificateOutcome> SaveAsync(string campaign, TicketEdit details, int openingEntries = 0);
 
     /// <summary>Applies an edit to the stored certificate, and signs it again if its content changes.</summary>
     /// <returns>
@@ -52,6 +50,21 @@ public interface ICertificateGrain : IGrainWithStringKey
     [Alias("issue-walk-in"), Idempotent]
     Task<IssueWalkInStatus> IssueWalkInAsync(IssueWalkIn command);
 
+    /// <summary>Creates the certificate that continues a ticket. An existing certificate is never changed.</summary>
+    /// <remarks>The former one is already revoked, so a call-off is no reason to reject it.</remarks>
+    /// <param name="replacement">Its values. It has yet to be signed.</param>
+    [Alias("create-replacement"), Idempotent]
+    Task<SaveCertificateOutcome> CreateReplacementAsync(CertificateInfo replacement);
+
+    /// <summary>Takes back the one change that followed a former revision, unless it was a revocation.</summary>
+    [Alias("restore"), Idempotent]
+    Task<SaveCertificateStatus> RestoreAsync(CertificateInfo former);
+
+    /// <summary>Revokes this certificate permanently. It is one step of revoking or replacing a ticket.</summary>
+    /// <param name="unless">This grain checks only the cases that do not concern replacements.</param>
+    [Alias("revoke"), Idempotent]
+    Task<RevokeStatus> RevokeAsync(string campaign, RevokeUnless unless = RevokeUnless.None);
+
     /// <summary>
     /// Removes the data, the metadata, the note and the QR code for good. The certificate can then only be revoked.
     /// Does nothing if it does not exist in this campaign.
@@ -70,8 +83,4 @@ public interface ICertificateGrain : IGrainWithStringKey
     /// <returns>Whether it is deleted now. One that was erased on request stays, to keep imports from adding it.</returns>
     [Alias("delete"), Idempotent]
     Task<bool> DeleteAsync(string campaign, long? unusedRevision);
-
-    /// <summary>Takes back the one change that followed a former revision, unless it was a revocation.</summary>
-    [Alias("restore"), Idempotent]
-    Task<SaveCertificateStatus> RestoreAsync(CertificateInfo former);
 }

@@ -10,5 +10,5 @@ public interface ICertificateIssuerGrain : IGrainWithStringKey
     /// which applies them or says why it cannot.
     /// </returns>
     [Alias("issue"), Idempotent]
-    Task<ImmutableArray<CertificateInfo>> IssueAsync(ImmutableArray<BatchedSave> saves);
+    Task<ImmutableArray<CertificateInfo>> IssueAsync(ImmutableArray<NewTicket> tickets);
 }

@@ -11,7 +11,7 @@ namespace Actors.Tallying;
 public interface ITicketReplacementGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Revokes the certificate and creates a replacement with the same content, ticket type, block and note. The
+    /// Revokes the certificate and creates a replacement with the same values, except for the barcodes. The
     /// entries and exits are moved to the replacement. For a long history, that continues after the call returns.
     /// </summary>
     /// <returns>
@@ -24,16 +24,17 @@ public interface ITicketReplacementGrain : IGrainWithStringKey
 
     /// <summary>Like <see cref="ReplaceAsync"/>, but the replacement is for another person.</summary>
     /// <param name="newHolder">
-    /// The replacement's content. The ticket type and the block are inherited unless the command sets them. The
-    /// replacement gets only the barcodes that the command lists, and takes them from this certificate if it has them.
+    /// What to set on the ticket once the former holder's personal data is removed. The replacement gets only the
+    /// barcodes that the edit lists, and takes them from this certificate if it has them.
     /// It leaves its booking if that is a sign-up, or would address it to a former holder.
     /// </param>
+    /// <param name="holderId">The ID of a former holder who gets the ticket back, or null for a new holder.</param>
     /// <returns>
     /// The replacement, also for a retry. The status is <see cref="SaveCertificateStatus.Revoked"/> if the certificate
     /// was revoked, or has a replacement with other content.
     /// </returns>
     [Alias("transfer"), Idempotent]
-    Task<SaveCertificateOutcome> TransferAsync(SaveCertificate newHolder);
+    Task<SaveCertificateOutcome> TransferAsync(string campaign, TicketEdit newHolder, Guid? holderId = null);
 
     /// <summary>Finishes an interrupted operation now, instead of within a minute.</summary>
     /// <returns>False if there was none.</returns>

@@ -15,6 +15,7 @@ namespace Actors.Tallying;
 /// <param name="SessionId">
 /// The session, or <see cref="Guid.Empty"/> to leave it. A session's validity overrides any that is stated.
 /// </param>
+/// <param name="Pass">The exact state of the pass. The end of validity is then saved as stated.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-edit")]
 public sealed record TicketEdit(
     string? Type = null,
@@ -28,9 +29,63 @@ public sealed record TicketEdit(
     OwnValidity? Validity = null,
     CertificateContent? Expected = null,
     OwnValidity? ExpectedValidity = null,
-    Guid? SessionId = null
-);
+    Guid? SessionId = null,
+    Pass? Pass = null
+)
+{
+    public const int MaxNoteLength = 200;
 
-/// <summary>A ticket's key-value pairs. See <see cref="SaveCertificate"/> for their limits.</summary>
+    /// <summary>Returns the edit that gives any ticket all the values of this one.</summary>
+    public static TicketEdit From(CertificateInfo ticket) =>
+        new(
+            Type: ticket.Type ?? "",
+            Blocked: ticket.Blocked,
+            Note: ticket.Note ?? "",
+            Barcodes: ticket.Barcodes ?? [],
+            Booking: ticket.Booking ?? Booking.None,
+            Fields: new(ticket.Data, ticket.Metadata),
+            Validity: new(ticket.ValidityStart, ticket.ValidityEnd),
+            SessionId: ticket.SessionId ?? Guid.Empty,
+            Pass: ticket.Pass ?? Pass.Empty
+        );
+
+    /// <summary>Applies all but the name and the address, which the rules for holders write into the pairs.</summary>
+    public CertificateInfo ApplyTo(CertificateInfo ticket) =>
+        ticket with
+        {
+            Type = Merge(Type, ticket.Type),
+            Blocked = Blocked ?? ticket.Blocked,
+            Note = Merge(Note, ticket.Note),
+            Barcodes = MergeBarcodes(ticket.Barcodes),
+            Booking = Booking == Booking.None ? null : Booking ?? ticket.Booking,
+            Data = Fields?.Data ?? ticket.Data,
+            Metadata = Fields?.Metadata ?? ticket.Metadata,
+            ValidityStart = Validity is null ? ticket.ValidityStart : Validity.Start,
+            ValidityEnd = Validity is null ? ticket.ValidityEnd : Validity.End,
+            SessionId = MergeSession(ticket.SessionId),
+            Pass = Pass ?? ticket.Pass,
+        };
+
+    /// <summary>Returns the session that a ticket has after this edit, or null.</summary>
+    public Guid? MergeSession(Guid? current) => SessionId == Guid.Empty ? null : SessionId ?? current;
+
+    private static string? Merge(string? stated, string? current) => stated is "" ? null : stated ?? current;
+
+    /// <remarks>The same barcodes in another order are no change.</remarks>
+    private BarcodeHash[]? MergeBarcodes(BarcodeHash[]? current) =>
+        Barcodes switch
+        {
+            null => current,
+            [] => null,
+            _ when current is not null && Barcodes.ToHashSet().SetEquals(current) => current,
+            _ => [.. Barcodes.Distinct()],
+        };
+}
+
+/// <summary>A ticket's key-value pairs. Each list has at most 64 pairs, with unique keys.</summary>
+/// <param name="Data">The pairs that are encoded in the QR code, with at most 1,400 bytes in total.</param>
+/// <param name="Metadata">
+/// The pairs that are only stored, with at most 32 KB in total. A reader can read only the keys that it was granted.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-fields")]
 public sealed record TicketFields(ImmutableArray<TextPair> Data, ImmutableArray<TextPair> Metadata);

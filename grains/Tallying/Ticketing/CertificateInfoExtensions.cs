@@ -29,11 +29,11 @@ public static class CertificateInfoExtensions
         public TicketHolder ReadHolder() => TicketHolder.Read(ticket.Data, ticket.Metadata);
 
         /// <summary>
-        /// Returns the ticket as a transfer passes it on. Only the category and the ticket number remain of its pairs,
-        /// because any other could describe the former holder.
+        /// Returns the ticket as a transfer passes it on, without its personal data. Only the category and the ticket
+        /// number remain of its pairs, because any other could describe the former holder.
         /// </summary>
         public CertificateInfo WithoutPerson() =>
-            ticket with
+            ticket.WithoutPersonalData() with
             {
                 Data = TextPairExtensions.SetField([], TicketKeys.Category, ticket.Category),
                 Metadata = TextPairExtensions.SetField([], TicketKeys.Reference, ticket.Reference),

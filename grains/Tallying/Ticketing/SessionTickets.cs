@@ -3,24 +3,11 @@ namespace Actors.Tallying.Ticketing;
 /// <summary>Gives a ticket its session's validity at every save. An empty edit therefore follows a move.</summary>
 internal static class SessionTickets
 {
-    /// <summary>Returns the ID of the session that the ticket has after the command, or null.</summary>
-    public static Guid? GetSessionId(SaveCertificate command, CertificateInfo? current) =>
-        command.Ticket is { } change ? change.MergeSession(current?.SessionId) : current?.SessionId;
-
-    /// <summary>Returns why the ticket cannot join its session, or null.</summary>
-    /// <param name="session">The session of <see cref="GetSessionId"/>, or null if there is none.</param>
-    public static SaveCertificateStatus? Validate(
-        SaveCertificate command,
-        CertificateInfo? current,
-        EventSession? session
-    )
+    /// <summary>Returns why the ticket cannot join the edit's session, or null.</summary>
+    /// <param name="session">The session of <see cref="TicketEdit.MergeSession"/>, or null if there is none.</param>
+    public static SaveCertificateStatus? Validate(CertificateInfo current, TicketEdit edit, EventSession? session)
     {
-        // A replacement is saved after the old certificate was revoked, when it is too late to reject it.
-        if (
-            GetSessionId(command, current) is not { } id
-            || id == current?.SessionId
-            || command.Ticket is { IsReplacement: true }
-        )
+        if (edit.MergeSession(current.SessionId) is not { } id || id == current.SessionId)
         {
             return null;
         }
@@ -33,18 +20,14 @@ internal static class SessionTickets
         };
     }
 
-    /// <summary>Returns whether the command would give a called-off event a new ticket.</summary>
-    public static bool IsTooLate(SaveCertificate command, CertificateInfo? current, EventDetails details) =>
-        details.IsCalledOff && current is null && command.Ticket is not { IsReplacement: true };
-
-    public static SaveCertificate ApplyTo(SaveCertificate command, EventSession? session) =>
+    public static CertificateInfo ApplyTo(CertificateInfo ticket, EventSession? session) =>
         session?.GetValidity() is { } validity
-            ? command with
+            ? ticket with
             {
                 ValidityStart = validity.From,
                 ValidityEnd = validity.Until,
             }
-            : command;
+            : ticket;
 
     /// <summary>Returns whether a session was moved or called off after its ticket was saved.</summary>
     public static bool IsOutdated(CertificateInfo ticket, EventSession session) =>

@@ -47,7 +47,7 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
 
     /// <summary>Creates a ticket. If the UUID exists, its data, metadata and validity are overwritten.</summary>
     public async Task<SaveCertificateOutcome> IssueAsync(string campaign, NewTicket ticket) =>
-        await GetCertificateGrain(campaign, ticket.Id).SaveAsync(TicketCommands.Issue(campaign, ticket));
+        await GetCertificateGrain(campaign, ticket.Id).SaveAsync(campaign, ticket.Details, ticket.OpeningEntries);
 
     /// <summary>Issues many tickets, and activates no grain for those that are new (ADR 92).</summary>
     /// <returns>An outcome for each ticket. Tickets with the same UUID are applied in order.</returns>
@@ -58,7 +58,7 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
     )
     {
         var inserted = new Dictionary<Guid, CertificateInfo>();
-        foreach (var call in SplitIntoCalls(campaign, tickets.DistinctBy(ticket => ticket.Id)))
+        foreach (var call in SplitIntoCalls(tickets.DistinctBy(ticket => ticket.Id)))
         {
             cancellationToken.ThrowIfCancellationRequested();
             foreach (var certificate in await grains.GetCertificateIssuerGrain(campaign).IssueAsync(call))
@@ -117,19 +117,11 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
 
     /// <summary>Gives a ticket to another person, with a new certificate. The old one is revoked.</summary>
     /// <param name="newHolder">
-    /// What to set on the ticket once the note, the barcodes and the former holder's fields are removed.
+    /// What to set on the ticket once the barcodes and the former holder's personal data are removed.
     /// </param>
     /// <inheritdoc cref="ITicketReplacementGrain.TransferAsync" path="/returns"/>
-    public async Task<SaveCertificateOutcome> TransferAsync(string campaign, Guid id, TicketEdit newHolder)
-    {
-        if (await ticketStore.FindAsync(campaign, id, CancellationToken.None) is not { } current)
-        {
-            return new(SaveCertificateStatus.OtherCampaign, Certificate: null);
-        }
-
-        var command = TicketCommands.Transfer(campaign, current, newHolder);
-        return await GetReplacementGrain(campaign, id).TransferAsync(command);
-    }
+    public async Task<SaveCertificateOutcome> TransferAsync(string campaign, Guid id, TicketEdit newHolder) =>
+        await GetReplacementGrain(campaign, id).TransferAsync(campaign, newHolder);
 
     /// <inheritdoc cref="ITicketReplacementGrain.ReplaceAsync"/>
     public async Task<Guid?> ReplaceAsync(string campaign, Guid id) =>
@@ -157,8 +149,9 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
             return new(SaveCertificateStatus.Revoked, Certificate: null, IsErased: true);
         }
 
-        var command = TicketCommands.TransferBack(current, former, stored.HolderId);
-        return await GetReplacementGrain(current.Campaign, current.Id).TransferAsync(command);
+        var edit = ReplacementRules.CreateReturn(current, former);
+        return await GetReplacementGrain(current.Campaign, current.Id)
+            .TransferAsync(current.Campaign, edit, stored.HolderId);
     }
 
     /// <inheritdoc cref="ICertificateGrain.DeleteAsync"/>
@@ -175,16 +168,13 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
     internal async Task EraseBuyerAsync(string campaign, Guid id) =>
         await GetCertificateGrain(campaign, id).EraseBuyerAsync(campaign);
 
-    private static IEnumerable<ImmutableArray<BatchedSave>> SplitIntoCalls(
-        string campaign,
-        IEnumerable<NewTicket> tickets
-    )
+    private static IEnumerable<ImmutableArray<NewTicket>> SplitIntoCalls(IEnumerable<NewTicket> tickets)
     {
-        var call = ImmutableArray.CreateBuilder<BatchedSave>();
+        var call = ImmutableArray.CreateBuilder<NewTicket>();
         var length = 0;
         foreach (var ticket in tickets)
         {
-            call.Add(new(ticket.Id, TicketCommands.Issue(campaign, ticket), ticket.ImportBaseline));
+            call.Add(ticket);
             length += ticket.GetTextLength();
             if (length >= MaxTextLengthPerCall || call.Count == BulkWriteSize.Large)
             {

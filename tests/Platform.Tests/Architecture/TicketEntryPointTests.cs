@@ -31,22 +31,4 @@ public sealed class TicketEntryPointTests
 
         Assert.Equal([nameof(Tickets)], callers.Except(s_grains));
     }
-
-    [Fact]
-    public void SaveCertificate_IsConstructedInOnePlace() =>
-        Assert.Equal(
-            [nameof(TicketCommands)],
-            CompiledCode.ListCallers(call => call is { Type: nameof(SaveCertificate), Method: ".ctor" })
-        );
-
-    /// <summary>A <c>with</c> expression also compiles to a call that returns the command.</summary>
-    [Fact]
-    public void SaveCertificate_IsObtainedOrCopiedOnlyByTicketsAndTheGrains()
-    {
-        string[] rulesOfTheGrains = [nameof(CertificateEdits), nameof(PassPeriods), nameof(SessionTickets)];
-
-        var callers = CompiledCode.ListCallers(call => call.ReturnType is nameof(SaveCertificate));
-
-        Assert.Equal([nameof(Tickets)], callers.Except(s_grains).Except(rulesOfTheGrains));
-    }
 }

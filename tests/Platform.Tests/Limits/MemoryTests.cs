@@ -55,9 +55,8 @@ public sealed class MemoryTests
         );
         var reader = await world.CreateReaderAsync();
         var ticket = Guid.NewGuid();
-        var command = new SaveCertificate(TallyWorld.CampaignSlug, [], [], null, null);
 
-        await world.Cluster.Grains.GetCertificateIssuerGrain(command.Campaign).IssueAsync([new(ticket, command)]);
+        await world.Cluster.Grains.GetCertificateIssuerGrain(TallyWorld.CampaignSlug).IssueAsync([new(ticket, new())]);
 
         Assert.Equal(0, tracker.CountActive<CertificateGrain>());
         Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(reader, world.CreateScan(ticket))).GetEffect());

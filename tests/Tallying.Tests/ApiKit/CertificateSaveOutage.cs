@@ -22,16 +22,21 @@ internal sealed class CertificateSaveOutage : IOutgoingGrainCallFilter
         var argument = context.Request.GetArgumentCount() > 0 ? context.Request.GetArgument(0) : null;
         var (campaign, count) = argument switch
         {
-            SaveCertificate command => (command.Campaign, 1),
-            ImmutableArray<BatchedSave> saves => (saves[0].Command.Campaign, saves.Length),
-            string slug when IsChangeOrRevocation(context) => (slug, 1),
+            CertificateInfo replacement when IsWrite(context) => (replacement.Campaign, 1),
+            ImmutableArray<NewTicket> tickets => (context.TargetId.Key.ToString(), tickets.Length),
+            string slug when IsWrite(context) => (slug, 1),
             _ => ("", 0),
         };
         var isFailing = _remainingSaves.AddOrUpdate(campaign, int.MaxValue, (_, remaining) => remaining - count) < 0;
         return isFailing ? Task.FromException(new TimeoutException("The silo did not respond.")) : context.Invoke();
     }
 
-    private static bool IsChangeOrRevocation(IOutgoingGrainCallContext context) =>
+    private static bool IsWrite(IOutgoingGrainCallContext context) =>
         context.InterfaceMethod.DeclaringType == typeof(ICertificateGrain)
-        && context.MethodName is nameof(ICertificateGrain.ChangeAsync) or nameof(ICertificateGrain.RevokeAsync);
+            ? context.MethodName
+                is nameof(ICertificateGrain.SaveAsync)
+                    or nameof(ICertificateGrain.CreateReplacementAsync)
+                    or nameof(ICertificateGrain.ChangeAsync)
+                    or nameof(ICertificateGrain.RevokeAsync)
+            : context.MethodName is nameof(ITicketReplacementGrain.TransferAsync);
 }

@@ -65,12 +65,10 @@ public sealed class TallyWorld : IAsyncDisposable
         await SpreadAsync(Interlocked.Increment(ref _certificateCount), GetCertificateGrain(id).GetAsync);
         var saved = await GetCertificateGrain(id)
             .SaveAsync(
-                new SaveCertificate(
-                    campaign ?? Slug,
-                    [new("name", "Ada")],
-                    [new("seat", "12"), new("diet", "none")],
-                    start,
-                    end
+                campaign ?? Slug,
+                new(
+                    Fields: new([new("name", "Ada")], [new("seat", "12"), new("diet", "none")]),
+                    Validity: new(start, end)
                 )
             );
         Assert.Equal(SaveCertificateStatus.Saved, saved.Status);

@@ -21,7 +21,7 @@ public sealed class CampaignLifecycleTests
         var key = Assert.Single((await world.CampaignGrain.GetAsync())!.Keys);
 
         await grains.GetCampaignGrain(Slug).RequestErasureAsync(CampaignErasure.Anonymisation);
-        var late = await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(new(Slug, [], [], null, null));
+        var late = await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(Slug, new());
         Assert.Equal(SaveCertificateStatus.CampaignClosed, late.Status);
         await EraseAsync(world, CampaignErasure.Anonymisation);
 
@@ -156,7 +156,9 @@ public sealed class CampaignLifecycleTests
 
         // The card is renewed after retention has read it.
         var due = (await world.GetCertificateGrain(card).GetAsync())!;
-        await world.GetCertificateGrain(card).SaveAsync(new(Slug, due.Data, [], null, world.Now.AddDays(365)));
+        await world
+            .GetCertificateGrain(card)
+            .SaveAsync(Slug, new(Fields: new(due.Data, []), Validity: new(null, world.Now.AddDays(365))));
         var eraser = world.Cluster.Services.GetRequiredService<CertificateEraser>();
         await eraser.AnonymiseAsync(Slug, card, due.Revision, Cancellation);
         Assert.Empty(await ListErasedAsync(world, card));

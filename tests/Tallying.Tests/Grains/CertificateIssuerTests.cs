@@ -7,7 +7,7 @@ public sealed class CertificateIssuerTests
     {
         await using var world = await TallyWorld.StartAsync();
         var existing = CreateSave("Ada", barcode: "taken");
-        await world.GetCertificateGrain(existing.Id).SaveAsync(existing.Command);
+        await world.GetCertificateGrain(existing.Id).SaveAsync(world.Slug, existing.Details);
         var added = CreateSave("Grace", barcode: "free");
 
         var issued = await IssueAsync(
@@ -37,7 +37,7 @@ public sealed class CertificateIssuerTests
     {
         await using var world = await TallyWorld.StartAsync();
         var reader = await world.CreateReaderAsync();
-        BatchedSave[] saves = [CreateSave("Read"), CreateSave("Revoked"), CreateSave("Scanned")];
+        NewTicket[] saves = [CreateSave("Read"), CreateSave("Revoked"), CreateSave("Scanned")];
         var grains = Array.ConvertAll(saves, save => world.GetCertificateGrain(save.Id));
         Assert.All(await Task.WhenAll(grains.Select(grain => grain.GetAsync())), Assert.Null);
 
@@ -48,12 +48,12 @@ public sealed class CertificateIssuerTests
         Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(reader, world.CreateScan(saves[2].Id))).GetEffect());
     }
 
-    private static Task<ImmutableArray<CertificateInfo>> IssueAsync(TallyWorld world, params BatchedSave[] saves) =>
+    private static Task<ImmutableArray<CertificateInfo>> IssueAsync(TallyWorld world, params NewTicket[] saves) =>
         world.Cluster.Grains.GetCertificateIssuerGrain(TallyWorld.CampaignSlug).IssueAsync([.. saves]);
 
-    private static BatchedSave CreateSave(string name, string? barcode = null)
+    private static NewTicket CreateSave(string name, string? barcode = null)
     {
-        var ticket = barcode is null ? null : new TicketChange(Barcodes: [new(barcode, IsGuessable: false)]);
-        return new(Guid.NewGuid(), new(TallyWorld.CampaignSlug, [new("name", name)], [], null, null, Ticket: ticket));
+        BarcodeHash[]? barcodes = barcode is null ? null : [new(barcode, IsGuessable: false)];
+        return new(Guid.NewGuid(), new(Name: name, Barcodes: barcodes));
     }
 }

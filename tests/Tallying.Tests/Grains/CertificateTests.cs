@@ -3,13 +3,16 @@ namespace Actors.Tallying.Tests.Grains;
 /// <summary>Tests certificates and the campaigns that sign them.</summary>
 public sealed class CertificateTests(SharedCluster shared) : IClassFixture<SharedCluster>
 {
+    private static readonly TicketEdit s_details = new(Fields: new([new("name", "Ada")], [new("seat", "12")]));
+
     [Fact]
     public async Task Save_NewCertificate_IsSignedByItsCampaign()
     {
         await using var world = await shared.CreateWorldAsync();
-        var command = CreateCommand(world);
         var end = world.Now.AddHours(1.5).AddMilliseconds(700);
-        var saved = await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(command with { ValidityEnd = end });
+        var saved = await world
+            .GetCertificateGrain(Guid.NewGuid())
+            .SaveAsync(world.Slug, s_details with { Validity = new(null, end) });
 
         var claims = QrText.VerifyAndReadClaims(
             saved.Certificate!.QrText,
@@ -18,7 +21,7 @@ public sealed class CertificateTests(SharedCluster shared) : IClassFixture<Share
 
         Assert.Equal(saved.Certificate.Id, claims.Id);
         Assert.Equal(saved.Certificate.Version, claims.IssuedAt);
-        Assert.Equal(command.Data, claims.Data);
+        Assert.Equal(s_details.Fields!.Data, claims.Data);
         Assert.Equal(end.ToUnixTimeSeconds(), claims.Expires);
         Assert.Equal(end.ToUnixTimeSeconds(), saved.Certificate.ValidityEnd!.Value.ToUnixTimeSeconds());
     }
@@ -27,12 +30,13 @@ public sealed class CertificateTests(SharedCluster shared) : IClassFixture<Share
     public async Task Save_ChangedData_IncrementsTheVersion()
     {
         await using var world = await TallyWorld.StartAsync();
-        var command = CreateCommand(world);
         var certificate = world.GetCertificateGrain(Guid.NewGuid());
-        var first = (await certificate.SaveAsync(command)).Certificate!;
+        var first = (await certificate.SaveAsync(world.Slug, s_details)).Certificate!;
 
-        var same = (await certificate.SaveAsync(command)).Certificate!;
-        var changed = (await certificate.SaveAsync(command with { Data = [new("name", "Grace")] })).Certificate!;
+        var same = (await certificate.SaveAsync(world.Slug, s_details)).Certificate!;
+        var changed = (
+            await certificate.SaveAsync(world.Slug, s_details with { Fields = new([new("name", "Grace")], []) })
+        ).Certificate!;
 
         Assert.Equal((first.Version, first.QrText), (same.Version, same.QrText));
         Assert.Equal(first.Version + 1, changed.Version);
@@ -45,9 +49,8 @@ public sealed class CertificateTests(SharedCluster shared) : IClassFixture<Share
     public async Task Save_ExpectedContentIsNewerThanTheGrainsCache_IsAccepted()
     {
         await using var world = await shared.CreateWorldAsync();
-        var command = CreateCommand(world);
         var certificate = world.GetCertificateGrain(Guid.NewGuid());
-        var first = (await certificate.SaveAsync(command)).Certificate!;
+        var first = (await certificate.SaveAsync(world.Slug, s_details)).Certificate!;
         var newer = first with
         {
             Data = [new("name", "Grace")],
@@ -57,7 +60,14 @@ public sealed class CertificateTests(SharedCluster shared) : IClassFixture<Share
         Assert.True(await world.Cluster.Services.GetRequiredService<CertificateStore>().SaveAsync(newer, "ABCD1234"));
         var expected = new CertificateContent(newer.Data, newer.Metadata, ValidityStart: null, ValidityEnd: null);
 
-        var saved = await certificate.SaveAsync(command with { Data = [new("name", "Lin")], Expected = expected });
+        var saved = await certificate.SaveAsync(
+            world.Slug,
+            s_details with
+            {
+                Fields = new([new("name", "Lin")], []),
+                Expected = expected,
+            }
+        );
 
         Assert.Equal(SaveCertificateStatus.Saved, saved.Status);
     }
@@ -66,33 +76,45 @@ public sealed class CertificateTests(SharedCluster shared) : IClassFixture<Share
     public async Task Save_InvalidCommand_IsRejected()
     {
         await using var world = await shared.CreateWorldAsync();
-        var command = CreateCommand(world);
         await world.Cluster.Grains.GetCampaignGrain("other").ApplyAsync(new CampaignChange("Other"));
         var certificate = world.GetCertificateGrain(await world.CreateCertificateAsync());
         var many = Enumerable.Range(0, 65).Select(i => new TextPair($"k{i}", "")).ToImmutableArray();
 
-        Assert.Equal(
-            SaveCertificateStatus.OtherCampaign,
-            (await certificate.SaveAsync(command with { Campaign = "other" })).Status
-        );
+        Assert.Equal(SaveCertificateStatus.OtherCampaign, (await certificate.SaveAsync("other", s_details)).Status);
         Assert.Equal(
             SaveCertificateStatus.UnknownCampaign,
-            (await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(command with { Campaign = "none" })).Status
+            (await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync("none", s_details)).Status
         );
         Assert.Equal(
             SaveCertificateStatus.TooLarge,
-            (await certificate.SaveAsync(command with { Data = [new("a", new string('x', 1_500))] })).Status
+            (
+                await certificate.SaveAsync(
+                    world.Slug,
+                    s_details with
+                    {
+                        Fields = new([new("a", new string('x', 1_500))], []),
+                    }
+                )
+            ).Status
         );
         Assert.Equal(
             SaveCertificateStatus.TooLarge,
-            (await certificate.SaveAsync(command with { Data = [new("a", "1"), new("a", "2")] })).Status
+            (
+                await certificate.SaveAsync(
+                    world.Slug,
+                    s_details with
+                    {
+                        Fields = new([new("a", "1"), new("a", "2")], []),
+                    }
+                )
+            ).Status
         );
         Assert.Equal(
             SaveCertificateStatus.TooLarge,
-            (await certificate.SaveAsync(command with { Metadata = many })).Status
+            (await certificate.SaveAsync(world.Slug, s_details with { Fields = new([], many) })).Status
         );
         await certificate.RevokeAsync(world.Slug);
-        Assert.Equal(SaveCertificateStatus.Revoked, (await certificate.SaveAsync(command)).Status);
+        Assert.Equal(SaveCertificateStatus.Revoked, (await certificate.SaveAsync(world.Slug, s_details)).Status);
     }
 
     [Fact]
@@ -218,7 +240,4 @@ public sealed class CertificateTests(SharedCluster shared) : IClassFixture<Share
         );
         Assert.Equal([(2, 1), (1, 0)], counts.Hours.Select(h => ((int)h.Seen, (int)h.First)));
     }
-
-    private static SaveCertificate CreateCommand(TallyWorld world) =>
-        new(world.Slug, [new("name", "Ada")], [new("seat", "12")], null, null);
 }

@@ -168,21 +168,20 @@ public sealed class FaultTests
         var former = await world.CreateCertificateAsync();
         var secret = new CertificateSecret((await world.CampaignGrain.GetSecretAsync())!.Value);
         BarcodeHash[] barcodes = [secret.HashBarcode("4006381333931")];
-        var ticket = new TicketChange(Barcodes: barcodes);
         await world
             .Cluster.Grains.GetCertificateGrain(former)
             .ChangeAsync(TallyWorld.CampaignSlug, new(Barcodes: barcodes));
-        var newHolder = new SaveCertificate(TallyWorld.CampaignSlug, [new("name", "Bo")], [], null, null, null, ticket);
+        var newHolder = new TicketEdit(Name: "Bo", Barcodes: barcodes);
         var attendee = world.Cluster.Grains.GetTicketReplacementGrain(former);
         _faults.ShouldFailLogAppend = true;
-        await Assert.ThrowsAnyAsync<Exception>(() => attendee.TransferAsync(newHolder));
+        await Assert.ThrowsAnyAsync<Exception>(() => attendee.TransferAsync(TallyWorld.CampaignSlug, newHolder));
         _faults.ShouldFailLogAppend = false;
         await world.Cluster.DeactivateAllAsync();
 
         // A replacement that is requested meanwhile must not give the ticket back to the former holder.
         var id = await attendee.ReplaceAsync(TallyWorld.CampaignSlug);
 
-        var replacement = (await attendee.TransferAsync(newHolder)).Certificate!;
+        var replacement = (await attendee.TransferAsync(TallyWorld.CampaignSlug, newHolder)).Certificate!;
         Assert.Equal(id, replacement.Id);
         Assert.Equal("Bo", replacement.ReadHolder().Name.Full);
         Assert.Equal(barcodes, replacement.Barcodes);

@@ -147,9 +147,7 @@ public sealed class PlacementTests
                     new(slug, "Gate", [], Tally: true, OfflineRoster: false, ValidityStart: null, ValidityEnd: null)
                 );
             CampaignHint.Set(door.Certificate, slug);
-            await grains
-                .GetCertificateGrain(door.Certificate)
-                .SaveAsync(new(slug, [new("name", "Ada")], [], ValidityStart: null, ValidityEnd: null));
+            await grains.GetCertificateGrain(door.Certificate).SaveAsync(slug, new(Name: "Ada"));
             return door;
         }
 

@@ -99,9 +99,7 @@ public sealed class PushTests
         {
             // Waiting for a push advances the clock, so renew the subscription.
             await world.GetReaderGrain(reader).WatchAsync(subscription, knownActivationId: Guid.Empty);
-            var change = new TicketChange(Barcodes: [barcode]);
-            var command = new SaveCertificate(TallyWorld.CampaignSlug, [], [], null, null, Ticket: change);
-            await world.GetCertificateGrain(id).SaveAsync(command);
+            await world.GetCertificateGrain(id).SaveAsync(TallyWorld.CampaignSlug, new(Barcodes: [barcode]));
             await page.WaitForPushAsync<ConfigurationPush>();
         }
     }

@@ -27,7 +27,7 @@ public sealed class SignUpGrainTests(SharedCluster shared) : IClassFixture<Share
     {
         var id = Guid.NewGuid();
         var added = _world.GetCertificateGrain(id);
-        await added.SaveAsync(new(Slug, [new("name", "Luc")], [new(HolderKeys.Email, "luc@example.org")], null, null));
+        await added.SaveAsync(Slug, new(Name: "Luc", Email: "luc@example.org"));
         await _world.ScanAsync(await _world.CreateReaderAsync(), _world.CreateScan(id));
         var form = SignUpForms.Create(email: "Luc@example.org") with { Name = "luc" };
         await Grain.SubmitAsync(form);

@@ -257,7 +257,7 @@ public sealed class StayTests(SharedCluster shared) : IClassFixture<SharedCluste
         var early = world.CreateScan(id);
         Assert.Equal(ScanAnswer.Unknown, (await world.ScanAsync(reader, early)).GetAnswer());
 
-        await world.GetCertificateGrain(id).SaveAsync(new SaveCertificate(world.Slug, [], [], null, null));
+        await world.GetCertificateGrain(id).SaveAsync(world.Slug, new());
 
         Assert.Equal(ScanAnswer.Unknown, (await world.ScanAsync(reader, early)).GetAnswer());
         Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(reader, world.CreateScan(id))).GetEffect());

@@ -111,9 +111,9 @@ public sealed class PassRulesTests
     public void Save_WithACorrectedStart_MovesTheEndUnlessRenewed(bool renews, string end)
     {
         Apply(new(PassAction.Extend, Guid.NewGuid(), Entries: 1, Renews: renews));
-        var command = new SaveCertificate("pool", [], [], Schedules.At(20), _card.ValidityEnd);
+        var command = new TicketEdit(Validity: new(Schedules.At(20), _card.ValidityEnd));
 
-        Assert.Equal(end, Times.Format(PassPeriods.ApplyTo(command, _card, s_rules, _now).ValidityEnd));
+        Assert.Equal(end, Times.Format(Save(_card, command).ValidityEnd));
     }
 
     [Theory]
@@ -123,11 +123,11 @@ public sealed class PassRulesTests
     public void Transfer_WithAType_HasThePeriodOfThatType(string before, string after, string end)
     {
         Save(before);
-        var command = new SaveCertificate("pool", [], [], null, _card.ValidityEnd, Ticket: new(after));
+        var transfer = ReplacementRules.PlanTransfer(_card, new(after), holderId: null);
 
-        var saved = PassPeriods.ApplyToReplacement(command, _card, s_rules, _now.AddDays(2));
+        var saved = ReplacementRules.Transfer(_card, Guid.NewGuid(), transfer, Booking.None, s_rules, _now.AddDays(2));
 
-        Assert.Equal((end, end), (Times.Format(saved.ValidityEnd), Times.Format(saved.Ticket!.Pass!.End)));
+        Assert.Equal((end, end), (Times.Format(saved.ValidityEnd), Times.Format(saved.Pass!.End)));
     }
 
     [Fact]
@@ -145,21 +145,21 @@ public sealed class PassRulesTests
     }
 
     [Fact]
-    public void Save_WithAnOpeningBalance_AffectsOnlyANewCardAndKeepsItsPeriod()
+    public void Save_WithAnOpeningBalance_KeepsThePeriodOfTheCard()
     {
-        var command = new SaveCertificate("pool", [], [], null, null, Ticket: new("card", OpeningEntries: -8));
+        var blank = CertificateEdits.CreateBlank(Guid.NewGuid(), "pool", openingEntries: -8);
 
-        var created = PassPeriods.ApplyTo(command, current: null, s_rules, _now);
+        var created = Save(blank, new("card"));
 
-        Assert.Equal((-8, _card.ValidityEnd), (created.Ticket!.Pass!.ExtraEntries, created.ValidityEnd));
-        Assert.Null(PassPeriods.ApplyTo(command, _card, s_rules, _now).Ticket!.Pass);
+        Assert.Equal((-8, _card.ValidityEnd), (created.Pass!.ExtraEntries, created.ValidityEnd));
     }
 
-    private void Save(string type)
-    {
-        var command = PassPeriods.ApplyTo(new("pool", [], [], null, null, Ticket: new(type)), _card, s_rules, _now);
-        _card = command.Ticket!.ApplyTo(_card) with { ValidityEnd = command.ValidityEnd };
-    }
+    private void Save(string type) => _card = Save(_card, new(type));
+
+    private CertificateInfo Save(CertificateInfo current, TicketEdit details) =>
+        CertificateEdits
+            .Decide(current, CertificateEdits.AsOverwrite(details), session: null, s_rules, _now)
+            .Certificate!;
 
     private PassStatus Apply(PassCommand command)
     {

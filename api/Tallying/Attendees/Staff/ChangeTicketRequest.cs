@@ -47,11 +47,11 @@ public sealed record ChangeTicketRequest(
         }
 
         var note = Note?.Trim();
-        if (note is not null && (note.Length > TicketChange.MaxNoteLength || !TextRules.IsSingleLine(note)))
+        if (note is not null && (note.Length > TicketEdit.MaxNoteLength || !TextRules.IsSingleLine(note)))
         {
             throw ProblemException.ForField(
                 "note",
-                Translatable("The note must be one line of at most {max} characters.", TicketChange.MaxNoteLength)
+                Translatable("The note must be one line of at most {max} characters.", TicketEdit.MaxNoteLength)
             );
         }
 

@@ -94,14 +94,14 @@ internal sealed class CertificateBody : ValidityBody
             yield return ("type", Translatable("'type' must be 1 to 64 characters from a-z, 0-9, - and _."));
         }
 
-        if (Note is not null && (Note.Length > TicketChange.MaxNoteLength || !TextRules.IsSingleLine(Note)))
+        if (Note is not null && (Note.Length > TicketEdit.MaxNoteLength || !TextRules.IsSingleLine(Note)))
         {
             yield return (
                 "note",
                 Translatable(
                     "'{field}' must be a single line of 1 to {max} characters.",
                     "note",
-                    TicketChange.MaxNoteLength
+                    TicketEdit.MaxNoteLength
                 )
             );
         }

@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Doors;
 
 /// <summary>
-/// Issues the certificate of a walk-in: claims the UUID, creates the certificate and requests the email.
+/// The steps around the creation of a walk-in's certificate: claiming its UUID before, and requesting the email after.
 /// </summary>
 /// <remarks>
 /// The reader repeats its request until it is confirmed, which resumes the steps after a crash. They run in one turn of
@@ -17,16 +17,21 @@ internal sealed class WalkInIssuer(
 {
     private static readonly TimeSpan s_validityWithoutSession = TimeSpan.FromHours(12);
 
-    /// <param name="isReplacement">Whether to issue the ticket even in an event that is called off.</param>
-    public delegate Task<SaveCertificateOutcome> SaveTicket(TicketEdit edit, bool isReplacement);
+    /// <summary>Returns the walk-in's ticket. Without the session that it needs, it is valid only for the visit.</summary>
+    public static TicketEdit Describe(IssueWalkIn command, Guid? sessionId, bool needsSession, DateTimeOffset now)
+    {
+        var edit = new TicketEdit(command.Type, Name: command.Name, Email: command.Email, SessionId: sessionId);
+        var end = (command.VisitedAt ?? now) + s_validityWithoutSession;
+        return needsSession && sessionId is null ? edit with { Validity = new(Start: null, end) } : edit;
+    }
 
+    /// <summary>Claims the UUID for the reader, or finds its earlier claim.</summary>
     /// <param name="certificate">The stored certificate with this UUID, or null.</param>
-    /// <param name="save">Saves the certificate within the current turn of its grain.</param>
-    public async Task<IssueWalkInStatus> IssueAsync(
+    /// <returns>The claim, or else null and the reason.</returns>
+    public async Task<(WalkIn? Claim, IssueWalkInStatus Status)> ClaimAsync(
         Guid id,
         CertificateInfo? certificate,
-        IssueWalkIn command,
-        SaveTicket save
+        IssueWalkIn command
     )
     {
         var walkIn = await walkIns.FindAsync(id, CancellationToken.None);
@@ -36,12 +41,12 @@ internal sealed class WalkInIssuer(
             var reader = await grains.GetReaderGrain(command.Reader).GetAsync();
             if (CheckCanAddWalkIns(reader) is { } refusal)
             {
-                return refusal;
+                return (null, refusal);
             }
 
             if (certificate is not null)
             {
-                return IssueWalkInStatus.UuidInUse;
+                return (null, IssueWalkInStatus.UuidInUse);
             }
 
             walkIn = await walkIns.ClaimAsync(
@@ -56,13 +61,13 @@ internal sealed class WalkInIssuer(
 
         if (walkIn is null)
         {
-            return IssueWalkInStatus.TooMany;
+            return (null, IssueWalkInStatus.TooMany);
         }
 
         var isInOtherCampaign = certificate is not null && certificate.Campaign != command.Campaign;
         if (walkIn.ReaderId != readerId || isInOtherCampaign)
         {
-            return IssueWalkInStatus.UuidInUse;
+            return (null, IssueWalkInStatus.UuidInUse);
         }
 
         if (
@@ -70,37 +75,30 @@ internal sealed class WalkInIssuer(
             && CheckCanAddWalkIns(await grains.GetReaderGrain(command.Reader).GetAsync()) is { } lostRight
         )
         {
-            return lostRight;
+            return (null, lostRight);
         }
 
-        return await CompleteAsync(id, certificate, walkIn, command, save);
-    }
-
-    private async Task<IssueWalkInStatus> CompleteAsync(
-        Guid id,
-        CertificateInfo? certificate,
-        WalkIn walkIn,
-        IssueWalkIn command,
-        SaveTicket save
-    )
-    {
         if (certificate is null)
         {
             if (walkIn.State != WalkInState.Claimed)
             {
-                return IssueWalkInStatus.Voided;
+                return (null, IssueWalkInStatus.Voided);
             }
 
             // Check the reader again after the claim. If staff end and void it concurrently, either the void finds the
             // claim, or this check finds that the reader has ended.
             if (CheckCanAddWalkIns(await grains.GetReaderGrain(command.Reader).GetAsync()) is { } refusal)
             {
-                return refusal;
+                return (null, refusal);
             }
-
-            certificate = await CreateCertificateAsync(command, save);
         }
 
+        return (walkIn, IssueWalkInStatus.Issued);
+    }
+
+    /// <summary>Requests the email of a claimed walk-in whose certificate exists, and marks it as issued.</summary>
+    public async Task<IssueWalkInStatus> CompleteAsync(WalkIn walkIn, CertificateInfo certificate, IssueWalkIn command)
+    {
         if (walkIn.State == WalkInState.Claimed)
         {
             // If staff have changed the certificate since an interrupted attempt, its address may not be the reader's.
@@ -108,45 +106,16 @@ internal sealed class WalkInIssuer(
             {
                 await mails.RequestForNewTicketsAsync(
                     command.Campaign,
-                    [id],
+                    [certificate.Id],
                     attendeeLanguage: null,
                     CancellationToken.None
                 );
             }
 
-            await walkIns.AdvanceAsync(id, WalkInState.Issued, CancellationToken.None);
+            await walkIns.AdvanceAsync(certificate.Id, WalkInState.Issued, CancellationToken.None);
         }
 
         return command.SendsMail && !walkIn.HasMail ? IssueWalkInStatus.IssuedWithoutMail : IssueWalkInStatus.Issued;
-    }
-
-    private async Task<CertificateInfo> CreateCertificateAsync(IssueWalkIn command, SaveTicket save)
-    {
-        var edit = new TicketEdit(command.Type, Name: command.Name, Email: command.Email);
-        var end = (command.VisitedAt ?? time.GetUtcNow()) + s_validityWithoutSession;
-        var forTheVisit = edit with { Validity = new(Start: null, end) };
-        var saved = await save(
-            command is { NeedsSession: true, SessionId: null }
-                ? forTheVisit
-                : edit with
-                {
-                    SessionId = command.SessionId,
-                },
-            isReplacement: false
-        );
-        if (saved.Status is SaveCertificateStatus.UnknownSession or SaveCertificateStatus.SessionCalledOff)
-        {
-            // The visitor has already come in. The certificate replaces the phone's provisional ticket, even if the
-            // whole event is called off, but it must not be valid for all later sessions.
-            saved = await save(forTheVisit, isReplacement: true);
-        }
-
-        if (saved.Status != SaveCertificateStatus.Saved)
-        {
-            throw new InvalidOperationException($"The walk-in's certificate was rejected: {saved.Status}.");
-        }
-
-        return saved.Certificate!;
     }
 
     /// <summary>Returns why the reader may not add a walk-in now, or null if it may.</summary>

@@ -167,10 +167,7 @@ public sealed record PlannedRow(int Position, IncomingTicket Incoming)
     /// <summary>Returns what an undo needs to restore the existing ticket.</summary>
     public TicketBeforeImport ToUndoRecord(TicketUsage found)
     {
-        var edit = ToEdit();
-        var (data, metadata) = edit.Fields!;
-        var change = new TicketChange(edit.Type, edit.Blocked, Note: IsTransfer ? "" : null);
-        var result = change.ApplyTo(found.Ticket) with { Data = data, Metadata = metadata };
+        var result = ToEdit().ApplyTo(IsTransfer ? found.Ticket.WithoutPerson() : found.Ticket);
         return TicketBeforeImport.Create(Action, found, result);
     }
 

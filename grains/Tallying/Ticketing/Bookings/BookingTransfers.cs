@@ -5,14 +5,14 @@ internal sealed class BookingTransfers(TicketStore ticketStore, TicketOriginStor
 {
     public async Task<Booking> ChooseBookingAsync(
         CertificateInfo current,
-        SaveCertificate newHolder,
+        AcceptedTransfer newHolder,
         CancellationToken cancellationToken
     )
     {
         var certificates = await ticketStore.ListCertificatesAsync(current.TicketId, cancellationToken);
         TicketOwner[] former = [.. certificates.Select(TicketOwner.From)];
         var person = TicketHolder.Read(newHolder.Data, newHolder.Metadata);
-        var next = new TicketOwner(person.Name.Full, person.Email, newHolder.Ticket?.Booking);
+        var next = new TicketOwner(person.Name.Full, person.Email, newHolder.Ticket.Booking);
         var isSignUp =
             (next.Booking ?? current.Booking) is { } booking
             && await origins.IsSignUpBookingAsync(current.Campaign, booking.Id, cancellationToken);

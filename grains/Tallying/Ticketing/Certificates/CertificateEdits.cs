@@ -1,52 +1,124 @@
 namespace Actors.Tallying.Ticketing;
 
-/// <summary>The rules for changing a certificate.</summary>
+/// <summary>The rules for changing a certificate. All methods are pure functions.</summary>
 internal static class CertificateEdits
 {
     private const int MaxPastTerms = 32;
 
-    /// <summary>Returns why the command cannot be applied, or null if it can.</summary>
-    public static SaveCertificateStatus? Validate(CertificateInfo? current, SaveCertificate command) =>
-        current switch
-        {
-            _ when !CertificateLimits.AreSatisfiedBy(command.Data, command.Metadata) => SaveCertificateStatus.TooLarge,
-            { } stored when stored.Campaign != command.Campaign => SaveCertificateStatus.OtherCampaign,
-            { Revoked: true } or { Erased: true } => SaveCertificateStatus.Revoked,
-            _ => null,
-        };
-
-    public static long GetNextVersion(CertificateInfo? current, DateTimeOffset now) =>
-        Math.Max(now.ToUnixTimeSeconds(), (current?.Version ?? 0) + 1);
-
-    /// <summary>Returns a certificate's next version, with the command's content. It has yet to be signed.</summary>
-    public static CertificateInfo SetContent(
-        Guid id,
-        CertificateInfo? current,
-        SaveCertificate command,
-        DateTimeOffset now
-    )
-    {
-        current ??= new(
+    /// <summary>Returns the ticket that a new certificate starts from. It has no holder and is always valid.</summary>
+    public static CertificateInfo CreateBlank(Guid id, string campaign, int openingEntries = 0) =>
+        new(
             id,
-            command.Campaign,
-            [],
-            [],
+            campaign,
+            Data: [],
+            Metadata: [],
             ValidityStart: null,
             ValidityEnd: null,
             Version: 0,
             Revoked: false,
             QrText: "",
-            Lineage: command.Ticket?.Lineage
+            Pass: openingEntries == 0 ? null : new Pass([], openingEntries)
         );
-        return current with
+
+    /// <summary>Completes the edit of a save, which empties the content that it does not state.</summary>
+    public static TicketEdit AsOverwrite(TicketEdit details) =>
+        details with
         {
-            Data = command.Data,
-            Metadata = command.Metadata,
-            ValidityStart = command.ValidityStart,
-            ValidityEnd = command.ValidityEnd,
-            Version = GetNextVersion(current, now),
+            Fields = details.Fields ?? new([], []),
+            Validity = details.Validity ?? new(Start: null, End: null),
+        };
+
+    /// <summary>Completes the edit of a change with the whole content that it is based on.</summary>
+    public static TicketEdit AsChange(TicketEdit edit, CertificateInfo current)
+    {
+        var expected = edit.Expected ?? current.GetContent();
+        if (edit.ExpectedValidity is { } validity)
+        {
+            expected = expected with { ValidityStart = validity.Start, ValidityEnd = validity.End };
+        }
+
+        // Starting from the expected content lets a retry arrive at the stored result, which is then no conflict.
+        return edit with
+        {
+            Fields = edit.Fields ?? new(expected.Data, expected.Metadata),
+            Validity = edit.Validity ?? new(expected.ValidityStart, expected.ValidityEnd),
+            Expected = expected,
         };
     }
+
+    /// <summary>Returns the certificate after an edit, or why the edit is rejected.</summary>
+    /// <param name="current">The stored certificate, or the result of <see cref="CreateBlank"/>.</param>
+    /// <param name="session">The session of <see cref="TicketEdit.MergeSession"/>, or null if there is none.</param>
+    /// <param name="ignoresCallOff">Whether a called-off event gets the new ticket anyway.</param>
+    /// <returns>If the certificate has a new version, it has yet to be signed.</returns>
+    public static SaveCertificateOutcome Decide(
+        CertificateInfo current,
+        TicketEdit edit,
+        EventSession? session,
+        EntryRules rules,
+        DateTimeOffset now,
+        bool ignoresCallOff = false
+    )
+    {
+        var next = Apply(current, edit);
+        if (!CertificateLimits.AreSatisfiedBy(next))
+        {
+            return Reject(SaveCertificateStatus.TooLarge);
+        }
+
+        if (current.Revoked || current.Erased)
+        {
+            return new(SaveCertificateStatus.Revoked, Certificate: null, current.Erased);
+        }
+
+        if (SessionTickets.Validate(current, edit, session) is { } refusal)
+        {
+            return Reject(refusal);
+        }
+
+        var isNew = current.Version == 0;
+        if (isNew && rules.Event.IsCalledOff && !ignoresCallOff)
+        {
+            return Reject(SaveCertificateStatus.SessionCalledOff);
+        }
+
+        next = PassPeriods.ApplyTo(SessionTickets.ApplyTo(next, session), current, edit, rules, now);
+        if (!isNew && current.HasContent(next.GetContent()))
+        {
+            // With the same arrays, an edit that changes nothing returns an equal certificate.
+            return new(SaveCertificateStatus.Saved, next with { Data = current.Data, Metadata = current.Metadata });
+        }
+
+        return edit.Expected is { } expected && (isNew || !current.HasContent(expected))
+            ? Reject(SaveCertificateStatus.Changed)
+            : new(SaveCertificateStatus.Saved, next with { Version = GetNextVersion(current, now) });
+    }
+
+    /// <summary>Sets the values that an edit states, without any check.</summary>
+    /// <remarks>The validity is truncated to seconds, as in the QR code, so that offline readers agree on it.</remarks>
+    public static CertificateInfo Apply(CertificateInfo current, TicketEdit edit)
+    {
+        var next = edit.ApplyTo(current);
+        var (data, metadata) = (next.Data, next.Metadata);
+        if ((edit.Name ?? edit.Email) is not null)
+        {
+            var name = edit.Name is null ? null : PersonName.FromFull(edit.Name);
+            (data, metadata) = TicketHolder.Write(data, metadata, name, edit.Email);
+        }
+
+        return next with
+        {
+            Data = data,
+            Metadata = metadata,
+            ValidityStart = TruncateToSeconds(next.ValidityStart),
+            ValidityEnd = TruncateToSeconds(next.ValidityEnd),
+        };
+    }
+
+    public static SaveCertificateOutcome Reject(SaveCertificateStatus status) => new(status, Certificate: null);
+
+    public static long GetNextVersion(CertificateInfo current, DateTimeOffset now) =>
+        Math.Max(now.ToUnixTimeSeconds(), current.Version + 1);
 
     /// <summary>Numbers a change, and keeps the previous terms for scans that were made before it.</summary>
     public static CertificateInfo CreateRevision(CertificateInfo previous, CertificateInfo next, DateTimeOffset now)
@@ -80,6 +152,22 @@ internal static class CertificateEdits
             };
     }
 
+    /// <summary>Returns which of the caller's conditions prevents a revocation, or null if none does.</summary>
+    public static RevokeStatus? FindObstacleToRevocation(
+        CertificateInfo certificate,
+        AdmissionState state,
+        RevokeUnless unless
+    )
+    {
+        if (unless.HasFlag(RevokeUnless.Purchased) && certificate.Barcodes is not null)
+        {
+            return RevokeStatus.Purchased;
+        }
+
+        var isInUse = !certificate.Revoked && state.Zones.Any(visit => visit.Entries > 0);
+        return unless.HasFlag(RevokeUnless.CheckedIn) && isInUse ? RevokeStatus.CheckedIn : null;
+    }
+
     public static CertificateInfo Erase(CertificateInfo certificate, bool revoke, DateTimeOffset now)
     {
         // A ticket that merely lapsed releases its barcodes, so that its holder can renew with the same card.
@@ -102,7 +190,7 @@ internal static class CertificateEdits
             Deleted = true,
         };
 
-    /// <summary>Returns the former values, except for the barcodes. A new version has yet to be signed.</summary>
+    /// <summary>Returns the former values. A new version has yet to be signed.</summary>
     public static CertificateInfo Restore(CertificateInfo current, CertificateInfo former, DateTimeOffset now)
     {
         var keepsCode = current.HasContent(
@@ -112,7 +200,6 @@ internal static class CertificateEdits
         {
             Version = keepsCode ? current.Version : GetNextVersion(current, now),
             QrText = current.QrText,
-            Barcodes = current.Barcodes,
             Lineage = current.Lineage,
         };
     }
@@ -134,14 +221,6 @@ internal static class CertificateEdits
                 }
             );
     }
-
-    /// <summary>Truncates the validity to seconds, as in the QR code, so that offline readers agree on it.</summary>
-    public static SaveCertificate TruncateValidity(SaveCertificate command) =>
-        command with
-        {
-            ValidityStart = TruncateToSeconds(command.ValidityStart),
-            ValidityEnd = TruncateToSeconds(command.ValidityEnd),
-        };
 
     private static DateTimeOffset? TruncateToSeconds(DateTimeOffset? time) =>
         time is { } value ? DateTimeOffset.FromUnixTimeSeconds(Math.Max(0, value.ToUnixTimeSeconds())) : null;

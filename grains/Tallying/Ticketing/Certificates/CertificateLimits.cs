@@ -22,6 +22,11 @@ public static class CertificateLimits
         && ClaimsCodec.GetEncodedByteCount(data) <= MaxDataBytes
         && CountBytes(metadata) <= MaxMetadataBytes;
 
+    /// <summary>Returns whether a certificate's fields and barcodes are within the limits.</summary>
+    internal static bool AreSatisfiedBy(CertificateInfo certificate) =>
+        AreSatisfiedBy(certificate.Data, certificate.Metadata)
+        && (certificate.Barcodes?.Length ?? 0) <= Barcodes.MaxPerCertificate;
+
     private static int CountBytes(ImmutableArray<TextPair> pairs)
     {
         var bytes = 0;

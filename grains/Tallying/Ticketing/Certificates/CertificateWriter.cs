@@ -2,23 +2,15 @@ using Orleans.Storage;
 
 namespace Actors.Tallying.Ticketing;
 
-/// <summary>Signs and stores certificates for their grains, and keeps barcodes unique within a campaign.</summary>
+/// <summary>Signs and stores certificates for their grains, and looks up what their barcodes affect.</summary>
 internal sealed class CertificateWriter(
     CertificateStore store,
     BarcodeStore barcodeStore,
     CertificateSecrets secrets,
-    IGrainFactory grains,
-    TimeProvider time
+    IGrainFactory grains
 )
 {
     public async ValueTask<bool> CampaignExistsAsync(string campaign) => await secrets.FindAsync(campaign) is not null;
-
-    /// <summary>Returns the certificate with new content and a new QR code, or null if there is no campaign.</summary>
-    public async Task<CertificateInfo?> SignAsync(Guid id, CertificateInfo? current, SaveCertificate command)
-    {
-        var unsigned = CertificateEdits.SetContent(id, current, command, time.GetUtcNow());
-        return (await SignAsync(command.Campaign, [unsigned])).SingleOrDefault();
-    }
 
     /// <summary>Returns the certificates with new QR codes, or none if there is no campaign.</summary>
     public async Task<List<CertificateInfo>> SignAsync(string campaign, List<CertificateInfo> certificates)
@@ -35,77 +27,25 @@ internal sealed class CertificateWriter(
         return [.. certificates.Zip(texts ?? [], (certificate, text) => certificate with { QrText = text })];
     }
 
-    /// <summary>
-    /// Stores the certificate. A failed or conflicting write deactivates the grain, because its cache may be stale.
-    /// </summary>
-    public async Task StoreAsync(IGrainBase grain, CertificateInfo next, bool hadBarcodes)
+    /// <inheritdoc cref="CertificateStore.SaveAsync" path="/param|/exception"/>
+    /// <exception cref="InconsistentStateException">Another activation has changed the certificate.</exception>
+    public async Task StoreAsync(CertificateInfo next, bool hadBarcodes)
     {
         var secret = await secrets.FindAsync(next.Campaign)
             ?? throw new InvalidOperationException($"Campaign {next.Campaign} does not exist.");
-        await grain.WriteOrDeactivateAsync(async () =>
+        if (!await store.SaveAsync(next, secret.GetShortCode(next.Id), hadBarcodes))
         {
-            if (!await store.SaveAsync(next, secret.GetShortCode(next.Id), hadBarcodes))
-            {
-                throw new InconsistentStateException("Write conflict: another activation changed this certificate.");
-            }
-        });
-    }
-
-    /// <summary>Calls <paramref name="storeRevision"/> with the new barcodes, unless they are refused.</summary>
-    public async Task<SaveCertificateStatus> SaveWithBarcodesAsync(
-        CertificateInfo next,
-        BarcodeHash[] barcodes,
-        Func<CertificateInfo, Task> storeRevision
-    )
-    {
-        if (barcodes.Length > Barcodes.MaxPerCertificate)
-        {
-            return SaveCertificateStatus.TooLarge;
+            throw new InconsistentStateException("Write conflict: another activation changed this certificate.");
         }
-
-        // The primary key of the index decides. Check first anyway, because a violation fails a whole batch of writes,
-        // which is then retried in parts.
-        var isTaken = barcodeStore.IsAnyTakenAsync(next.Campaign, barcodes, except: next.Id);
-        var isFirstOfKind = IsAnyFirstOfKindAsync(next.Campaign, barcodes);
-        await Task.WhenAll(isTaken, isFirstOfKind);
-        if (await isTaken || !await TryStoreAsync(next, barcodes, storeRevision))
-        {
-            return SaveCertificateStatus.BarcodeTaken;
-        }
-
-        if (await isFirstOfKind)
-        {
-            NotifyReaders(next.Campaign);
-        }
-
-        return SaveCertificateStatus.Saved;
     }
 
     public void NotifyReaders(string campaign) =>
         grains.GetReaderDirectoryGrain(campaign).NotifyConfigurationAsync().Ignore();
 
-    /// <returns>False if a concurrent save has taken one of the barcodes.</returns>
-    private async Task<bool> TryStoreAsync(
-        CertificateInfo next,
-        BarcodeHash[] barcodes,
-        Func<CertificateInfo, Task> storeRevision
-    )
-    {
-        try
-        {
-            await storeRevision(next with { Barcodes = barcodes is [] ? null : barcodes });
-            return true;
-        }
-        catch (RowRefusedException)
-        {
-            if (await barcodeStore.IsAnyTakenAsync(next.Campaign, barcodes, except: next.Id))
-            {
-                return false;
-            }
-
-            throw;
-        }
-    }
+    /// <summary>Returns whether another certificate of the campaign has one of this one's barcodes.</summary>
+    public async Task<bool> IsAnyBarcodeTakenAsync(CertificateInfo certificate) =>
+        certificate.Barcodes is { } barcodes
+        && await barcodeStore.IsAnyTakenAsync(certificate.Campaign, barcodes, except: certificate.Id);
 
     /// <summary>
     /// Returns whether the campaign gets its first barcode or its first guessable one. Both change the configuration of

@@ -4,40 +4,37 @@ namespace Actors.Tallying.Ticketing;
 public static class PassPeriods
 {
     /// <summary>
-    /// Completes a save. A certificate that gets a type with a period also gets an end, unless the command states one.
+    /// Completes a save. A certificate that gets a type with a period also gets an end, unless the edit states one.
     /// That end follows a corrected start until the pass is renewed.
     /// A shop that sends its original dates again does not cancel a period or a renewal.
     /// </summary>
-    public static SaveCertificate ApplyTo(
-        SaveCertificate command,
-        CertificateInfo? current,
+    /// <param name="next">The result of applying the edit to <paramref name="current"/>.</param>
+    public static CertificateInfo ApplyTo(
+        CertificateInfo next,
+        CertificateInfo current,
+        TicketEdit edit,
         EntryRules rules,
         DateTimeOffset now
     )
     {
-        if (command.Ticket?.Pass is not null)
+        if (edit.Pass is not null)
         {
-            return command;
+            return next;
         }
 
-        var type = command.Ticket?.Type ?? current?.Type ?? "";
-        var isNewType = type != (current?.Type ?? "");
-        var pass =
-            current is null && command.Ticket is { OpeningEntries: not 0 and var opening }
-                ? new Pass([], opening)
-                : current?.Pass;
-        var end = command.ValidityEnd;
-        var period = rules.FindType(type)?.ValidFor;
-        var isNewStart = pass is { End: not null, StatedEnd: null } && command.ValidityStart != current?.ValidityStart;
-        var restarts = isNewType || (isNewStart && period is not null);
+        var pass = current.Pass;
+        var end = next.ValidityEnd;
+        var period = rules.FindType(next.Type)?.ValidFor;
+        var isNewStart = pass is { End: not null, StatedEnd: null } && next.ValidityStart != current.ValidityStart;
+        var restarts = next.Type != current.Type || (isNewStart && period is not null);
         if (pass is { End: { } ownEnd })
         {
             // A caller that has read the current content and states another end means that end.
-            var keepsEnd = end == ownEnd || (end == pass.StatedEnd && command.Expected is null);
+            var keepsEnd = end == ownEnd || (end == pass.StatedEnd && edit.Expected is null);
             var isRenewed = pass.Extensions.Any(extension => !extension.IsUndone && extension.ValidityEnd == ownEnd);
             if (keepsEnd && (isRenewed || !restarts))
             {
-                return command with { ValidityEnd = ownEnd };
+                return next with { ValidityEnd = ownEnd };
             }
 
             end = keepsEnd ? pass.StatedEnd : end;
@@ -46,17 +43,15 @@ public static class PassPeriods
 
         if (restarts && end is null && period is not null)
         {
-            pass = Start(pass, period, command.ValidityStart, rules, now);
+            pass = Start(pass, period, next.ValidityStart, rules, now);
             end = pass.End;
         }
 
-        if (pass == current?.Pass)
+        return next with
         {
-            return command;
-        }
-
-        var ticket = command.Ticket ?? new TicketChange();
-        return command with { ValidityEnd = end, Ticket = ticket with { Pass = pass } };
+            ValidityEnd = end,
+            Pass = pass,
+        };
     }
 
     /// <summary>
@@ -86,19 +81,6 @@ public static class PassPeriods
     /// <summary>Returns the exclusive end of a day.</summary>
     public static DateTimeOffset GetEndOf(DateOnly day, EntryRules rules) =>
         DayEnds.ToInstant(day.AddDays(1), TimeOnly.MinValue, TimeZones.Find(rules.Event.TimeZone));
-
-    /// <summary>Completes the first save of a replacement, which continues the balance and the period.</summary>
-    internal static SaveCertificate ApplyToReplacement(
-        SaveCertificate command,
-        CertificateInfo replaced,
-        EntryRules rules,
-        DateTimeOffset now
-    )
-    {
-        var completed = ApplyTo(command, replaced, rules, now);
-        var ticket = completed.Ticket ?? new TicketChange();
-        return completed with { Ticket = ticket with { Pass = ticket.Pass ?? replaced.Pass ?? Pass.Empty } };
-    }
 
     /// <summary>Starts a period on the first day of validity or, if there is none, on the day of issue.</summary>
     internal static Pass Start(

@@ -117,11 +117,12 @@ public sealed class EventSessionsGrainTests(SharedCluster shared) : IClassFixtur
         await Schedule.CallOffAsync(_first.Id, Site, text: null);
         await WaitForAsync(WorkStatus.Done);
         var id = Guid.NewGuid();
-        var save = TicketCommands.Issue(Slug, new(id, new(Email: "ada@example.org", SessionId: _first.Id)));
+        var save = CertificateEdits.Apply(
+            CertificateEdits.CreateBlank(id, Slug),
+            new(Email: "ada@example.org", SessionId: _first.Id)
+        );
 
-        await _world
-            .GetCertificateGrain(id)
-            .SaveAsync(save with { Ticket = save.Ticket! with { IsReplacement = true } });
+        await _world.GetCertificateGrain(id).CreateReplacementAsync(save);
         await FinishAsync();
 
         Assert.True((await ReadAsync(id)).Revoked);

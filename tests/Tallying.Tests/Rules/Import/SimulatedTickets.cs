@@ -8,6 +8,8 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
 
     private static readonly DateTimeOffset s_now = DateTimeOffset.UnixEpoch;
 
+    private static readonly EntryRules s_rules = EntryRules.CreateDefault("UTC");
+
     /// <summary>In the order of their last change, as the store lists them.</summary>
     private readonly OrderedDictionary<Guid, CertificateInfo> _certificates = [];
 
@@ -21,9 +23,13 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
 
     public CertificateInfo FindCurrent(Guid id) => FindReplacement(id) is { } next ? FindCurrent(next.Id) : this[id];
 
-    public void Issue(Guid id, TicketEdit details) => Save(id, TicketCommands.Issue(Campaign, new(id, details)));
+    public void Issue(Guid id, TicketEdit details) =>
+        Save(
+            _certificates.GetValueOrDefault(id) ?? CertificateEdits.CreateBlank(id, Campaign),
+            CertificateEdits.AsOverwrite(details)
+        );
 
-    public void Change(Guid id, TicketEdit edit) => Save(id, TicketCommands.Change(this[id], edit));
+    public void Change(Guid id, TicketEdit edit) => Save(this[id], CertificateEdits.AsChange(edit, this[id]));
 
     public void Revoke(Guid id) => Store(this[id] with { Revoked = true });
 
@@ -31,17 +37,14 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
 
     public void Delete(Guid id) => Store(CertificateEdits.Delete(this[id], s_now));
 
-    public void Restore(CertificateInfo former) =>
-        Store(CertificateEdits.Restore(this[former.Id], former, s_now) with { Barcodes = former.Barcodes });
+    public void Restore(CertificateInfo former) => Store(CertificateEdits.Restore(this[former.Id], former, s_now));
 
-    public Guid Replace(Guid id) =>
-        Reissue(id, TicketCommands.Copy(this[id]) with { Ticket = TicketChange.CopyFrom(this[id]) });
+    public Guid Replace(Guid id) => Reissue(id, ReplacementRules.Replace(this[id], secret.GetReplacementId(id)));
 
-    public Guid Transfer(Guid id, TicketEdit newHolder) =>
-        Transfer(this[id], TicketCommands.Transfer(Campaign, this[id], newHolder));
+    public Guid Transfer(Guid id, TicketEdit newHolder) => Transfer(this[id], newHolder, holderId: null);
 
     public void TransferBack(CertificateInfo current, CertificateInfo former) =>
-        Transfer(current, TicketCommands.TransferBack(current, former, former.HolderId));
+        Transfer(current, ReplacementRules.CreateReturn(current, former), former.HolderId);
 
     /// <remarks>The text of the QR code only shows whether the certificate would have been signed again.</remarks>
     private static CertificateInfo Sign(CertificateInfo ticket) =>
@@ -50,40 +53,41 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
             QrText = $"{ticket.Id} {ticket.Version}",
         };
 
-    private Guid Transfer(CertificateInfo old, SaveCertificate newHolder)
+    private Guid Transfer(CertificateInfo old, TicketEdit newHolder, Guid? holderId)
     {
-        var change = newHolder.Ticket!;
-        Change(old.Id, new(Barcodes: [.. (old.Barcodes ?? []).Except(change.Barcodes ?? [])]));
+        var transfer = ReplacementRules.PlanTransfer(old, newHolder, holderId);
+        Change(old.Id, new(Barcodes: [.. (old.Barcodes ?? []).Except(newHolder.Barcodes ?? [])]));
 
-        var person = TicketHolder.Read(newHolder.Data, newHolder.Metadata);
-        var next = new TicketOwner(person.Name.Full, person.Email, change.Booking);
+        var person = TicketHolder.Read(transfer.Data, transfer.Metadata);
+        var next = new TicketOwner(person.Name.Full, person.Email, newHolder.Booking);
         var former = List().Where(ticket => FindCurrent(ticket.Id).Id == old.Id).Select(TicketOwner.From);
         var booking = BookingRules.Transfer(next, [.. former], isSignUp: false);
-        var ticket = TicketCommands.CompleteTransfer(change, old, secret.GetReplacementId(old.Id), booking);
-        return Reissue(old.Id, newHolder with { Ticket = ticket });
+        var id = secret.GetReplacementId(old.Id);
+        return Reissue(old.Id, ReplacementRules.Transfer(old, id, transfer, booking, s_rules, s_now));
     }
 
-    private Guid Reissue(Guid id, SaveCertificate content)
+    private Guid Reissue(Guid id, CertificateInfo replacement)
     {
-        var replacement = secret.GetReplacementId(id);
         Revoke(id);
-        Save(replacement, content);
-        return replacement;
+        Assert.True(CertificateLimits.AreSatisfiedBy(replacement));
+        Store(SessionTickets.ApplyTo(replacement, FindSession(replacement.SessionId)) with { Version = 1 });
+        return replacement.Id;
     }
 
-    private void Save(Guid id, SaveCertificate command)
+    private void Save(CertificateInfo current, TicketEdit edit)
     {
-        var current = _certificates.GetValueOrDefault(id);
-        Assert.Null(CertificateEdits.Validate(current, command));
-
-        var session = Sessions.GetValueOrDefault(SessionTickets.GetSessionId(command, current) ?? Guid.Empty);
-        Assert.Null(SessionTickets.Validate(command, current, session));
-        command = SessionTickets.ApplyTo(command, session);
-        var next = CertificateEdits.SetContent(id, current, CertificateEdits.TruncateValidity(command), s_now);
-        next = command.Ticket!.ApplyTo(current?.HasContent(next.GetContent()) is true ? current : next);
-        var barcodes = command.Ticket.Barcodes ?? next.Barcodes;
-        Store(next with { Barcodes = barcodes is [] ? null : barcodes });
+        var decided = CertificateEdits.Decide(
+            current,
+            edit,
+            FindSession(edit.MergeSession(current.SessionId)),
+            s_rules,
+            s_now
+        );
+        Assert.Equal(SaveCertificateStatus.Saved, decided.Status);
+        Store(decided.Certificate!);
     }
+
+    private EventSession? FindSession(Guid? id) => Sessions.GetValueOrDefault(id ?? Guid.Empty);
 
     private void Store(CertificateInfo next)
     {

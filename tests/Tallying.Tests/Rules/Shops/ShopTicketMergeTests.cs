@@ -123,17 +123,7 @@ public sealed class ShopTicketMergeTests
         var merge = Plan(values, barcode);
         if (merge.Edit?.ToEdit() is { } edit)
         {
-            var command = _ticket is null
-                ? TicketCommands.Issue("fair", new(_row.Certificate, edit))
-                : TicketCommands.Change(_ticket, edit);
-            var change = command.Ticket!;
-            var next = CertificateEdits.SetContent(
-                _row.Certificate,
-                _ticket,
-                CertificateEdits.TruncateValidity(command),
-                DateTimeOffset.UnixEpoch
-            );
-            _ticket = change.ApplyTo(next) with { Barcodes = change.Barcodes ?? next.Barcodes };
+            _ticket = CertificateEdits.Apply(_ticket ?? CertificateEdits.CreateBlank(_row.Certificate, "fair"), edit);
         }
 
         _row = merge.RowAfterEdit;
