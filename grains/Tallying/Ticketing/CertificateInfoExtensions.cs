@@ -21,10 +21,10 @@ public static class CertificateInfoExtensions
         /// <inheritdoc cref="TicketHolder.GetRecipient"/>
         public string Recipient => TicketHolder.GetRecipient(ticket.Email, ticket.Booking);
 
-        public string Category => ticket.Data.GetField(TicketKeys.Category);
+        public string Category => TicketKeys.ReadCategory(ticket.Data);
 
         /// <summary>The ticket number.</summary>
-        public string Reference => ticket.Metadata.GetField(TicketKeys.Reference);
+        public string Reference => TicketKeys.ReadReference(ticket.Metadata);
 
         public TicketHolder ReadHolder() => TicketHolder.Read(ticket.Data, ticket.Metadata);
 
@@ -32,11 +32,10 @@ public static class CertificateInfoExtensions
         /// Returns the ticket as a transfer passes it on, without its personal data. Only the category and the ticket
         /// number remain of its pairs, because any other could describe the former holder.
         /// </summary>
-        public CertificateInfo WithoutPerson() =>
-            ticket.WithoutPersonalData() with
-            {
-                Data = TextPairExtensions.SetField([], TicketKeys.Category, ticket.Category),
-                Metadata = TextPairExtensions.SetField([], TicketKeys.Reference, ticket.Reference),
-            };
+        public CertificateInfo WithoutPerson()
+        {
+            var (data, metadata) = TicketKeys.PassOn(ticket, newHolder: new([], []));
+            return ticket.WithoutPersonalData() with { Data = data, Metadata = metadata };
+        }
     }
 }

@@ -209,7 +209,8 @@ internal sealed class AttendanceFile(
 
     /// <summary>A question shares the column of the event's own field of that name, whose value comes first.</summary>
     private static bool IsColumnFor(string question, (bool IsData, string Key) column) =>
-        column is (false, not (HolderKeys.Email or TicketKeys.Reference))
+        column is (false, not HolderKeys.Email)
+        && !TicketKeys.IsReference(column.Key)
         && question.Equals(column.Key, StringComparison.OrdinalIgnoreCase)
         && !s_nameKeys.Contains(column.Key);
 

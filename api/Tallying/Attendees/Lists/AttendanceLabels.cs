@@ -8,7 +8,7 @@ internal static class AttendanceLabels
         {
             HolderKeys.Name => language.Translate(AttendanceHeaders.Name),
             HolderKeys.Email => language.L("Email"),
-            TicketKeys.Reference => language.L("Ticket number"),
+            _ when TicketKeys.IsReference(key) => language.L("Ticket number"),
             HolderKeys.GivenName => language.P("attendee field", "Given name"),
             HolderKeys.Surname => language.P("attendee field", "Surname"),
             HolderKeys.LatinName => language.L("Name in Latin letters"),

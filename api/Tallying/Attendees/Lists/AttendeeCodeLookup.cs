@@ -60,12 +60,11 @@ internal sealed class AttendeeCodeLookup(
             return null;
         }
 
-        var attendee = new Attendee(certificate, Rows: []);
         return new AttendeeLine(
             id,
-            attendee.Name,
-            attendee.Email,
-            attendee.Reference,
+            certificate.Name,
+            certificate.Email is { Length: > 0 } email ? email : null,
+            certificate.Reference is { Length: > 0 } reference ? reference : null,
             AttendeeStatuses.Revoked,
             FirstEntry: null,
             Gate: null,

@@ -36,7 +36,11 @@ public sealed class AttendeeDraft
         var ownKeys = ListUsualKeys(holder).Union(otherKeys).ToList();
         var missingKeys = (eventKeys ?? [])
             .Except([.. ownKeys, .. _data.Select(pair => pair.Key)], StringComparer.OrdinalIgnoreCase)
-            .Where(key => key.Length <= CertificateLimits.MaxKeyLength && !HolderKeys.HasOwnEquivalent(key));
+            .Where(key =>
+                key.Length <= CertificateLimits.MaxKeyLength
+                && !HolderKeys.HasOwnEquivalent(key)
+                && !TicketKeys.IsReference(key)
+            );
         var metadataKeys = ownKeys.Concat(missingKeys);
         var dataFields = _data
             .Where(pair => !HasNameFields || !TicketHolder.IsPartOfName(pair, _storedName.Full))
@@ -86,18 +90,11 @@ public sealed class AttendeeDraft
     }
 
     /// <summary>
-    /// Starts the draft of a ticket's next holder. It keeps what a transfer keeps, and offers
-    /// the event's own fields without their values, which could describe the former holder.
+    /// Starts the draft of a ticket's next holder. It keeps what a transfer keeps, and offers the event's own fields
+    /// without their values, which could describe the former holder.
     /// </summary>
     public static AttendeeDraft ForTransfer(CertificateInfo ticket) =>
-        new(
-            ticket with
-            {
-                Data = ticket.Data.RemoveAll(pair => pair.Key != TicketKeys.Category),
-                Metadata = ticket.Metadata.RemoveAll(pair => pair.Key != TicketKeys.Reference),
-            },
-            TicketHolder.RemoveFrom(ticket.Metadata).Select(pair => pair.Key)
-        );
+        new(ticket.WithoutPerson(), TicketHolder.RemoveFrom(ticket.Metadata).Select(pair => pair.Key));
 
     /// <summary>Suggests a given name and a surname for a name that was never split.</summary>
     public void SplitName()
@@ -130,7 +127,7 @@ public sealed class AttendeeDraft
         [
             (HolderKeys.Company, holder.Company),
             (HolderKeys.Email, holder.Email),
-            (TicketKeys.Reference, ""),
+            (TicketKeys.Reference, TicketKeys.ReadReference(_metadata)),
             (HolderKeys.LatinName, holder.LatinName),
         ];
         return usual

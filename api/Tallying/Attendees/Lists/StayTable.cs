@@ -47,8 +47,8 @@ internal sealed class StayTable(
     private object?[] CreateRow(Attendee attendee, AttendeeStay stay) =>
         [
             attendee.Certificate.ReadHolder() is { HasName: true } holder ? holder.Name.Full : null,
-            attendee.Email,
-            attendee.Reference,
+            attendee.Certificate.Email,
+            attendee.Certificate.Reference,
             attendee.Certificate.Type is { } type ? AdmissionTexts.GetTypeName(rules, type) : null,
             AdmissionTexts.GetZoneName(language, rules, stay.Zone),
             stay.Entry is { } entry ? _timeZone.ToLocalTime(entry) : null,

@@ -51,8 +51,8 @@ public sealed record DeskAttendee(
         var ticket = attendee.Certificate;
         return new(
             ticket.Id,
-            attendee.Name,
-            MaskEmail(attendee.Email),
+            attendee.Certificate.Name,
+            MaskEmail(attendee.Certificate.Email),
             attendee.GetStatus(now),
             ticket.Type,
             ticket.Blocked,
@@ -104,10 +104,10 @@ public sealed record DeskAttendee(
         return this with { Details = CertificateResponses.ToDictionary([.. pairs.DistinctBy(pair => pair.Key)]) };
     }
 
-    private static string? MaskEmail(string? email)
+    private static string? MaskEmail(string email)
     {
-        var at = email?.LastIndexOf('@') ?? -1;
-        return email is not null && at > 0 ? $"{StringInfo.GetNextTextElement(email)}…{email[at..]}" : null;
+        var at = email.LastIndexOf('@');
+        return at > 0 ? $"{StringInfo.GetNextTextElement(email)}…{email[at..]}" : null;
     }
 }
 

@@ -133,7 +133,7 @@ internal sealed class AttendeeBulkService(
                 ScanAnswer.Revoked
             ),
             { Certificate.Blocked: true } => TallyProblems.CertificateBlocked.Title,
-            _ when Recipients.GetKey(attendee.Recipient).Length == 0 => Translatable(
+            _ when Recipients.GetKey(attendee.Certificate.Recipient).Length == 0 => Translatable(
                 "The email address is missing or not valid."
             ),
             _ => null,

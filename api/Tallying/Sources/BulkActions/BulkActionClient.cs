@@ -120,7 +120,7 @@ internal sealed class BulkActionClient(
     }
 
     /// <summary>Returns null for an erased attendee.</summary>
-    public static string? GetName(CertificateInfo ticket) => ticket.Erased ? null : new Attendee(ticket, Rows: []).Name;
+    public static string? GetName(CertificateInfo ticket) => ticket.Erased ? null : ticket.Name;
 
     /// <summary>Returns the tickets of a report, without those that cannot be read.</summary>
     public async Task<Dictionary<Guid, CertificateInfo>> ReadTicketsAsync(

@@ -44,17 +44,14 @@ internal sealed class ReplacementService(
     )
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists);
-        var ticket = (await GetTicketAsync(slug, uuid)).WithoutPerson();
+        var ticket = await GetTicketAsync(slug, uuid);
         new CertificateBody { Data = data, Metadata = metadata }.EnsureFieldsAreValid();
         if (!TicketHolder.Read(data, metadata).HasName)
         {
             throw ProblemException.ForField("data", Translatable("Enter the name of the new attendee."));
         }
 
-        var fields = new TicketFields(
-            [.. data.UnionBy(ticket.Data, pair => pair.Key)],
-            [.. metadata.UnionBy(ticket.Metadata, pair => pair.Key)]
-        );
+        var fields = TicketKeys.PassOn(ticket, new(data, metadata));
         return await TransferCertificateAsync(caller, slug, ticket.Id, new TicketEdit(Fields: fields));
     }
 

@@ -213,7 +213,7 @@ internal sealed class AttendanceWriter(Tables tables)
             Certificate = certificate.Id,
             texts.Name,
             texts.Email,
-            Reference = attendee.Reference is { } reference ? ColumnText.Truncate(reference) : null,
+            Reference = AttendeeTexts.GetReference(attendee.Certificate.Metadata),
             texts.NameKey,
             texts.SurnameKey,
             texts.SearchKey,

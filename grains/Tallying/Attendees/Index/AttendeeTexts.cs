@@ -28,6 +28,10 @@ internal sealed record AttendeeTexts(
         );
     }
 
+    /// <summary>Returns the column <c>reference</c>.</summary>
+    public static string? GetReference(ImmutableArray<TextPair> metadata) =>
+        TicketKeys.ReadReference(metadata) is { Length: > 0 } number ? ColumnText.Truncate(number) : null;
+
     /// <summary>Returns the text that searches match: as many of the ticket's normalised values as fit.</summary>
     private static string BuildSearchKey(Attendee attendee, string nameKey, string email)
     {
@@ -35,7 +39,7 @@ internal sealed record AttendeeTexts(
         List<string> keys = [ColumnText.Truncate(nameKey)];
         var length = keys[0].Length;
         Add(email.Length > 0 ? email : null);
-        Add(attendee.Reference);
+        Add(GetReference(certificate.Metadata));
         Add(certificate.Booking?.Reference);
         Add(certificate.Booking?.BuyerEmail);
         Add(certificate.Booking?.BuyerName);

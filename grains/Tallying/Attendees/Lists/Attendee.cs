@@ -1,25 +1,9 @@
 namespace Actors.Tallying.Attendees;
 
-/// <summary>The holder of a certificate, with the scan history from which their attendance is derived.</summary>
+/// <summary>A certificate, with the scan history from which its holder's attendance is derived.</summary>
 /// <param name="Rows">The log rows of this certificate and of the certificates that it replaced, oldest first.</param>
 public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRow> Rows)
 {
-    public string Name => Certificate.ReadHolder().GetDisplayName(Certificate.Id, Certificate.Booking?.BuyerName);
-
-    public string? Email => NullIfEmpty(Certificate.ReadHolder().Email);
-
-    /// <inheritdoc cref="TicketHolder.GetRecipient"/>
-    public string Recipient => TicketHolder.GetRecipient(Email, Certificate.Booking);
-
-    public string? Reference =>
-        Certificate
-            .Metadata.FirstOrDefault(pair =>
-                pair.Key.Trim().Equals(TicketKeys.Reference, StringComparison.OrdinalIgnoreCase)
-            )
-            ?.Value;
-
-    public string? Company => NullIfEmpty(Certificate.ReadHolder().Company);
-
     public AttendeeHistory History { get; } = Rows.Count == 0 ? AttendeeHistory.Empty : new(Rows);
 
     /// <summary>The check-in state of the current certificate.</summary>
@@ -50,6 +34,4 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
 
         return Certificate.Blocked ? AttendeeStatuses.Blocked : AttendeeStatuses.Expected;
     }
-
-    private static string? NullIfEmpty(string text) => text.Length == 0 ? null : text;
 }

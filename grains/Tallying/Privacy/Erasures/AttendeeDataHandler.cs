@@ -96,8 +96,9 @@ internal sealed class AttendeeDataHandler(
     {
         var chain = await ReadChainAsync(id, cancellationToken);
         var addresses = chain
-            .SelectMany(ticket => new[] { new Attendee(ticket.ToCertificate(), []).Email, ticket.MailAddress })
-            .OfType<string>();
+            .SelectMany(ticket => new[] { ticket.ToCertificate().Email, ticket.MailAddress })
+            .OfType<string>()
+            .Where(address => address.Length > 0);
         return new RecordTraces
         {
             MailRecipients = [.. addresses.Distinct()],
@@ -150,10 +151,10 @@ internal sealed class AttendeeDataHandler(
     private PersonalRecord ToRecord(ImmutableArray<AttendeeTicket> chain, PersonMatch match, Language language)
     {
         var newestFirst = chain.Where(ticket => !ticket.Erased).Reverse().ToList();
-        var attendees = newestFirst.ConvertAll(ticket => new Attendee(ticket.ToCertificate(), []));
-        var names = attendees.Select(attendee => attendee.Name).Distinct().ToList();
-        var identifiers = attendees
-            .SelectMany(attendee => new[] { attendee.Email, attendee.Reference })
+        var certificates = newestFirst.ConvertAll(ticket => ticket.ToCertificate());
+        var names = certificates.Select(certificate => certificate.Name).Distinct().ToList();
+        var identifiers = certificates
+            .SelectMany(certificate => new[] { certificate.Email, certificate.Reference })
             .Concat(newestFirst.Select(ticket => ticket.MailAddress))
             .OfType<string>()
             .Where(identifier => !string.IsNullOrWhiteSpace(identifier))

@@ -72,14 +72,14 @@ internal static class LostTicketFinder
 
     private static object ToRow(CertificateInfo ticket, ReplacementRow? predecessor, DateTimeOffset now)
     {
-        var attendee = new Attendee(ticket, []);
+        var name = ticket.Name;
         return new
         {
             ticket.Id,
             ticket.Campaign,
-            name = attendee.Name,
-            nameKey = NameKey.From(attendee.Name),
-            email = attendee.Recipient,
+            name,
+            nameKey = NameKey.From(name),
+            email = ticket.Recipient,
             ticket.Type,
             replaces = predecessor?.Certificate.ToString("N"),
             isTransfer = predecessor is { IsTransfer: true },

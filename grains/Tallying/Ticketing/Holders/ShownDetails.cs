@@ -51,8 +51,7 @@ public sealed record ShownDetails
             };
     }
 
-    public static bool CanInclude(string key) =>
-        key != HolderKeys.Email && !key.Trim().Equals(TicketKeys.Reference, StringComparison.OrdinalIgnoreCase);
+    public static bool CanInclude(string key) => key != HolderKeys.Email && !TicketKeys.IsReference(key);
 
     /// <summary>Returns the shown pairs. Long values are cut, because a phone stores those of every ticket.</summary>
     public ImmutableArray<TextPair> SelectFrom(ImmutableArray<TextPair> metadata) =>

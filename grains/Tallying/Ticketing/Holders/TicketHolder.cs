@@ -199,7 +199,7 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
         best[HolderField.Label] ?? data.FirstOrDefault(CanBeLabel)?.Value.Trim() ?? "";
 
     private static bool CanBeLabel(TextPair pair) =>
-        pair.Key != TicketKeys.Category
+        !TicketKeys.IsCategory(pair.Key)
         && !string.IsNullOrWhiteSpace(pair.Value)
         && HolderKeys.GetField(pair) is not HolderField.Salutation;
 

@@ -20,7 +20,10 @@ public sealed record ImportedValue(string Key, LocalizableText Label, string InF
     /// <summary>Whether the value belongs to the attendee, and so is not passed on by a transfer.</summary>
     public bool DescribesPerson =>
         Key == NameKey
-        || (Key.StartsWith(MetadataPrefix, StringComparison.Ordinal) && Key != GetMetadataKey(TicketKeys.Reference));
+        || (
+            Key.StartsWith(MetadataPrefix, StringComparison.Ordinal)
+            && !TicketKeys.IsReference(Key[MetadataPrefix.Length..])
+        );
 
     public static string GetMetadataKey(string field) => $"{MetadataPrefix}{field}";
 

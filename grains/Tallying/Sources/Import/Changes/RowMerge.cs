@@ -43,7 +43,7 @@ internal sealed class RowMerge(PlannedRow row)
             )
         )
         {
-            var current = data.GetField(TicketKeys.Category);
+            var current = TicketKeys.ReadCategory(data);
             yield return new(ImportedValue.CategoryKey, AttendeeFields.Category.Label, _incoming.Category, current);
         }
 
@@ -57,6 +57,7 @@ internal sealed class RowMerge(PlannedRow row)
                 HolderKeys.Email => holder.Email,
                 HolderKeys.Company => holder.Company,
                 HolderKeys.LatinName => holder.LatinName,
+                TicketKeys.Reference => TicketKeys.ReadReference(metadata),
                 _ => metadata.GetField(entry.Key),
             };
             yield return new(key, GetLabel(entry.Key), entry.Value, stored);
@@ -150,6 +151,7 @@ internal sealed class RowMerge(PlannedRow row)
                 HolderKeys.Email => TicketHolder.Write(data, metadata, email: value),
                 HolderKeys.Company => TicketHolder.Write(data, metadata, company: value),
                 HolderKeys.LatinName => TicketHolder.Write(data, metadata, latinName: value),
+                TicketKeys.Reference => (data, TicketKeys.WriteReference(metadata, value)),
                 _ => (data, metadata.SetField(key, value)),
             };
         }
@@ -164,7 +166,7 @@ internal sealed class RowMerge(PlannedRow row)
 
         if (WritesCategory(keepsName) && !row.KeptValues.Contains(ImportedValue.CategoryKey))
         {
-            data = data.SetField(TicketKeys.Category, _incoming.Category);
+            data = TicketKeys.WriteCategory(data, _incoming.Category);
         }
 
         return new(data, metadata);
