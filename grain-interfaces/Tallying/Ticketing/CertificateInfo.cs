@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Tallying;
 
-/// <summary>The current content of a certificate and the text of its QR code.</summary>
+/// <summary>A stored certificate. It is the one read model of a ticket, and <see cref="TicketEdit"/> its patch.</summary>
 /// <param name="Version">
 /// The time of signing (the <c>iat</c> claim), in seconds since the Unix epoch. It increases with every new QR code.
 /// </param>
@@ -26,22 +26,22 @@ public sealed record CertificateInfo(
     string Campaign,
     ImmutableArray<TextPair> Data,
     ImmutableArray<TextPair> Metadata,
-    DateTimeOffset? ValidityStart,
-    DateTimeOffset? ValidityEnd,
+    [property: KeptOnErasure] DateTimeOffset? ValidityStart,
+    [property: KeptOnErasure] DateTimeOffset? ValidityEnd,
     long Version,
     bool Revoked,
     string QrText,
     long Revision = 0,
-    string? Type = null,
-    bool Blocked = false,
+    [property: KeptOnErasure] string? Type = null,
+    [property: KeptOnErasure] bool Blocked = false,
     string? Note = null,
     PastTicketTerms[]? PastTerms = null,
-    BarcodeHash[]? Barcodes = null,
+    [property: KeptOnErasure] BarcodeHash[]? Barcodes = null,
     bool Erased = false,
     Booking? Booking = null,
-    Pass? Pass = null,
+    [property: KeptOnErasure] Pass? Pass = null,
     bool Deleted = false,
-    Guid? SessionId = null,
+    [property: KeptOnErasure] Guid? SessionId = null,
     TicketLineage? Lineage = null
 )
 {

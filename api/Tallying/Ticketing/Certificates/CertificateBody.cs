@@ -6,6 +6,13 @@ namespace Actors.Api.Tallying.Ticketing;
 /// <summary>The request body that creates or updates a certificate.</summary>
 internal sealed class CertificateBody : ValidityBody
 {
+    private static readonly TicketEdit s_noAdditions = new();
+
+    private static readonly JsonSerializerOptions s_withoutNulls = new()
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    };
+
     [JsonConverter(typeof(TextPairsConverter))]
     public ImmutableArray<TextPair> Data { get; set; } = [];
 
@@ -26,8 +33,8 @@ internal sealed class CertificateBody : ValidityBody
     /// <summary>Other ticket shops' barcodes, in clear. Null keeps them, and an empty array removes them.</summary>
     public string[]? Barcodes { get; set; }
 
-    /// <summary>See <see cref="TicketEdit.SessionId"/>. It is not part of Passerelle's protocol.</summary>
-    internal Guid? SessionId { get; set; }
+    /// <summary>The values that are not part of Passerelle's protocol, such as the session.</summary>
+    internal TicketEdit Additions { get; init; } = s_noAdditions;
 
     /// <summary>Converts a valid body to an edit, which contains only the hashes of the barcodes.</summary>
     /// <exception cref="ProblemException">The body has barcodes, and the campaign does not exist.</exception>
@@ -44,16 +51,16 @@ internal sealed class CertificateBody : ValidityBody
             hashes = [.. barcodes.Select(secret.HashBarcode).Distinct()];
         }
 
-        return new(
-            Type,
-            Blocked,
-            Note?.Trim(),
-            hashes,
-            Fields: new(Data, Metadata),
-            Validity: new(ValidityStart, ValidityEnd),
-            Expected: expected,
-            SessionId: SessionId
-        );
+        return Additions with
+        {
+            Type = Type,
+            Blocked = Blocked,
+            Note = Note?.Trim(),
+            Barcodes = hashes,
+            Fields = new(Data, Metadata),
+            Validity = new(ValidityStart, ValidityEnd),
+            Expected = expected,
+        };
     }
 
     /// <summary>Validates everything but the validity period.</summary>
@@ -83,9 +90,17 @@ internal sealed class CertificateBody : ValidityBody
                 ValidityStart,
                 ValidityEnd,
             }
-        ) + SessionId?.ToString("N");
+        ) + FormatAdditions();
 
     protected override IEnumerable<LocalizableText> GetErrors() => GetFieldErrors().Select(found => found.Error);
+
+    /// <summary>Lists only the values that are set, so that a new field changes no fingerprint of a row without it.</summary>
+    private string FormatAdditions()
+    {
+        var others = Additions with { SessionId = null };
+        var text = others == s_noAdditions ? "" : JsonSerializer.Serialize(others, s_withoutNulls);
+        return Additions.SessionId?.ToString("N") + text;
+    }
 
     private IEnumerable<(string Field, LocalizableText Error)> GetFieldErrors()
     {

@@ -76,7 +76,7 @@ public record CertificateRequest
             Note = Note,
             Blocked = Blocked,
             Barcodes = Barcodes,
-            SessionId = ParseSessionId(SessionId),
+            Additions = new TicketEdit(SessionId: ParseSessionId(SessionId)),
         };
         body.EnsureFieldsAreValid();
         return body;

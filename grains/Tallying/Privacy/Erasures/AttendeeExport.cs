@@ -91,7 +91,7 @@ internal static class AttendeeExport
             new("validityStart", Translatable("Valid from"), certificate.ValidityStart),
             new("validityEnd", Translatable("Valid until"), certificate.ValidityEnd, IsEnd: true),
             new("bookingReference", Translatable("Booking reference"), certificate.Booking?.Reference),
-            new("note", Translatable("Note for the door"), certificate.Note),
+            .. TicketFacts.List(certificate).Select(fact => new PersonalDataField(fact.Name, fact.Label, fact.Value)),
             new("blocked", Translatable("Ticket blocked"), certificate.Blocked),
             new("revoked", Translatable("Ticket revoked"), certificate.Revoked),
             new("replacedBy", Translatable("Replaced by"), replacement?.Id.ToString()),

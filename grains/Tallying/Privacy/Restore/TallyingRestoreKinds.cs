@@ -6,10 +6,7 @@ internal static class TallyingRestoreKinds
     public static readonly ComparedTable Certificates = new(
         "tally_certificate",
         "certificate",
-        "campaign, code, version, revoked, validity_start, validity_end, data, metadata, qr_text, revision, "
-            + "ticket_type, blocked, note, past_terms, barcodes, erased, booking, booking_reference, buyer_name, "
-            + "buyer_email, holder_email, pass, extra_entries, deleted, is_self_cancelled, session_id, "
-            + "ticket_id, holder_id, ordinal, is_transfer_lost"
+        $"{CertificateRow.ValueColumns}, code, holder_email, is_self_cancelled, is_transfer_lost"
     );
     public static readonly ComparedTable Readers = ComparedTable.ForState("reader");
     public static readonly ComparedTable Campaigns = ComparedTable.ForState("campaign");

@@ -3,40 +3,58 @@ namespace Actors.Tallying.Ticketing;
 /// <summary>The columns of <c>tally_certificate</c> that make up a <see cref="CertificateInfo"/>.</summary>
 public record CertificateRow : ReaderCertificateRow
 {
-    public const string Columns =
-        $"{ReaderColumns}, deleted, campaign, metadata, qr_text, past_terms, pass, "
-        + "booking_reference, buyer_name, buyer_email, ticket_id, holder_id, ordinal";
-
-    /// <summary>The <see cref="Columns"/> of the alias <c>c</c>, for a query with a join.</summary>
-    public static readonly string AliasedColumns = string.Join(", ", Columns.Split(", ").Select(name => $"c.{name}"));
-
-    /// <summary>The columns of the alias <c>c</c>, without the UUID, with placeholders if there is no row.</summary>
-    public const string OuterJoinColumns = """
-        coalesce(c.campaign, '') AS campaign, coalesce(c.version, 0) AS version,
-        coalesce(c.revoked, FALSE) AS revoked, c.validity_start, c.validity_end, coalesce(c.data, '') AS data,
-        coalesce(c.metadata, '') AS metadata, coalesce(c.qr_text, '') AS qr_text,
-        coalesce(c.revision, 0) AS revision, c.ticket_type, coalesce(c.blocked, FALSE) AS blocked, c.note,
-        c.pass, coalesce(c.extra_entries, 0) AS extra_entries,
-        c.past_terms, c.barcodes, coalesce(c.erased, FALSE) AS erased, coalesce(c.deleted, FALSE) AS deleted,
-        c.booking, c.booking_reference, c.buyer_name, c.buyer_email, c.session_id,
-        c.ticket_id, c.holder_id, c.ordinal
-        """;
-
     /// <summary><see cref="TicketHolder.GetRecipient"/> in SQL, for the alias <c>c</c>. It is NULL if empty.</summary>
     public const string RecipientSql = "coalesce(c.holder_email, c.buyer_email)";
 
+    /// <summary>The columns that <see cref="CertificateStore"/> writes by rules of its own.</summary>
+    private const string SpecialColumns = "barcodes, ticket_id, holder_id, ordinal";
+
+    /// <summary>The columns that every save writes. All SQL that reads, writes or erases them derives from here.</summary>
+    private static readonly Column[] s_columns =
+    [
+        new("campaign", "text", ticket => ticket.Campaign, IfMissing: "''"),
+        new("version", "bigint", ticket => ticket.Version, IfMissing: "0"),
+        new("revision", "bigint", ticket => ticket.Revision, IfMissing: "0"),
+        new("revoked", "boolean", ticket => ticket.Revoked, IfMissing: "FALSE"),
+        new("erased", "boolean", ticket => ticket.Erased, IfMissing: "FALSE"),
+        new("deleted", "boolean", ticket => ticket.Deleted, IfMissing: "FALSE"),
+        new("past_terms", "text", ticket => ToJsonOrNull(ticket.PastTerms)),
+        new("qr_text", "text", ticket => ticket.QrText, IfMissing: "''", IfErased: "''"),
+        new("data", "text", ticket => ticket.Data, IfMissing: "''", IfErased: "'[]'"),
+        new("metadata", "text", ticket => ticket.Metadata, IfMissing: "''", IfErased: "'[]'"),
+        new("validity_start", "bigint", ticket => ColumnTypes.ToTicks(ticket.ValidityStart)),
+        new("validity_end", "bigint", ticket => ColumnTypes.ToTicks(ticket.ValidityEnd)),
+        new("ticket_type", "text", ticket => ticket.Type),
+        new("session_id", "uuid", ticket => ticket.SessionId),
+        new("blocked", "boolean", ticket => ticket.Blocked, IfMissing: "FALSE"),
+        new("pass", "text", ticket => ToJsonOrNull(ticket.Pass)),
+        new("extra_entries", "integer", ticket => ticket.Pass?.ExtraEntries ?? 0, IfMissing: "0"),
+        new("booking", "uuid", ticket => ticket.Booking?.Id, IfErased: "NULL"),
+        new("booking_reference", "text", ticket => NullIfEmpty(ticket.Booking?.Reference), IfErased: "NULL"),
+        new("buyer_name", "text", ticket => NullIfEmpty(ticket.Booking?.BuyerName), IfErased: "NULL"),
+        new("buyer_email", "text", ticket => NullIfEmpty(ticket.Booking?.BuyerEmail), IfErased: "NULL"),
+        new("note", "text", ticket => ticket.Note, IfErased: "NULL"),
+    ];
+
+    /// <summary>The <see cref="Columns"/> without the UUID.</summary>
+    public static readonly string ValueColumns = $"{SpecialColumns}, {Join(column => column.Name)}";
+
+    public static readonly string Columns = $"certificate, {ValueColumns}";
+
+    /// <summary>The <see cref="Columns"/> of the alias <c>c</c>, for a query with a join.</summary>
+    public static readonly string AliasedColumns = AddAlias(Columns);
+
+    /// <summary>The columns of the alias <c>c</c>, without the UUID, with placeholders if there is no row.</summary>
+    public static readonly string OuterJoinColumns =
+        $"{AddAlias(SpecialColumns)}, {Join(column => column.OuterJoinSql)}";
+
     /// <summary>The columns that every save replaces.</summary>
-    public const string OverwrittenColumnDefinitions =
-        "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
-        + "validity_end bigint, data text, metadata text, qr_text text, revision bigint, ticket_type text, "
-        + "pass text, extra_entries integer, session_id uuid, "
-        + "booking uuid, booking_reference text, buyer_name text, buyer_email text, holder_email text, "
-        + "blocked boolean, note text, past_terms text, erased boolean, deleted boolean";
+    public static readonly string OverwrittenColumnDefinitions =
+        $"certificate uuid, code text, holder_email text, {Join(column => $"{column.Name} {column.Type}")}";
 
     /// <summary>The SQL equivalent of <see cref="CertificateInfo.WithoutPersonalData"/>.</summary>
-    public const string ErasePersonalDataSql =
-        "data = '[]', metadata = '[]', qr_text = '', note = NULL, before_import = NULL, holder_email = NULL, "
-        + "booking = NULL, booking_reference = NULL, buyer_name = NULL, buyer_email = NULL";
+    public static readonly string ErasePersonalDataSql =
+        $"before_import = NULL, holder_email = NULL, {Join(column => column.EraseSql)}";
 
     public required string Campaign { get; init; }
 
@@ -93,32 +111,35 @@ public record CertificateRow : ReaderCertificateRow
     public static object?[] ToColumnValues(CertificateInfo certificate, string code) =>
         [
             certificate.Id,
-            certificate.Campaign,
             code,
-            certificate.Version,
-            certificate.Revoked,
-            ColumnTypes.ToTicks(certificate.ValidityStart),
-            ColumnTypes.ToTicks(certificate.ValidityEnd),
-            certificate.Data,
-            certificate.Metadata,
-            certificate.QrText,
-            certificate.Revision,
-            certificate.Type,
-            certificate.Pass is null ? null : ColumnTypes.ToJson(certificate.Pass),
-            certificate.Pass?.ExtraEntries ?? 0,
-            certificate.SessionId,
-            certificate.Booking?.Id,
-            NullIfEmpty(certificate.Booking?.Reference),
-            NullIfEmpty(certificate.Booking?.BuyerName),
-            NullIfEmpty(certificate.Booking?.BuyerEmail),
-            NullIfEmpty(TicketHolder.ReadEmail(certificate.Data, certificate.Metadata)),
-            certificate.Blocked,
-            certificate.Note,
-            certificate.PastTerms is null ? null : ColumnTypes.ToJson(certificate.PastTerms),
-            certificate.Erased,
-            certificate.Deleted,
+            NullIfEmpty(certificate.Email),
+            .. Array.ConvertAll(s_columns, column => column.GetValue(certificate)),
             BarcodeStore.ToColumnValue(certificate.Barcodes),
         ];
 
+    private static string Join(Func<Column, string?> toSql) =>
+        string.Join(", ", s_columns.Select(toSql).OfType<string>());
+
+    private static string AddAlias(string names) => string.Join(", ", names.Split(", ").Select(name => $"c.{name}"));
+
+    private static string? ToJsonOrNull<T>(T? value)
+        where T : class => value is null ? null : ColumnTypes.ToJson(value);
+
     private static string? NullIfEmpty(string? text) => text is "" ? null : text;
+
+    /// <param name="Type">The SQL type, as for <see cref="Tables.JsonRowsSql"/>.</param>
+    /// <param name="IfMissing">For a column that is NOT NULL, the SQL value that an outer join returns for no row.</param>
+    /// <param name="IfErased">For personal data, the SQL value that an erasure leaves.</param>
+    private sealed record Column(
+        string Name,
+        string Type,
+        Func<CertificateInfo, object?> GetValue,
+        string? IfMissing = null,
+        string? IfErased = null
+    )
+    {
+        public string OuterJoinSql => IfMissing is null ? $"c.{Name}" : $"coalesce(c.{Name}, {IfMissing}) AS {Name}";
+
+        public string? EraseSql => IfErased is null ? null : $"{Name} = {IfErased}";
+    }
 }

@@ -8,7 +8,7 @@ public class CertificateStore : IDisposable
     /// <summary>The value of <c>signed_until</c> for a ticket that scanners always keep.</summary>
     internal const long Forever = long.MaxValue;
 
-    private const string SavedColumnDefinitions =
+    private static readonly string s_savedColumnDefinitions =
         $"{CertificateRow.OverwrittenColumnDefinitions}, barcodes text, signed_until bigint, first_signed_until bigint";
 
     /// <summary>The columns that an update sets. SQLite would rewrite the indexes of unchanged keys.</summary>
@@ -70,7 +70,7 @@ public class CertificateStore : IDisposable
                 LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
                 "tally_certificate",
                 "change",
-                $"{SavedColumnDefinitions}, import_baseline text",
+                $"{s_savedColumnDefinitions}, import_baseline text",
                 "ON CONFLICT (certificate) DO NOTHING",
                 rows.ConvertAll<object?[]>(row =>
                     [.. ToSavedValues(row.Certificate, row.ShortCode), row.ImportBaseline]
@@ -232,7 +232,7 @@ public class CertificateStore : IDisposable
                 LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
                 "tally_certificate",
                 "change",
-                $"{SavedColumnDefinitions}, ticket_id uuid, holder_id uuid, ordinal integer",
+                $"{s_savedColumnDefinitions}, ticket_id uuid, holder_id uuid, ordinal integer",
                 $"""
                 ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change),
                   import_baseline = CASE WHEN NOT excluded.erased THEN tally_certificate.import_baseline

@@ -21,7 +21,8 @@ public sealed record TicketBeforeImport(ImportAction Action, TicketUsage Usage, 
             return [];
         }
 
-        TextPair[] fields = [.. ticket.Data, .. ticket.Metadata, new("note", ticket.Note ?? "")];
+        var facts = TicketFacts.List(ticket).Select(fact => new TextPair(fact.Name, fact.Value ?? ""));
+        TextPair[] fields = [.. ticket.Data, .. ticket.Metadata, .. facts];
         return [.. fields.Where(pair => pair.Value.Length > 0)];
     }
 

@@ -68,24 +68,50 @@ public sealed record Installation(string Folder, string? Database)
         connection.Execute(
             """
             DELETE FROM main.schemaversions;
-            ALTER TABLE tally_certificate DROP COLUMN is_from_desk;
             DROP INDEX tally_certificate_ticket;
-            ALTER TABLE tally_certificate DROP COLUMN ticket_id;
-            ALTER TABLE tally_certificate DROP COLUMN holder_id;
-            ALTER TABLE tally_certificate DROP COLUMN ordinal;
-            ALTER TABLE tally_certificate DROP COLUMN is_replacement_started;
-            ALTER TABLE tally_certificate DROP COLUMN is_transfer_lost;
-            ALTER TABLE tally_certificate DROP COLUMN has_own_document_id;
-            CREATE TABLE tally_replacement (certificate blob NOT NULL PRIMARY KEY, replacement blob, last_held blob);
-            ALTER TABLE tally_sign_up DROP COLUMN lost_tickets
+            CREATE TABLE tally_replacement (certificate blob NOT NULL PRIMARY KEY, replacement blob, last_held blob)
             """
         );
+        DropAddedColumns(connection);
         connection.Execute(
             "INSERT INTO main.schemaversions (scriptname, applied) VALUES (@name, datetime())",
             Enumerable
                 .Range(1, LastReleaseJournal.StepCount)
                 .Select(number => new { name = $"tables/platform-{number:000}-step.sql" })
         );
+    }
+
+    /// <summary>Finds the columns in the scripts, so that a new one needs no line here.</summary>
+    private static void DropAddedColumns(SqliteConnection connection)
+    {
+        var scripts = SiloModules
+            .All.GetSchemas()
+            .Select(schema => schema.Assembly)
+            .Append(typeof(Tables).Assembly)
+            .Distinct()
+            .SelectMany(assembly =>
+                assembly
+                    .GetManifestResourceNames()
+                    .Where(name => name.StartsWith("schema/", StringComparison.Ordinal))
+                    .Select(assembly.GetManifestResourceStream)
+            );
+        foreach (var script in scripts)
+        {
+            using var reader = new StreamReader(script!);
+            foreach (var line in reader.ReadToEnd().Split('\n'))
+            {
+                if (
+                    line.TrimEnd().Split(' ') is ["ALTER", "TABLE", var table, "ADD", "COLUMN", var column, ..]
+                    && connection.ExecuteScalar<bool>(
+                        "SELECT count(*) FROM pragma_table_info(@table) WHERE name = @column",
+                        new { table, column }
+                    )
+                )
+                {
+                    connection.Execute($"ALTER TABLE {table} DROP COLUMN {column}");
+                }
+            }
+        }
     }
 
     /// <summary>Overwrites the root page of a SQLite table with zeros. No process may be using the database.</summary>
