@@ -391,7 +391,7 @@ internal sealed partial class CertificateGrain(
     }
 
     /// <remarks>
-    /// The certificate in memory is stale if a duplicate activation of this grain created or edited it. The certificate is
+    /// The certificate in memory is stale if a duplicate activation of this grain created or edited it. It is
     /// therefore reloaded before a scan is refused because of its content.
     /// </remarks>
     private async ValueTask<TallyRow> BuildRowAsync(Scan scan, EntryRulesHistory rules)

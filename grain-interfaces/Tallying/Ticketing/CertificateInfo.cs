@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Tallying;
 
-/// <summary>A stored certificate. It is the one read model of a ticket, and <see cref="TicketEdit"/> its patch.</summary>
+/// <summary>A stored certificate: the one read model of a ticket. <see cref="TicketEdit"/> changes it.</summary>
 /// <param name="Version">
 /// The time of signing (the <c>iat</c> claim), in seconds since the Unix epoch. It increases with every new QR code.
 /// </param>

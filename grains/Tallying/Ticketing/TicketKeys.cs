@@ -12,7 +12,7 @@ public static class TicketKeys
     /// <summary>The key of the ticket number in the metadata, as Actors writes it.</summary>
     public const string Reference = "reference";
 
-    /// <summary>Returns whether a metadata key holds the ticket number. Case and surrounding spaces do not count.</summary>
+    /// <summary>Returns whether a metadata key holds the ticket number. Case and padding do not count.</summary>
     public static bool IsReference(string key) =>
         key.AsSpan().Trim().Equals(Reference, StringComparison.OrdinalIgnoreCase);
 

@@ -71,7 +71,7 @@ public sealed record DeskAttendee(
         return new(
             line.Id,
             line.Name,
-            MaskEmail(line.Email),
+            MaskEmail(line.Email ?? ""),
             line.Status,
             line.Type,
             line.Blocked,

@@ -94,7 +94,7 @@ internal sealed class CertificateBody : ValidityBody
 
     protected override IEnumerable<LocalizableText> GetErrors() => GetFieldErrors().Select(found => found.Error);
 
-    /// <summary>Lists only the values that are set, so that a new field changes no fingerprint of a row without it.</summary>
+    /// <summary>Lists only the values that are set, so that a row without a new field keeps its UUID.</summary>
     private string FormatAdditions()
     {
         var others = Additions with { SessionId = null };

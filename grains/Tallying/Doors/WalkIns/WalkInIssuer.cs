@@ -17,7 +17,7 @@ internal sealed class WalkInIssuer(
 {
     private static readonly TimeSpan s_validityWithoutSession = TimeSpan.FromHours(12);
 
-    /// <summary>Returns the walk-in's ticket. Without the session that it needs, it is valid only for the visit.</summary>
+    /// <summary>Returns the walk-in's ticket. If it lacks a needed session, it is valid only for the visit.</summary>
     public static TicketEdit Describe(IssueWalkIn command, Guid? sessionId, bool needsSession, DateTimeOffset now)
     {
         var edit = new TicketEdit(command.Type, Name: command.Name, Email: command.Email, SessionId: sessionId);

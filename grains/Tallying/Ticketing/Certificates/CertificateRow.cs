@@ -9,7 +9,7 @@ public record CertificateRow : ReaderCertificateRow
     /// <summary>The columns that <see cref="CertificateStore"/> writes by rules of its own.</summary>
     private const string SpecialColumns = "barcodes, ticket_id, holder_id, ordinal";
 
-    /// <summary>The columns that every save writes. All SQL that reads, writes or erases them derives from here.</summary>
+    /// <summary>The columns that every save writes. The SQL below derives from this list.</summary>
     private static readonly Column[] s_columns =
     [
         new("campaign", "text", ticket => ticket.Campaign, IfMissing: "''"),
@@ -128,7 +128,7 @@ public record CertificateRow : ReaderCertificateRow
     private static string? NullIfEmpty(string? text) => text is "" ? null : text;
 
     /// <param name="Type">The SQL type, as for <see cref="Tables.JsonRowsSql"/>.</param>
-    /// <param name="IfMissing">For a column that is NOT NULL, the SQL value that an outer join returns for no row.</param>
+    /// <param name="IfMissing">For a column that is NOT NULL, its SQL value in an outer join without a row.</param>
     /// <param name="IfErased">For personal data, the SQL value that an erasure leaves.</param>
     private sealed record Column(
         string Name,

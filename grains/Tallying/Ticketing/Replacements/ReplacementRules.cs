@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Ticketing;
 
 /// <summary>Decides the values of the certificate that continues a ticket. All methods are pure functions.</summary>
-/// <remarks>They start from a copy of the former certificate, so a field is lost only if a rule here removes it.</remarks>
+/// <remarks>They start from a copy of the former certificate, so a field stays unless a rule removes it.</remarks>
 internal static class ReplacementRules
 {
     /// <summary>Returns the replacement of a lost certificate. The barcodes are lost with it.</summary>
