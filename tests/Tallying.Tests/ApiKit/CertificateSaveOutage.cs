@@ -23,7 +23,7 @@ internal sealed class CertificateSaveOutage : IOutgoingGrainCallFilter
         var (campaign, count) = argument switch
         {
             CertificateInfo replacement when IsWrite(context) => (replacement.Campaign, 1),
-            ImmutableArray<NewTicket> tickets => (context.TargetId.Key.ToString(), tickets.Length),
+            ImmutableArray<NewTicket> tickets => (((IAddressable)context.Grain).GetId(), tickets.Length),
             string slug when IsWrite(context) => (slug, 1),
             _ => ("", 0),
         };
