@@ -19,6 +19,9 @@ public sealed partial record SqlStatement(string Sql, object? Parameters = null)
     /// <summary>The statement of an owner that has nothing to write. It is skipped.</summary>
     public static SqlStatement None { get; } = new("");
 
+    /// <summary>The text. It is internal, so that a module cannot join it to SQL of its own.</summary>
+    internal string Sql { get; } = Sql;
+
     /// <summary>Finds parameters. It also matches literals and comments, so that an @ in them is left alone.</summary>
     [GeneratedRegex(@"'[^']*'|--.*|@(?<name>\w+)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: -1)]
     private static partial Regex ParameterPattern { get; }

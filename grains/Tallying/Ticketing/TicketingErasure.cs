@@ -11,8 +11,8 @@ internal static class TicketingErasure
     public static ImmutableArray<CampaignTable> OtherTables { get; } =
     [new("tally_walk_in", "certificate", isKeyUnique: true)];
 
-    /// <summary>Erases the personal data of certificates without their grains, so their campaign must be closed.</summary>
-    /// <remarks>Run it after a statement that has advanced the certificates' counter by at least their number.</remarks>
+    /// <summary>Erases certificates without their grains, so their campaign must be closed.</summary>
+    /// <remarks>Run it after advancing the certificates' counter by at least their number.</remarks>
     public static SqlStatement AnonymiseCertificates(Tables tables, IEnumerable<Guid> certificates) =>
         new(
             $"""

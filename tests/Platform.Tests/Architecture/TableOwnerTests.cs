@@ -20,7 +20,6 @@ public sealed class TableOwnerTests
         ("grains/Tallying/Privacy/Restore/TicketWithdrawals.cs", "It edits the unpacked backup."),
         ("grains/Tallying/Attendees/Lists/AttendanceStore.cs", "Until ticket IDs replace tally_replacement."),
         ("grains/Tallying/Sources/Undo/ImportJournalStore.cs", "Until ticket IDs replace tally_replacement."),
-        ("grains/Tallying/Sources/Sessions/ScheduleStore.cs", "Until its writes have moved to Events."),
     ];
 
     private static readonly Dictionary<string, string?> s_owners = TableOwners.Read();

@@ -53,7 +53,7 @@ internal sealed partial class TableUseFinder
     [GeneratedRegex($@"{Keyword}\{{(?:(?<type>\w+)\.)?(?<member>\w+)\}}", RegexOptions.ExplicitCapture, Timeout)]
     private static partial Regex InterpolatedNamePattern { get; }
 
-    /// <summary>Matches a member whose value is text, up to the next member. It relies on the formatter's layout.</summary>
+    /// <summary>Matches a member whose value is text, up to the next one. It relies on the formatting.</summary>
     [GeneratedRegex(
         @"^    (?<access>public|internal|private) (?<modifiers>(?:[a-z]+ )*)(?:string\??|string\[\]|IEnumerable<string>) "
             + @"(?<name>\w+)(?<body>.*(?:\n(?!    (?:public|internal|private|protected) ).*)*)",

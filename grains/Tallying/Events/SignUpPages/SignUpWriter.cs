@@ -112,7 +112,7 @@ public sealed class SignUpWriter(Tables tables)
         return !changed.IsEmpty;
     }
 
-    /// <summary>Deletes a sign-up, unless its tickets are being created. Until then, it stands for its places.</summary>
+    /// <summary>Deletes a sign-up, unless its tickets are being created. Until then, it holds its places.</summary>
     internal async Task<bool> TryDeleteAsync(Guid id, CancellationToken cancellationToken)
     {
         var deleted = await tables.WriteAsync<Guid>(

@@ -63,7 +63,7 @@ internal class LogRetentionStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Deletes rows, together with the entries and conflicts that the attendee list derived from them.</summary>
+    /// <summary>Deletes rows with the entries and conflicts that the attendee list derived from them.</summary>
     private async Task DeleteAsync(ImmutableArray<Guid> eventIds, CancellationToken cancellationToken)
     {
         if (eventIds.IsEmpty)
