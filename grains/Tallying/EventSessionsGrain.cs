@@ -10,6 +10,7 @@ namespace Actors.Tallying;
 internal sealed class EventSessionsGrain(
     [PersistentState("event-schedule-intent")] IPersistentState<ScheduleIntent> state,
     EventSessionStore sessions,
+    SessionWriter writer,
     ScheduleStore store,
     TicketStore ticketStore,
     Tickets tickets,
@@ -93,7 +94,7 @@ internal sealed class EventSessionsGrain(
 
         await BeginChangeAsync(change.Site);
         var changed = current with { Start = times.From, End = times.Until, Places = places };
-        await store.ChangeAsync(changed, CancellationToken.None);
+        await writer.ChangeAsync(changed, CancellationToken.None);
         await PublishAsync();
         await GrainFactory.GetSignUpGrain(Slug).RefreshAsync();
         return await ReadOutcomeAsync(id);
@@ -122,7 +123,7 @@ internal sealed class EventSessionsGrain(
         }
 
         await BeginChangeAsync(site);
-        await store.CallOffAsync(session.Id, text, CancellationToken.None);
+        await writer.CallOffAsync(session.Id, text, CancellationToken.None);
         await PublishAsync();
         return await ReadOutcomeAsync(session.Id);
     }
@@ -215,7 +216,7 @@ internal sealed class EventSessionsGrain(
         await Rules.ChangeAsync(new EntryRulesChange(CallOff: callOff is not null, Sessions: span));
         if (callOff is not null)
         {
-            await store.CallOffRemainingAsync(Slug, callOff.At, CancellationToken.None);
+            await writer.CallOffRemainingAsync(Slug, callOff.At, CancellationToken.None);
         }
 
         GrainFactory.GetReaderDirectoryGrain(Slug).NotifyConfigurationAsync().Ignore();
@@ -254,7 +255,7 @@ internal sealed class EventSessionsGrain(
         else if (next is { IsNoticeDue: false, Session: { } moved } && !outdated.IsEmpty)
         {
             // Store this first, because nothing else would show after a crash that these tickets were late.
-            await store.SetNoticeDueAsync(moved, isDue: true, cancellationToken);
+            await writer.SetNoticeDueAsync(moved, isDue: true, cancellationToken);
             next = next with { IsNoticeDue = true };
         }
 
@@ -297,7 +298,7 @@ internal sealed class EventSessionsGrain(
         await notices.RequestAsync(Slug, notice with { OutdatedTickets = [.. outdated] }, cancellationToken);
 
         // Without a failure, another request would only reach people who signed up for the new times.
-        await store.SetNoticeDueAsync(session, isDue: hasFailures, cancellationToken);
+        await writer.SetNoticeDueAsync(session, isDue: hasFailures, cancellationToken);
     }
 
     private async Task EndPassAsync(ScheduleIntent intent, ScheduleFollowUp pass, CancellationToken cancellationToken)
@@ -316,7 +317,7 @@ internal sealed class EventSessionsGrain(
         DateTimeOffset? repeatAt = isFirst || _progress.Failed > 0 ? time.GetUtcNow() + s_repeatDelay : null;
         if (pass.Session is { } session)
         {
-            await store.EndPassAsync(session, repeatAt, cancellationToken);
+            await writer.EndPassAsync(session, repeatAt, cancellationToken);
         }
         else
         {

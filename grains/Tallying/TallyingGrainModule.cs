@@ -128,6 +128,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<AttendanceIndex>()
             .AddSingleton<TicketStore>()
             .AddSingleton<EventSessionStore>()
+            .AddSingleton<SessionWriter>()
             .AddSingleton<ScheduleStore>()
             .AddSingleton<Tickets>()
             .AddSingleton<PassStore>()

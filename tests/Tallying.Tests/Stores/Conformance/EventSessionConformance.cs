@@ -1,12 +1,14 @@
 namespace Actors.Tallying.Tests.Stores;
 
-/// <summary>Tests <see cref="EventSessionStore"/> and <see cref="ScheduleStore"/>.</summary>
+/// <summary>Tests the stores that read and write sessions.</summary>
 public abstract class EventSessionConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
     private const string Campaign = "museum";
 
     private EventSessionStore Store => Storage.GetService<EventSessionStore>();
+
+    private SessionWriter Writer => Storage.GetService<SessionWriter>();
 
     private ScheduleStore Schedule => Storage.GetService<ScheduleStore>();
 
@@ -68,22 +70,22 @@ public abstract class EventSessionConformance<THarness> : StorageConformance<THa
     {
         var session = CreateSlot(0);
         await Store.AddAsync(Campaign, [session], Cancellation);
-        await Schedule.ChangeAsync(session with { Places = null }, Cancellation);
+        await Writer.ChangeAsync(session with { Places = null }, Cancellation);
         Assert.Null(await Schedule.FindFollowUpAsync(Campaign, Cancellation));
         var moved = session with { End = At(45), Revision = 1 };
-        await Schedule.ChangeAsync(moved, Cancellation);
-        await Schedule.EndPassAsync(moved, At(1), Cancellation);
+        await Writer.ChangeAsync(moved, Cancellation);
+        await Writer.EndPassAsync(moved, At(1), Cancellation);
         Assert.Equal(new TimeWindow(At(0), At(30)), await Store.FindFormerTimesAsync(session.Id, Cancellation));
         Assert.True((await Schedule.FindFollowUpAsync(Campaign, Cancellation))!.IsNoticeDue);
-        await Schedule.SetNoticeDueAsync(moved, isDue: false, Cancellation);
+        await Writer.SetNoticeDueAsync(moved, isDue: false, Cancellation);
         Assert.Equal(new(moved, Text: null, At(1)), await Schedule.FindFollowUpAsync(Campaign, Cancellation));
 
-        await Schedule.CallOffAsync(session.Id, "Snow", Cancellation);
-        await Schedule.EndPassAsync(moved, repeatAt: null, Cancellation);
+        await Writer.CallOffAsync(session.Id, "Snow", Cancellation);
+        await Writer.EndPassAsync(moved, repeatAt: null, Cancellation);
 
         var calledOff = moved with { IsCalledOff = true, Revision = 2 };
         Assert.Equal(new(calledOff, "Snow", RepeatAt: null), await Schedule.FindFollowUpAsync(Campaign, Cancellation));
-        await Schedule.EndPassAsync(calledOff, repeatAt: null, Cancellation);
+        await Writer.EndPassAsync(calledOff, repeatAt: null, Cancellation);
         Assert.Null(await Schedule.FindFollowUpAsync(Campaign, Cancellation));
         foreach (var changed in new[] { moved, calledOff, null })
         {
@@ -98,7 +100,7 @@ public abstract class EventSessionConformance<THarness> : StorageConformance<THa
         await Store.AddAsync(Campaign, all, Cancellation);
         var later = new TimeWindow(At(30), At(90));
 
-        await Schedule.CallOffRemainingAsync(Campaign, At(30), Cancellation);
+        await Writer.CallOffRemainingAsync(Campaign, At(30), Cancellation);
 
         Assert.Equal(all[0], Assert.Single(await Store.ListNextAsync(Campaign, At(0), 9, Cancellation)));
         Assert.Equal(2, await Schedule.CountUnusedAsync(Campaign, later, Cancellation));

@@ -1,0 +1,107 @@
+namespace Actors.Tallying.Events;
+
+/// <summary>Changes and deletes sessions for <see cref="IEventSessionsGrain"/>.</summary>
+public sealed class SessionWriter(Tables tables)
+{
+    /// <summary>The value of <c>follow_up_at</c> for the first pass over a session's tickets.</summary>
+    internal const int FirstPass = 0;
+
+    /// <summary>Stores a session's times and places. New times raise its revision and call for a follow-up.</summary>
+    internal async Task ChangeAsync(EventSession session, CancellationToken cancellationToken)
+    {
+        const string IsMoved = "starts_at <> @Start OR ends_at <> @End";
+
+        // Until a move has been announced, attendees know only the times before it.
+        const string LeavesKnownTimes = $"({IsMoved}) AND NOT is_notice_due";
+        await tables.WriteAsync(
+            $"""
+            UPDATE tally_session SET starts_at = @Start, ends_at = @End, places = @Places,
+              revision = CASE WHEN {IsMoved} THEN revision + 1 ELSE revision END,
+              former_starts_at = CASE WHEN {LeavesKnownTimes} THEN starts_at ELSE former_starts_at END,
+              former_ends_at = CASE WHEN {LeavesKnownTimes} THEN ends_at ELSE former_ends_at END,
+              is_notice_due = (is_notice_due OR {IsMoved}),
+              follow_up_at = CASE WHEN {IsMoved} THEN {FirstPass} ELSE follow_up_at END
+            WHERE id = @Id AND NOT is_called_off
+            """,
+            new
+            {
+                session.Id,
+                session.Start,
+                session.End,
+                session.Places,
+            },
+            cancellationToken
+        );
+    }
+
+    /// <remarks>A repeat keeps the revision, so its follow-up sends no email twice.</remarks>
+    internal async Task CallOffAsync(Guid id, string? text, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"""
+            UPDATE tally_session SET is_called_off = TRUE, follow_up_at = {FirstPass}, follow_up_text = @text,
+              revision = CASE WHEN is_called_off THEN revision ELSE revision + 1 END
+            WHERE id = @id
+            """,
+            new { id, text },
+            cancellationToken
+        );
+
+    /// <summary>Calls off the sessions that have not ended. The event's follow-up takes the place of theirs.</summary>
+    internal async Task CallOffRemainingAsync(
+        string campaign,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            """
+            UPDATE tally_session SET is_called_off = TRUE, revision = revision + 1, follow_up_at = NULL
+            WHERE campaign = @campaign AND ends_at > @now AND NOT is_called_off
+            """,
+            new { campaign, now },
+            cancellationToken
+        );
+
+    internal async Task SetNoticeDueAsync(EventSession session, bool isDue, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_session SET is_notice_due = @isDue WHERE id = @Id AND revision = @Revision",
+            new
+            {
+                session.Id,
+                session.Revision,
+                isDue,
+            },
+            cancellationToken
+        );
+
+    /// <summary>Records a finished pass, unless the session has been moved or called off since.</summary>
+    /// <param name="repeatAt">When to repeat it, or null if the work is done.</param>
+    internal async Task EndPassAsync(
+        EventSession session,
+        DateTimeOffset? repeatAt,
+        CancellationToken cancellationToken
+    )
+    {
+        var values = repeatAt is null ? "follow_up_at = NULL, follow_up_text = NULL" : "follow_up_at = @repeatAt";
+        await tables.WriteAsync(
+            $"UPDATE tally_session SET {values} WHERE id = @Id AND revision = @Revision",
+            new
+            {
+                session.Id,
+                session.Revision,
+                repeatAt,
+            },
+            cancellationToken
+        );
+    }
+
+    /// <summary>Deletes the sessions that a query selects, and returns their number.</summary>
+    internal async Task<int> DeleteAsync(string campaign, SqlStatement sessions, CancellationToken cancellationToken)
+    {
+        var count = await tables.WriteAsync(
+            [new("DELETE FROM tally_session WHERE id IN @sessions", new { sessions })],
+            cancellationToken
+        );
+
+        return count;
+    }
+}
