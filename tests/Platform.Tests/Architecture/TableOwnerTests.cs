@@ -83,6 +83,7 @@ public sealed class TableOwnerTests
     [InlineData("$\"{Owner.ClearSql} AND id = 1\"", "write tally_event")]
     [InlineData("owner.BuildSql(\"id = 1\")", "write tally_event")]
     [InlineData("$\"DELETE FROM tally_{name}\"", "write tally_event")]
+    [InlineData("$\"SELECT {Rules.IsOld(\"tally_event\")}\"", "read tally_event")]
     [InlineData("owner.Clear(id)", "")]
     [InlineData("// DELETE FROM mail\nL(\"Send a mail\", json[\"tally_event\"])", "")]
     public void Finder_OtherWaysToNameATable_FindsTheUse(string code, string expected)

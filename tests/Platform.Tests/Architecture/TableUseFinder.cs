@@ -19,6 +19,9 @@ internal sealed partial class TableUseFinder
     private const string WriteKeywords = @"DELETE\s+FROM|DELETE|INTO|UPDATE|TRUNCATE|TABLE";
     private const string Keyword = $@"\b(?:(?<write>{WriteKeywords})|(?<read>FROM|JOIN))\s+";
 
+    /// <summary>The start of a one-word literal, unless it is an alias that SQL passes to a fragment.</summary>
+    private const string LiteralStart = """(?<!\{[\w.]+\()(?<write>")(?=\w+")""";
+
     private readonly HashSet<string> _tables;
     private readonly Dictionary<string, string> _sources;
     private readonly ILookup<string, string> _filesByType;
@@ -44,7 +47,7 @@ internal sealed partial class TableUseFinder
 
     /// <summary>Matches a name that contains an underscore.</summary>
     [GeneratedRegex(
-        $$"""(?:\b(?<write>(?i:{{WriteKeywords}}))\s+|(?<write>")(?=\w+")|(?<![\w@.]))(?<name>[a-z]+(?:_[a-z]+)+)\b""",
+        $@"(?:\b(?<write>(?i:{WriteKeywords}))\s+|{LiteralStart}|(?<![\w@.]))(?<name>[a-z]+(?:_[a-z]+)+)\b",
         RegexOptions.ExplicitCapture,
         Timeout
     )]
