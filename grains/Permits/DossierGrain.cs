@@ -47,6 +47,11 @@ internal sealed partial class DossierGrain(
                 return old;
             }
 
+            if (old is not null && PermitHolderRules.IsAnotherPerson(old.Record, record))
+            {
+                old = await EndHolderAsync(old);
+            }
+
             // Retention periods run from this time, so a new origin alone must not restart them.
             var savedAt =
                 old is not null && DossierUpdateRules.DiffersOnlyInOrigin(old.Record, record)
@@ -73,11 +78,13 @@ internal sealed partial class DossierGrain(
     {
         var values = ManualPermits.ToDossier(Key, command.Entry);
         var status = SaveDossierStatus.Unchanged;
-        await StoreAsync(async old =>
+        await StoreAsync(async stored =>
         {
+            var isTransfer = stored is not null && DossierUpdateRules.IsTransfer(stored, command);
+            var old = isTransfer ? await EndHolderAsync(stored!) : stored;
             var now = time.GetUtcNow();
             var terms = (old?.Record.ListTerms() ?? []).Apply(command);
-            var record = ManualPermits.Complete(values.WithTerms(terms), old?.Record, now);
+            var record = ManualPermits.Complete(values.WithTerms(terms), old, now);
 
             // Entering an expired permit again is not a new decision.
             status = old is null
@@ -86,6 +93,12 @@ internal sealed partial class DossierGrain(
             var entered = StoredDossier
                 .From(old, record, now)
                 .WithImport(command.ImportId, command.ImportSize, old?.Record);
+            if (isTransfer)
+            {
+                // An undo would need the former holder's values, and would make that holder's link valid again.
+                entered = entered.CloseImports();
+            }
+
             return status is SaveDossierStatus.Saved ? ApplyAlertRules(entered) : old;
         });
         await SyncCertificateAsync();
@@ -166,7 +179,7 @@ internal sealed partial class DossierGrain(
         }
 
         var values = ManualPermits.ToDossier(Key, last.Replaced) with { EarlierTerms = last.EarlierTerms };
-        var record = ManualPermits.Complete(values, stored.Record, time.GetUtcNow());
+        var record = ManualPermits.Complete(values, stored, time.GetUtcNow());
         var restored = StoredDossier.From(stored with { Imports = earlier }, record, time.GetUtcNow());
         await ChangeAsync(old => old.Version == stored.Version ? ApplyAlertRules(restored) : old);
         await SyncCertificateAsync();
@@ -295,6 +308,15 @@ internal sealed partial class DossierGrain(
         return status is SaveCertificateStatus.Revoked
             ? await IssueCertificateAsync(campaign)
             : new(IssueStatus.UnknownCampaign, Certificate: null);
+    }
+
+    /// <summary>Removes what the holder has outside the dossier, and returns the basis for the next one.</summary>
+    /// <remarks>It comes before the write, because the dossier then forgets the certificate.</remarks>
+    private async Task<StoredDossier> EndHolderAsync(StoredDossier old)
+    {
+        await permitCertificates.RevokeAllAsync(old);
+        await persistence.DeleteLookupsAsync(old);
+        return old.EndHolder();
     }
 
     /// <summary>Removes the dossier. Its row goes last, because it says where the other data is.</summary>

@@ -50,7 +50,7 @@ internal sealed class PermitHandoutPdf(FontLibrary fonts, OrganisationProvider o
 
         var address = permit.CheckUrl.Split('#')[0];
         Draw(
-            permit.BirthDate is null
+            permit.NeedsCheckCode
                 ? language.L("Scan the code, or enter the permit number and the check code at {address}", address)
                 : language.L("Scan the code, or enter the permit number and the date of birth at {address}", address),
             plain,

@@ -198,6 +198,7 @@ internal sealed class PermitImportService(
         )
         {
             OtherTerms = permit.OtherTerms,
+            IsNewHolder = permit.IsNewHolder,
         };
         try
         {

@@ -47,7 +47,8 @@ internal static class PermitRegisterEndpoints
             .WithName("correctPermit")
             .WithSummary(
                 "Replaces the values of an entered or imported permit. Its number cannot change. The dates"
-                    + " correct the term that they lengthen or shorten, or else the current one."
+                    + " correct the term that they lengthen or shorten, or else the current one. Another"
+                    + " person's name makes a new holder and ends the former one's link, unless `isNewHolder` is false."
             );
         app.MapDelete("/api/permits/{id}", DeleteAsync)
             .RequireScope(PermitScopes.Write)

@@ -148,8 +148,11 @@ internal sealed class PermitRegisterService(
                 );
             }
 
-            await ValidateAsync(request, cancellationToken);
-            var entry = request.KeepOmitted(permit.Email, permit.Locale, permit.Details).ToEntry();
+            var given = await ValidateAsync(request, cancellationToken);
+            var isNewHolder = request.IsNewHolder ?? permit.NamesAnotherPerson(given);
+            var entry = isNewHolder
+                ? given
+                : request.KeepOmitted(permit.Email, permit.Locale, permit.Details).ToEntry();
 
             var current = permit.Terms.First(term => term.Starts == permit.Starts);
             if (
@@ -164,7 +167,10 @@ internal sealed class PermitRegisterService(
                 );
             }
 
-            await SaveAsync(permit.Id, new EnterPermit(entry, MayReplace: true) { CorrectedTerm = current });
+            await SaveAsync(
+                permit.Id,
+                new EnterPermit(entry, MayReplace: true) { CorrectedTerm = current, IsNewHolder = isNewHolder }
+            );
             return await ReadSavedAsync(caller, id, cancellationToken);
         });
 

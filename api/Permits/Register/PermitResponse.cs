@@ -46,6 +46,9 @@ internal sealed record PermitResponse(
     /// <summary>The email that announces the end of the last term, or null if none is planned or was sent.</summary>
     public PermitReminder? Reminder { get; init; }
 
+    /// <summary>Whether the check needs the code: the permit has no date of birth, or a former holder's.</summary>
+    public bool NeedsCheckCode { get; init; }
+
     public static PermitResponse From(RegisteredPermit permit, DateOnly today, string baseUrl)
     {
         var record = permit.Record;
@@ -53,7 +56,7 @@ internal sealed record PermitResponse(
         var terms = record.ListTerms();
         var current = terms.FindCurrent(today);
         var isManual = ManualPermits.IsKey(record.Key);
-        var secret = record.BirthDate is { } born ? $"{born:O}" : record.CheckCode;
+        var secret = record is { BirthDate: { } born, NeedsCheckCode: false } ? $"{born:O}" : record.CheckCode;
         return new(
             record.Key,
             permit.Number,
@@ -80,6 +83,7 @@ internal sealed record PermitResponse(
         {
             Email = isManual ? entry.Email : null,
             Locale = entry.Locale,
+            NeedsCheckCode = record.BirthDate is null || record.NeedsCheckCode,
         };
     }
 
@@ -89,6 +93,18 @@ internal sealed record PermitResponse(
     public DateOnly? GetEndOfValidity() => Terms.FindRenewedEnd(Ends) ?? Ends;
 
     public string GetHolderName() => $"{FirstName} {LastName}".Trim();
+
+    public bool NamesAnotherPerson(PermitEntry next) =>
+        PermitHolderRules.IsAnotherPerson(
+            next with
+            {
+                FirstName = FirstName,
+                LastName = LastName,
+                BirthDate = BirthDate,
+                Email = Email,
+            },
+            next
+        );
 
     /// <summary>Returns the labelled values that both staff and the holder see.</summary>
     public IEnumerable<DossierField> ListFacts(Language language, bool includesDates = true)
@@ -106,7 +122,7 @@ internal sealed record PermitResponse(
             new(language.L("Permit holder"), GetHolderName()),
             new(language.L("Permit number"), $"{Number:D6}"),
             new(language.L("Date of birth"), BirthDate is { } born ? language.FormatDate(born) : ""),
-            new(language.P("permit", "Check code"), BirthDate is null ? $"{CheckCode}" : ""),
+            new(language.P("permit", "Check code"), NeedsCheckCode ? $"{CheckCode}" : ""),
             .. includesDates ? dates : [],
             new(language.L("Purpose of the permit"), Purpose ?? ""),
             new(language.L("SIRET number"), Siret ?? ""),

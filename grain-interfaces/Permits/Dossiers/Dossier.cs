@@ -144,7 +144,11 @@ public sealed record Dossier
     [Id(30)]
     public PermitDetails? Details { get; init; }
 
-    /// <summary>The secret that the public check accepts for a permit entered without a birth date, or null.</summary>
+    /// <summary>The secret that the public check accepts for a permit without a usable birth date, or null.</summary>
     [Id(27)]
     public string? CheckCode { get; init; }
+
+    /// <summary>Whether the public check refuses the birth date, because a former holder's link contains it.</summary>
+    [Id(28)]
+    public bool NeedsCheckCode { get; init; }
 }

@@ -14,4 +14,11 @@ public sealed record EnterPermit(PermitEntry Entry, bool MayReplace = false, Gui
     /// <summary>The terms from the other rows that a file has for this permit.</summary>
     [Id(1)]
     public ImmutableArray<PermitTerm> OtherTerms { get; init; } = [];
+
+    /// <summary>
+    /// Whether the values that replace the stored ones are those of another person. The former holder's codes then end,
+    /// which cannot be undone.
+    /// </summary>
+    [Id(2)]
+    public bool IsNewHolder { get; init; }
 }

@@ -54,7 +54,8 @@ internal sealed class DossierPersistence(
     public async Task<bool> TryWriteAsync(StoredDossier? old, StoredDossier next)
     {
         var events = AlertWebhookEvents.FromAlerts(old, next, organisation.Current.DefaultLanguage);
-        return await dossiers.WriteAsync(next, CancellationToken.None, events);
+        var isTransfer = next.Transfers > old?.Transfers;
+        return await dossiers.WriteAsync(next, CancellationToken.None, events, isTransfer);
     }
 
     /// <summary>Deletes the log of the validity checks of a dossier's permit.</summary>

@@ -14,11 +14,11 @@ public sealed class DossierStore(Tables tables)
     private const string Columns =
         "version, etag, saved_at, next_look, source_id, group_id, group_label, state, initiated_at, received_at, "
         + "processed_at, starts, ends, nationality, faults, origin, record, "
-        + "permit_number, search_text, withdrawn, import_id, imported_at, reference_key";
+        + "permit_number, search_text, withdrawn, import_id, imported_at, reference_key, transfers";
     private const string ValuesSql =
         "@Version, @etag, @SavedAt, @NextLook, @sourceId, @group, @label, @State, @InitiatedAt, @ReceivedAt, "
         + "@ProcessedAt, @starts, @ends, @nationality, @faults, @Origin, @record, "
-        + "@listedNumber, @searchText, @withdrawn, @importId, @importedAt, @referenceKey";
+        + "@listedNumber, @searchText, @withdrawn, @importId, @importedAt, @referenceKey, @Transfers";
     private const string InsertSql =
         $"INSERT INTO permit_case (key, {Columns}) VALUES (@key, {ValuesSql}) ON CONFLICT DO NOTHING";
     private const string UpdateSql =
@@ -47,9 +47,10 @@ public sealed class DossierStore(Tables tables)
         // for the permit.
         var parts = await tables.ListAsync<PartRow>(
             """
-            SELECT 0 AS part, 0 AS code, record, version, saved_at, next_look FROM permit_case WHERE key = @key
-            UNION ALL SELECT 1, code, record, 0, 0, NULL FROM permit_alert WHERE key = @key
-            UNION ALL SELECT 2, 0, record, 0, 0, NULL FROM permit WHERE key = @key ORDER BY part, code
+            SELECT 0 AS part, 0 AS code, record, version, saved_at, next_look, transfers
+            FROM permit_case WHERE key = @key
+            UNION ALL SELECT 1, code, record, 0, 0, NULL, 0 FROM permit_alert WHERE key = @key
+            UNION ALL SELECT 2, 0, record, 0, 0, NULL, 0 FROM permit WHERE key = @key ORDER BY part, code
             """,
             new { key },
             cancellationToken
@@ -75,17 +76,21 @@ public sealed class DossierStore(Tables tables)
             Imports = [.. imports ?? []],
             FormerImports = document.FormerImports,
             MergedCertificates = document.MergedCertificates,
+            Transfers = first.Transfers,
+            FormerBirthDates = [.. document.FormerBirthDates ?? []],
         };
     }
 
     /// <summary>Writes a dossier and replaces its alerts and its permit, in one transaction.</summary>
     /// <param name="changed">The dossier. Its version must be the stored version plus one, or 1 if it is new.</param>
     /// <param name="events">The webhook events to add to the outbox in the same transaction.</param>
+    /// <param name="isTransfer">Whether the holder is new, so that no earlier reminder counts, even if sent.</param>
     /// <returns>False on a version conflict. In that case nothing is written.</returns>
     internal async ValueTask<bool> WriteAsync(
         StoredDossier changed,
         CancellationToken cancellationToken,
-        WebhookEvent[]? events = null
+        WebhookEvent[]? events = null,
+        bool isTransfer = false
     )
     {
         var record = changed.Record;
@@ -127,6 +132,7 @@ public sealed class DossierStore(Tables tables)
             )} WHERE {WasWrittenSql};
             DELETE FROM permit WHERE key = @key AND {WasWrittenSql};
             {(permit is null ? "" : InsertPermitSql)}
+            {(isTransfer ? $"DELETE FROM permit_reminder WHERE key = @key AND {WasWrittenSql};" : "")}
             {(ManualPermits.IsKey(record.Key) ? PermitReminderSql.Plan(WasWrittenSql) : "")}
             {(ManualPermits.IsKey(record.Key) ? replaceTerms : "")}
             """,
@@ -137,6 +143,7 @@ public sealed class DossierStore(Tables tables)
                 changed.Version,
                 changed.SavedAt,
                 changed.NextLook,
+                changed.Transfers,
                 sourceId = Truncate(record.SourceId),
                 group = record.Group.Id,
                 label = Truncate(record.Group.Label),
@@ -154,6 +161,7 @@ public sealed class DossierStore(Tables tables)
                     {
                         FormerImports = changed.FormerImports,
                         MergedCertificates = changed.MergedCertificates,
+                        FormerBirthDates = changed.FormerBirthDates.IsEmpty ? null : [.. changed.FormerBirthDates],
                     }
                 ),
                 terms = ColumnTypes.ToJson(terms),
@@ -501,6 +509,8 @@ public sealed class DossierStore(Tables tables)
         public ImmutableArray<Guid> FormerImports { get; init; } = [];
 
         public ImmutableArray<DossierCertificate> MergedCertificates { get; init; } = [];
+
+        public DateOnly[]? FormerBirthDates { get; init; }
     }
 
     private sealed record PartRow(
@@ -509,7 +519,8 @@ public sealed class DossierStore(Tables tables)
         byte[] Record,
         long Version,
         DateTimeOffset SavedAt,
-        DateTimeOffset? NextLook
+        DateTimeOffset? NextLook,
+        int Transfers
     );
 
     private sealed record RecordRow(string Key, byte[] Record);

@@ -19,9 +19,7 @@ internal static class DossierUpdateRules
 
     public static SaveDossierStatus GetStatus(StoredDossier stored, EnterPermit command)
     {
-        var terms = stored.Record.ListTerms();
-        var values = ManualPermits.ToEntry(stored.Record).WithTerm(command.Entry.GetTerm());
-        if (values == command.Entry && terms.Apply(command).SequenceEqual(terms))
+        if (HasValues(stored, command))
         {
             // A retried call must still count for the import that made the change.
             var isRetry = stored.Imports is [.., var last] && last.ImportId == command.ImportId;
@@ -31,6 +29,17 @@ internal static class DossierUpdateRules
         return command.MayReplace ? SaveDossierStatus.Saved : SaveDossierStatus.NumberTaken;
     }
 
+    /// <summary>A repeated command changes no value, and must not end the new holder's codes.</summary>
+    public static bool IsTransfer(StoredDossier stored, EnterPermit command) =>
+        command is { IsNewHolder: true, MayReplace: true } && !HasValues(stored, command);
+
     public static bool DiffersOnlyInOrigin(Dossier stored, Dossier incoming) =>
         stored.Origin != incoming.Origin && DossierCodec.AreSame(stored with { Origin = incoming.Origin }, incoming);
+
+    private static bool HasValues(StoredDossier stored, EnterPermit command)
+    {
+        var terms = stored.Record.ListTerms();
+        var values = ManualPermits.ToEntry(stored.Record).WithTerm(command.Entry.GetTerm());
+        return values == command.Entry && terms.Apply(command).SequenceEqual(terms);
+    }
 }

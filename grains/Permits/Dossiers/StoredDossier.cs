@@ -18,6 +18,7 @@ internal sealed record StoredDossier(
 {
     private const int MaxImportSteps = 5;
     private const int MaxFormerImports = 20;
+    private const int MaxFormerBirthDates = 1_000;
 
     /// <summary>When staff withdrew the permit, or null.</summary>
     public DateTimeOffset? WithdrawnAt { get; init; }
@@ -30,6 +31,12 @@ internal sealed record StoredDossier(
 
     /// <summary>The certificates of merged permits. They change and end with <see cref="Certificate"/>.</summary>
     public ImmutableArray<DossierCertificate> MergedCertificates { get; init; } = [];
+
+    /// <summary>How often the permit has got a new holder.</summary>
+    public int Transfers { get; init; }
+
+    /// <summary>The dates in the links of former holders. They are never shown, and never pass the check.</summary>
+    public ImmutableArray<DateOnly> FormerBirthDates { get; init; } = [];
 
     /// <summary>Returns the dossier with new data. It keeps the alerts and the withdrawal of the old one.</summary>
     public static StoredDossier From(StoredDossier? old, Dossier record, DateTimeOffset savedAt)
@@ -51,6 +58,19 @@ internal sealed record StoredDossier(
                     : null,
         };
     }
+
+    /// <summary>Returns the basis for a new holder's values: without the former holder's codes and alerts.</summary>
+    public StoredDossier EndHolder() =>
+        WithCertificate(certificate: null) with
+        {
+            Record = Record with { CheckCode = null, Merged = [] },
+            Alerts = [],
+            Transfers = Transfers + 1,
+            FormerBirthDates =
+                ManualPermits.IsKey(Record.Key) && Record.BirthDate is { } born
+                    ? [.. FormerBirthDates.Union([born]).TakeLast(MaxFormerBirthDates)]
+                    : FormerBirthDates,
+        };
 
     public StoredDossier WithCertificate(DossierCertificate? certificate) =>
         this with
@@ -86,6 +106,9 @@ internal sealed record StoredDossier(
     /// valid.
     /// </summary>
     public StoredDossier WithoutCreation() => KeepLastImports(Imports.Count(step => step.Replaced is not null));
+
+    /// <summary>Keeps every undo from changing the permit. Returns the same instance if none could.</summary>
+    public StoredDossier CloseImports() => Imports.IsEmpty ? this : KeepLastImports(0);
 
     public StoredDossier WithoutDetail(string id)
     {

@@ -2,20 +2,22 @@ using Actors.Importing;
 
 namespace Actors.Permits;
 
-/// <summary>Asks whether a row corrects the name or reference of a permit, which no rule can decide.</summary>
+/// <summary>Asks whether a row corrects a permit or gives it a new holder, which no rule can decide.</summary>
 internal static class PermitCorrections
 {
     private const string Correct = "correct";
     private const string Separate = "separate";
+    private const string Transfer = "transfer";
 
     private static readonly ImportChoice[] s_choices =
     [
         new(Separate, Translatable("No, keep the stored permit as it is")),
         new(Correct, Translatable("Yes, correct the stored permit")),
+        new(Transfer, Translatable("No, give the stored permit to this new holder")),
     ];
 
-    /// <summary>Returns the permits that the user chose to correct, by line.</summary>
-    public static Dictionary<int, KnownPermit> Ask(
+    /// <summary>Returns the permits that the user chose to correct or to transfer, by line.</summary>
+    public static Dictionary<int, (KnownPermit Permit, bool IsNewHolder)> Ask(
         PlannedPermit[] plan,
         IReadOnlyList<KnownPermit> stored,
         QuestionList questions
@@ -34,8 +36,9 @@ internal static class PermitCorrections
         var question = new ImportQuestion("corrections", Translatable("Similar permits"), text, rows.Count, s_choices);
         var answers = questions.AskForEach(question with { Answer = Separate }, rows);
         return candidates
-            .Where((_, index) => answers[index] == Correct)
-            .ToDictionary(pair => pair.Row.Source.Line, pair => pair.Permit);
+            .Zip(answers, (candidate, answer) => (candidate.Row.Source.Line, candidate.Permit, Answer: answer))
+            .Where(row => row.Answer is Correct or Transfer)
+            .ToDictionary(row => row.Line, row => (row.Permit, row.Answer is Transfer));
     }
 
     /// <summary>Pairs unmatched rows with similar permits for the same term that no other row describes.</summary>

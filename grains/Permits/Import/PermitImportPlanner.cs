@@ -43,6 +43,12 @@ public sealed class PermitImportPlanner
         "needs_new_sheet",
         Translatable("The date of birth changes, so the holder needs a new sheet or link.")
     );
+    private static readonly ImportProblem s_newHolder = new(
+        "new_holder",
+        Translatable(
+            "The former holder’s sheet, link and QR code stop working. Undoing the import does not change that."
+        )
+    );
     private static readonly ImportProblem s_localeIgnored = new(
         "locale_ignored",
         Translatable(
@@ -126,18 +132,19 @@ public sealed class PermitImportPlanner
 
         PlannedPermit Correct(PlannedPermit planned)
         {
-            if (!corrections.TryGetValue(planned.Row.Source.Line, out var known))
+            if (!corrections.TryGetValue(planned.Row.Source.Line, out var chosen))
             {
                 return planned;
             }
 
             var row = planned.Row with { Problem = null, Warnings = [] };
-            return PlanUpdate(row.WarnIfProblem(screening.FindWarning(row.Source)), known, planned.Entry);
+            var warned = row.WarnIfProblem(screening.FindWarning(row.Source));
+            return PlanUpdate(warned, chosen.Permit, planned.Entry, chosen.IsNewHolder);
         }
     }
 
-    /// <summary>An empty cell or a missing column keeps the stored value.</summary>
-    private PlannedPermit PlanUpdate(ImportRow row, KnownPermit known, PermitEntry entry)
+    /// <summary>An empty cell or a missing column keeps the stored value, unless it is a former holder's.</summary>
+    private PlannedPermit PlanUpdate(ImportRow row, KnownPermit known, PermitEntry entry, bool isNewHolder)
     {
         var term = entry.GetTerm();
         var terms = known.Terms.Put(term);
@@ -145,7 +152,9 @@ public sealed class PermitImportPlanner
 
         // The file of a past term must not bring back the values that a renewal has changed.
         var isPast = term != terms[^1] && term.Ends < _today;
-        var merged = isPast ? old : known.Merge(entry);
+        var isTransfer = isNewHolder && !isPast;
+        var kept = isTransfer ? known with { Entry = PermitHolderRules.WithoutHolder(known.Entry) } : known;
+        var merged = isPast ? old : kept.Merge(entry);
         var compared = row with
         {
             Outcome = known.Has(merged) ? ImportOutcome.Unchanged : ImportOutcome.Updated,
@@ -158,14 +167,16 @@ public sealed class PermitImportPlanner
         };
         var endsValidity = !known.IsWithdrawn && CoversToday(known.Terms) && !CoversToday(terms);
         var appliesEarly = term.Starts > _today && CoversToday(terms) && !RenewalMatcher.HasPurpose(known, merged);
+        var needsNewSheet = !isTransfer && old.BirthDate is not null && old.BirthDate != merged.BirthDate;
         var warned = compared
+            .WarnIfProblem(isTransfer ? s_newHolder : null)
             .WarnIfProblem(known.IsWithdrawn ? s_staysWithdrawn : null)
             .WarnIfProblem(!known.HasSameTerm(entry) && known.Overlaps(entry) ? s_termOverlaps : null)
             .WarnIfProblem(appliesEarly ? s_appliesEarly : null)
             .WarnIfProblem(endsValidity ? s_endsValidity : null)
-            .WarnIfProblem(old.BirthDate is not null && old.BirthDate != merged.BirthDate ? s_needsNewSheet : null)
+            .WarnIfProblem(needsNewSheet ? s_needsNewSheet : null)
             .WarnIfProblem(FindEndWarning(merged, known.Terms.FirstOrDefault(term.IsVersionOf)));
-        return new(warned, known.Number, merged);
+        return new(warned, known.Number, merged) { IsNewHolder = isTransfer };
     }
 
     private ImportProblem? FindEndWarning(PermitEntry entry, PermitTerm? old) =>
@@ -234,7 +245,7 @@ public sealed class PermitImportPlanner
             .WarnIfProblem(isLocaleIgnored ? s_localeIgnored : null);
         if (known is not null)
         {
-            return PlanUpdate(row, known, entry);
+            return PlanUpdate(row, known, entry, isNewHolder: false);
         }
 
         var hasOwnNumber = number is null && _table.GetCell(source, PermitColumns.Number).Length > 0;

@@ -9,6 +9,9 @@ public sealed record PlannedPermit(ImportRow Row, long? Number, PermitEntry Entr
     /// <summary>The terms of the other rows for this permit, which are saved with this row.</summary>
     public ImmutableArray<PermitTerm> OtherTerms { get; init; } = [];
 
+    /// <summary>Whether the row gives a stored permit to another person.</summary>
+    public bool IsNewHolder { get; init; }
+
     /// <summary>The line that saves this row's term, or null if the row is saved by itself.</summary>
     public int? SavedWithLine { get; init; }
 }

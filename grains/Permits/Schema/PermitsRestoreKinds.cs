@@ -3,7 +3,7 @@ namespace Actors.Permits;
 /// <summary>What a restore keeps and counts of permits and dossiers.</summary>
 internal static class PermitsRestoreKinds
 {
-    private static readonly ComparedTable s_dossiers = new("permit_case", "key", "withdrawn, starts, ends");
+    private static readonly ComparedTable s_dossiers = new("permit_case", "key", "withdrawn, starts, ends, transfers");
     private static readonly ComparedTable s_permits = new("permit", "key");
     private static readonly ComparedTable s_details = ComparedTable.ForSetting(OfficeDetailStore.SettingName);
 
@@ -17,6 +17,21 @@ internal static class PermitsRestoreKinds
                   LEFT JOIN main.permit_merged m ON m.former_key = c.key WHERE c.withdrawn)
                 """
             )),
+        // The backup has only the former holder, whose sheet must stay invalid.
+        new(
+            "transferred-permits",
+            Translatable("permits that had a new holder, which are now withdrawn"),
+            [s_dossiers],
+            comparison =>
+                WithdrawAsync(
+                    comparison,
+                    """
+                    key IN (
+                      SELECT c.key FROM main.permit_case c JOIN replaced.permit_case r ON r.key = c.key
+                      WHERE r.transfers > c.transfers)
+                    """
+                )
+        ),
         // The dossier itself stays, because its deletion may be the reason for the restore. A permit also loses its row
         // once it has ended.
         new(

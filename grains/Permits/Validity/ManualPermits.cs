@@ -53,10 +53,12 @@ public static class ManualPermits
         };
 
     /// <summary>Adds what corrections must not change: the time for the reports, and the check codes.</summary>
-    internal static Dossier Complete(Dossier entered, Dossier? old, DateTimeOffset now)
+    internal static Dossier Complete(Dossier entered, StoredDossier? stored, DateTimeOffset now)
     {
-        var code = old?.CheckCode ?? (entered.BirthDate is null ? PermitSecret.CreateCode() : null);
-        var record = entered with { CheckCode = code, Merged = old?.Merged ?? [] };
+        var old = stored?.Record;
+        var needsCode = entered.BirthDate is { } born && stored?.FormerBirthDates.Contains(born) is true;
+        var code = old?.CheckCode ?? (entered.BirthDate is null || needsCode ? PermitSecret.CreateCode() : null);
+        var record = entered with { CheckCode = code, NeedsCheckCode = needsCode, Merged = old?.Merged ?? [] };
         return IsSampleKey(record.Key) ? record : record with { Group = Group, ProcessedAt = old?.ProcessedAt ?? now };
     }
 

@@ -27,9 +27,13 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
         StringComparer.Ordinal
     );
 
-    /// <summary>A correction changes the name or the date of birth. If both differ, it is another person.</summary>
+    /// <summary>A correction changes the date of birth or a part of the name. Anything else is asked.</summary>
     public static bool HasSameHolder(PermitEntry one, PermitEntry other) =>
-        (one.BirthDate is not null && one.BirthDate == other.BirthDate)
+        (
+            one.BirthDate is not null
+            && one.BirthDate == other.BirthDate
+            && !PermitHolderRules.IsAnotherPerson(one, other)
+        )
         || GetName(one) == GetName(other)
         || RelatedPermits.GetNameKey(one) == RelatedPermits.GetNameKey(other);
 

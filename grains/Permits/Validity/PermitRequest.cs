@@ -59,6 +59,12 @@ public sealed record PermitRequest
     /// <summary>Confirms the permit although another one has its holder or reference on some of its days.</summary>
     public bool AllowsDuplicate { get; set; }
 
+    /// <summary>
+    /// In a correction, whether the values are those of a new holder, or of the same person. Omit it to have the names
+    /// compared. A new holder gets a new link, and none of the values that are omitted.
+    /// </summary>
+    public bool? IsNewHolder { get; set; }
+
     /// <summary>The values of the office's own details, by ID. A correction that omits this keeps them all.</summary>
     public IReadOnlyDictionary<string, string>? Details { get; set; }
 

@@ -25,10 +25,11 @@ public static class PermitRules
             return null;
         }
 
+        var birthDate = dossier.NeedsCheckCode ? null : dossier.BirthDate;
         return new Permit(
             number,
             dossier.Key,
-            dossier.BirthDate,
+            birthDate,
             dossier.IsIntroduction,
             starts,
             ends,
@@ -44,7 +45,7 @@ public static class PermitRules
         };
 
         // A birth date can be guessed. A check code cannot, and leaves only the name to identify the holder.
-        string Show(string name) => dossier.BirthDate is null ? name : MaskName(name);
+        string Show(string name) => birthDate is null ? name : MaskName(name);
     }
 
     /// <summary>

@@ -49,6 +49,54 @@ public sealed class PermitsConsoleTests
         await Expect(reader.MainContent.Locator("button")).ToHaveCountAsync(0);
     }
 
+    [Theory]
+    [InlineData("en-GB", "Correct the permit", "Surname", "Same person or another?", "Date of birth", "Permit holder")]
+    [InlineData(
+        "fr-FR",
+        "Corriger l’autorisation",
+        "Nom de famille",
+        "Même personne ou autre personne",
+        "Date de naissance",
+        "Titulaire"
+    )]
+    public async Task Clerk_TypesAnotherName_IsAsked_AndANewHolderStartsWithoutTheFormerValues(
+        string locale,
+        string correct,
+        string surname,
+        string question,
+        string birthDate,
+        string holder
+    )
+    {
+        await using var office = await PermitOfficeFixture.OpenAsync();
+        var key = ManualPermits.GetKey(500_100);
+        var entry = new PermitEntry("", "Lefèvre", new(1965, 2, 3), office.Today, office.Today.AddDays(30));
+        await office.Api.Services.GetRequiredService<IGrainFactory>().GetDossierGrain(key).EnterAsync(new(entry));
+        await using var desk = await ConsoleBrowser.OpenAsync(
+            office.Api.BaseAddress,
+            $"/console/permits/{key}",
+            locale: locale
+        );
+        var answer = desk.Dialog.GetByLabel(question);
+
+        await desk.ClickAsync(correct);
+        await desk.Field(surname).FillAsync("Lefebvre");
+        await Expect(answer).ToHaveValueAsync("same");
+        await desk.Field(surname).FillAsync("Hopper");
+        await Expect(answer).ToHaveValueAsync("");
+        await answer.SelectOptionAsync("new");
+        await Expect(desk.Field(birthDate)).ToHaveValueAsync("");
+        await answer.SelectOptionAsync("same");
+        await Expect(desk.Field(birthDate)).ToHaveValueAsync("1965-02-03");
+        await answer.SelectOptionAsync("new");
+        await Expect(desk.Field(birthDate)).ToHaveValueAsync("");
+        await desk.Page.AssertAccessibleAndResponsiveAsync($"console-permits-new-holder-{locale}");
+        await desk.SubmitDialogAsync();
+
+        await Expect(desk.DetailValue(holder)).ToHaveTextAsync("Hopper");
+        await Expect(desk.MainContent).Not.ToContainTextAsync("1965");
+    }
+
     private static async Task EnterAndWithdrawPermitAsync(ConsoleBrowser desk, DateOnly today)
     {
         await desk.ClickAsync("Nouvelle autorisation");

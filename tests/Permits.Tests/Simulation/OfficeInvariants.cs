@@ -24,7 +24,9 @@ internal sealed class OfficeInvariants(OfficeWorld world)
 
     public async Task<Dictionary<string, string>> CheckAsync(Step? step)
     {
+        var earlier = world.Permits;
         world.Permits = await world.Staff.ListAsync("/api/permits");
+        EndCodesOfFormerHolders(earlier);
         world.PermitIds.AddRange(
             world
                 .Permits.OrderBy(OfficeWorld.GetApplicant)
@@ -47,6 +49,18 @@ internal sealed class OfficeInvariants(OfficeWorld world)
     private static string GetPerson(JsonNode permit) => $"{permit["firstName"]} {permit["lastName"]}";
 
     private JsonNode? Find(string id) => world.Permits.Find(permit => permit.Text("id") == id);
+
+    private void EndCodesOfFormerHolders(List<JsonNode> earlier)
+    {
+        var transferred = earlier
+            .Where(permit => Find(permit.Text("id")) is { } current && GetPerson(current) != GetPerson(permit))
+            .Select(permit => permit.Text("id"))
+            .ToHashSet();
+        foreach (var (index, code) in world.Codes.ToList().Index())
+        {
+            world.Codes[index] = code with { HasEnded = code.HasEnded || transferred.Contains(code.PermitId) };
+        }
+    }
 
     private void CheckWithdrawals()
     {
@@ -170,8 +184,8 @@ internal sealed class OfficeInvariants(OfficeWorld world)
             if (permit?.Text("checkUrl") != sheet.Url)
             {
                 Invariant.Holds(
-                    "messages: a sheet ends only with its permit or its date of birth",
-                    permit?.Text("birthDate") != sheet.BirthDate,
+                    "messages: a sheet ends only with its permit, its holder or its date of birth",
+                    permit is null || permit.Text("birthDate") != sheet.BirthDate || GetPerson(permit) != sheet.Person,
                     $"{sheet}"
                 );
 

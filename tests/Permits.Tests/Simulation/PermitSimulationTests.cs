@@ -88,4 +88,21 @@ public sealed class PermitSimulationTests : SimulationTests
             ScanCode(Ada)
             """
         );
+
+    [Theory]
+    [InlineData("NameSuccessor(Ada)")]
+    [InlineData("NameSuccessor(Ada, InFile: true)")]
+    [InlineData("NameSuccessor(Bob)")]
+    public Task NewHolder_EndsTheFormerSheetAndQrCode(string step) =>
+        ReplayAsync(
+            $"""
+            PermitOffice(MidJune, HasPermits: true)
+            IssueCode(Ada)
+            IssueCode(Bob)
+            {step}
+            IssueCode(Ada)
+            ScanCode(Ada)
+            ScanCode(Bob)
+            """
+        );
 }

@@ -108,20 +108,32 @@ internal sealed record Correct(Applicant Applicant, Term Term, Variation Variati
     }
 }
 
-/// <summary>A clerk types the name of the person who has taken a permit over.</summary>
-[Step("correction", "PUT /api/permits/{id}", Weight = 1)]
-internal sealed record NameSuccessor(Applicant Applicant) : PermitStep(Applicant)
+/// <summary>A clerk types or imports the name of the person who has taken a permit over.</summary>
+[Step("correction", "PUT /api/permits/{id}", Weight = 8)]
+internal sealed record NameSuccessor(Applicant Applicant, bool InFile) : PermitStep(Applicant)
 {
+    protected override bool IsPossibleIn(OfficeWorld world) =>
+        Applicant is not Applicant.Cleo && base.IsPossibleIn(world);
+
     protected override async Task<Outcome> RunAsync(OfficeWorld world, string id)
     {
-        var form = PermitForm.Create(
-            Applicant,
-            OfficeWorld.GetTerms(world.FindPermit(Applicant)!)[^1],
-            Variation.Usual
+        var permit = world.FindPermit(Applicant)!;
+        var form = PermitForm.Create(Applicant, OfficeWorld.GetTerms(permit)[^1], Variation.Usual) with
+        {
+            Number = (long)permit["number"]!,
+            FirstName = "Grace",
+            LastName = "Hopper",
+        };
+        if (!InFile)
+        {
+            return (await world.Staff.PutAsync($"/api/permits/{id}", form)).Outcome;
+        }
+
+        var reply = await world.Staff.PostAsync(
+            "/api/permits/import?suggestions=true&answers=corrections:transfer",
+            new StringContent($"{PermitForm.Header}\n{form.ToRow()}")
         );
-        return (
-            await world.Staff.PutAsync($"/api/permits/{id}", form with { FirstName = "Grace", LastName = "Hopper" })
-        ).Outcome;
+        return reply.Required().Json["id"] is null ? Outcome.NoEffect : Outcome.Done;
     }
 }
 

@@ -178,7 +178,7 @@ public abstract class PermitReminderConformance<THarness> : StorageConformance<T
     private async Task SaveAsync(PermitEntry entry, string key = Key, bool isWithdrawn = false)
     {
         var old = await Dossiers.ReadAsync(key, Cancellation);
-        var record = ManualPermits.Complete(ManualPermits.ToDossier(key, entry), old?.Record, PermitSample.Noon);
+        var record = ManualPermits.Complete(ManualPermits.ToDossier(key, entry), old, PermitSample.Noon);
         var stored = StoredDossier.From(old, record, PermitSample.Noon) with
         {
             Version = (old?.Version ?? 0) + 1,

@@ -299,7 +299,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
 
     private async Task EnterAsync(string key, PermitEntry entry, DateTimeOffset? withdrawnAt = null)
     {
-        var record = ManualPermits.Complete(ManualPermits.ToDossier(key, entry), old: null, PermitSample.Noon);
+        var record = ManualPermits.Complete(ManualPermits.ToDossier(key, entry), stored: null, PermitSample.Noon);
         var stored = StoredDossier.From(old: null, record, PermitSample.Noon) with
         {
             Version = 1,

@@ -330,7 +330,7 @@ public abstract class WithdrawalConformance : IDisposable
             await sample.ListAsync("SELECT id FROM push_message WHERE stopped ORDER BY id")
         );
 
-        foreach (var key in (string[])["1-1", "1-2"])
+        foreach (var key in (string[])["1-1", "1-2", "1-3"])
         {
             var dossier = await services.GetRequiredService<DossierStore>().ReadAsync(key, Cancellation);
             Assert.True(dossier is { WithdrawnAt: not null, Permit.IsWithdrawn: true });

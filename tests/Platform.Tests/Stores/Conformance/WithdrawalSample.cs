@@ -81,7 +81,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
         await WriteStateAsync("user", "user:ada", new UserState { Devices = [CreateDevice("a"), CreateDevice("b")] });
         await WriteStateAsync("terminal", "terminal:hall", TerminalState.Empty);
         await WriteStateAsync("print-file", "print-file:PIN", new PrintFileState { File = CreateFile() });
-        foreach (var key in (string[])["1-1", "1-2"])
+        foreach (var key in (string[])["1-1", "1-2", "1-3"])
         {
             var dossier = PermitSample.CreateFullDossier(key);
             await services
@@ -193,6 +193,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             UPDATE push_message SET edited_at = 1 WHERE id = 'edited';
             UPDATE permit_case SET withdrawn = TRUE WHERE key = '1-1';
             DELETE FROM permit WHERE key = '1-2';
+            UPDATE permit_case SET transfers = 1 WHERE key = '1-3';
             UPDATE permit_source SET address = NULL, procedure_number = NULL, token = NULL;
             DELETE FROM print_member WHERE id = 1;
             INSERT INTO print_limit (member, sheets, daily_sheets) VALUES (2, 0, 3);

@@ -1,0 +1,126 @@
+namespace Actors.Permits.Tests.Api;
+
+[Collection(PermitCollection.Name)]
+public sealed class PermitHolderTests(PermitApi api)
+{
+    private const string Born = "1961-04-05";
+    private const string Header = "Permit number,First name,Surname,Date of birth,Start date,End date\n";
+
+    [Fact]
+    public async Task Correct_AnotherPersonWithTheSameBirthDate_GivesThemACodeAndNothingOfTheFormerHolder()
+    {
+        var path = await EnterAsync(760_001, "Irma", "Tollund");
+
+        var successor = await SendAsync(HttpMethod.Put, path, Describe("Pavel", "Yardley", Born));
+        var repeated = await SendAsync(HttpMethod.Put, path, Describe("Pavel", "Yardley", Born, isNewHolder: true));
+
+        Assert.False(await IsValidAsync($"760001/{Born}"));
+        Assert.True(await IsValidAsync(successor["checkUrl"]!.ToString().Split('#')[1]));
+        Assert.Null(successor["email"]);
+        Assert.Equal((string?)successor["checkUrl"], (string?)repeated["checkUrl"]);
+    }
+
+    [Fact]
+    public async Task Correct_LaterToAFormerHoldersBirthDate_KeepsTheFormerLinkInvalid()
+    {
+        var path = await EnterAsync(760_002, "Odile", "Ferrant");
+        await SendAsync(HttpMethod.Put, path, Describe("Bruno", "Ashdown", "1970-01-02"));
+        Assert.True(await IsValidAsync("760002/1970-01-02"));
+
+        await SendAsync(HttpMethod.Put, path, Describe("Bruno", "Ashdown", Born));
+
+        Assert.False(await IsValidAsync($"760002/{Born}"));
+    }
+
+    [Fact]
+    public async Task Correct_AnotherNameOfTheSamePerson_KeepsTheLinkAndTheAddress()
+    {
+        var path = await EnterAsync(760_003, "Wanda", "Pellow");
+
+        var corrected = await SendAsync(HttpMethod.Put, path, Describe("Sam", "Iveson", Born, isNewHolder: false));
+
+        Assert.True(await IsValidAsync($"760003/{Born}"));
+        Assert.Equal("holder@example.org", (string?)corrected["email"]);
+    }
+
+    [Fact]
+    public async Task Import_AnotherPersonWithTheSameBirthDate_NeedsAnAnswer_AndIsNotUndone()
+    {
+        const string Second = $"{Header}760004,Hugo,Stanier,{Born},2020-01-01,2098-01-01";
+        var first = await ImportAsync($"{Header}760004,Nell,Garside,{Born},2020-01-01,2098-01-01");
+        Assert.Equal("permit_number_taken", (string?)(await ImportAsync(Second))["refused"]![0]!["code"]);
+
+        var transfer = await ImportAsync(Second, "&answers=corrections:transfer");
+        await SendAsync(HttpMethod.Post, $"/api/permits/imports/{transfer["id"]}/undo", body: null);
+        await SendAsync(HttpMethod.Post, $"/api/permits/imports/{first["id"]}/undo", body: null);
+
+        var permit = await api.GetJsonAsync("/api/permits/manual_760004");
+        Assert.Equal("Stanier", (string?)permit["lastName"]);
+        Assert.False(await IsValidAsync($"760004/{Born}"));
+        Assert.True(await IsValidAsync($"760004/{permit["checkCode"]}"));
+    }
+
+    [Fact]
+    public async Task Source_NamesAnotherPerson_RevokesTheQrCode()
+    {
+        var grains = api.Services.GetRequiredService<IGrainFactory>();
+        await grains.GetCampaignGrain("holders").ApplyAsync(new CampaignChange("Holders"));
+        var sample = new SampleDossier().WithNumber(760_005).WithDates(api.Today, api.Today.AddDays(30));
+        await api.PutDossierAsync(sample);
+        var dossier = grains.GetDossierGrain(sample.Key);
+        var code = grains.GetCertificateGrain((await dossier.IssueCertificateAsync("holders")).Certificate!.Id);
+        var renamed = (await dossier.GetAsync())!.Record with { FirstName = "Ulla", LastName = "Renwick" };
+        await dossier.SaveAsync(renamed, isBulk: false);
+        Assert.False((await code.GetAsync())!.Revoked);
+
+        await dossier.SaveAsync(
+            renamed with
+            {
+                FirstName = "Ivo",
+                LastName = "Castell",
+                BirthDate = new(1970, 1, 2),
+            },
+            isBulk: false
+        );
+
+        Assert.True((await code.GetAsync())!.Revoked);
+        Assert.True(await IsValidAsync("760005/1970-01-02"));
+    }
+
+    private static JsonObject Describe(string firstName, string lastName, string birthDate, bool? isNewHolder = null) =>
+        new()
+        {
+            ["firstName"] = firstName,
+            ["lastName"] = lastName,
+            ["birthDate"] = birthDate,
+            ["starts"] = "2020-01-01",
+            ["ends"] = "2098-01-01",
+            ["isNewHolder"] = isNewHolder,
+        };
+
+    private async Task<string> EnterAsync(long number, string firstName, string lastName)
+    {
+        var body = Describe(firstName, lastName, Born);
+        body["number"] = number;
+        body["email"] = "holder@example.org";
+        return $"/api/permits/{(await SendAsync(HttpMethod.Post, "/api/permits", body))["id"]}";
+    }
+
+    private Task<JsonNode> ImportAsync(string file, string query = "") =>
+        SendAsync(HttpMethod.Post, $"/api/permits/import?suggestions=true{query}", file, "text/csv");
+
+    private async Task<JsonNode> SendAsync(
+        HttpMethod method,
+        string path,
+        object? body,
+        string type = "application/json"
+    )
+    {
+        using var response = await api.SendAsync(method, path, body?.ToString(), type);
+        response.EnsureSuccessStatusCode();
+        return await response.ReadJsonAsync();
+    }
+
+    private async Task<bool> IsValidAsync(string numberAndSecret) =>
+        (string?)(await api.GetJsonAsync($"/api/v1/apt_validity_check/{numberAndSecret}"))["status"] is "valid";
+}
