@@ -99,7 +99,18 @@ internal sealed partial class DossierGrain(
                 entered = entered.CloseImports();
             }
 
-            return status is SaveDossierStatus.Saved ? ApplyAlertRules(entered) : old;
+            return status switch
+            {
+                SaveDossierStatus.Saved => ApplyAlertRules(entered),
+
+                // Staff who save the same values have decided them too.
+                SaveDossierStatus.Unchanged when command.ImportId is null => old?.WithImport(
+                    importId: null,
+                    size: 0,
+                    old.Record
+                ),
+                _ => old,
+            };
         });
         await SyncCertificateAsync();
         if (command.ImportId is not null)
@@ -117,9 +128,13 @@ internal sealed partial class DossierGrain(
         {
             var terms = old.Record.ListTerms();
             outcome = RenewalRules.Check(old.Record, old.WithdrawnAt is not null, term);
-            return outcome is RenewalOutcome.Renewed && !terms.Contains(term)
-                ? ReplaceTerms(old, terms.Put(term)).WithImport(importId, importSize, old.Record, isRenewal: true)
-                : old;
+            return outcome switch
+            {
+                RenewalOutcome.Renewed when !terms.Contains(term) => ReplaceTerms(old, terms.Put(term))
+                    .WithImport(importId, importSize, old.Record, isRenewal: true),
+                RenewalOutcome.Renewed when importId is null => old.CloseImports(),
+                _ => old,
+            };
         });
         await SyncCertificateAsync();
         return _dossier is null ? RenewalOutcome.Unknown : outcome;
@@ -144,32 +159,37 @@ internal sealed partial class DossierGrain(
         var now = time.GetUtcNow();
         await ChangeAsync(old =>
         {
-            var changed = StoredDossier.From(
-                old.WithoutCreation() with
-                {
-                    WithdrawnAt = isWithdrawn ? now : null,
-                },
-                old.Record,
-                now
-            );
-            return old.WithdrawnAt.HasValue == isWithdrawn ? old : ApplyAlertRules(changed);
+            var decided = old.CloseImports();
+            var changed = StoredDossier.From(decided with { WithdrawnAt = isWithdrawn ? now : null }, old.Record, now);
+            return old.WithdrawnAt.HasValue == isWithdrawn ? decided : ApplyAlertRules(changed);
         });
         await SyncCertificateAsync();
     }
 
     public async Task RemoveDetailAsync(string id) => await ChangeAsync(old => old.WithoutDetail(id));
 
+    public async Task ConfirmImportAsync(Guid importId)
+    {
+        await ChangeAsync(old => old.WithConfirmation(importId));
+        DeactivateOnIdle();
+    }
+
     public async Task<bool> UndoImportAsync(Guid importId)
     {
-        if (_dossier is not { Imports: [.. var earlier, var last] } stored || last.ImportId != importId)
+        await ChangeAsync(old => old.WithoutConfirmation(importId));
+        if (
+            _dossier is not { Imports: [.. var earlier, { ConfirmedBy: null } last] } stored
+            || last.ImportId != importId
+        )
         {
+            DeactivateOnIdle();
             return false;
         }
 
-        // A restore, or version 2.1, has withdrawn the permit without touching its imports.
-        if (last.Replaced is null && stored.WithdrawnAt is not null)
+        // A restore, or version 2.1, has withdrawn the permit without closing its imports.
+        if (stored.WithdrawnAt is { } withdrawnAt && (last.Replaced is null || withdrawnAt > last.At))
         {
-            await ChangeAsync(old => old.WithoutCreation());
+            await ChangeAsync(old => old.CloseImports());
             return false;
         }
 

@@ -64,11 +64,15 @@ internal sealed class PermitImportService(
                 var saved = await RunInBatchesAsync(plan.Permits, permit => SaveAsync(permit, id, size), progress);
                 var byLine = saved.ToDictionary(row => row.Source.Line);
                 var rows = plan.Permits.Select(permit => GetResult(permit, byLine)).ToList();
-                return new ImportResult(table, rows)
+
+                // A file that changes nothing is a repeat, and must not stand in the way of the first one's undo.
+                var isRepeat = !rows.Exists(IsChange);
+                if (!isRepeat)
                 {
-                    Id = rows.Exists(IsChange) ? id : null,
-                    Questions = plan.Questions,
-                };
+                    await ConfirmUnchangedAsync(plan, id);
+                }
+
+                return new ImportResult(table, rows) { Id = isRepeat ? null : id, Questions = plan.Questions };
             },
             static result => $"{result.Rows.Count(IsChange)} saved, {result.RejectedRows.Count} refused"
         );
@@ -101,6 +105,7 @@ internal sealed class PermitImportService(
         var grain = grains.GetPermitUndoGrain(id);
         var total = await actions.RunAsync(caller, PermitScopes.Write, $"{id}", async () =>
         {
+            var count = await register.CountUndoableAsync(id, CancellationToken.None);
             var keys = await register.ListImportedKeysAsync(id, CancellationToken.None);
             if (!keys.IsEmpty)
             {
@@ -108,7 +113,7 @@ internal sealed class PermitImportService(
             }
 
             await memory.ForgetAsync(Target, id);
-            return keys.Length;
+            return count;
         });
         if (total == 0)
         {
@@ -180,6 +185,22 @@ internal sealed class PermitImportService(
         // Only a plan says which rows are new. Refusing some of them changes the warnings of the others.
         var retired = await retiredPermits.FindLinesAsync(plan, today, cancellationToken);
         return retired.Count == 0 ? plan : PermitImportPlanner.Plan(mapped, stored, sourceNumbers, retired, today);
+    }
+
+    /// <summary>Keeps the undo of an earlier import from taking back what this one lists too (ADR 149).</summary>
+    private async Task ConfirmUnchangedAsync(PermitImportPlan plan, Guid importId)
+    {
+        var unchanged = plan
+            .Permits.Where(permit => permit is { Row.Outcome: ImportOutcome.Unchanged, Number: not null })
+            .Select(permit => ManualPermits.GetKey(permit.Number!.Value));
+        var undoable = await register.ListUndoableKeysAsync(CancellationToken.None);
+        await RunInBatchesAsync(unchanged.Intersect(undoable, StringComparer.Ordinal), ConfirmAsync, progress: null);
+
+        async Task<string> ConfirmAsync(string key)
+        {
+            await grains.GetDossierGrain(key).ConfirmImportAsync(importId);
+            return key;
+        }
     }
 
     private async Task<ImportRow> SaveAsync(PlannedPermit permit, Guid importId, int importSize)

@@ -111,6 +111,10 @@ public interface IDossierGrain : IGrainWithStringKey
     [Alias("remove-detail"), Idempotent]
     Task RemoveDetailAsync(string id);
 
+    /// <summary>Records that an import lists the permit as it is, so that an earlier import's undo keeps it.</summary>
+    [Alias("confirm-import"), Idempotent]
+    Task ConfirmImportAsync(Guid importId);
+
     /// <summary>Deletes the permit if the import created it, or restores the values that the import replaced.</summary>
     /// <returns>False if the permit's current values do not come from this import.</returns>
     [Alias("undo-import"), Idempotent]

@@ -169,8 +169,9 @@ public sealed class DossierStore(Tables tables)
                 searchText = listedNumber is null ? null : PermitRegister.GetSearchText(record),
                 referenceKey = listedNumber is null ? null : PermitReferences.GetKey(record.Reference),
                 withdrawn = changed.WithdrawnAt is not null,
-                importId = lastImport?.ImportId.ToString(),
-                importedAt = lastImport?.At,
+                // A confirmation has no time, so that its undo visits the permit but does not count it.
+                importId = (lastImport?.ConfirmedBy ?? lastImport?.ImportId)?.ToString(),
+                importedAt = lastImport is { ConfirmedBy: null } ? lastImport.At : (DateTimeOffset?)null,
                 alerts = JsonSerializer.Serialize(alerts),
                 reminderAddress = PermitReminders.GetAddress(changed),
                 reminderDay = PermitReminders.GetDueDay(record).DayNumber,

@@ -23,7 +23,7 @@ internal sealed record StoredDossier(
     /// <summary>When staff withdrew the permit, or null.</summary>
     public DateTimeOffset? WithdrawnAt { get; init; }
 
-    /// <summary>The latest imports that can be undone in turn, oldest first.</summary>
+    /// <summary>The imports that can be undone in turn, oldest first. Other decisions close them (ADR 149).</summary>
     public ImmutableArray<PermitImportStep> Imports { get; init; } = [];
 
     /// <summary>The imports whose change can no longer be undone, so that their undo can name this permit.</summary>
@@ -85,7 +85,7 @@ internal sealed record StoredDossier(
         if (importId is not { } id)
         {
             var hasSameTerms = replaced is not null && replaced.ListTerms().SequenceEqual(Record.ListTerms());
-            return hasSameTerms ? KeepLatestRenewals() : KeepLastImports(0);
+            return hasSameTerms && Imports is [.., { IsRenewal: true }] ? KeepLatestRenewals() : CloseImports();
         }
 
         if (Imports is [.., var last] && last.ImportId == id)
@@ -101,11 +101,25 @@ internal sealed record StoredDossier(
         return (this with { Imports = Imports.Add(step) }).KeepLastImports(MaxImportSteps);
     }
 
-    /// <summary>
-    /// Keeps an undo from deleting the permit. That would delete its withdrawal, and the next import would make it
-    /// valid.
-    /// </summary>
-    public StoredDossier WithoutCreation() => KeepLastImports(Imports.Count(step => step.Replaced is not null));
+    /// <summary>Keeps every undo from changing the permit. Returns the same instance if none could.</summary>
+    public StoredDossier CloseImports() => Imports.IsEmpty ? this : KeepLastImports(0);
+
+    /// <summary>Records that an import lists the permit as an earlier one has left it.</summary>
+    public StoredDossier WithConfirmation(Guid importId) =>
+        Imports is [.. var earlier, { ConfirmedBy: null } last] && last.ImportId != importId
+            ? this with
+            {
+                Imports = [.. earlier, last with { ConfirmedBy = importId }],
+            }
+            : this;
+
+    public StoredDossier WithoutConfirmation(Guid importId) =>
+        Imports is [.. var earlier, var last] && last.ConfirmedBy == importId
+            ? this with
+            {
+                Imports = [.. earlier, last with { ConfirmedBy = null }],
+            }
+            : this;
 
     /// <summary>Keeps every undo from changing the permit. Returns the same instance if none could.</summary>
     public StoredDossier CloseImports() => Imports.IsEmpty ? this : KeepLastImports(0);

@@ -10,4 +10,7 @@ internal sealed record PermitImportStep(Guid ImportId, DateTimeOffset At, Permit
 
     /// <summary>Whether staff renewed permits from the list, which is undone like an import.</summary>
     public bool IsRenewal { get; init; }
+
+    /// <summary>The first later import that listed the permit as it is. That one must be undone first.</summary>
+    public Guid? ConfirmedBy { get; init; }
 }

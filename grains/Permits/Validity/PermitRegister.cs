@@ -200,7 +200,7 @@ public sealed class PermitRegister(Tables tables)
             """
             SELECT i.import_id, i.started_at, i.amount, c.record FROM (
               SELECT import_id, min(imported_at) AS started_at, count(*) AS amount, min(key) AS first_key
-              FROM permit_case WHERE import_id IS NOT NULL
+              FROM permit_case WHERE import_id IS NOT NULL AND imported_at IS NOT NULL
               GROUP BY import_id ORDER BY started_at DESC, import_id LIMIT @PageSize) AS i
             JOIN permit_case c ON c.key = i.first_key ORDER BY i.started_at DESC, i.import_id
             """,
@@ -209,7 +209,23 @@ public sealed class PermitRegister(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns the keys of the permits whose current values come from an import.</summary>
+    /// <summary>Returns the keys of the permits that the undo of some import would delete or restore.</summary>
+    public ValueTask<ImmutableArray<string>> ListUndoableKeysAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync<string>(
+            "SELECT key FROM permit_case WHERE import_id IS NOT NULL AND imported_at IS NOT NULL",
+            parameters: null,
+            cancellationToken
+        );
+
+    /// <summary>Counts the permits that the undo of an import would delete or restore.</summary>
+    public ValueTask<int> CountUndoableAsync(Guid importId, CancellationToken cancellationToken) =>
+        tables.FindAsync<int>(
+            "SELECT count(imported_at) FROM permit_case WHERE import_id = @id",
+            new { id = importId.ToString() },
+            cancellationToken
+        );
+
+    /// <summary>Returns the keys of the permits whose current values an import has supplied or confirmed.</summary>
     public ValueTask<ImmutableArray<string>> ListImportedKeysAsync(
         Guid importId,
         CancellationToken cancellationToken
@@ -230,6 +246,7 @@ public sealed class PermitRegister(Tables tables)
             .Where(document =>
                 document.FormerImports.Contains(importId)
                 || (document.Imports ?? []).SkipLast(1).Any(step => step.ImportId == importId)
+                || (document.Imports is [.., { ConfirmedBy: not null } last] && last.ImportId == importId)
             )
             .Select(ToPermit)
             .ToListAsync(cancellationToken);

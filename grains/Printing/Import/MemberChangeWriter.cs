@@ -26,6 +26,10 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
               SELECT id FROM print_member WHERE union_number IN (SELECT new_union FROM {ItemsSql})
               UNION SELECT id FROM print_member WHERE student_number IN (SELECT new_student FROM {ItemsSql})
               EXCEPT SELECT member FROM {ItemsSql})
+            OR EXISTS (
+              SELECT 1 FROM print_import_change item
+              WHERE import_id = @importId AND unit IN (SELECT unit FROM {ItemsSql})
+                AND {MemberImportSql.IsDecidedSince})
             """;
 
     /// <remarks>Student numbers are released first, because their unique index is checked after each row.</remarks>
@@ -83,6 +87,7 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
             WHERE import_id = @importId AND unit IN (SELECT unit FROM {ItemsSql}) AND old_daily_limit IS NOT NULL
               AND {IsCheckedSql}
             ON CONFLICT (member) DO UPDATE SET daily_sheets = excluded.daily_sheets;
+            UPDATE print_import_change SET confirmed_by = NULL WHERE confirmed_by = @importId AND {IsCheckedSql};
             DELETE FROM print_import_change
             WHERE import_id = @importId AND unit IN (SELECT unit FROM {ItemsSql}) AND {IsCheckedSql}
             """;

@@ -3,16 +3,27 @@ namespace Actors.Printing;
 /// <summary>The conditions that imports and their undo share. They expect a change under the alias <c>item</c>.</summary>
 internal static class MemberImportSql
 {
+    /// <summary>Whether a person, a program or a later import has decided about the member since (ADR 149).</summary>
+    /// <remarks>An undo deletes its import's changes, so that the one before it is the latest again.</remarks>
+    public const string IsDecidedSince = """
+        (item.is_closed OR item.confirmed_by IS NOT NULL OR EXISTS (
+          SELECT 1 FROM print_import_change later
+          WHERE later.member = item.member AND later.import_id <> item.import_id
+            AND (SELECT place FROM print_import WHERE id = later.import_id)
+              > (SELECT place FROM print_import WHERE id = item.import_id)))
+        """;
+
     /// <summary>
     /// Selects the units of the journal that can be undone, with their sizes. A unit is kept if one of its members was
-    /// changed since, was added and is now in use, or had a number that now belongs to someone else.
+    /// decided about since, was added and is now in use, or had a number that now belongs to someone else.
     /// </summary>
+    /// <remarks>The values must be the import's too, because retention and a restore do not close a change.</remarks>
     public static string SelectUndoableUnits(string filter) =>
         $"""
             SELECT import_id, unit, count(*) AS amount FROM print_import_change item
             WHERE {filter} AND import_id IN (SELECT id FROM print_import)
             GROUP BY import_id, unit
-            HAVING min(CASE WHEN {IsStored("new")}
+            HAVING min(CASE WHEN NOT {IsDecidedSince} AND {IsStored("new")}
               AND (item.old_surname IS NOT NULL OR ({IsUnused("item.member")}
                 AND NOT EXISTS (SELECT 1 FROM print_limit WHERE member = item.member AND daily_sheets IS NOT NULL)
                 AND NOT EXISTS (SELECT 1 FROM print_grant WHERE member = item.member)))

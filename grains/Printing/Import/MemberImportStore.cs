@@ -65,6 +65,12 @@ public sealed class MemberImportStore(
             onSaved(saved);
         }
 
+        // A file that changes nothing is a repeat, and must not stand in the way of the first one's undo.
+        if (total > 0)
+        {
+            await ConfirmEarlierChangesAsync(id, plan, cancellationToken);
+        }
+
         return true;
     }
 
@@ -172,6 +178,44 @@ public sealed class MemberImportStore(
                 cancellationToken
             )
         );
+    }
+
+    /// <summary>Marks the earlier changes that an import asks for again, although it has no change for them.</summary>
+    /// <remarks>
+    /// A row says nothing about its member's limit. A member who is removed a second time had another ID by then.
+    /// </remarks>
+    private async Task ConfirmEarlierChangesAsync(Guid id, MemberImportPlan plan, CancellationToken cancellationToken)
+    {
+        const string ConfirmSql =
+            "UPDATE print_import_change SET confirmed_by = @id WHERE confirmed_by IS NULL AND import_id <> @id";
+        var changed = plan.Changes.Select(change => change.Member).OfType<long>();
+        foreach (var batch in plan.ListedIds.Except(changed).Chunk(BatchSize))
+        {
+            await WriteAsync(
+                $"""
+                {ConfirmSql} AND member IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id bigint")})
+                  AND (old_surname IS DISTINCT FROM new_surname OR old_union IS DISTINCT FROM new_union
+                    OR old_student IS DISTINCT FROM new_student)
+                """,
+                ColumnTypes.ToJson(batch.Select(member => new { id = member }))
+            );
+        }
+
+        var numbers = tables.JsonRowsSql("@rows", "union_number text, student_number text");
+        var removed = plan.Changes.Where(change => change.New is null).Select(change => change.Old!);
+        foreach (var batch in removed.Chunk(BatchSize))
+        {
+            await WriteAsync(
+                $"""
+                {ConfirmSql} AND new_surname IS NULL AND (old_union IN (SELECT union_number FROM {numbers})
+                  OR old_student IN (SELECT student_number FROM {numbers}))
+                """,
+                ColumnTypes.ToJson(batch.Select(member => new { member.UnionNumber, member.StudentNumber }))
+            );
+        }
+
+        ValueTask<int> WriteAsync(string sql, string rows) =>
+            tables.WriteAsync([tables.Lock(AdvisoryLock.PrintMembers), new(sql, new { id, rows })], cancellationToken);
     }
 
     private async Task MarkAsActiveAsync(IEnumerable<long> ids, CancellationToken cancellationToken)

@@ -59,9 +59,9 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
             return false;
         }
 
-        var updated = await tables.WriteAsync<long>(
-            $"""
-            {tables.AdvisoryLockSql(AdvisoryLock.PrintMembers)} UPDATE print_member
+        var update = new SqlStatement(
+            """
+            UPDATE print_member
             SET surname = @Surname, union_number = @UnionNumber, student_number = @StudentNumber, search_key = @key
             WHERE id = @Id AND NOT EXISTS (SELECT 1 FROM print_member other
               WHERE other.id <> @Id AND (other.union_number = @UnionNumber OR other.student_number = @StudentNumber))
@@ -74,7 +74,10 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
                 member.UnionNumber,
                 member.StudentNumber,
                 key = GetSearchKey(member),
-            },
+            }
+        );
+        var updated = await tables.WriteAsync<long>(
+            [tables.Lock(AdvisoryLock.PrintMembers), MemberJournal.Close(tables, [old.Id]), update],
             cancellationToken
         );
         return !updated.IsEmpty;
@@ -122,11 +125,9 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
 
         // A member who was deleted since the query above comes back under a new ID.
         const string needsNewIdSql = "(id IS NULL OR id IN (SELECT id FROM print_deleted_member))";
-        await tables.WriteAsync(
+        var replace = new SqlStatement(
             $"""
-            {tables.AdvisoryLockSql(
-                AdvisoryLock.PrintMembers
-            )} DELETE FROM print_member WHERE id IN (SELECT id FROM {replacedRows})
+            DELETE FROM print_member WHERE id IN (SELECT id FROM {replacedRows})
               OR union_number IN (SELECT union_number FROM {items})
               OR student_number IN (SELECT student_number FROM {items});
             INSERT INTO print_member (id, surname, union_number, student_number, search_key, used_at)
@@ -139,7 +140,10 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
                 replaced = JsonSerializer.Serialize(replaced.Select(id => new { id })),
                 rows = ColumnTypes.ToJson(rows),
                 now = time.GetUtcNow(),
-            },
+            }
+        );
+        await tables.WriteAsync(
+            [tables.Lock(AdvisoryLock.PrintMembers), MemberJournal.Close(tables, replaced), replace],
             cancellationToken
         );
 

@@ -74,8 +74,9 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>Sets an individual limit. Null restores the general limit.</summary>
-    internal async Task SetLimitAsync(long member, QuotaLimits limits, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+    internal async Task SetLimitAsync(long member, QuotaLimits limits, CancellationToken cancellationToken)
+    {
+        var save = new SqlStatement(
             """
             INSERT INTO print_limit (member, sheets, daily_sheets) VALUES (@member, @Monthly, @Daily)
             ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets, daily_sheets = excluded.daily_sheets
@@ -85,9 +86,13 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
                 member,
                 limits.Monthly,
                 limits.Daily,
-            },
+            }
+        );
+        await tables.WriteAsync(
+            [tables.Lock(AdvisoryLock.PrintMembers), MemberJournal.Close(tables, [member]), save],
             cancellationToken
         );
+    }
 
     /// <summary>
     /// Adds sheets to a member's quota for the current day and month. Repeating a call with the same ID has no effect.

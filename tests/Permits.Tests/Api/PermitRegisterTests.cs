@@ -87,6 +87,47 @@ public sealed class PermitRegisterTests(PermitApi api)
     }
 
     [Fact]
+    public async Task UndoImport_PermitThatALaterFileListsToo_WaitsForTheUndoOfThatFile()
+    {
+        const string First = Header + "720111,Oake,1965-02-03,2020-01-31,2098-01-31";
+        var first = await ImportAsync(First);
+        var second = await ImportAsync(First + "\n720112,Oake,1970-02-03,2020-01-31,2098-01-31");
+
+        Assert.Equal(0, await UndoAsync(first));
+        var register = api.Services.GetRequiredService<PermitRegister>();
+        var kept = await register.ListKeptAsync((Guid)first["id"]!, TestContext.Current.CancellationToken);
+        Assert.Equal(720_111, Assert.Single(kept).Number);
+        Assert.Equal(1, await UndoAsync(second));
+        Assert.True(await IsValidAsync(720_111));
+        Assert.Equal(1, await UndoAsync(first));
+
+        async Task<int> UndoAsync(JsonNode import) =>
+            (int)(await SendAsync($"/api/permits/imports/{import["id"]}/undo"))["count"]!;
+    }
+
+    [Theory]
+    [InlineData(720_121, "correct")]
+    [InlineData(720_122, "renew")]
+    [InlineData(720_123, "withdraw")]
+    public async Task UndoImport_AfterADecisionThatLeftItsValues_KeepsThem(long number, string decision)
+    {
+        var grain = Grains.GetDossierGrain(ManualPermits.GetKey(number));
+        var imported = new PermitEntry("", "Pell", new(1965, 2, 3), api.Today, api.Today, Purpose: "Market");
+        var id = Guid.NewGuid();
+        await grain.EnterAsync(new(imported with { Purpose = "Terrace" }));
+        await grain.EnterAsync(new(imported, MayReplace: true, ImportId: id));
+        var deciding = decision switch
+        {
+            "correct" => grain.EnterAsync(new(imported, MayReplace: true)),
+            "renew" => grain.RenewAsync(imported.GetTerm(), importId: null, importSize: 0),
+            _ => grain.SetWithdrawnAsync(isWithdrawn: true),
+        };
+        await deciding;
+
+        Assert.False(await grain.UndoImportAsync(id));
+    }
+
+    [Fact]
     public async Task Import_OfUnnumberedRowsAtTheSameTime_CreatesAndCountsEachOnce()
     {
         var rows = Enumerable.Range(1960, 10).Select(year => $",Zabala,{year}-02-03,2020-01-31,2098-01-31");

@@ -30,6 +30,7 @@ internal sealed record Enter(Applicant Applicant, Term Term, bool ConfirmsDuplic
         world.Decisions.About(Applicant);
         if (reply.IsSuccess)
         {
+            world.Decisions.Decide(Applicant);
             world.ExpectTerm(Applicant, term);
         }
 
@@ -67,6 +68,11 @@ internal sealed record Import(Applicant Applicant, Term Term, Variation Variatio
         );
         world.Decisions.About(applicants.Cast<object>());
         world.Decisions.CanBeUndoneWith((string?)reply.Json["id"]);
+        if (reply.Json["id"] is not null)
+        {
+            Array.ForEach(applicants, applicant => world.Decisions.Decide(applicant));
+        }
+
         if (reply.Json.Items("refused").Count == 0)
         {
             Array.ForEach(applicants, applicant => world.ExpectTerm(applicant, term));
@@ -101,6 +107,7 @@ internal sealed record Correct(Applicant Applicant, Term Term, Variation Variati
         var reply = await world.Staff.PutAsync($"/api/permits/{id}", PermitForm.Create(Applicant, term, Variation));
         if (reply.IsSuccess)
         {
+            world.Decisions.Decide(Applicant, $"lastName of {world.GetName(id)}");
             world.ExpectTerm(Applicant, term);
         }
 
@@ -213,6 +220,7 @@ internal sealed record Withdraw(Applicant Applicant) : PermitStep(Applicant)
     protected override async Task<Outcome> RunAsync(OfficeWorld world, string id)
     {
         world.Withdrawn.Add(id);
+        world.Decisions.Decide(Applicant, $"terms of {world.GetName(id)}");
         return (await world.Staff.PostAsync($"/api/permits/{id}/withdraw")).Required().Outcome;
     }
 }

@@ -159,6 +159,7 @@ internal sealed record SetLimit(Person Person, Limit Limit) : Step<ShopWorld>
     {
         var limits = Limits.Of(Limit);
         world.Decisions.About(Person);
+        world.Decisions.Decide(Person, "monthly limit", "daily limit");
         world.Expect(() =>
             Invariant.Agree(
                 "views: a limit is as staff set it",

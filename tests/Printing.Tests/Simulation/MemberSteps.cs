@@ -58,6 +58,7 @@ internal sealed record EnterMember(Person Person, Variation Variation, Entry Ent
             _ => await world.Staff.PutAsync(world.GetMemberPath(Person), identity),
         };
         world.Decisions.About(Person);
+        world.Decisions.Decide(Person, "surname", "number");
         world.ExpectMember(identity, Limits.ReadOwn(world.FindMember(Person) ?? new JsonObject()));
         return reply.Required().Outcome;
     }
@@ -114,6 +115,11 @@ internal sealed record ImportMembers(Roster Roster, Review Review, Person Person
             var own = Limits.ReadOwn(world.FindMember(row.Person) ?? new JsonObject());
             var isUnblocked = Review is Review.BlockAndUnblock && own.MonthlySheets == 0;
             world.Decisions.About(row.Person);
+            if (reply.Json["id"] is not null)
+            {
+                world.Decisions.Decide(row.Person);
+            }
+
             world.ExpectMember(row, isUnblocked ? own with { MonthlySheets = null } : own);
         }
 

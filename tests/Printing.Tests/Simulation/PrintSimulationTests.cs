@@ -125,4 +125,16 @@ public sealed class PrintSimulationTests : SimulationTests
             Restore()
             """
         );
+
+    [Fact]
+    public Task UndoImport_BlockLiftedAndSetAgain_KeepsIt() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, None)
+            ImportMembers(WithoutBob, BlockAndUnblock, Ada, Usual)
+            SetLimit(Bob, None)
+            SetLimit(Bob, Zero)
+            UndoImport()
+            """
+        );
 }

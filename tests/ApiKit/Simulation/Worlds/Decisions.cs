@@ -14,6 +14,7 @@ internal sealed class Decisions
 {
     private readonly List<Decision> _log = [];
     private readonly HashSet<string> _subjects = [];
+    private readonly List<ValueKey> _decided = [];
     private Dictionary<ValueKey, string>? _values;
     private string? _undoId;
     private Decision? _undone;
@@ -26,6 +27,11 @@ internal sealed class Decisions
     public void About(params IEnumerable<object> subjects) =>
         _subjects.UnionWith(subjects.Select(subject => $"{subject}"));
 
+    /// <summary>Says that the current step has decided values, even if they are the same as before (ADR 149).</summary>
+    /// <param name="fields">Those that no undo may change. An undo may keep the subject's other values too.</param>
+    public void Decide(object subject, params string[] fields) =>
+        _decided.AddRange(fields.DefaultIfEmpty("").Select(field => new ValueKey($"{subject}", field)));
+
     public void AboutEveryone() => _concernsEveryone = true;
 
     /// <summary>Notes the ID with which the current step can be undone, if it has one.</summary>
@@ -34,11 +40,11 @@ internal sealed class Decisions
     /// <summary>Says that the current step has undone an earlier one.</summary>
     public void Undo(string id) => _undone = _log.Single(decision => decision.UndoId == id);
 
-    /// <summary>Returns whether a value of a subject has changed after an action that can be undone.</summary>
+    /// <summary>Returns whether a value of a subject was decided after an action that can be undone.</summary>
     public bool WasDecidedSince(string undoId, string subject) =>
         _log.SkipWhile(decision => decision.UndoId != undoId)
             .Skip(1)
-            .Any(decision => decision.Changes.Exists(change => change.Key.Subject == subject));
+            .Any(decision => decision.Keys.Any(key => key.Subject == subject));
 
     /// <summary>Forgets everything, as after a restore.</summary>
     public void Clear()
@@ -68,11 +74,12 @@ internal sealed class Decisions
                 others.Count == 0,
                 string.Join('\n', others)
             );
-            _log.Add(new(_undoId, changes));
+            _log.Add(new(_undoId, changes, [.. _decided]));
         }
 
         _values = values;
         _subjects.Clear();
+        _decided.Clear();
         _undoId = null;
         _undone = null;
         _concernsEveryone = false;
@@ -85,10 +92,7 @@ internal sealed class Decisions
         Func<string, bool> mayBeKept
     )
     {
-        var later = _log.Skip(_log.IndexOf(action) + 1)
-            .SelectMany(decision => decision.Changes)
-            .Select(change => change.Key)
-            .ToList();
+        var later = _log.Skip(_log.IndexOf(action) + 1).SelectMany(decision => decision.Keys).ToList();
         foreach (var change in changes)
         {
             Invariant.Holds("undo: keeps every later decision", !later.Contains(change.Key), $"{change}");
@@ -115,7 +119,10 @@ internal sealed class Decisions
         }
     }
 
-    private sealed record Decision(string? UndoId, List<Change> Changes);
+    private sealed record Decision(string? UndoId, List<Change> Changes, List<ValueKey> Decided)
+    {
+        public IEnumerable<ValueKey> Keys => Changes.Select(change => change.Key).Concat(Decided);
+    }
 
     private sealed record Change(ValueKey Key, string? Before, string? After)
     {

@@ -68,6 +68,7 @@ public sealed record Installation(string Folder, string? Database)
         connection.Execute(
             """
             DELETE FROM main.schemaversions;
+            DROP INDEX print_import_change_confirmed;
             DROP INDEX tally_certificate_ticket;
             CREATE TABLE tally_replacement (certificate blob NOT NULL PRIMARY KEY, replacement blob, last_held blob)
             """

@@ -88,6 +88,63 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
+    public async Task Undo_AfterTheSameValuesWereSavedAgain_KeepsThoseMembers()
+    {
+        await Imports.ImportAsync("AUBRY;1; BLANC;2; CARON;3; DURAND;4;");
+        var import = await Imports.ImportAsync("AUBRY;1;11 BLANC;2;12 CARON;3;13", "absent:block");
+        var stored = await Members.ListAllAsync(Cancellation);
+        await Members.UpdateAsync(stored[0], new("AUBRY", "1", "11"), Cancellation);
+        await Members.AddOrReplaceAsync([new("BLANC", "2", "12")], Cancellation);
+        await Quotas.SetLimitAsync(stored[3].Id, new(Monthly: 0), Cancellation);
+
+        await UndoAsync(import);
+
+        Assert.Equal("AUBRY;1;11; BLANC;2;12; CARON;3;; DURAND;4;;0", await DescribeAsync());
+    }
+
+    [Theory]
+    [InlineData("AUBRY;1;11", "AUBRY;1;12", "AUBRY;1;11")]
+    [InlineData("AUBRY;1;11", "AUBRY;1;11 BLANC;2;", "AUBRY;1;11 CARON;3;")]
+    [InlineData("BLANC;2;", "AUBRY;1;", "CARON;3;")]
+    public async Task Undo_AfterLaterImportsWithTheSameResult_WaitsForTheirUndo(
+        string first,
+        string second,
+        string third
+    )
+    {
+        await Imports.ImportAsync("AUBRY;1;");
+        var imports = new Stack<Guid>();
+        foreach (var rows in (string[])[first, second, third])
+        {
+            imports.Push(await Imports.ImportAsync(rows, "unused:remove"));
+        }
+
+        var latest = await DescribeAsync();
+        await UndoAsync(imports.Last());
+        Assert.Equal(latest, await DescribeAsync());
+
+        foreach (var import in imports)
+        {
+            await UndoAsync(import);
+        }
+
+        Assert.Equal("AUBRY;1;;", await DescribeAsync());
+    }
+
+    [Fact]
+    public async Task Undo_AfterARepeatAndAFileThatLeavesTheBlock_TakesBothChangesBack()
+    {
+        await Imports.ImportAsync("AUBRY;1;");
+        var import = await Imports.ImportAsync("BLANC;2;", "absent:block");
+        await Imports.ImportAsync("BLANC;2;");
+        await Imports.ImportAsync("AUBRY;1; CARON;3;");
+
+        await UndoAsync(import);
+
+        Assert.Equal("AUBRY;1;; CARON;3;;", await DescribeAsync());
+    }
+
+    [Fact]
     public async Task SaveAndUndo_OfANewSurname_KeepThePersonalPrinterWorking()
     {
         var printers = Storage.GetService<PrinterStore>();
