@@ -181,7 +181,7 @@ internal sealed partial class CertificateGrain(
             return SaveCertificateStatus.Revoked;
         }
 
-        if (current.Revision != former.Revision + 1)
+        if (!current.IsAsImported)
         {
             return CertificateEdits.HaveSameValues(current, former)
                 ? SaveCertificateStatus.Saved
@@ -189,12 +189,13 @@ internal sealed partial class CertificateGrain(
         }
 
         var session = await sessions.FindAsync(former.Campaign, former.SessionId, CancellationToken.None);
-        if (session is not null && SessionTickets.IsOutdated(former, session))
+        if (session is { IsCalledOff: true })
         {
             return SaveCertificateStatus.Changed;
         }
 
-        return (await SignAndStoreAsync(CertificateEdits.Restore(current, former, GetNow()))).Status;
+        var restored = CertificateEdits.Restore(current, SessionTickets.ApplyTo(former, session), GetNow());
+        return (await SignAndStoreAsync(restored)).Status;
     }
 
     public async Task<RevokeStatus> RevokeAsync(string campaign, RevokeUnless unless = RevokeUnless.None)
@@ -217,7 +218,7 @@ internal sealed partial class CertificateGrain(
         }
         else
         {
-            await StoreAsync(current with { Revoked = true });
+            await StoreAsync(CertificateEdits.Revoke(current));
             LogRevoked(new MaskedUuid(Id));
         }
 
@@ -244,11 +245,11 @@ internal sealed partial class CertificateGrain(
         await ReloadAsync();
         if (FindIn(campaign) is { Booking: { } booking } current)
         {
-            await StoreAsync(current with { Booking = new(booking.Id, booking.Reference) });
+            await StoreAsync(current with { Booking = new(booking.Id, booking.Reference), IsAsImported = false });
         }
     }
 
-    public async Task<bool> DeleteAsync(string campaign, long? unusedRevision)
+    public async Task<bool> DeleteAsync(string campaign, bool onlyIfUntouched)
     {
         await ReloadAsync();
         if (FindIn(campaign) is not { } current)
@@ -258,8 +259,8 @@ internal sealed partial class CertificateGrain(
 
         if (!current.Deleted)
         {
-            var isUnused = current.Revision == unusedRevision && _state.State.Zones.IsEmpty;
-            if (current is { Erased: true, Revoked: true } || (unusedRevision is not null && !isUnused))
+            var isUntouched = current.IsAsImported && _state.State.Zones.IsEmpty;
+            if (current is { Erased: true, Revoked: true } || (onlyIfUntouched && !isUntouched))
             {
                 return false;
             }

@@ -270,7 +270,7 @@ internal sealed class EventSessionsGrain(
         if (!pass.IsCallOff)
         {
             // Every save takes the validity from the session.
-            await tickets.ChangeAsync(Slug, id, new TicketEdit());
+            await tickets.ChangeAsync(Slug, id, new TicketEdit(Origin: EditOrigin.Derived));
             return;
         }
 

@@ -20,6 +20,7 @@ namespace Actors.Tallying;
 /// <param name="Deleted">Whether the ticket, which is then revoked and erased, is ignored by lists and imports.</param>
 /// <param name="SessionId">The session that the ticket is for, or null.</param>
 /// <param name="Lineage">The ticket that the certificate continues, or null if it is the ticket's first.</param>
+/// <param name="IsAsImported">Whether an import made the latest decision about it, so that an undo applies.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(
     Guid Id,
@@ -42,7 +43,8 @@ public sealed record CertificateInfo(
     [property: KeptOnErasure] Pass? Pass = null,
     bool Deleted = false,
     [property: KeptOnErasure] Guid? SessionId = null,
-    TicketLineage? Lineage = null
+    TicketLineage? Lineage = null,
+    bool IsAsImported = false
 )
 {
     /// <summary>The ID that the ticket keeps through all replacements and transfers.</summary>

@@ -56,7 +56,7 @@ public interface ICertificateGrain : IGrainWithStringKey
     [Alias("create-replacement"), Idempotent]
     Task<SaveCertificateOutcome> CreateReplacementAsync(CertificateInfo replacement);
 
-    /// <summary>Takes back the one change that followed a former revision, unless it was a revocation.</summary>
+    /// <summary>Takes back an import's change, unless the certificate was decided about since (ADR 149).</summary>
     [Alias("restore"), Idempotent]
     Task<SaveCertificateStatus> RestoreAsync(CertificateInfo former);
 
@@ -79,8 +79,8 @@ public interface ICertificateGrain : IGrainWithStringKey
     Task EraseBuyerAsync(string campaign);
 
     /// <summary>Revokes and erases the certificate, releases its barcodes, and takes it out of the lists.</summary>
-    /// <param name="unusedRevision">If not null, it must still have this revision, and no entries.</param>
+    /// <param name="onlyIfUntouched">Whether it must still be as an import has left it, and have no entries.</param>
     /// <returns>Whether it is deleted now. One that was erased on request stays, to keep imports from adding it.</returns>
     [Alias("delete"), Idempotent]
-    Task<bool> DeleteAsync(string campaign, long? unusedRevision);
+    Task<bool> DeleteAsync(string campaign, bool onlyIfUntouched);
 }

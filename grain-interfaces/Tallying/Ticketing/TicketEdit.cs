@@ -16,6 +16,7 @@ namespace Actors.Tallying;
 /// The session, or <see cref="Guid.Empty"/> to leave it. A session's validity overrides any that is stated.
 /// </param>
 /// <param name="Pass">The exact state of the pass. The end of validity is then saved as stated.</param>
+/// <param name="Origin">Whether the edit is a decision, which the undo of an earlier import keeps.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-edit")]
 public sealed record TicketEdit(
     string? Type = null,
@@ -30,7 +31,8 @@ public sealed record TicketEdit(
     CertificateContent? Expected = null,
     OwnValidity? ExpectedValidity = null,
     Guid? SessionId = null,
-    Pass? Pass = null
+    Pass? Pass = null,
+    EditOrigin Origin = EditOrigin.Decision
 )
 {
     public const int MaxNoteLength = 200;
@@ -64,6 +66,7 @@ public sealed record TicketEdit(
             ValidityEnd = Validity is null ? ticket.ValidityEnd : Validity.End,
             SessionId = MergeSession(ticket.SessionId),
             Pass = Pass ?? ticket.Pass,
+            IsAsImported = Origin is EditOrigin.Derived ? ticket.IsAsImported : Origin is EditOrigin.Import,
         };
 
     /// <summary>Returns the session that a ticket has after this edit, or null.</summary>

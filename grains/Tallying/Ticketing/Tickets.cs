@@ -156,8 +156,8 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
 
     /// <inheritdoc cref="ICertificateGrain.DeleteAsync"/>
     /// <remarks>Call it through <see cref="TicketDeleter"/>, which also deletes the emails.</remarks>
-    internal async Task<bool> DeleteAsync(string campaign, Guid id, long? unusedRevision) =>
-        await GetCertificateGrain(campaign, id).DeleteAsync(campaign, unusedRevision);
+    internal async Task<bool> DeleteAsync(string campaign, Guid id, bool onlyIfUntouched) =>
+        await GetCertificateGrain(campaign, id).DeleteAsync(campaign, onlyIfUntouched);
 
     /// <inheritdoc cref="ICertificateGrain.EraseAsync"/>
     /// <remarks>Call it through <see cref="CertificateEraser"/>, which also erases the copies.</remarks>

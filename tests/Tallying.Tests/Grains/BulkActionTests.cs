@@ -20,8 +20,12 @@ public sealed class BulkActionTests(SharedCluster shared) : IClassFixture<Shared
     public async ValueTask InitializeAsync()
     {
         _world = await shared.CreateWorldAsync();
-        _bad = await _world.CreateCertificateAsync();
-        _tickets = [_bad, await _world.CreateCertificateAsync(), await _world.CreateCertificateAsync()];
+        _bad = Guid.NewGuid();
+        _tickets = [_bad, Guid.NewGuid(), Guid.NewGuid()];
+        foreach (var id in _tickets)
+        {
+            await Tickets.IssueAsync(Slug, new NewTicket(id, new(Name: "Ada", Origin: EditOrigin.Import)));
+        }
     }
 
     public ValueTask DisposeAsync() => _world.DisposeAsync();
@@ -79,7 +83,7 @@ public sealed class BulkActionTests(SharedCluster shared) : IClassFixture<Shared
         {
             BulkActionKind.Block => Tickets.ChangeAsync(Slug, _bad, new(Blocked: true)),
             BulkActionKind.Revoke => Tickets.RevokeAsync(Slug, _bad),
-            _ => Tickets.DeleteAsync(Slug, _bad, unusedRevision: null),
+            _ => Tickets.DeleteAsync(Slug, _bad, onlyIfUntouched: false),
         };
         await effect;
 
@@ -232,7 +236,7 @@ public sealed class BulkActionTests(SharedCluster shared) : IClassFixture<Shared
         var unknown = Enumerable.Range(0, BulkActionStore.BatchSize).Select(_ => Guid.NewGuid());
         Guid[] ids = [_bad, _tickets[1], .. unknown, _tickets[2]];
         var command = new BulkCommand(kind, Import: kind is BulkActionKind.UndoImport ? import : null);
-        long? revision = kind is BulkActionKind.Block ? UndoRules.FirstRevision : null;
+        long? revision = kind is BulkActionKind.Block ? 1 : null;
         return await Store.AddAsync(
             Slug,
             command,

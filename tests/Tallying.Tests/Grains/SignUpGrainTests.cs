@@ -120,7 +120,7 @@ public sealed class SignUpGrainTests(SharedCluster shared) : IClassFixture<Share
         Assert.Equal(CancelTicketStatus.NotCancellable, await Grain.CancelTicketAsync(tickets[0].Id));
         Assert.Equal(0, (await Grain.RefreshAsync()).Total.Offered);
         await _world.GetCertificateGrain(replacement!.Value).RevokeAsync(Slug);
-        await _world.GetCertificateGrain(tickets[1].Id).DeleteAsync(Slug, unusedRevision: null);
+        await _world.GetCertificateGrain(tickets[1].Id).DeleteAsync(Slug, onlyIfUntouched: false);
         await _world.GetCertificateGrain(tickets[2].Id).EraseAsync(Slug, revoke: true);
 
         Assert.Equal(3, (await Grain.RefreshAsync()).Total.Offered);

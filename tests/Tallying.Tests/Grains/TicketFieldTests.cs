@@ -21,6 +21,7 @@ public sealed class TicketFieldTests(SharedCluster shared) : IClassFixture<Share
         nameof(CertificateInfo.Revoked),
         nameof(CertificateInfo.Erased),
         nameof(CertificateInfo.Deleted),
+        nameof(CertificateInfo.IsAsImported),
     ];
 
     private static readonly PropertyInfo[] s_fields = Array.FindAll(typeof(CertificateInfo).GetProperties(), property =>
@@ -92,7 +93,14 @@ public sealed class TicketFieldTests(SharedCluster shared) : IClassFixture<Share
     public Task Undo_OfAChange_RestoresEachField() => AssertEachAsync("The undo of a change", async (field, value) =>
         {
             var former = await IssueAsync(CreateEdit(field, value));
-            await Tickets.ChangeAsync(Slug, former.Id, TicketEdit.From(CreateBlank()));
+            await Tickets.ChangeAsync(
+                Slug,
+                former.Id,
+                TicketEdit.From(CreateBlank()) with
+                {
+                    Origin = EditOrigin.Import,
+                }
+            );
             await Tickets.RestoreAsync(former);
             return await ReadAsync(former.Id);
         });

@@ -13,19 +13,20 @@ public sealed class UndoRulesTests
         Revoked: false,
         QrText: "",
         Revision: 1,
-        Type: "day"
+        Type: "day",
+        IsAsImported: true
     );
 
     [Theory]
-    [InlineData(2, "vip", 3, "old", UndoOutcome.Restored)]
-    [InlineData(2, "vip", 4, "old", UndoOutcome.Scanned)]
-    [InlineData(2, "vip", 3, "new", UndoOutcome.Mailed)]
-    [InlineData(3, "vip", 3, "old", UndoOutcome.Edited)]
-    [InlineData(2, "crew", 3, "old", UndoOutcome.Edited)]
-    [InlineData(1, "day", 4, "new", UndoOutcome.Unchanged)]
-    [InlineData(3, "day", 3, "old", UndoOutcome.Unchanged)]
+    [InlineData(true, "vip", 3, "old", UndoOutcome.Restored)]
+    [InlineData(true, "vip", 4, "old", UndoOutcome.Scanned)]
+    [InlineData(true, "vip", 3, "new", UndoOutcome.Mailed)]
+    [InlineData(false, "vip", 3, "old", UndoOutcome.Edited)]
+    [InlineData(true, "crew", 3, "old", UndoOutcome.Edited)]
+    [InlineData(true, "day", 4, "new", UndoOutcome.Unchanged)]
+    [InlineData(false, "day", 3, "old", UndoOutcome.Unchanged)]
     public void DecideChanged_TicketThatWasUsedBeforeTheImport_CountsOnlyWhatHappenedSince(
-        int revision,
+        bool isAsImported,
         string type,
         int passages,
         string mail,
@@ -43,7 +44,7 @@ public sealed class UndoRulesTests
         var now = new TicketUsage(
             s_former with
             {
-                Revision = revision,
+                IsAsImported = isAsImported,
                 Type = type,
             },
             passages,
@@ -52,6 +53,32 @@ public sealed class UndoRulesTests
         );
 
         Assert.Equal(expected, UndoRules.DecideChanged(now, replacement: null, secondReplacement: null));
+    }
+
+    [Theory]
+    [InlineData(1, 1, UndoOutcome.Restored, 1)]
+    [InlineData(1, 8, UndoOutcome.Restored, 8)]
+    [InlineData(2, 2, UndoOutcome.Restored, 1)]
+    [InlineData(2, 9, UndoOutcome.Edited, 1)]
+    public void DecideChanged_AfterAMoveOfTheEvent_NeverPutsOutdatedDatesBack(
+        int importedDay,
+        int currentDay,
+        UndoOutcome expected,
+        int restoredDay
+    )
+    {
+        var imported = OnDay(importedDay) with { Type = "vip" };
+        var before = TicketBeforeImport.Create(ImportAction.Update, new(OnDay(1)), imported);
+        var now = new TicketUsage(OnDay(currentDay) with { Type = "vip" }, BeforeImport: before);
+
+        Assert.Equal(expected, UndoRules.DecideChanged(now, replacement: null, secondReplacement: null));
+        Assert.Equal(OnDay(restoredDay).ValidityStart, UndoRules.GetValuesToRestore(before, now.Ticket).ValidityStart);
+
+        static CertificateInfo OnDay(int day) =>
+            s_former with
+            {
+                ValidityStart = DateTimeOffset.UnixEpoch.AddDays(day),
+            };
     }
 
     [Fact]
@@ -87,7 +114,7 @@ public sealed class UndoRulesTests
     )
     {
         var found = new TicketUsage(BoughtBy("jo@x"));
-        var transferred = new TicketUsage(BoughtBy("bo@x") with { Revoked = true, Revision = 2 });
+        var transferred = new TicketUsage(BoughtBy("bo@x") with { Revoked = true, IsAsImported = false });
         var before = TicketBeforeImport.Create(ImportAction.Transfer, found, transferred.Ticket);
 
         var outcome = UndoRules.DecideChanged(found with { BeforeImport = before }, transferred, new(BoughtBy(buyer)));

@@ -156,6 +156,21 @@ public sealed class FairSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task UndoImport_AfterItsSessionHasMoved_TakesTheChangeBack() =>
+        ReplayAsync(
+            """
+            Fair(Daily, TwoDaysAhead, Empty)
+            Import(Ada, First, Usual)
+            Move(First, AnHourLater)
+            UndoImport()
+            Import(Ada, First, Usual)
+            Import(Ada, First, Cancelled)
+            Move(First, AnHourLater)
+            UndoImport()
+            """
+        );
+
+    [Fact]
     public Task UndoImport_WhosePlaceWasTakenSince_WarnsOfOverbooking() =>
         ReplayAsync(
             """

@@ -22,6 +22,7 @@ internal abstract record TicketStep(Person Person) : PersonalStep(Person)
     {
         if (reply.IsSuccess)
         {
+            world.Decisions.Decide($"{ticket.Owner}", $"block of ticket {ticket.Chain}");
             world.Expect(() =>
             {
                 var current = world.Views.Tickets.FindLast(other => other.Chain == ticket.Chain)!;

@@ -3,6 +3,7 @@ namespace Actors.Api.Tallying.Sources;
 /// <summary>Applies a staff action to the attendees who are selected in the console.</summary>
 /// <remarks>An attendee who is already in the requested state is skipped, so an action can be repeated.</remarks>
 internal sealed class AttendeeBulkService(
+    Tickets tickets,
     AttendeeSearchService attendance,
     AttendanceStore attendees,
     BulkActionClient client,
@@ -194,9 +195,17 @@ internal sealed class AttendeeBulkService(
             .ToList();
         var pending = items.FindAll(item => !item.IsSettled());
         var names = GetAuditNames(command.Kind);
+        var confirmed = items.FindAll(item =>
+            BulkRules.ConfirmsImport(command, item, found.GetValueOrDefault(item.Certificate))
+        );
+        await FanOut.RunAndCountAsync(confirmed, FanOut.DefaultLimit, ConfirmAsync, CancellationToken.None);
         return await client.StartAsync(slug, command, items, () =>
             FanOut.RunAndCountAsync(pending, FanOut.DefaultLimit, AuditAsync, CancellationToken.None)
         );
+
+        async Task<bool> ConfirmAsync(BulkItem item) =>
+            await tickets.ChangeAsync(slug, item.Certificate, new TicketEdit())
+                is { Status: SaveCertificateStatus.Saved };
 
         Task<bool> AuditAsync(BulkItem item) =>
             actions.RunAsync(

@@ -144,7 +144,7 @@ internal static class TicketWithdrawals
         await comparison.ExecuteAsync(
             $"""
             UPDATE tally_certificate SET change = @change, version = @Version, revision = @Revision, revoked = @Revoked,
-              blocked = @Blocked, past_terms = @pastTerms, barcodes = @barcodes,
+              blocked = @Blocked, past_terms = @pastTerms, barcodes = @barcodes, is_as_imported = FALSE,
               signed_until = {CertificateStore.Forever}
             WHERE certificate = @Id;
             DELETE FROM tally_barcode

@@ -40,6 +40,12 @@ public static class BulkRules
         return new(id) { Revision = isScan ? null : ticket.Revision };
     }
 
+    /// <summary>Returns whether staff ask for a value that an import has left, which its undo must then keep.</summary>
+    public static bool ConfirmsImport(BulkCommand command, BulkItem item, Attendee? attendee) =>
+        command.Kind is not (BulkActionKind.CheckIn or BulkActionKind.CheckOut)
+        && item.Outcome is BulkOutcome.Unchanged
+        && attendee is { Certificate.IsAsImported: true };
+
     /// <summary>Returns the result that revoking or deleting a ticket will have.</summary>
     public static BulkItem DecideWithdrawal(BulkActionKind kind, Guid id, TicketUsage? usage) =>
         usage is { IsReplaced: false, Ticket: var ticket }

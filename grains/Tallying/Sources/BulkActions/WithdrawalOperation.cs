@@ -57,8 +57,13 @@ internal sealed class WithdrawalOperation(Tickets tickets, TicketUsageStore usag
         {
             // Earlier codes go first, because a repeated step skips a ticket whose current code is deleted.
             var replaced = await usages.ListReplacedAsync(current, cancellationToken);
-            await deleter.DeleteAsync(action.Campaign, replaced, unusedRevision: null, cancellationToken);
-            var deleted = await deleter.DeleteAsync(action.Campaign, current, unusedRevision: null, cancellationToken);
+            await deleter.DeleteAsync(action.Campaign, replaced, onlyIfUntouched: false, cancellationToken);
+            var deleted = await deleter.DeleteAsync(
+                action.Campaign,
+                current,
+                onlyIfUntouched: false,
+                cancellationToken
+            );
             foreach (var id in current)
             {
                 step.Record(deleted.Contains(id) ? plan[id] : new(id, BulkOutcome.Unchanged));

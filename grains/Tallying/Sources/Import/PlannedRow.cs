@@ -162,12 +162,12 @@ public sealed record PlannedRow(int Position, IncomingTicket Incoming)
     public IEnumerable<ImportedValue> ListValues() => new RowMerge(this).ListValues();
 
     /// <inheritdoc cref="RowMerge.ToEdit"/>
-    public TicketEdit ToEdit() => new RowMerge(this).ToEdit();
+    public TicketEdit ToEdit() => new RowMerge(this).ToEdit() with { Origin = EditOrigin.Import };
 
     /// <summary>Returns what an undo needs to restore the existing ticket.</summary>
     public TicketBeforeImport ToUndoRecord(TicketUsage found)
     {
-        var result = ToEdit().ApplyTo(IsTransfer ? found.Ticket.WithoutPerson() : found.Ticket);
+        var result = CertificateEdits.Apply(IsTransfer ? found.Ticket.WithoutPerson() : found.Ticket, ToEdit());
         return TicketBeforeImport.Create(Action, found, result);
     }
 

@@ -6,11 +6,11 @@ namespace Actors.Tallying.Sources;
 public sealed class TicketDeleter(Tickets tickets, TicketUsageStore usages, OutboxStore outbox)
 {
     /// <summary>Deletes a batch, and returns the UUIDs that are deleted now. It can be repeated.</summary>
-    /// <param name="unusedRevision">See <see cref="ICertificateGrain.DeleteAsync"/>.</param>
+    /// <param name="onlyIfUntouched">See <see cref="ICertificateGrain.DeleteAsync"/>.</param>
     public async Task<HashSet<Guid>> DeleteAsync(
         string campaign,
         IReadOnlyCollection<Guid> ids,
-        long? unusedRevision,
+        bool onlyIfUntouched,
         CancellationToken cancellationToken
     )
     {
@@ -29,7 +29,7 @@ public sealed class TicketDeleter(Tickets tickets, TicketUsageStore usages, Outb
         };
         await Parallel.ForEachAsync(ids, options, async (id, _) =>
         {
-            if (await tickets.DeleteAsync(campaign, id, unusedRevision))
+            if (await tickets.DeleteAsync(campaign, id, onlyIfUntouched))
             {
                 deleted.Enqueue(id);
             }

@@ -97,7 +97,7 @@ public sealed class TicketUndoer(
     )
     {
         var toRemove = steps.Where(step => step.Outcome is UndoOutcome.Removed).Select(step => step.Ticket.Id).ToList();
-        var removed = await deleter.DeleteAsync(campaign, toRemove, UndoRules.FirstRevision, cancellationToken);
+        var removed = await deleter.DeleteAsync(campaign, toRemove, onlyIfUntouched: true, cancellationToken);
         var results = new UndoStep[steps.Length];
         await Parallel.ForAsync(0, steps.Length, s_parallel, async (index, _) =>
         {
@@ -159,10 +159,14 @@ public sealed class TicketUndoer(
         var ticket = step.Ticket;
         return step switch
         {
-            { Outcome: UndoOutcome.Restored, Before.Usage.Ticket: var former } => await tickets.RestoreAsync(former)
-                is SaveCertificateStatus.Saved,
-            { Outcome: UndoOutcome.Reissued, Before: { Action: ImportAction.Transfer, Usage.Ticket: var former } } =>
-                await TryReturnAsync(ticket, former, cancellationToken),
+            { Outcome: UndoOutcome.Restored, Before: { } before } => await tickets.RestoreAsync(
+                UndoRules.GetValuesToRestore(before, ticket)
+            ) is SaveCertificateStatus.Saved,
+            { Outcome: UndoOutcome.Reissued, Before: { Action: ImportAction.Transfer } before } => await TryReturnAsync(
+                ticket,
+                UndoRules.GetValuesToRestore(before, ticket),
+                cancellationToken
+            ),
             { Outcome: UndoOutcome.Reissued } => await tickets.ReplaceAsync(ticket.Campaign, ticket.Id) is not null,
             _ => true,
         };
@@ -180,7 +184,7 @@ public sealed class TicketUndoer(
             return false;
         }
 
-        await deleter.DeleteAsync(former.Campaign, [current.Id], unusedRevision: null, cancellationToken);
+        await deleter.DeleteAsync(former.Campaign, [current.Id], onlyIfUntouched: false, cancellationToken);
         return true;
     }
 }

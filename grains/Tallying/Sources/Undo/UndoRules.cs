@@ -1,17 +1,18 @@
 namespace Actors.Tallying.Sources;
 
 /// <summary>Decides what undoing an import does to each ticket. All methods are pure functions.</summary>
-/// <remarks>They look only at what is stored now, so they also continue an interrupted import or undo.</remarks>
+/// <remarks>
+/// They look only at what is stored now, so they also continue an interrupted import or undo. A ticket that was decided
+/// about since the import is no longer <see cref="CertificateInfo.IsAsImported"/>, and is kept (ADR 149).
+/// </remarks>
 public static class UndoRules
 {
-    public const long FirstRevision = 1;
-
     public static UndoOutcome DecideAdded(TicketUsage now) =>
         now switch
         {
             { Ticket.Deleted: true } => UndoOutcome.Unchanged,
             { Ticket.Erased: true } => UndoOutcome.Erased,
-            _ => FindObstacle(now, new(now.Ticket), isEdited: now.Ticket.Revision != FirstRevision || now.FollowsShop)
+            _ => FindObstacle(now, new(now.Ticket), isEdited: !now.Ticket.IsAsImported || now.FollowsShop)
                 ?? UndoOutcome.Removed,
         };
 
@@ -53,6 +54,23 @@ public static class UndoRules
         };
     }
 
+    /// <summary>Returns the values to put back: the former ones, on the dates that a move has given since.</summary>
+    /// <param name="current">The certificate that the import changed, or created for the new holder.</param>
+    public static CertificateInfo GetValuesToRestore(TicketBeforeImport before, CertificateInfo current)
+    {
+        var former = before.Usage.Ticket;
+        var keepsDates = HasOwnDates(former, current)
+            ? before.ResultValidity == GetValidity(former)
+            : former.SessionId is not null && former.SessionId == current.SessionId;
+        return keepsDates
+            ? former with
+            {
+                ValidityStart = current.ValidityStart,
+                ValidityEnd = current.ValidityEnd,
+            }
+            : former;
+    }
+
     /// <summary>Returns whether an imported ticket type is unchanged, and no zone refers to it.</summary>
     public static bool IsUntouched(TicketType added, EntryRules rules) =>
         ColumnTypes.ToJson(rules.FindType(added.Id)) == ColumnTypes.ToJson(added)
@@ -60,16 +78,14 @@ public static class UndoRules
 
     private static UndoOutcome DecideUpdate(TicketUsage now, TicketBeforeImport before)
     {
-        var former = before.Usage.Ticket;
-        if (CertificateEdits.HaveSameValues(now.Ticket, former))
+        if (CertificateEdits.HaveSameValues(now.Ticket, GetValuesToRestore(before, now.Ticket)))
         {
             return UndoOutcome.Unchanged;
         }
 
         // An entry that an offline door uploads late is no reason to leave a ticket blocked.
         var usage = before.Action is ImportAction.Block ? now : before.Usage;
-        var isEdited = now.Ticket.Revoked || now.Ticket.Revision != former.Revision + 1 || !before.IsResult(now.Ticket);
-        return FindObstacle(now, usage, isEdited) ?? UndoOutcome.Restored;
+        return FindObstacle(now, usage, IsEdited(before, now.Ticket)) ?? UndoOutcome.Restored;
     }
 
     private static UndoOutcome DecideTransfer(TicketBeforeImport before, TicketUsage newHolder, TicketUsage? next)
@@ -80,10 +96,9 @@ public static class UndoRules
         }
 
         // The undo was interrupted after it returned the ticket, and has yet to delete the new holder.
-        var former = before.Usage.Ticket;
-        var isImported = before.IsResult(newHolder.Ticket);
+        var former = GetValuesToRestore(before, newHolder.Ticket);
         if (
-            isImported
+            before.IsResult(newHolder.Ticket)
             && next?.Ticket.Booking == former.Booking
             && next?.Ticket.HasContent(former.GetContent()) is true
         )
@@ -91,9 +106,26 @@ public static class UndoRules
             return UndoOutcome.Reissued;
         }
 
-        var isEdited = !isImported || newHolder.Ticket.Revision != FirstRevision;
-        return FindObstacle(newHolder, before.Usage, isEdited) ?? UndoOutcome.Reissued;
+        return FindObstacle(newHolder, before.Usage, IsEdited(before, newHolder.Ticket)) ?? UndoOutcome.Reissued;
     }
+
+    private static bool IsEdited(TicketBeforeImport before, CertificateInfo current)
+    {
+        // If the import changed the dates and the event has moved since, the former dates would admit on no day of it.
+        var former = before.Usage.Ticket;
+        var hasOutdatedDates =
+            HasOwnDates(former, current)
+            && before.ResultValidity is { } imported
+            && imported != GetValidity(former)
+            && imported != GetValidity(current);
+        return !current.IsAsImported || !before.IsResult(current) || hasOutdatedDates;
+    }
+
+    /// <summary>Returns whether no session and no new period of a pass explains a difference in validity.</summary>
+    private static bool HasOwnDates(CertificateInfo former, CertificateInfo current) =>
+        former.SessionId is null && current.SessionId is null && former.Pass?.End == current.Pass?.End;
+
+    private static OwnValidity GetValidity(CertificateInfo ticket) => new(ticket.ValidityStart, ticket.ValidityEnd);
 
     private static UndoOutcome? FindObstacle(TicketUsage now, TicketUsage before, bool isEdited) =>
         now switch

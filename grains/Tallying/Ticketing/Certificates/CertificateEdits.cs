@@ -120,6 +120,14 @@ internal static class CertificateEdits
     public static long GetNextVersion(CertificateInfo current, DateTimeOffset now) =>
         Math.Max(now.ToUnixTimeSeconds(), current.Version + 1);
 
+    /// <summary>Returns the certificate after a withdrawal, which is a decision that no undo takes back.</summary>
+    public static CertificateInfo Revoke(CertificateInfo certificate) =>
+        certificate with
+        {
+            Revoked = true,
+            IsAsImported = false,
+        };
+
     /// <summary>Numbers a change, and keeps the previous terms for scans that were made before it.</summary>
     public static CertificateInfo CreateRevision(CertificateInfo previous, CertificateInfo next, DateTimeOffset now)
     {
@@ -180,6 +188,7 @@ internal static class CertificateEdits
             Barcodes = isRevoked ? certificate.Barcodes : null,
             Revoked = isRevoked,
             Erased = true,
+            IsAsImported = false,
         };
     }
 
@@ -217,6 +226,7 @@ internal static class CertificateEdits
                     QrText = "",
                     Revision = 0,
                     PastTerms = null,
+                    IsAsImported = false,
                     Lineage = null,
                 }
             );

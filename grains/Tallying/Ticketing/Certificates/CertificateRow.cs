@@ -18,6 +18,7 @@ public record CertificateRow : ReaderCertificateRow
         new("revoked", "boolean", ticket => ticket.Revoked, IfMissing: "FALSE"),
         new("erased", "boolean", ticket => ticket.Erased, IfMissing: "FALSE"),
         new("deleted", "boolean", ticket => ticket.Deleted, IfMissing: "FALSE"),
+        new("is_as_imported", "boolean", ticket => ticket.IsAsImported, IfMissing: "FALSE"),
         new("past_terms", "text", ticket => ToJsonOrNull(ticket.PastTerms)),
         new("qr_text", "text", ticket => ticket.QrText, IfMissing: "''", IfErased: "''"),
         new("data", "text", ticket => ticket.Data, IfMissing: "''", IfErased: "'[]'"),
@@ -64,6 +65,8 @@ public record CertificateRow : ReaderCertificateRow
 
     public required bool Deleted { get; init; }
 
+    public required bool IsAsImported { get; init; }
+
     public required string? PastTerms { get; init; }
 
     public required string? BookingReference { get; init; }
@@ -99,6 +102,7 @@ public record CertificateRow : ReaderCertificateRow
             ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
             Erased,
             Deleted: Deleted,
+            IsAsImported: IsAsImported,
             Booking: Booking is { } booking
                 ? new(booking, BookingReference ?? "", BuyerName ?? "", BuyerEmail ?? "")
                 : null,

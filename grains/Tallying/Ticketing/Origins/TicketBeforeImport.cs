@@ -6,10 +6,16 @@ public sealed record TicketBeforeImport(ImportAction Action, TicketUsage Usage, 
 {
     private const int HashBytes = 8;
 
+    /// <summary>The validity that the action states, or null if it is not known.</summary>
+    public OwnValidity? ResultValidity { get; init; }
+
     public static TicketBeforeImport Create(ImportAction action, TicketUsage found, CertificateInfo result)
     {
         var values = found.Ticket with { QrText = "", PastTerms = null };
-        return new(action, found with { Ticket = values, BeforeImport = null }, Hash(result));
+        return new(action, found with { Ticket = values, BeforeImport = null }, Hash(result))
+        {
+            ResultValidity = new(result.ValidityStart, result.ValidityEnd),
+        };
     }
 
     /// <summary>Returns the attendee's values in the column <c>before_import</c>, for a data request.</summary>
@@ -26,7 +32,7 @@ public sealed record TicketBeforeImport(ImportAction Action, TicketUsage Usage, 
         return [.. fields.Where(pair => pair.Value.Length > 0)];
     }
 
-    /// <summary>Tells the import's change from one that staff made after the import was interrupted.</summary>
+    /// <summary>Tells the import's change from that of an earlier import, if it was interrupted.</summary>
     internal bool IsResult(CertificateInfo ticket) => Hash(ticket) == Result;
 
     private static string Hash(CertificateInfo ticket)

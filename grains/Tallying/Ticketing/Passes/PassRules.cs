@@ -145,7 +145,8 @@ public static class PassRules
             return (PassStatus.Unchanged, certificate);
         }
 
-        if (extension.ValidityEnd is { } end && end != certificate.ValidityEnd)
+        // An end that staff state replaces that of the pass, so it is kept even if it is the renewal's again.
+        if (extension.ValidityEnd is { } end && (end != certificate.ValidityEnd || end != certificate.Pass!.End))
         {
             return (PassStatus.Superseded, certificate);
         }

@@ -18,6 +18,7 @@ internal static class ReplacementRules
             Revoked = false,
             Erased = false,
             Deleted = false,
+            IsAsImported = false,
         };
 
     /// <summary>Fixes the content that a transfer gives to the new holder.</summary>

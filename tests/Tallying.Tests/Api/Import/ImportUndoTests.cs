@@ -113,6 +113,19 @@ public sealed class ImportUndoTests(SharedApiFactory api) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Undo_BlockThatStaffHaveSetToo_KeepsIt()
+    {
+        await ImportAsync([Bo]);
+        var import = await ImportAsync([BoCancelled]);
+        var bo = Guid.Parse(await FindAsync("Kern"));
+        await api.Services.GetRequiredService<Tickets>().ChangeAsync(_campaign.Slug, bo, new(Blocked: true));
+
+        var report = await UndoAsync(import);
+
+        Assert.Equal("edited", (string?)Assert.Single(report["kept"]!["items"]!.AsArray())!["reason"]);
+    }
+
+    [Fact]
     public async Task Undo_FollowedByALateOfflineScan_KeepsTheScan()
     {
         var import = await ImportAsync([Ada]);

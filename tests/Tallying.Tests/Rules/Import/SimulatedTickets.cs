@@ -31,7 +31,7 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
 
     public void Change(Guid id, TicketEdit edit) => Save(this[id], CertificateEdits.AsChange(edit, this[id]));
 
-    public void Revoke(Guid id) => Store(this[id] with { Revoked = true });
+    public void Revoke(Guid id) => Store(CertificateEdits.Revoke(this[id]));
 
     public void Erase(Guid id) => Store(CertificateEdits.Erase(this[id], revoke: true, s_now));
 
@@ -98,7 +98,7 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
         _certificates[next.Id] = previous is null
             ? next with
             {
-                Revision = UndoRules.FirstRevision,
+                Revision = 1,
             }
             : CertificateEdits.CreateRevision(previous, next, s_now);
     }

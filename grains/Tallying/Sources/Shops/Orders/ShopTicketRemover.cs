@@ -24,7 +24,7 @@ internal sealed class ShopTicketRemover(
 
         var current = rows.Select(row => row.Certificate).ToList();
         var replaced = await usages.ListReplacedAsync(current, cancellationToken);
-        await deleter.DeleteAsync(campaign, [.. replaced, .. current], unusedRevision: null, cancellationToken);
+        await deleter.DeleteAsync(campaign, [.. replaced, .. current], onlyIfUntouched: false, cancellationToken);
         await store.DeleteAsync(campaign, subscription.Source, rows.Select(row => row.TicketId), cancellationToken);
         return false;
     }
