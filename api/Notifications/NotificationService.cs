@@ -10,6 +10,7 @@ internal sealed class NotificationService(
     DeliveryStore deliveries,
     PushHistory history,
     MessageSchedule schedule,
+    SeriesReader continuations,
     TopicStore topics,
     UserTokens tokens,
     IOptions<PushOptions> options,
@@ -22,6 +23,8 @@ internal sealed class NotificationService(
 {
     private const int MessageIdBytes = 24;
     private const int MaxListedServices = 1_000;
+
+    private static readonly LocalizableText s_noDate = Translatable("No date matches these choices.");
 
     /// <summary>Creates a short-lived token that lets a user's browser manage their notifications.</summary>
     public async Task<UserTokenResponse> CreateUserTokenAsync(
@@ -62,37 +65,49 @@ internal sealed class NotificationService(
             return status is SendStatus.NotUnique ? throw new ProblemException(PushProblems.MessageIdInUse) : id;
         });
 
-    /// <summary>Schedules a message for each date. A retry with the same key adds nothing.</summary>
-    /// <param name="dates">When each message is sent and when it expires, in order.</param>
-    /// <param name="extendedSeries">The series to add the dates to, or null for a new one.</param>
+    /// <summary>Schedules a message for each date of a rule. A retry with the same key adds nothing.</summary>
+    /// <param name="extendedSeries">The series whose rule this one replaces, or null for a new one.</param>
     /// <returns>The ID of the series.</returns>
     public Task<string> RepeatNotificationAsync(
         Caller caller,
         NewNotification message,
-        RepeatResult dates,
+        RepeatDraft dates,
         string? extendedSeries,
         string key
     ) => WriteAsync(caller, message, async author =>
         {
+            var rule = dates.ToRule(publicOptions.Zone) ?? throw new ProblemException(Problem.Invalid, s_noDate);
             var secret = CreateMessageId(caller, key);
             var series = extendedSeries ?? PushHistory.GetMessageReference(secret);
-            var existing = extendedSeries is null
-                ? null
-                : await history.ListUpcomingAsync(series, new(Limit: 1), CancellationToken.None);
-            EnsureCanSchedule(dates, existing?.Total ?? 0);
-            var command = message.ToCommand() with { Author = author };
-            await schedule.AddDatesAsync(
-                series,
-                secret,
-                command,
-                dates.Times,
-                publicOptions.Zone,
-                CancellationToken.None
-            );
+            var plan = new SeriesPlan(rule, await EnsureCanScheduleAsync(rule.Generate(), extendedSeries));
+            return await AddDatesAsync(series, secret, message.ToCommand() with { Author = author }, plan);
+        });
 
-            // Nothing is added if the topic has just been removed.
-            var count = await schedule.CountDatesAsync(series, dates.Times[0].From, CancellationToken.None);
-            return count > 0 ? series : throw new ProblemException(PushProblems.TopicUnknown);
+    /// <summary>Schedules a message for the future dates that its series would have with a later last day.</summary>
+    /// <returns>The ID of the series.</returns>
+    public Task<string> ExtendNotificationSeriesAsync(
+        Caller caller,
+        NewNotification message,
+        SeriesExtension extension,
+        string key
+    ) => WriteAsync(caller, message, async author =>
+        {
+            var known = await continuations.ReadAsync(extension.SeriesId, CancellationToken.None);
+            var series = known.Series ?? throw new ProblemException(Problem.Invalid, s_noDate);
+            var rule = series.Rule.LeaveOut(extension.Except);
+            var dates = rule.GenerateAfter(series.LastOriginal, extension.LastDay, time.GetUtcNow());
+            var plan = new SeriesPlan(rule, await EnsureCanScheduleAsync(dates, extension.SeriesId))
+            {
+                ContinuesRule = known.IsStored,
+                Expires = series.Expires,
+            };
+
+            // Staff do not see the link of a message to one user, so leaving it empty keeps it.
+            var command = message.ToCommand() with { Author = author };
+            var link = command.Content.Url
+                ?? (command.User == known.Last.User && command.User is not null ? series.Content?.Url : null);
+            command = command with { Content = command.Content with { Url = link } };
+            return await AddDatesAsync(extension.SeriesId, CreateMessageId(caller, key), command, plan);
         });
 
     /// <summary>
@@ -190,9 +205,24 @@ internal sealed class NotificationService(
         return Base64Url.EncodeToString(hash.AsSpan(0, MessageIdBytes));
     }
 
-    private void EnsureCanSchedule(RepeatResult dates, int existingCount)
+    private async Task<string> AddDatesAsync(string series, string secret, SendMessage command, SeriesPlan plan)
     {
-        if (dates.Problem is RepeatProblem.TooMany || existingCount + dates.Times.Length > MessageSchedule.MaxDates)
+        await schedule.AddDatesAsync(series, secret, command, plan, CancellationToken.None);
+
+        // Nothing is added if the topic has just been removed.
+        var count = await schedule.CountDatesAsync(series, plan.Dates[0].Times.From, CancellationToken.None);
+        return count > 0 ? series : throw new ProblemException(PushProblems.TopicUnknown);
+    }
+
+    private async Task<ImmutableArray<RepeatDate>> EnsureCanScheduleAsync(RepeatResult result, string? extendedSeries)
+    {
+        var existing = extendedSeries is null
+            ? null
+            : await history.ListUpcomingAsync(extendedSeries, new(Limit: 1), CancellationToken.None);
+        if (
+            result.Problem is RepeatProblem.TooMany
+            || (existing?.Total ?? 0) + result.Dates.Length > MessageSchedule.MaxDates
+        )
         {
             throw new ProblemException(
                 Problem.Invalid,
@@ -200,15 +230,14 @@ internal sealed class NotificationService(
             );
         }
 
-        if (dates.Times.IsEmpty)
+        if (result.Dates.IsEmpty)
         {
-            throw new ProblemException(Problem.Invalid, Translatable("No date matches these choices."));
+            throw new ProblemException(Problem.Invalid, s_noDate);
         }
 
-        if (dates.Times[0].From <= time.GetUtcNow())
-        {
-            throw new ProblemException(Problem.Invalid, Translatable("The first date is in the past."));
-        }
+        return result.Dates[0].Times.From > time.GetUtcNow()
+            ? result.Dates
+            : throw new ProblemException(Problem.Invalid, Translatable("The first date is in the past."));
     }
 
     /// <summary>Authorizes, validates and audits the writing of a message.</summary>

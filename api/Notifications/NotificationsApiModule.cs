@@ -32,6 +32,7 @@ public sealed class NotificationsApiModule : IApiModule
         services.AddSingleton<PushHistoryService>();
         services.AddSingleton<MessageStopService>();
         services.AddSingleton<MessageScheduleService>();
+        services.AddSingleton<SeriesReader>();
         services.AddHostedService<SeriesTimeZoneJob>();
         services.AddSingleton<TopicService>();
         services.AddSingleton<TopicSubscriptionService>();

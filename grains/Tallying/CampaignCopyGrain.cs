@@ -10,6 +10,7 @@ internal sealed class CampaignCopyGrain(
     TicketMailStore mails,
     SignUpPageStore signUpPages,
     EventSessionStore sessions,
+    SessionSeriesStore series,
     CertificateSecrets secrets,
     TimeProvider time,
     ILogger<CampaignCopyGrain> logger
@@ -87,17 +88,27 @@ internal sealed class CampaignCopyGrain(
             EventSession.MaxPerCampaign,
             CancellationToken.None
         );
-        foreach (var group in originals.GroupBy(session => session.Places))
+        var bySeries = originals.ToLookup(session => session.SeriesId);
+        var grain = GrainFactory.GetEventSessionsGrain(Slug);
+        foreach (var original in await series.ListAsync(source, CancellationToken.None))
         {
-            // A change of the clocks can make the longest session too long, which must not cost the copy the others.
-            var times = group
-                .Select(session => shift.Move(new TimeWindow(session.Start, session.End)))
-                .Where(window => SessionRules.Validate([window], group.Key) is null);
-            foreach (var chunk in times.Chunk(SessionsPerCall))
+            foreach (var chunk in Move(bySeries[original.Id], original.Rule).Chunk(SessionsPerCall))
             {
-                await GrainFactory.GetEventSessionsGrain(Slug).AddAsync([.. chunk], group.Key);
+                await grain.AddSeriesAsync(shift.Move(original), [.. chunk], adopted: []);
             }
         }
+
+        foreach (var group in Move(bySeries[null], rule: null).GroupBy(date => date.Places, date => date.Times))
+        {
+            foreach (var chunk in group.Chunk(SessionsPerCall))
+            {
+                await grain.AddAsync([.. chunk], group.Key);
+            }
+        }
+
+        // A change of the clocks can make the longest session too long, which must not cost the copy the others.
+        IEnumerable<NewSession> Move(IEnumerable<EventSession> members, RepeatRule? rule) =>
+            members.Select(session => shift.Move(session, rule)).Where(date => SessionRules.Validate([date]) is null);
     }
 
     /// <remarks>The copy stays private until staff publish it.</remarks>

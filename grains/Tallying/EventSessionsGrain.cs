@@ -37,29 +37,27 @@ internal sealed class EventSessionsGrain(
 
     private IEntryRulesGrain Rules => GrainFactory.GetEntryRulesGrain(Slug);
 
-    public async Task<ScheduleOutcome> AddAsync(ImmutableArray<TimeWindow> times, int? places)
+    public Task<ScheduleOutcome> AddAsync(ImmutableArray<TimeWindow> times, int? places) =>
+        AddMissingAsync([.. times.Select(window => new NewSession(window, places))], series: null, adopted: []);
+
+    public async Task<ScheduleOutcome> AddSeriesAsync(
+        SessionSeries series,
+        ImmutableArray<NewSession> dates,
+        ImmutableArray<Guid> adopted
+    )
     {
-        if ((SessionRules.Validate(times, places) ?? await CheckEventAsync()) is { } problem)
-        {
-            return new(problem, []);
-        }
-
-        var existing = await sessions.ListByTimesAsync(Slug, times, CancellationToken.None);
-        var added = times
-            .Except(existing.Select(session => new TimeWindow(session.Start, session.End)))
-            .Select(window => new EventSession(Guid.NewGuid(), window.From, window.Until, places))
-            .ToList();
-        if (await sessions.CountAsync(Slug, CancellationToken.None) + added.Count > EventSession.MaxPerCampaign)
-        {
-            return new(ScheduleStatus.TooMany, []);
-        }
-
-        await BeginChangeAsync();
-        await sessions.AddAsync(Slug, added, CancellationToken.None);
-        await PublishAsync();
-
-        // A duplicate activation may have added some of these times first, with other IDs.
-        return new(ScheduleStatus.Saved, await sessions.ListByTimesAsync(Slug, times, CancellationToken.None));
+        var edited = (await sessions.ListEditedAsync(Slug, series.Id, CancellationToken.None)).ToLookup(session =>
+            session.OriginalStart
+        );
+        var current = dates.Select(date =>
+            edited[date.OriginalStart ?? date.Times.From].FirstOrDefault() is { } session
+                ? date with
+                {
+                    Times = new(session.Start, session.End),
+                }
+                : date
+        );
+        return await AddMissingAsync([.. current], series, adopted);
     }
 
     public async Task<ScheduleOutcome> ChangeAsync(Guid id, SessionChange change)
@@ -163,6 +161,45 @@ internal sealed class EventSessionsGrain(
         }
 
         return NextStep.Now;
+    }
+
+    private async Task<ScheduleOutcome> AddMissingAsync(
+        ImmutableArray<NewSession> dates,
+        SessionSeries? series,
+        ImmutableArray<Guid> adopted
+    )
+    {
+        if ((SessionRules.Validate(dates) ?? await CheckEventAsync()) is { } problem)
+        {
+            return new(problem, []);
+        }
+
+        var times = dates.Select(date => date.Times).ToList();
+        var existing = await sessions.ListByTimesAsync(Slug, times, CancellationToken.None);
+        var added = dates
+            .ExceptBy(existing.Select(session => new TimeWindow(session.Start, session.End)), date => date.Times)
+            .Select(date => SessionRules.CreateSession(date, series))
+            .ToList();
+        if (await sessions.CountAsync(Slug, CancellationToken.None) + added.Count > EventSession.MaxPerCampaign)
+        {
+            return new(ScheduleStatus.TooMany, []);
+        }
+
+        await BeginChangeAsync();
+        if (series is null)
+        {
+            await sessions.AddAsync(Slug, added, CancellationToken.None);
+        }
+        else
+        {
+            var joining = existing.Select(session => session.Id).Union(adopted);
+            await sessions.AddSeriesAsync(Slug, series, added, joining, CancellationToken.None);
+        }
+
+        await PublishAsync();
+
+        // A duplicate activation may have added some of these times first, with other IDs.
+        return new(ScheduleStatus.Saved, await sessions.ListByTimesAsync(Slug, times, CancellationToken.None));
     }
 
     /// <summary>Returns why the event's sessions cannot be changed, or null.</summary>

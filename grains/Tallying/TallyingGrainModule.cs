@@ -129,6 +129,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<TicketStore>()
             .AddSingleton<EventSessionStore>()
             .AddSingleton<SessionWriter>()
+            .AddSingleton<SessionSeriesStore>()
             .AddSingleton<ScheduleStore>()
             .AddSingleton<Tickets>()
             .AddSingleton<PassStore>()

@@ -8,7 +8,7 @@ internal static class NotificationsAuditPhrases
     public static IReadOnlyList<AuditPhrase> All { get; } =
     [
         new(Translatable("Wrote a notification"), "Send", "POST /api/notifications", "POST /api/notification/add"),
-        new(Translatable("Scheduled a series of notifications"), "RepeatNotification"),
+        new(Translatable("Scheduled a series of notifications"), "RepeatNotification", "ExtendNotificationSeries"),
         new(Translatable("Edited a scheduled notification"), "EditNotification"),
         new(Translatable("Skipped a scheduled notification"), "SkipNotification"),
         new(Translatable("Restored a skipped notification"), "UnskipNotification"),
@@ -25,6 +25,7 @@ internal static class NotificationsAuditPhrases
             "ListReceived",
             "ListUpcomingMessages",
             "ListSeriesMessages",
+            "GetSeries",
             "GET /api/push/upcoming",
             "GET /api/push/messages",
             "GET /api/push/messages/*",

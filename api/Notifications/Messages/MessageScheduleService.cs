@@ -32,6 +32,18 @@ internal sealed class MessageScheduleService(
         return schedule.CountDatesAsync(series, from, cancellationToken);
     }
 
+    /// <inheritdoc cref="MessageSchedule.ListExceptionsAsync"/>
+    public Task<ImmutableArray<DateTimeOffset>> ListExceptionsAsync(
+        Caller caller,
+        string reference,
+        TimeZoneInfo zone,
+        CancellationToken cancellationToken
+    )
+    {
+        actions.Authorize(caller, PushScopes.Manage);
+        return schedule.ListExceptionsAsync(reference, zone, cancellationToken);
+    }
+
     public Task EditNotificationAsync(Caller caller, string reference, MessageEdit edit, bool includesFollowing) =>
         ChangeAsync(caller, reference, async message =>
         {

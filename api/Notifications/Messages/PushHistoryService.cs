@@ -6,6 +6,7 @@ namespace Actors.Api.Notifications;
 internal sealed class PushHistoryService(
     IGrainFactory grains,
     PushHistory history,
+    SeriesReader seriesReader,
     StaffActions actions,
     TimeProvider time
 )
@@ -33,6 +34,9 @@ internal sealed class PushHistoryService(
         ListQuery query,
         CancellationToken cancellationToken
     ) => ReadPersonalAsync(caller, () => history.ListSeriesAsync(Ids.EnsureValid(series), query, cancellationToken));
+
+    public Task<SeriesContinuation> GetSeriesAsync(Caller caller, string series, CancellationToken cancellationToken) =>
+        ReadPersonalAsync(caller, () => seriesReader.ReadAsync(series, cancellationToken));
 
     public async Task<MessageReport> GetMessageAsync(
         Caller caller,

@@ -63,8 +63,7 @@ internal sealed class NotificationsSample(
             {
                 Content = reminder,
             },
-            ListReminderDates(),
-            publicOptions.Zone,
+            PlanReminders(),
             CancellationToken.None
         );
         await grains.GetMessageGrain(id).SendAsync(message);
@@ -113,11 +112,16 @@ internal sealed class NotificationsSample(
 
     private static string GetMessage(SampleSet samples) => samples.DeriveId("message");
 
-    private ImmutableArray<TimeWindow> ListReminderDates()
+    private SeriesPlan PlanReminders()
     {
         var zone = publicOptions.Zone;
-        var tomorrow = zone.ToLocalTime(time.GetUtcNow()).Date.AddDays(1);
-        var evening = new TimeWindow(zone.ToInstant(tomorrow.AddHours(18)), zone.ToInstant(tomorrow.AddDays(1)));
-        return new RepeatRule(evening, "FREQ=WEEKLY;COUNT=4").Generate(zone).Times;
+        var tomorrow = DateOnly.FromDateTime(zone.ToLocalTime(time.GetUtcNow())).AddDays(1);
+        var evenings = new RepeatDraft(tomorrow, new TimeOnly(18, 0), TimeOnly.MinValue)
+        {
+            Kind = RepeatKind.Weekly,
+            LastDay = tomorrow.AddDays(21),
+        };
+        var rule = evenings.ToRule(zone)!;
+        return new(rule, rule.Generate().Dates);
     }
 }

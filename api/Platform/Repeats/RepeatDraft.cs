@@ -4,8 +4,6 @@ namespace Actors.Api.Repeats;
 public sealed record RepeatDraft(DateOnly? FirstDay = null, TimeOnly? Start = null, TimeOnly? End = null)
 {
     private const int DaysPerWeek = 7;
-    private const int MinDaysPerMonth = 28;
-    private const int MaxDaysPerMonth = 31;
 
     public RepeatKind Kind { get; init; }
 
@@ -20,35 +18,40 @@ public sealed record RepeatDraft(DateOnly? FirstDay = null, TimeOnly? Start = nu
 
     public bool HasWeekdays => Kind is RepeatKind.Daily or RepeatKind.Weekly or RepeatKind.EveryTwoWeeks;
 
-    /// <summary>Recognises the pattern of existing times, and starts it again after them.</summary>
-    /// <param name="times">The last weeks of a series, in order. There is at least one.</param>
-    public static RepeatDraft Continue(IReadOnlyList<TimeWindow> times, TimeZoneInfo timeZone, DateOnly today)
+    /// <summary>Whether some months lack the day of a monthly series.</summary>
+    public bool MeetsShortMonths => Kind is RepeatKind.MonthlyOnDate && FirstDay?.Day > RepeatPattern.MinDaysPerMonth;
+
+    /// <summary>
+    /// Returns the rhythm and the times of a rule that this form made, for a copy with other dates. A single weekday
+    /// follows the first day that the user chooses.
+    /// </summary>
+    public static RepeatDraft Copy(RepeatRule rule)
     {
-        var byDay = times.GroupBy(time => GetDay(time, timeZone)).ToList();
-        var days = byDay.ConvertAll(day => day.Key);
+        const string WeekdaysPrefix = "BYDAY=";
 
-        // Go by what is usual, because single dates may have been moved or added.
-        var hours = byDay.Select(day => ReadHours([.. day], timeZone)).Reverse().CountBy(draft => draft);
-        var weekdays = days.CountBy(day => day.DayOfWeek).ToList();
-        var highest = weekdays.Max(weekday => weekday.Value);
-        var pattern = hours.MaxBy(draft => draft.Value).Key with
+        var named = rule.GetParts().FirstOrDefault(part => part.StartsWith(WeekdaysPrefix, StringComparison.Ordinal));
+        var codes = named?[WeekdaysPrefix.Length..].Split(',') ?? [];
+        var weekdays = Enum.GetValues<DayOfWeek>().Where(day => codes.Contains(FormatWeekday(day))).ToList();
+        var typed = new RepeatDraft { Weekdays = [.. weekdays] };
+        var kind = Enum.GetValues<RepeatKind>()
+            .Where(kind =>
+                kind is not RepeatKind.Once && (kind is not RepeatKind.Daily || weekdays.Count == DaysPerWeek)
+            )
+            .FirstOrDefault(kind =>
+                (typed with { Kind = kind }).FormatPattern(DateOnly.FromDateTime(rule.Start)) == rule.GetPattern()
+            );
+        var shifted = weekdays.Select(day => rule.GetShiftedStart().AddDays(day - rule.Start.DayOfWeek).DayOfWeek);
+        return new(
+            FirstDay: null,
+            TimeOnly.FromDateTime(rule.GetShiftedStart()),
+            TimeOnly.FromDateTime(rule.GetShiftedEnd())
+        )
         {
-            Kind = ReadKind(days),
-            Weekdays = [.. weekdays.Where(weekday => weekday.Value * 2 >= highest).Select(weekday => weekday.Key)],
-            FirstDay = days[^1],
+            Kind = kind,
+            Weekdays = weekdays.Count > 1 ? [.. shifted] : null,
+            SlotMinutes = rule.SlotMinutes,
         };
-        var future = pattern with { LastDay = days[^1].AddYears(RepeatRule.MaxYears - 1), SlotMinutes = null };
-        var next = future
-            .ToRule(timeZone)
-            ?.Generate(timeZone)
-            .Times.Select(time => (DateOnly?)GetDay(time, timeZone))
-            .FirstOrDefault(day => day > days[^1] && day >= today);
-        return pattern with { FirstDay = next };
     }
-
-    /// <summary>Returns the day that a generated time belongs to. Slots after midnight belong to the evening.</summary>
-    public DateOnly GetOpeningDay(TimeWindow time, TimeZoneInfo timeZone) =>
-        DateOnly.FromDateTime(timeZone.ToLocalTime(time.From) - Start.GetValueOrDefault().ToTimeSpan());
 
     public ImmutableHashSet<DayOfWeek> GetWeekdays() =>
         Weekdays
@@ -67,83 +70,35 @@ public sealed record RepeatDraft(DateOnly? FirstDay = null, TimeOnly? Start = nu
             return null;
         }
 
-        var first = new TimeWindow(
-            timeZone.ToInstant(day.ToDateTime(start)),
-            timeZone.ToInstant(day.AddDays(end <= start ? 1 : 0).ToDateTime(end))
-        );
-        var rule =
+        var repeat =
             Kind is RepeatKind.Once
                 ? null
-                : string.Create(CultureInfo.InvariantCulture, $"FREQ={FormatPattern(day)};UNTIL={LastDay:yyyyMMdd}");
-        return new(first, rule) { SlotMinutes = SlotMinutes, Except = Except };
-    }
-
-    private static DateOnly GetDay(TimeWindow time, TimeZoneInfo timeZone) =>
-        DateOnly.FromDateTime(timeZone.ToLocalTime(time.From));
-
-    private static RepeatDraft ReadHours(IReadOnlyList<TimeWindow> day, TimeZoneInfo timeZone)
-    {
-        var slots = day.TakeWhile((time, index) => index == 0 || time.From == day[index - 1].Until).ToList();
-        return new()
+                : string.Create(CultureInfo.InvariantCulture, $"{FormatPattern(day)};UNTIL={LastDay:yyyyMMdd}");
+        var endDay = day.AddDays(end <= start ? 1 : 0);
+        return new(day.ToDateTime(start), endDay.ToDateTime(end), timeZone.Id, repeat)
         {
-            Start = TimeOnly.FromDateTime(timeZone.ToLocalTime(slots[0].From)),
-            End = TimeOnly.FromDateTime(timeZone.ToLocalTime(slots[^1].Until)),
-            SlotMinutes = slots.Count > 1 ? (int)(slots[0].Until - slots[0].From).TotalMinutes : null,
+            SlotMinutes = SlotMinutes,
+            Except = Except.IsEmpty ? [] : [.. Except.Order()],
         };
-    }
-
-    private static RepeatKind ReadKind(List<DateOnly> days) =>
-        FindUsualGap(days) switch
-        {
-            2 * DaysPerWeek => RepeatKind.EveryTwoWeeks,
-            null or < MinDaysPerMonth => RepeatKind.Weekly,
-            _ => ReadMonthlyKind(days),
-        };
-
-    /// <summary>Proposes no repetition unless a rule fits every date. None fits the eves of first Fridays.</summary>
-    private static RepeatKind ReadMonthlyKind(List<DateOnly> days)
-    {
-        var first = days[0];
-        var hasOneWeekday = days.TrueForAll(day => day.DayOfWeek == first.DayOfWeek);
-        if (hasOneWeekday && days.TrueForAll(day => GetWeekOfMonth(day) == GetWeekOfMonth(first)))
-        {
-            return RepeatKind.MonthlyOnWeekday;
-        }
-
-        if (hasOneWeekday && days.TrueForAll(day => day.AddDays(DaysPerWeek).Month != day.Month))
-        {
-            return RepeatKind.MonthlyOnLastWeekday;
-        }
-
-        var hasOneDate =
-            days.TrueForAll(day => day.Day == first.Day) || days.TrueForAll(day => day.AddDays(1).Day == 1);
-        return hasOneDate ? RepeatKind.MonthlyOnDate : RepeatKind.Once;
     }
 
     private static int GetWeekOfMonth(DateOnly day) => ((day.Day - 1) / DaysPerWeek) + 1;
 
-    /// <summary>Returns the median number of days between dates, which one moved date does not change.</summary>
-    private static int? FindUsualGap(List<DateOnly> days)
-    {
-        var gaps = days.Zip(days.Skip(1), (day, next) => next.DayNumber - day.DayNumber).Order().ToList();
-        return gaps.Count == 0 ? null : gaps[(gaps.Count - 1) / 2];
-    }
-
     private static string FormatWeekday(DayOfWeek day) => day.ToString()[..2].ToUpperInvariant();
 
-    /// <remarks>The 31st and a fifth weekday stand for the last, so that shorter months are not skipped.</remarks>
+    /// <remarks>A fifth weekday stands for the last, so that shorter months are not skipped.</remarks>
     private string FormatPattern(DateOnly first)
     {
-        var weekdays = string.Join(',', GetWeekdays().Select(FormatWeekday));
+        var weekdays = string.Join(',', GetWeekdays().Order().Select(FormatWeekday));
         var weekday = FormatWeekday(first.DayOfWeek);
         return Kind switch
         {
-            RepeatKind.Daily or RepeatKind.Weekly => $"WEEKLY;BYDAY={weekdays}",
-            RepeatKind.EveryTwoWeeks => $"WEEKLY;INTERVAL=2;BYDAY={weekdays}",
-            RepeatKind.MonthlyOnDate => first.Day == MaxDaysPerMonth ? "MONTHLY;BYMONTHDAY=-1" : "MONTHLY",
-            RepeatKind.MonthlyOnWeekday when first.Day <= MinDaysPerMonth =>
-                $"MONTHLY;BYDAY={GetWeekOfMonth(first)}{weekday}",
-            _ => $"MONTHLY;BYDAY=-1{weekday}",
+            RepeatKind.Daily or RepeatKind.Weekly => $"FREQ=WEEKLY;BYDAY={weekdays}",
+            RepeatKind.EveryTwoWeeks => $"FREQ=WEEKLY;INTERVAL=2;BYDAY={weekdays}",
+            RepeatKind.MonthlyOnDate => "FREQ=MONTHLY",
+            RepeatKind.MonthlyOnWeekday when first.Day <= RepeatPattern.MinDaysPerMonth =>
+                $"FREQ=MONTHLY;BYDAY={GetWeekOfMonth(first)}{weekday}",
+            _ => $"FREQ=MONTHLY;BYDAY=-1{weekday}",
         };
     }
 }

@@ -52,6 +52,7 @@ internal static class TallyingAuditPhrases
         new(Translatable("Synchronised a ticket shop"), "SynchroniseShop", "POST /api/campaigns/*/shop/sync"),
         new(Translatable("Disconnected a ticket shop"), "DisconnectShop", "DELETE /api/campaigns/*/shop"),
         new(Translatable("Added sessions to an event"), "AddSessions", "POST /api/campaigns/*/sessions"),
+        new(Translatable("Extended a series of sessions"), "ExtendSeries", "POST /api/campaigns/*/series/*/extend"),
         new(Translatable("Changed a session of an event"), "ChangeSession", "PATCH /api/campaigns/*/sessions/*"),
         new(
             Translatable("Deleted unused sessions"),

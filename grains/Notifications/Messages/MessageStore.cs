@@ -238,7 +238,8 @@ public sealed class MessageStore(Tables tables)
         await tables.WriteAsync(
             $"""
             DELETE FROM push_message_users WHERE message IN {tables.JsonValuesSql("@ids")};
-            DELETE FROM push_message WHERE id IN {tables.JsonValuesSql("@ids")}
+            DELETE FROM push_message WHERE id IN {tables.JsonValuesSql("@ids")};
+            {MessageSchedule.DeleteEmptySeriesSql}
             """,
             new { ids = JsonSerializer.Serialize(ids) },
             cancellationToken

@@ -22,7 +22,8 @@ internal sealed class BulkMessageHandler(
     {
         var match = new PersonMatch(query.Text);
         var found = new List<PersonalRecord>();
-        await foreach (var message in store.ReadNewestAsync(cancellationToken))
+        var usualTexts = (await store.ListUsualTextsAsync(cancellationToken)).ToAsyncEnumerable();
+        await foreach (var message in store.ReadNewestAsync(cancellationToken).Concat(usualTexts))
         {
             var content = NotificationContentCodec.DecodeOrNull(message.Content);
             if (content is not null && match.IsMatch([content.Summary, content.Body]))
@@ -46,6 +47,11 @@ internal sealed class BulkMessageHandler(
     public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
     {
         var dates = id.Any(char.IsControl) ? [] : await store.ListAsync(id, cancellationToken);
+        if (dates.Count == 0 && await store.FindUsualTextAsync(id, cancellationToken) is { } text)
+        {
+            dates.Add(text);
+        }
+
         return dates.Count == 0 ? null : [new("message", Title, [.. dates.Select(Describe)])];
     }
 
@@ -54,6 +60,11 @@ internal sealed class BulkMessageHandler(
 
     public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
     {
+        if (await store.FindUsualTextAsync(id, cancellationToken) is { } text)
+        {
+            await store.EraseUsualTextAsync(text, cancellationToken);
+        }
+
         var dates = await store.ListAsync(id, cancellationToken);
         foreach (var date in dates.Take(MessagesPerStep))
         {

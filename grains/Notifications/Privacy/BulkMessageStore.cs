@@ -9,6 +9,27 @@ internal sealed class BulkMessageStore(Tables tables, MessageStore messages)
     private const string SelectSql =
         "SELECT id, created, content, series FROM push_message WHERE user_id IS NULL AND total <> 1";
 
+    /// <summary>Selects the usual texts of series, which no date need have if each was edited.</summary>
+    private const string SelectUsualTextsSql = """
+        SELECT s.id, min(m.created) AS created, s.content, s.id AS series
+        FROM push_series s JOIN push_message m ON m.series = s.id
+        WHERE s.content IS NOT NULL AND m.user_id IS NULL GROUP BY s.id, s.content
+        """;
+
+    public ValueTask<ImmutableArray<BulkMessageRow>> ListUsualTextsAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync<BulkMessageRow>(SelectUsualTextsSql, parameters: null, cancellationToken);
+
+    /// <summary>Returns the usual text of a series if it has this <see cref="BulkMessageRow.GetRecordId"/>.</summary>
+    public async Task<BulkMessageRow?> FindUsualTextAsync(string recordId, CancellationToken cancellationToken) =>
+        (await ListUsualTextsAsync(cancellationToken)).FirstOrDefault(row => row.GetRecordId() == recordId);
+
+    public async Task EraseUsualTextAsync(BulkMessageRow text, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE push_series SET content = NULL WHERE id = @Id",
+            new { text.Id },
+            cancellationToken
+        );
+
     public IAsyncEnumerable<BulkMessageRow> ReadNewestAsync(CancellationToken cancellationToken) =>
         KeysetPaging
             .ReadAsync<BulkMessageRow>(last =>

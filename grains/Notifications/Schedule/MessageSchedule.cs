@@ -18,48 +18,66 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
     /// <summary>How long before and after its last date a series is reported as running out.</summary>
     internal static readonly TimeSpan ExtensionNotice = TimeSpan.FromDays(14);
 
+    /// <summary>Deletes the series that have no date left, because each holds a copy of the text.</summary>
+    internal const string DeleteEmptySeriesSql =
+        "DELETE FROM push_series WHERE NOT EXISTS (SELECT 1 FROM push_message m WHERE m.series = push_series.id)";
+
     private const string DateColumns =
         "message text, new_reference text, new_content bytea, new_key text, new_due bigint, new_valid_to bigint";
 
     /// <summary>Orders the writes, so that a series cannot be added to a topic while the topic is removed.</summary>
     private string LockSql => tables.AdvisoryLockSql(AdvisoryLock.Topics);
 
-    /// <summary>Adds dates to a new or existing series, except at the times that it already has.</summary>
+    /// <summary>Stores a new or existing series with its rule and text, and adds the dates that it lacks.</summary>
     /// <param name="key">The secret from which the message IDs are derived. A retry must use the same one.</param>
-    /// <param name="dates">When each message is sent and when it expires, in order. There is at least one.</param>
     public async Task AddDatesAsync(
         string series,
         string key,
         SendMessage message,
-        IReadOnlyList<TimeWindow> dates,
-        TimeZoneInfo zone,
+        SeriesPlan plan,
         CancellationToken cancellationToken
     )
     {
-        var rows = dates.Select(
+        var rows = plan.Dates.Select(
             (date, index) =>
-                ToDateRow(
+                new DateRow(
                     TextHash.ToHex($"{key}/{index}", bytes: 24),
                     message.Content with
                     {
-                        ValidFrom = date.From,
-                        ValidTo = date.Until,
+                        ValidFrom = date.Times.From,
+                        ValidTo = plan.Expires ? date.Times.Until : null,
                     }
                 )
+                {
+                    NewOriginal = $"{date.Original:s}",
+                }
         );
+        var rowsSql = tables.JsonRowsSql("@rows", $"{DateColumns}, new_original text");
+
+        // The original times of another rule say nothing about the new one. A date that has none is known by its time.
         await tables.WriteAndSignalAsync(
             [DeliveryStore.SignalName],
             $"""
             {LockSql}
+            UPDATE push_message SET original_start = NULL
+            WHERE series = @series AND NOT @ContinuesRule AND id NOT IN (SELECT message FROM {rowsSql});
             INSERT INTO push_message (id, reference, content, search_key, created, due, valid_to, fingerprint, series,
-              group_id, user_id, total, told, done, audience, topic_name, author_id, author_name, time_zone)
+              group_id, user_id, total, told, done, audience, topic_name, author_id, author_name, time_zone,
+              original_start)
             SELECT message, new_reference, new_content, new_key, new_due, new_due, new_valid_to, @fingerprint, @series,
               @Group, @User, @total, 0, false, @Audience, (SELECT t.name FROM push_topic t WHERE t.id = @Audience),
-              @authorId, {MessageStore.AuthorNameSql}, @zoneId
-            FROM {tables.JsonRowsSql("@rows", DateColumns)}
-            WHERE NOT EXISTS (SELECT 1 FROM push_message m WHERE m.series = @series AND m.due = item.new_due)
+              @authorId, {MessageStore.AuthorNameSql}, @zoneId, new_original
+            FROM {rowsSql}
+            WHERE NOT EXISTS (SELECT 1 FROM push_message m WHERE m.series = @series
+                AND (m.original_start = item.new_original OR (m.original_start IS NULL AND m.due = item.new_due)))
               AND (NOT @hasTopic OR EXISTS (SELECT 1 FROM push_topic t WHERE t.id = @Audience))
             ON CONFLICT DO NOTHING;
+            UPDATE push_message SET original_start = new_original FROM {rowsSql}
+            WHERE series = @series AND original_start IS NULL AND due = item.new_due;
+            INSERT INTO push_series (id, rule, content, expires)
+            SELECT @series, @rule, @usualContent, @Expires
+            WHERE EXISTS (SELECT 1 FROM push_message m WHERE m.series = @series)
+            ON CONFLICT (id) DO UPDATE SET rule = excluded.rule, content = excluded.content, expires = excluded.expires;
             UPDATE push_message SET awaits_extension =
               (due > @soon AND due = (SELECT max(m.due) FROM push_message m WHERE m.series = @series))
             WHERE series = @series
@@ -67,7 +85,11 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
             new
             {
                 series,
-                zoneId = zone.Id,
+                zoneId = plan.Rule.TimeZone,
+                rule = ColumnTypes.ToJson(plan.Rule),
+                usualContent = NotificationContentCodec.Encode(message.Content).ToArray(),
+                plan.Expires,
+                plan.ContinuesRule,
                 rows = ColumnTypes.ToJson(rows),
                 fingerprint = message.Fingerprint.ToArray(),
                 message.Group,
@@ -85,7 +107,40 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
         );
     }
 
-    /// <summary>Changes a message, and optionally the later dates of its series. Skipped dates stay skipped.</summary>
+    /// <summary>Returns a series, or null if none of its dates comes from a stored rule.</summary>
+    public ValueTask<MessageSeries?> FindSeriesAsync(string series, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            """
+            SELECT s.rule, s.content, s.expires, m.original_start
+            FROM push_series s JOIN push_message m ON m.series = s.id
+            WHERE s.id = @series AND m.original_start IS NOT NULL ORDER BY m.original_start DESC LIMIT 1
+            """,
+            new { series },
+            (SeriesRow row) => row.ToSeries(),
+            cancellationToken
+        );
+
+    /// <summary>Returns when the later dates of a message's series are due that were edited on their own.</summary>
+    public async Task<ImmutableArray<DateTimeOffset>> ListExceptionsAsync(
+        string reference,
+        TimeZoneInfo zone,
+        CancellationToken cancellationToken
+    )
+    {
+        var dates = await ListEditableAsync(reference, includesFollowing: true, cancellationToken);
+        return
+        [
+            .. dates
+                .Skip(1)
+                .Where(date => date.FindOwnParts(dates[0], zone) is not MessageParts.None)
+                .Select(date => date.Due),
+        ];
+    }
+
+    /// <summary>
+    /// Changes a message, and optionally the later dates of its series and its rule. Skipped dates stay skipped, and a
+    /// later date keeps the parts that were edited for it alone.
+    /// </summary>
     public async Task<MessageEditOutcome> EditAsync(
         string reference,
         MessageEdit edit,
@@ -94,53 +149,39 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
     )
     {
         var now = time.GetUtcNow();
-        var stored = await tables.ListAsync<ContentRow>(
-            $"""
-            SELECT id, due, content FROM push_message
-            WHERE {IsUpcomingSql} AND (reference = @reference OR (@includesFollowing AND due > @Due
-              AND series = (SELECT m.series FROM push_message m WHERE m.reference = @reference)))
-            """,
-            new
-            {
-                reference,
-                includesFollowing,
-                edit.Before.Due,
-                now,
-            },
-            cancellationToken
-        );
-        var edited = stored
-            .Select(row => (row.Id, Content: edit.ApplyTo(NotificationContentCodec.Decode(row.Content), row.Due)))
-            .ToList();
+        var stored = await ListEditableAsync(reference, includesFollowing, cancellationToken);
+        if (stored is not [var chosen, ..] || chosen.Due != edit.Before.Due)
+        {
+            return MessageEditOutcome.NotScheduled;
+        }
+
+        var series = includesFollowing && chosen.Series is { } id ? await FindSeriesAsync(id, cancellationToken) : null;
+
+        // What the series takes over is no exception any more. A moved day is, because all dates move by as much.
+        var ownParts = includesFollowing
+            ? chosen.OwnParts & ~(edit.Changes & ~MessageParts.Day)
+            : chosen.OwnParts | edit.Changes;
+        List<(ContentRow Row, NotificationContent Content, MessageParts OwnParts)> edited =
+        [
+            (chosen, edit.ApplyTo(chosen.Decode(), chosen.Due, kept: MessageParts.None, rule: null), ownParts),
+            .. from date in stored.Skip(1)
+            let kept = date.FindOwnParts(chosen, edit.TimeZone)
+            select (date, edit.ApplyTo(date.Decode(), date.Due, kept, series?.Rule), date.OwnParts),
+        ];
         if (edited.Exists(date => date.Content.ValidFrom <= now || date.Content.ValidTo <= date.Content.ValidFrom))
         {
             return MessageEditOutcome.InvalidTimes;
         }
 
-        // The first update only locks the row, so that sending cannot start between the check and the change.
-        // Comparing the due time keeps a repeated call from moving the dates twice.
-        var changed = await tables.WriteAndSignalAsync<string>(
-            [DeliveryStore.SignalName],
-            $"""
-            {LockSql}
-            UPDATE push_message SET started = started WHERE reference = @reference;
-            UPDATE push_message SET content = new_content, search_key = new_key, due = new_due, valid_to = new_valid_to,
-              created = CASE WHEN series IS NULL THEN created ELSE new_due END, edited_at = @now
-            FROM {tables.JsonRowsSql("@rows", DateColumns)}
-            WHERE id = item.message AND NOT started
-              AND EXISTS (SELECT 1 FROM push_message m WHERE reference = @reference AND due = @Due AND {IsUpcomingSql})
-            RETURNING id
-            """,
-            new
-            {
-                reference,
-                edit.Before.Due,
-                now,
-                rows = ColumnTypes.ToJson(edited.Select(date => ToDateRow(date.Id, date.Content))),
-            },
+        var rows = edited.Select(date => new DateRow(date.Row.Id, date.Content) { NewParts = (int)date.OwnParts });
+        var isSaved = await TrySaveEditAsync(
+            reference,
+            chosen,
+            rows,
+            series is null ? null : edit.ApplyTo(series),
             cancellationToken
         );
-        return changed.IsEmpty ? MessageEditOutcome.NotScheduled : MessageEditOutcome.Saved;
+        return isSaved ? MessageEditOutcome.Saved : MessageEditOutcome.NotScheduled;
     }
 
     /// <summary>Moves a batch of future dates that were planned in another zone. They keep their local times.</summary>
@@ -150,7 +191,8 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
         var now = time.GetUtcNow();
         var stored = await tables.ListAsync<ZonedRow>(
             $"""
-            SELECT id, content, time_zone FROM push_message
+            SELECT m.id, m.content, m.due, m.time_zone, s.rule
+            FROM push_message m LEFT JOIN push_series s ON s.id = m.series
             WHERE series IS NOT NULL AND due > @now AND NOT started AND time_zone <> @zoneId
             ORDER BY due LIMIT {MaxDates}
             """,
@@ -175,7 +217,12 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
             new
             {
                 zoneId = zone.Id,
-                rows = ColumnTypes.ToJson(stored.Select(row => ToDateRow(row.Id, row.MoveTo(zone), row.Content))),
+                rows = ColumnTypes.ToJson(
+                    stored.Select(row => new DateRow(row.Id, row.MoveTo(zone))
+                    {
+                        OldContent = ColumnTypes.ToByteaHex(row.Content),
+                    })
+                ),
             },
             cancellationToken
         );
@@ -214,6 +261,7 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
             $"""
             {LockSql}
             DELETE FROM push_message WHERE series = @series AND due >= @from AND NOT started;
+            {DeleteEmptySeriesSql};
             UPDATE push_message SET awaits_extension = false WHERE series = @series AND awaits_extension
             """,
             new { series, from },
@@ -261,35 +309,137 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
     internal static string BuildEndSql(string condition) =>
         $"""
             DELETE FROM push_message WHERE {condition} AND series IS NOT NULL AND NOT started;
+            {DeleteEmptySeriesSql};
             UPDATE push_message SET awaits_extension = false WHERE {condition} AND series IS NOT NULL;
             UPDATE push_message SET stopped = true, done = true
             WHERE {condition} AND NOT done AND NOT started AND due > created
             """;
 
-    private static object ToDateRow(string id, NotificationContent content, byte[]? oldContent = null) =>
-        new
+    /// <summary>Returns a message if it can be edited, followed by the later dates of its series.</summary>
+    private ValueTask<ImmutableArray<ContentRow>> ListEditableAsync(
+        string reference,
+        bool includesFollowing,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<ContentRow>(
+            $"""
+            WITH chosen AS (SELECT id, series, due FROM push_message WHERE reference = @reference AND {IsUpcomingSql})
+            SELECT id, series, due, content, own_parts FROM push_message
+            WHERE {IsUpcomingSql} AND (id = (SELECT id FROM chosen)
+              OR (@includesFollowing AND series = (SELECT series FROM chosen) AND due > (SELECT due FROM chosen)))
+            ORDER BY due
+            """,
+            new
+            {
+                reference,
+                includesFollowing,
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
+
+    /// <param name="series">The series after the edit, or null if it is unchanged.</param>
+    private async Task<bool> TrySaveEditAsync(
+        string reference,
+        ContentRow chosen,
+        IEnumerable<DateRow> rows,
+        MessageSeries? series,
+        CancellationToken cancellationToken
+    )
+    {
+        // Comparing the due time keeps a repeated call from moving the dates twice.
+        const string IsUnchangedSql =
+            $"EXISTS (SELECT 1 FROM push_message m WHERE reference = @reference AND due = @Due AND {IsUpcomingSql})";
+
+        // The first update only locks the row, so that sending cannot start between the check and the change.
+        var changed = await tables.WriteAndSignalAsync<string>(
+            [DeliveryStore.SignalName],
+            $"""
+            {LockSql}
+            UPDATE push_message SET started = started WHERE reference = @reference;
+            UPDATE push_series SET rule = @rule, expires = @expires,
+              content = CASE WHEN content IS NOT NULL THEN @usualContent END
+            WHERE id = @seriesId AND {IsUnchangedSql};
+            UPDATE push_message SET content = new_content, search_key = new_key, due = new_due, valid_to = new_valid_to,
+              created = CASE WHEN series IS NULL THEN created ELSE new_due END, edited_at = @now, own_parts = new_parts
+            FROM {tables.JsonRowsSql("@rows", $"{DateColumns}, new_parts integer")}
+            WHERE id = item.message AND NOT started AND {IsUnchangedSql}
+            RETURNING id
+            """,
+            new
+            {
+                reference,
+                chosen.Due,
+                now = time.GetUtcNow(),
+                rows = ColumnTypes.ToJson(rows),
+                seriesId = series is null ? null : chosen.Series,
+                rule = ColumnTypes.ToJson(series?.Rule),
+                expires = series?.Expires is true,
+                usualContent = series?.Content is { } content ? NotificationContentCodec.Encode(content).ToArray() : [],
+            },
+            cancellationToken
+        );
+        return !changed.IsEmpty;
+    }
+
+    /// <summary>The values to write for one date, as JSON for <see cref="DateColumns"/>.</summary>
+    private sealed class DateRow(string id, NotificationContent content)
+    {
+        public string Message => id;
+        public string NewReference => PushHistory.GetMessageReference(id);
+        public string? NewContent => ColumnTypes.ToByteaHex(NotificationContentCodec.Encode(content).Span);
+        public string NewKey => PushHistory.GetSearchKey(content);
+        public long? NewDue => ColumnTypes.ToTicks(content.ValidFrom);
+        public long? NewValidTo => ColumnTypes.ToTicks(content.ValidTo);
+        public string? NewOriginal { get; init; }
+        public int NewParts { get; init; }
+        public string? OldContent { get; init; }
+    }
+
+    private sealed record ContentRow(
+        string Id,
+        string? Series,
+        DateTimeOffset Due,
+        byte[] Content,
+        MessageParts OwnParts
+    )
+    {
+        public NotificationContent Decode() => NotificationContentCodec.Decode(Content);
+
+        /// <param name="chosen">The earlier date whose edit is to be applied to this one.</param>
+        public MessageParts FindOwnParts(ContentRow chosen, TimeZoneInfo zone) =>
+            OwnParts.HasFlag(MessageParts.Unrecorded)
+                ? (OwnParts & ~MessageParts.Unrecorded)
+                    | (ToVersion().Compare(chosen.ToVersion(), zone) & ~MessageParts.Day)
+                : OwnParts;
+
+        private MessageVersion ToVersion()
         {
-            Message = id,
-            OldContent = ColumnTypes.ToByteaHex(oldContent.AsSpan()),
-            NewReference = PushHistory.GetMessageReference(id),
-            NewContent = ColumnTypes.ToByteaHex(NotificationContentCodec.Encode(content).Span),
-            NewKey = PushHistory.GetSearchKey(content),
-            NewDue = ColumnTypes.ToTicks(content.ValidFrom),
-            NewValidTo = ColumnTypes.ToTicks(content.ValidTo),
-        };
+            var content = Decode();
+            return new(MessageText.From(content), Due, content.ValidTo);
+        }
+    }
 
-    private sealed record ContentRow(string Id, DateTimeOffset Due, byte[] Content);
+    private sealed record SeriesRow(string Rule, byte[]? Content, bool Expires, string OriginalStart)
+    {
+        public MessageSeries ToSeries() =>
+            new(
+                ColumnTypes.FromJson<RepeatRule>(Rule),
+                Content is null ? null : NotificationContentCodec.Decode(Content),
+                Expires,
+                DateTime.Parse(OriginalStart, CultureInfo.InvariantCulture)
+            );
+    }
 
-    private sealed record ZonedRow(string Id, byte[] Content, string TimeZone)
+    private sealed record ZonedRow(string Id, byte[] Content, DateTimeOffset Due, string TimeZone, string? Rule)
     {
         public NotificationContent MoveTo(TimeZoneInfo zone)
         {
             var former = TimeZones.TryFind(TimeZone, out var found) ? found : zone;
             var content = NotificationContentCodec.Decode(Content);
-            return content with { ValidFrom = Move(content.ValidFrom), ValidTo = Move(content.ValidTo) };
-
-            DateTimeOffset? Move(DateTimeOffset? instant) =>
-                instant is { } value ? zone.ToInstant(former.ToLocalTime(value)) : null;
+            var rule = ColumnTypes.FromJsonOrNull<RepeatRule>(Rule);
+            var (start, end) = MessageVersion.ToLocalTimes(Due, content.ValidTo, rule, former);
+            return MessageEdit.WithTimes(content, start, end, zone);
         }
     }
 

@@ -6,4 +6,7 @@ public sealed record MessageText(string Origin, string Summary, string Body, str
 {
     public static MessageText From(ListedMessage message) =>
         new(message.Origin, message.Summary, message.Body, message.Link, message.Urgent);
+
+    public static MessageText From(NotificationContent content) =>
+        new(content.Origin, content.Summary, content.Body, content.Url, content.Urgency is Urgency.High);
 }

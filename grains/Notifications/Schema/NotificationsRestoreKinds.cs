@@ -67,9 +67,10 @@ internal static class NotificationsRestoreKinds
             UPDATE push_message SET stopped = TRUE, done = TRUE
             WHERE NOT done AND id NOT IN (SELECT id FROM replaced.push_message)
             """,
-            """
+            $"""
             DELETE FROM push_message
-            WHERE series IS NOT NULL AND NOT started AND id NOT IN (SELECT id FROM replaced.push_message)
+            WHERE series IS NOT NULL AND NOT started AND id NOT IN (SELECT id FROM replaced.push_message);
+            {MessageSchedule.DeleteEmptySeriesSql}
             """
         ) with
         {

@@ -12,6 +12,7 @@ internal static class EventsErasure
     [
         new("tally_contact", "reader"),
         new("tally_session", "id", isKeyUnique: true),
+        new("tally_series", "id"),
         new("tally_sign_up_page", "campaign"),
         new("tally_data_generation", "campaign"),
     ];

@@ -57,6 +57,8 @@ public sealed class BinReminderTests
         await desk.ClickAsync("Restore this date");
         await Expect(desk.Row("Skipped")).ToHaveCountAsync(0);
 
+        await ExtendInFrenchAsync(portal);
+
         // The centre changes its bins after a week, and its collections end after two more.
         await desk.ClickAsync(Title, desk.Row("Centre").Nth(1));
         await desk.ClickAsync("Edit");
@@ -76,11 +78,36 @@ public sealed class BinReminderTests
         await Expect(desk.Dialog).ToContainTextAsync($"{Title} · 52 dates");
         await desk.Page.AssertAccessibleAndResponsiveAsync("bins-remove-topic");
         await desk.SubmitDialogAsync();
-        await WaitForUpcomingAsync(portal, 3 + 52);
+        await WaitForUpcomingAsync(portal, 3 + 54);
     }
 
     private static async Task WaitForUpcomingAsync(Portal portal, int count) =>
         await portal.PollUntilAsync("/api/push/upcoming", page => (int)page["total"]! == count);
+
+    /// <summary>Rewords the south's reminders, except the delayed one, and adds two weeks.</summary>
+    private async Task ExtendInFrenchAsync(Portal portal)
+    {
+        await using var desk = await ConsoleBrowser.OpenAsync(
+            portal.Api.BaseAddress,
+            "/console/notifications/upcoming",
+            locale: "fr-FR"
+        );
+        await desk.ClickAsync(Title, desk.Row("South").First);
+        await desk.ClickAsync("Modifier");
+        await desk.Dialog.Locator("select").First.SelectOptionAsync("following");
+        await desk.Field("Titre").FillAsync("Bac noir demain");
+        await Expect(desk.Dialog).ToContainTextAsync("modifiée séparément");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("bins-following-fr");
+        await desk.SubmitDialogAsync();
+        await desk.ClickAsync("Prolonger la série");
+        await desk.Field("Dernier jour").FillAsync(FormatDay(377));
+        await Expect(desk.MainContent).ToContainTextAsync("2 jours");
+        await desk.MainContent.Locator("[type=checkbox][required]").CheckAsync();
+        await desk.Page.AssertAccessibleAndResponsiveAsync("bins-extend-fr");
+        await desk.ClickAsync("Programmer");
+        await Expect(desk.Row().Nth(1)).ToContainTextAsync("a day later");
+        await WaitForUpcomingAsync(portal, 156 + 2);
+    }
 
     private string FormatDay(int day) => _first.AddDays(day).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 

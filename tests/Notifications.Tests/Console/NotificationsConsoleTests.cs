@@ -1,4 +1,5 @@
 using Actors.Api.Notifications;
+using Actors.Notifications.Tests.Stores;
 using Actors.Organisations;
 
 namespace Actors.Notifications.Tests.StaffConsole;
@@ -160,8 +161,8 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await date.FillAsync("Scheduled time", "2099-02-03T18:00");
         await date.SubmitAsync();
         await date.ClickAsync("Extend the series");
-        Assert.Equal("2099-03-16", date.FindField("First day").GetAttribute("value"));
         await date.FillAsync("Last day", "2099-03-30");
+        date.ShouldShow("Monday 16 March 2099, 18:00");
         await date.SubmitAsync();
 
         await using var groups = await host.OpenPageAsync("/console/notifications/groups");
@@ -179,6 +180,54 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Series_WithoutAStoredRule_IsProposedOrAskedFor_AndTakesAnotherRhythm()
+    {
+        var services = host.Factory.Services;
+        var message = new NewNotification("town", "Tide", User: "ines").ToCommand();
+        var noon = new DateTimeOffset(2099, 1, 5, 12, 0, 0, TimeSpan.Zero);
+        foreach (var (series, days) in new[] { ("regular", 14), ("irregular", 15) })
+        {
+            TimeWindow[] times =
+            [
+                .. new[] { 0, 7, days }.Select(day => new TimeWindow(noon.AddDays(day), noon.AddDays(day).AddHours(1))),
+            ];
+            var plan = SamplePlan.For(times, services.GetRequiredService<PublicOptions>().Zone);
+            await services
+                .GetRequiredService<MessageSchedule>()
+                .AddDatesAsync(series, series, message, plan, TestContext.Current.CancellationToken);
+        }
+
+        await services
+            .GetRequiredService<Tables>()
+            .WriteAsync(
+                """
+                DELETE FROM push_series WHERE id IN ('regular', 'irregular');
+                UPDATE push_message SET original_start = NULL WHERE series IN ('regular', 'irregular')
+                """,
+                parameters: null,
+                TestContext.Current.CancellationToken
+            );
+        await using var irregular = await host.OpenPageAsync("/console/notifications/write?extend=irregular");
+        irregular.ShouldShow("enter how they continue");
+
+        await using var page = await host.OpenPageAsync("/console/notifications/write?extend=regular");
+        page.ShouldShow("The proposed rule gives exactly its dates.");
+        await page.FillAsync("Last day", "2099-01-31");
+        await page.SubmitAsync();
+        await page.ClickAsync("Extend the series");
+        await page.SetCheckboxAsync("Continue with another rhythm or time");
+        await page.FillAsync("First day", "2099-02-03");
+        await page.FillAsync("Last day", "2099-02-03");
+        await page.SubmitAsync();
+        await page.ClickAsync("Extend the series");
+        await page.FillAsync("Last day", "2099-02-10");
+        await page.SubmitAsync();
+
+        var dates = await host.ListItemsAsync("/api/push/upcoming?seriesId=regular");
+        Assert.Equal([0, 7, 14, 21, 29, 36], dates.Select(date => ((DateTimeOffset)date["due"]! - noon).TotalDays));
+    }
+
+    [Fact]
     public async Task Series_ThatRunsOut_NeedsAttentionUntilStaffLetItEnd()
     {
         var now = TimeProvider.System.GetUtcNow();
@@ -191,8 +240,7 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
             "market",
             "key",
             message,
-            [new(now.AddDays(3), now.AddDays(4))],
-            TimeZoneInfo.Utc,
+            SamplePlan.For([new(now.AddDays(3), now.AddDays(4))]),
             TestContext.Current.CancellationToken
         );
         await using var page = await host.OpenPageAsync("/console");
@@ -218,8 +266,7 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
                 "ferry",
                 "ferry",
                 message,
-                [new(evening, evening.AddHours(1))],
-                TimeZones.Find("Europe/London"),
+                SamplePlan.For([new(evening, evening.AddHours(1))], TimeZones.Find("Europe/London")),
                 TestContext.Current.CancellationToken
             );
 

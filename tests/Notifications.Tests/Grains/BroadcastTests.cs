@@ -1,3 +1,5 @@
+using Actors.Notifications.Tests.Stores;
+
 namespace Actors.Notifications.Tests.Grains;
 
 public sealed class BroadcastTests
@@ -25,16 +27,14 @@ public sealed class BroadcastTests
             "all",
             "a",
             new([1], content, User: null, [], Group: null, SendMessage.Everyone),
-            dates,
-            TimeZoneInfo.Utc,
+            SamplePlan.For(dates),
             Cancellation
         );
         await schedule.AddDatesAsync(
             "group",
             "b",
             new([1], content, User: null, [], "north"),
-            dates,
-            TimeZoneInfo.Utc,
+            SamplePlan.For(dates),
             Cancellation
         );
         world.Cluster.Clock.Advance(TimeSpan.FromSeconds(1));

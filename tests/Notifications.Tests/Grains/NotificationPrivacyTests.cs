@@ -1,3 +1,4 @@
+using Actors.Notifications.Tests.Stores;
 using Actors.Privacy;
 
 namespace Actors.Notifications.Tests.Grains;
@@ -29,7 +30,7 @@ public sealed class NotificationPrivacyTests
                 .Range(1, 60)
                 .Select(day => new TimeWindow(world.Now.AddDays(day), world.Now.AddDays(day + 1))),
         ];
-        await schedule.AddDatesAsync("series", "named", repeated, dates[1..], TimeZoneInfo.Utc, Cancellation);
+        await schedule.AddDatesAsync("series", "named", repeated, SamplePlan.For(dates[1..]), Cancellation);
         await schedule.AddDatesAsync(
             "series",
             "other",
@@ -37,8 +38,7 @@ public sealed class NotificationPrivacyTests
             {
                 Content = content with { Body = "" },
             },
-            dates[..1],
-            TimeZoneInfo.Utc,
+            SamplePlan.For(dates[..1]),
             Cancellation
         );
 
@@ -53,6 +53,19 @@ public sealed class NotificationPrivacyTests
 
         Assert.Empty(await handler.FindAsync(new("Maisie Cole"), Cancellation));
         Assert.Single(await handler.FindAsync(new("Capsized"), Cancellation));
+
+        // After its only date is reworded, the series still holds the name for an extension.
+        await schedule.AddDatesAsync("short", "short", repeated, SamplePlan.For(dates[^1..]), Cancellation);
+        var history = world.Cluster.Services.GetRequiredService<PushHistory>();
+        var date = (await history.ListSeriesAsync("short", new(), Cancellation)).Items[0];
+        var before = MessageVersion.From(date);
+        var edit = new MessageEdit(before, before with { Text = before.Text with { Body = "" } }, TimeZoneInfo.Utc);
+        await schedule.EditAsync(date.Reference, edit, includesFollowing: false, Cancellation);
+
+        var usual = Assert.Single(await handler.FindAsync(new("Maisie Cole"), Cancellation));
+        Assert.NotNull(await handler.ExportAsync(usual.Id, Cancellation));
+        Assert.True(await handler.EraseAsync(usual.Id, Cancellation));
+        Assert.Empty(await handler.FindAsync(new("Maisie Cole"), Cancellation));
     }
 
     [Fact]

@@ -36,7 +36,7 @@ internal abstract record EditStep(Which Which, Amendment Amendment) : Step<TownW
             date == chosen
             || (IncludesFollowing && date.Series == chosen.Series && date.Due > chosen.Due && !date.HasStarted)
         );
-        var edited = dates.ConvertAll(date => Apply(date, chosen, text, zone));
+        var edited = dates.OrderBy(date => date != chosen).Select(date => Apply(date, chosen, text, zone)).ToList();
         var before = MessageVersion.From(await world.ReadMessageAsync(chosen.Reference));
         var after = new MessageVersion(
             before.Text with
@@ -61,8 +61,8 @@ internal abstract record EditStep(Which Which, Amendment Amendment) : Step<TownW
         if (isValid)
         {
             edited.ForEach(world.Ledger.Save);
-            await CheckExceptionsAsync(world, dates.Skip(1));
-            NoteRule(world.Series.Find(series => series.Id == chosen.Series), edited[0], zone);
+            await CheckExceptionsAsync(world, dates.Where(date => date != chosen));
+            NoteRule(world.Series.Find(series => series.Id == chosen.Series), chosen, edited[0], zone);
         }
 
         return outcome;
@@ -75,56 +75,51 @@ internal abstract record EditStep(Which Which, Amendment Amendment) : Step<TownW
                 .Ledger.FindMessages(message => message is { Sender: Senders.TownHall, IsScheduled: true })
                 .Pick(Which);
 
-    /// <summary>As the dialog promises, only the change is applied, and an expiry moves with its day.</summary>
+    /// <summary>
+    /// As the dialog promises, only the change is applied, a later date keeps what was changed for it alone, and an
+    /// expiry moves with its day.
+    /// </summary>
     private Message Apply(Message date, Message chosen, Message text, TimeZoneInfo zone)
     {
-        var local = zone.ToLocalTime(date.Due);
+        var isChosen = date == chosen;
+        var local = isChosen ? zone.ToLocalTime(date.Due) : date.GetTypedTime(zone);
         var typed = zone.ToLocalTime(chosen.Due);
         return Amendment switch
         {
+            Amendment.NewText when !isChosen && date.HasOwnText => date,
             Amendment.NewText => date with { Title = text.Title, Body = text.Body, HasOwnText = !IncludesFollowing },
             Amendment.MakeUrgent => date with { IsUrgent = date.IsUrgent || !chosen.IsUrgent },
-            Amendment.AnHourLater => date with { Due = zone.ToInstant(local.Date + typed.TimeOfDay + Shift) },
-            _ => date with
+            Amendment.AnHourLater when !isChosen && date.HasOwnTime => date,
+            Amendment.AnHourLater => date.WithTypedTime(local.Date + typed.TimeOfDay + Shift, zone) with
             {
-                Due = zone.ToInstant(local + Shift),
+                HasOwnTime = !IncludesFollowing,
+            },
+            _ when !isChosen && date.HasOwnDay => date,
+            _ => date.WithTypedTime(local + Shift, zone) with
+            {
                 ValidTo = date.ValidTo is { } end ? zone.ToInstant(zone.ToLocalTime(end) + Shift) : null,
+                HasOwnDay = date.HasOwnDay || !IncludesFollowing,
             },
         };
     }
 
-    private async Task CheckExceptionsAsync(TownWorld world, IEnumerable<Message> following)
+    private static async Task CheckExceptionsAsync(TownWorld world, IEnumerable<Message> following)
     {
-        foreach (var date in following.Where(date => date.HasOwnText && Amendment is Amendment.NewText))
+        foreach (var date in following.Where(date => date.HasOwnText))
         {
             var listed = await world.ReadMessageAsync(date.Reference);
-            world.Ledger.Save(
-                world.Ledger.Messages[date.Reference] with
-                {
-                    Title = listed.Summary,
-                    Body = listed.Body,
-                }
-            );
-            world.CheckSeparately(() =>
-                Invariant.Holds(
-                    "series: editing the following dates keeps the text of an exception",
-                    listed.Summary == date.Title,
-                    $"{date} became {listed.Summary}"
-                )
+            Invariant.Holds(
+                "series: editing the following dates keeps the text of an exception",
+                listed.Summary == date.Title,
+                $"{date} became {listed.Summary}"
             );
         }
     }
 
     /// <summary>A change of the following dates also holds for those that an extension adds.</summary>
-    private void NoteRule(Series? series, Message edited, TimeZoneInfo zone)
+    private void NoteRule(Series? series, Message chosen, Message edited, TimeZoneInfo zone)
     {
-        if (series is null)
-        {
-            return;
-        }
-
-        series.IsIrregular = true;
-        if (!IncludesFollowing || series.Rule is not { } rule)
+        if (!IncludesFollowing || series is not { Rule: { } rule })
         {
             return;
         }
@@ -132,7 +127,7 @@ internal abstract record EditStep(Which Which, Amendment Amendment) : Step<TownW
         series.Usual = Amendment switch
         {
             Amendment.NewText => series.Usual with { Title = edited.Title, Body = edited.Body },
-            Amendment.MakeUrgent => series.Usual with { IsUrgent = true },
+            Amendment.MakeUrgent when !chosen.IsUrgent => series.Usual with { IsUrgent = true },
             _ => series.Usual,
         };
         series.Rule =

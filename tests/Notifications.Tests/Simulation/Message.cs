@@ -46,6 +46,15 @@ internal sealed record Message(string Reference, Audience To, Senders Sender, st
     /// <summary>Whether staff changed the text of only this date.</summary>
     public bool HasOwnText { get; init; }
 
+    /// <summary>Whether staff changed the day of only this date.</summary>
+    public bool HasOwnDay { get; init; }
+
+    /// <summary>Whether staff changed the time of day of only this date.</summary>
+    public bool HasOwnTime { get; init; }
+
+    /// <summary>The time of day that staff typed, if the clocks skip it on this date.</summary>
+    public TimeSpan? SkippedTime { get; init; }
+
     public bool HasStarted { get; init; }
 
     public bool IsStopped { get; init; }
@@ -64,6 +73,17 @@ internal sealed record Message(string Reference, Audience To, Senders Sender, st
 
     /// <summary>A series reaches the group's members of each date. Another message gains no recipients.</summary>
     public DateTimeOffset MembersAsOf => Series is null ? WrittenAt : Due;
+
+    /// <summary>Returns the local time that staff chose for it.</summary>
+    public DateTime GetTypedTime(TimeZoneInfo zone) =>
+        (zone.ToLocalTime(Due).Date + SkippedTime) ?? zone.ToLocalTime(Due);
+
+    public Message WithTypedTime(DateTime local, TimeZoneInfo zone) =>
+        this with
+        {
+            Due = zone.ToInstant(local),
+            SkippedTime = zone.IsInvalidTime(local) ? local.TimeOfDay : null,
+        };
 
     public bool IsValidAt(DateTimeOffset time) => ValidTo is null || time < ValidTo;
 

@@ -37,6 +37,41 @@ public sealed class NotificationSimulationTests : SimulationTests
         };
 
     [Fact]
+    public Task WriteSeries_InASkippedHour_KeepsTheTypedTime() =>
+        ReplayAsync(
+            """
+            Town(BeforeClocksGoForward)
+            WriteSeries(ToAda, Weekly, AtNight: true)
+            ChangeTimeZone()
+            Extend()
+            """
+        );
+
+    [Fact]
+    public Task Extend_AShortSeries_EqualsHavingMadeItLonger() =>
+        ReplayAsync(
+            """
+            Town(MidJune)
+            WriteSeries(ToAda, DailyForThreeDays)
+            Extend()
+            """
+        );
+
+    [Fact]
+    public Task EditFollowing_WithAnException_KeepsItsTextAndChangesTheExtension() =>
+        ReplayAsync(
+            """
+            Town(MidJune)
+            WriteSeries(ToAda, Fortnightly)
+            Edit(Second, NewText)
+            Edit(Last, ADayEarlier)
+            EditFollowing(First, NewText)
+            EditFollowing(First, ADayLater)
+            Extend()
+            """
+        );
+
+    [Fact]
     public Task ChooseTopics_PushOfALeftTopicWaits_CancelsIt() =>
         ReplayAsync(
             """

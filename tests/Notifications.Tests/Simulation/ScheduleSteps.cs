@@ -1,6 +1,5 @@
 using Actors.Api.Notifications;
 using Actors.Api.Repeats;
-using Actors.Api.StaffConsole.Notifications;
 using Actors.ApiKit.Simulation;
 
 namespace Actors.Notifications.Tests.Simulation;
@@ -27,57 +26,44 @@ internal enum Amendment
 /// <summary>What the steps about series share.</summary>
 internal static class ScheduleSteps
 {
-    public static ImmutableArray<TimeWindow> Generate(this RepeatDraft rule, TimeZoneInfo zone) =>
-        rule.ToRule(zone)?.Generate(zone).Times ?? [];
+    public static ImmutableArray<RepeatDate> Generate(this RepeatDraft rule, TimeZoneInfo zone) =>
+        rule.ToRule(zone)?.Generate().Dates ?? [];
 
-    public static async Task<IReadOnlyList<ListedMessage>> ListDatesAsync(
-        this TownWorld world,
-        string series,
-        int limit = 1_000
-    ) =>
+    public static async Task<IReadOnlyList<ListedMessage>> ListDatesAsync(this TownWorld world, string series) =>
         (
             await world
                 .Get<PushHistoryService>()
-                .ListSeriesMessagesAsync(world.Clerk, series, new(Limit: limit), World.Cancellation)
+                .ListSeriesMessagesAsync(world.Clerk, series, new(Limit: 1_000), World.Cancellation)
         ).Items;
 
-    /// <summary>Submits the form of a new or extended series, notes the dates, and returns its ID.</summary>
-    public static async Task<string> AddDatesAsync(
-        this TownWorld world,
-        Message text,
-        ImmutableArray<TimeWindow> times,
-        string? extended
-    )
+    /// <summary>Returns the dates of a series that the ledger does not have yet, earliest first.</summary>
+    public static async Task<List<ListedMessage>> ListNewDatesAsync(this TownWorld world, string series) =>
+        [
+            .. (await world.ListDatesAsync(series))
+                .Where(date => !world.Ledger.Messages.ContainsKey(date.Reference))
+                .Reverse(),
+        ];
+
+    /// <summary>Notes the dates that a form has added.</summary>
+    /// <param name="typed">The time of day in the series' form, or null if it is not known.</param>
+    public static void NoteDates(this TownWorld world, Message text, IEnumerable<ListedMessage> dates, TimeOnly? typed)
     {
-        var request = (text with { Due = text.WrittenAt }).ToRequest();
-        var key = $"form {world.NextNumber()}";
-        var series = "";
-        var outcome = await world.UseConsoleAsync<NotificationService>(async service =>
-            series = await service.RepeatNotificationAsync(world.Clerk, request, new(times), extended, key)
-        );
-        Invariant.Holds("a valid request succeeds", outcome is Outcome.Done, $"{text}");
-
-        var listed = await world.ListDatesAsync(series);
-        foreach (var time in times)
+        var zone = world.Ledger.Zone;
+        foreach (var date in dates)
         {
-            var date = listed.FirstOrDefault(date => date.Due == time.From);
-            Invariant.Holds("series: each acknowledged date is listed", date is not null, $"{text} lacks {time}");
-            if (!date.Skipped && !world.Ledger.Messages.ContainsKey(date.Reference))
-            {
-                world.Ledger.Save(
-                    text with
-                    {
-                        Reference = date.Reference,
-                        Number = world.NextNumber(),
-                        Due = time.From,
-                        ValidTo = time.Until,
-                        Series = series,
-                    }
-                );
-            }
+            var local = zone.ToLocalTime(date.Due).Date + typed?.ToTimeSpan();
+            world.Ledger.Save(
+                text with
+                {
+                    Reference = date.Reference,
+                    Number = world.NextNumber(),
+                    Due = date.Due,
+                    ValidTo = date.ValidTo,
+                    Series = date.SeriesId,
+                    SkippedTime = local is { } time && zone.IsInvalidTime(time) ? time.TimeOfDay : null,
+                }
+            );
         }
-
-        return series;
     }
 
     public static Message? FindDate(this TownWorld world, Which which) =>
@@ -113,28 +99,33 @@ internal sealed record WriteSeries(Audience To, Rhythm Rhythm, bool AtNight) : S
             LastDay = first.AddDays(days),
         };
         var text = world.Draft(To, Senders.TownHall, world.Now);
-        var times = rule.Generate(zone);
-        var id = await world.AddDatesAsync(text, times, extended: null);
-
-        var beginsInSkippedHour = zone.IsInvalidTime(first.ToDateTime(start));
-        world.Series.Add(
-            new(id, text, rule) { IsIrregular = Rhythm is Rhythm.DailyForThreeDays || beginsInSkippedHour }
+        var key = $"form {world.NextNumber()}";
+        var id = "";
+        var outcome = await world.UseConsoleAsync<NotificationService>(async service =>
+            id = await service.RepeatNotificationAsync(world.Clerk, text.ToRequest(), rule, extendedSeries: null, key)
         );
-        world.CheckSeparately(() =>
-            Invariant.Holds(
-                beginsInSkippedHour
-                    ? "series: one that begins in a skipped hour keeps the typed time"
-                    : "series: each date has the typed time",
-                times.All(time => time.From == zone.ToInstant(zone.ToLocalTime(time.From).Date + start.ToTimeSpan())),
-                string.Join(", ", times)
-            )
+        Invariant.Holds("a valid request succeeds", outcome is Outcome.Done, $"{text}");
+
+        var dates = await world.ListNewDatesAsync(id);
+        world.NoteDates(text, dates, start);
+        world.Series.Add(new(id, text, rule));
+        Invariant.Agree(
+            "series: each acknowledged date is listed",
+            $"{text}",
+            ("the preview", string.Join(", ", rule.Generate(zone).Select(date => date.Times))),
+            ("the list", string.Join(", ", dates.Select(date => new TimeWindow(date.Due, date.ValidTo!.Value))))
+        );
+        Invariant.Holds(
+            "series: each date has the typed time",
+            dates.TrueForAll(date => date.Due == zone.ToInstant(zone.ToLocalTime(date.Due).Date + start.ToTimeSpan())),
+            string.Join(", ", dates.Select(date => date.Due))
         );
         return Outcome.Done;
     }
 }
 
 /// <summary>Staff extend the newest series by two weeks, with the values that the form proposes.</summary>
-[Step("series", "NotificationService.RepeatNotificationAsync", Weight = 35)]
+[Step("series", "NotificationService.ExtendNotificationSeriesAsync", Weight = 35)]
 internal sealed record Extend : Step<TownWorld>
 {
     private const int AddedDays = 14;
@@ -149,40 +140,51 @@ internal sealed record Extend : Step<TownWorld>
     {
         var series = world.Series[^1];
         var zone = world.Ledger.Zone;
-        var last = await world.ListDatesAsync(series.Id, SeriesPattern.DatesToRead);
-        var lastDay = (series.Rule?.LastDay ?? DateOnly.FromDateTime(zone.ToLocalTime(last[0].Due))).AddDays(AddedDays);
-        var times = (SeriesPattern.Continue(last, zone, world.Now) with { LastDay = lastDay }).Generate(zone);
-        var proposed = SeriesPattern.FindUsualMessage(last);
+        var form = await world.Get<PushHistoryService>().GetSeriesAsync(world.Clerk, series.Id, World.Cancellation);
+        var lastDay = (series.Rule?.LastDay ?? DateOnly.FromDateTime(zone.ToLocalTime(form.Last.Due))).AddDays(
+            AddedDays
+        );
+        var text = series.Usual with
+        {
+            Title = form.Text.Summary,
+            Body = form.Text.Body,
+            IsUrgent = form.Text.IsUrgent,
+        };
+        var request = (text with { Due = text.WrittenAt }).ToRequest();
+        var key = $"form {world.NextNumber()}";
+        var outcome = await world.UseConsoleAsync<NotificationService>(service =>
+            service.ExtendNotificationSeriesAsync(world.Clerk, request, new(series.Id, lastDay, Except: []), key)
+        );
+
+        var added = await world.ListNewDatesAsync(series.Id);
+        world.NoteDates(text, added, TimeOnly.FromDateTime(form.Series!.Rule.GetShiftedStart()));
         if (series.Rule is { } rule)
         {
             series.Rule = rule with { LastDay = lastDay };
-            var expected = series.Rule.Generate(zone).Except(rule.Generate(zone));
-            world.CheckSeparately(() =>
-                Invariant.Agree(
-                    series.IsIrregular
-                        ? "series: extending a short or edited series equals having made it longer"
-                        : "series: extending a series equals having made it longer",
-                    $"{series.Usual}",
-                    ("the typed rule", $"{series.Usual.Title} {series.Usual.IsUrgent} {string.Join(", ", expected)}"),
-                    ("the extension", $"{proposed.Summary} {proposed.Urgent} {string.Join(", ", times)}")
+            var expected = series
+                .Rule.Generate(zone)
+                .Except(rule.Generate(zone))
+                .Where(date => date.Times.From > world.Now);
+            Invariant.Agree(
+                "series: extending a series equals having made it longer",
+                $"{series.Usual}",
+                (
+                    "the typed rule",
+                    string.Join(
+                        ", ",
+                        expected.Select(date =>
+                            (series.Usual.Title, series.Usual.IsUrgent, date.Times.From, date.Times.Until)
+                        )
+                    )
+                ),
+                (
+                    "the extension",
+                    string.Join(", ", added.Select(date => (date.Summary, date.Urgent, date.Due, date.ValidTo)))
                 )
             );
         }
 
-        if (times.IsEmpty || times[0].From <= world.Now)
-        {
-            return Outcome.Refused;
-        }
-
-        var text = series.Usual with
-        {
-            Title = proposed.Summary,
-            Body = proposed.Body,
-            IsUrgent = proposed.Urgent,
-            Link = proposed.Link,
-        };
-        await world.AddDatesAsync(text, times, series.Id);
-        return Outcome.Done;
+        return outcome;
     }
 }
 
@@ -262,8 +264,12 @@ internal sealed record ChangeTimeZone : Step<TownWorld>
             )
         )
         {
-            world.Series.Single(series => series.Id == date.Series).IsIrregular = true;
-            world.Ledger.Save(date with { Due = Move(date.Due), ValidTo = Move(date.ValidTo!.Value) });
+            world.Ledger.Save(
+                date.WithTypedTime(date.GetTypedTime(former), zone) with
+                {
+                    ValidTo = Move(date.ValidTo!.Value),
+                }
+            );
         }
 
         return (await world.Staff.PutAsync("/api/organisation/profile", new { name = "Town", timeZone = zone.Id }))

@@ -12,7 +12,4 @@ internal sealed class Series(string id, Message usual, RepeatDraft rule)
 
     /// <summary>The form that gives its dates. Null once it is unclear what a longer series would have been.</summary>
     public RepeatDraft? Rule { get; set; } = rule;
-
-    /// <summary>Whether its dates alone do not show the rule, because they are few or were moved.</summary>
-    public bool IsIrregular { get; set; }
 }

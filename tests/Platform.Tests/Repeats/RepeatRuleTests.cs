@@ -7,8 +7,11 @@ public sealed class RepeatRuleTests
     private static readonly TimeZoneInfo s_paris = TimeZones.Find("Europe/Paris");
 
     /// <summary>14:00 in Paris, on the Wednesday before the clocks go forward.</summary>
-    private static readonly DateTimeOffset s_start = new(2027, 3, 24, 13, 0, 0, TimeSpan.Zero);
-    private static readonly TimeWindow s_first = new(s_start, s_start.AddMinutes(70));
+    private static readonly RepeatRule s_first = new(
+        new(2027, 3, 24, 14, 0, 0),
+        new(2027, 3, 24, 15, 10, 0),
+        s_paris.Id
+    );
 
     [Theory]
     [InlineData(null, "03-24 13:00")]
@@ -24,12 +27,12 @@ public sealed class RepeatRuleTests
     )]
     [InlineData("FREQ=MINUTELY;INTERVAL=30;COUNT=2", "03-24 13:00, 03-24 13:30")]
     public void Generate_AcrossAClockChange_KeepsTheLocalTime(string? rule, string utcStarts) =>
-        Assert.Equal(utcStarts, FormatStarts(new(s_first, rule)));
+        Assert.Equal(utcStarts, FormatStarts(s_first with { Repeat = rule }));
 
     [Fact]
     public void Generate_SlotsWithADayLeftOut_GivesWholeSlotsOnTheOtherDays()
     {
-        var rule = new RepeatRule(s_first, "FREQ=DAILY;COUNT=3") { SlotMinutes = 30, Except = [new(2027, 3, 25)] };
+        var rule = s_first with { Repeat = "FREQ=DAILY;COUNT=3", SlotMinutes = 30, Except = [new(2027, 3, 25)] };
 
         Assert.Equal("03-24 13:00, 03-24 13:30, 03-26 13:00, 03-26 13:30", FormatStarts(rule));
     }
@@ -47,11 +50,67 @@ public sealed class RepeatRuleTests
     [InlineData("FREQ=YEARLY;COUNT=7")]
     [InlineData("FREQ=DAILY;BYMONTH=2;BYMONTHDAY=30;COUNT=1")]
     public void Generate_HostileRule_ReportsAProblem(string rule) =>
-        Assert.NotNull(new RepeatRule(s_first, rule).Generate(s_paris).Problem);
+        Assert.NotNull((s_first with { Repeat = rule }).Generate().Problem);
+
+    [Theory]
+    [InlineData("2027-01-30", "FREQ=MONTHLY;COUNT=3", "01-30 02-28 03-30")]
+    [InlineData("2027-01-30", "FREQ=MONTHLY;COUNT=3;RSCALE=GREGORIAN;SKIP=OMIT", "01-30 03-30 04-30")]
+    [InlineData("2027-02-01", "FREQ=MONTHLY;BYMONTHDAY=15,29,30;COUNT=5", "02-15 02-28 03-15 03-29 03-30")]
+    [InlineData("2028-02-29", "FREQ=YEARLY;COUNT=2", "02-29 02-28")]
+    [InlineData("2027-01-30", "FREQ=YEARLY;COUNT=2", "01-30 01-30")]
+    public void Generate_OnADateThatAMonthLacks_TakesItsLastDay(string first, string repeat, string days)
+    {
+        var noon = DateTime.Parse(first, CultureInfo.InvariantCulture).AddHours(12);
+
+        var times = new RepeatRule(noon, noon.AddHours(1), s_paris.Id, repeat).Generate().GetTimes();
+
+        Assert.Equal(days, string.Join(' ', times.Select(time => $"{time.From:MM-dd}")));
+    }
+
+    [Theory]
+    [InlineData("FREQ=DAILY")]
+    [InlineData("FREQ=DAILY;INTERVAL=3;BYHOUR=2,14")]
+    [InlineData("FREQ=HOURLY;INTERVAL=31")]
+    [InlineData("FREQ=WEEKLY;INTERVAL=2;BYDAY=MO,SU")]
+    [InlineData("FREQ=WEEKLY;INTERVAL=3;BYDAY=TU,SA;WKST=SU")]
+    [InlineData("FREQ=MONTHLY;INTERVAL=2;BYMONTHDAY=30")]
+    [InlineData("FREQ=MONTHLY;BYDAY=1FR")]
+    [InlineData("FREQ=MONTHLY;BYDAY=MO,TU,WE,TH,FR;BYSETPOS=-1")]
+    public void GenerateAfter_AnyDate_GivesTheRestOfTheLongerSeries(string pattern)
+    {
+        var typed = s_first with { Repeat = $"{pattern};COUNT=1", SlotMinutes = 30, Except = [new(2027, 5, 7)] };
+        foreach (var days in (int[])[0, 1, -10])
+        {
+            var longer = (typed with { Repeat = $"{pattern};UNTIL=20280430" }).AddDays(days).Generate().Dates;
+            var lastDay = new DateOnly(2028, 4, 30).AddDays(days);
+            Assert.NotEmpty(longer);
+
+            foreach (var last in longer.Select(date => date.Original).Distinct().Take(12))
+            {
+                var extension = typed.AddDays(days).GenerateAfter(last, lastDay, DateTimeOffset.UnixEpoch);
+                Assert.Equal(longer.Where(date => date.Original > last), extension.Dates);
+            }
+        }
+    }
+
+    [Fact]
+    public void GenerateAfter_YearsLater_BeginsNowAndKeepsTheWeeks()
+    {
+        var rule = s_first with { Repeat = "FREQ=WEEKLY;INTERVAL=2;COUNT=1" };
+        var day = rule.Start.AddDays(14 * 200);
+
+        var dates = rule.GenerateAfter(
+            rule.Start,
+            DateOnly.FromDateTime(day),
+            s_paris.ToInstant(day.AddDays(-14))
+        ).Dates;
+
+        Assert.Equal(day, Assert.Single(dates).Original);
+    }
 
     private static string FormatStarts(RepeatRule rule) =>
         string.Join(
             ", ",
-            rule.Generate(s_paris).Times.Select(time => time.From.ToString("MM-dd HH:mm", CultureInfo.InvariantCulture))
+            rule.Generate().GetTimes().Select(time => time.From.ToString("MM-dd HH:mm", CultureInfo.InvariantCulture))
         );
 }

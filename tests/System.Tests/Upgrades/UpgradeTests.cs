@@ -81,12 +81,14 @@ public sealed class UpgradeTests : IDisposable
         var play = new ReplacedTickets(admin, installation);
         using var errands = new OpenErrands(admin, installation, servers);
         var permits = new RenewedPermits(admin);
+        var series = new RepeatedDates(admin, installation);
         var emails = new WaitingEmails(admin, installation);
 
         await fair.BeginAsync();
         await club.BeginAsync();
         await play.BeginAsync();
         await permits.BeginAsync();
+        await series.BeginAsync();
         var tooEarly = await RunAsync(
             programs: null,
             installation,
@@ -120,6 +122,7 @@ public sealed class UpgradeTests : IDisposable
         await errands.FinishAsync();
         await emails.FinishAsync();
         await permits.ContinueAsync();
+        await series.ContinueAsync();
         var dailyReminder = Assert.Single(reminders, reminder =>
             reminder.EndsWith(" expiry", StringComparison.Ordinal)
         );
@@ -131,6 +134,7 @@ public sealed class UpgradeTests : IDisposable
             await silo.KillAsync();
         }
 
+        await series.AssertMessagesAsync();
         await AssertSchemaIsThatOfANewDatabaseAsync(installation);
         AssertFails("newer version", await RunAsync(lastRelease, installation, "token list"));
         if (database is null)

@@ -32,7 +32,6 @@ public sealed class FairSimulationTests : SimulationTests
                 "POST /api/campaigns",
                 "PUT /api/campaigns/{slug}",
                 "POST /api/campaigns/{slug}/readers",
-                "POST /api/campaigns/{slug}/sessions",
                 "PUT /api/campaigns/{slug}/zones/{zone}",
                 "POST /api/campaigns/{slug}/presets/{presetId}",
             ],
@@ -83,11 +82,10 @@ public sealed class FairSimulationTests : SimulationTests
                 "POST /api/campaigns/{slug}/shop/sync",
                 "DELETE /api/campaigns/{slug}/shop",
             ],
-            ["It ends or copies the whole event, or follows its end."] =
+            ["It ends the whole event, or follows its end."] =
             [
                 "DELETE /api/campaigns/{slug}",
                 "POST /api/campaigns/{slug}/anonymise",
-                "POST /api/campaigns/{slug}/copy",
                 "PUT /api/campaigns/{slug}/archive",
                 "PUT /api/campaigns/{slug}/postponement",
                 "POST /ticket/{campaign}/{uuid}/name",
@@ -112,6 +110,21 @@ public sealed class FairSimulationTests : SimulationTests
                 "POST /events/{slug}/emails",
             ],
         };
+
+    [Fact]
+    public Task ExtendCourse_AfterExceptionsAndACopy_EqualsHavingMadeItLonger() =>
+        ReplayAsync(
+            """
+            Fair(NightOfClockChange, TwoDaysAhead, Empty)
+            AddCourse(Fortnightly, AtNight: true)
+            ChangeLesson(Last, Move)
+            ExtendCourse()
+            ChangeLesson(First, CallOff)
+            ChangeLesson(Last, Delete)
+            CopyCourse()
+            ExtendCourse()
+            """
+        );
 
     [Fact]
     public Task Import_IntoPlacesThatAreHeld_WarnsOfOverbooking() =>

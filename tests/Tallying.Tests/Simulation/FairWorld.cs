@@ -11,6 +11,7 @@ internal sealed class FairWorld : World
     private readonly FairReader _reader;
     private readonly TicketInvariants _tickets;
     private bool _areViewsCurrent;
+    private int _courseCount;
 
     public FairWorld(Fair setup)
         : base(setup.Start)
@@ -43,6 +44,9 @@ internal sealed class FairWorld : World
 
     public Club Club { get; }
 
+    /// <summary>The event whose series the steps change, or null.</summary>
+    public Course? Course { get; set; }
+
     /// <summary>The people whose child has been erased, and has not been named again.</summary>
     public HashSet<Person> WithErasedChild { get; } = [];
 
@@ -64,6 +68,8 @@ internal sealed class FairWorld : World
 
     public static string FormatLocal(DateTimeOffset time, string format) =>
         TimeZoneInfo.ConvertTime(time, Zone).ToString(format, CultureInfo.InvariantCulture);
+
+    public string NextCourseSlug() => $"course-{++_courseCount}";
 
     public SessionView? FindSession(Slot slot) => Views.FindSession(Setup.HasSessions ? SessionIds[(int)slot] : "");
 
@@ -119,6 +125,11 @@ internal sealed class FairWorld : World
         await Inboxes.CheckAsync();
         await Lent.CheckAsync();
         await Club.CheckAsync(facts);
+        if (Course is not null)
+        {
+            facts["the course"] = string.Join(", ", (await Course.ListAsync(this)).Select(Course.Describe));
+        }
+
         Before = Views;
         return facts;
     }
@@ -134,6 +145,7 @@ internal sealed class FairWorld : World
         Doors.OnRestored();
         Inboxes.OnRestored();
         Club.OnRestored();
+        Course = null;
     }
 
     protected override async Task PopulateAsync()

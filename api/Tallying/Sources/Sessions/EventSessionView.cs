@@ -7,6 +7,9 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="Tickets">The tickets that are not revoked. Staff can issue more than there are places.</param>
 /// <param name="Held">The places that are kept for unconfirmed sign-ups and for offers.</param>
 /// <param name="Waiting">The places that the waiting list asks for.</param>
+/// <param name="SeriesId">The series that it belongs to, or null.</param>
+/// <param name="OriginalStart">The start that its series gave it, or null.</param>
+/// <param name="Edited">Whether its times or places were changed after it was added.</param>
 public sealed record EventSessionView(
     Guid Id,
     DateTimeOffset Start,
@@ -16,7 +19,10 @@ public sealed record EventSessionView(
     int Tickets,
     bool CalledOff,
     int Held,
-    int Waiting
+    int Waiting,
+    Guid? SeriesId = null,
+    DateTimeOffset? OriginalStart = null,
+    bool Edited = false
 )
 {
     /// <param name="places">Null if the campaign has been anonymised.</param>
@@ -32,7 +38,10 @@ public sealed record EventSessionView(
             tickets,
             session.IsCalledOff,
             Held: places?.Total.CountPromised() ?? 0,
-            Waiting: places?.Total.Waiting ?? 0
+            Waiting: places?.Total.Waiting ?? 0,
+            session.SeriesId,
+            session.OriginalStart,
+            session.IsEdited
         );
     }
 }

@@ -37,6 +37,11 @@ internal static class ScheduleEndpoints
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("getCampaignAudience")
             .WithSummary("Counts the people whom calling off the campaign would affect.");
+        campaign
+            .MapGet("series", ListSeriesAsync)
+            .RequireCampaignScope(TallyScopes.Admin)
+            .WithName("listEventSeries")
+            .WithSummary("Lists the series of sessions in the order of their last days.");
         MapChanges(campaign);
     }
 
@@ -57,6 +62,16 @@ internal static class ScheduleEndpoints
             .WithName("addEventSessions")
             .WithSummary("Creates a session or a series of sessions.")
             .WithDescription("A session that has the same times is returned unchanged, so a retry is safe.");
+        changes
+            .MapPost(
+                "series/{id}/extend",
+                (Caller caller, ScheduleService schedule, string slug, Guid id, ExtendSeriesRequest body) =>
+                    schedule.ExtendSeriesAsync(caller, slug, id, body)
+            )
+            .WithExample("""{"lastDay":"2036-06-30"}""")
+            .WithName("extendEventSeries")
+            .WithSummary("Adds the future sessions that a series would have with a later end.")
+            .WithDescription("Sessions that were moved, deleted or called off stay so. A retry adds nothing.");
         changes
             .MapPatch(
                 "sessions/{id}",
@@ -129,6 +144,17 @@ internal static class ScheduleEndpoints
         [AsParameters] PageQuery query,
         CancellationToken cancellationToken
     ) => schedule.ListAsync(caller, slug, from, to, query.ToListQuery(), cancellationToken);
+
+    private static async Task<ListPage<SessionSeriesView>> ListSeriesAsync(
+        Caller caller,
+        ScheduleService schedule,
+        string slug,
+        [AsParameters] PageQuery query,
+        CancellationToken cancellationToken
+    ) =>
+        (await schedule.ListSeriesAsync(caller, slug, cancellationToken))
+            .Items.Page(query)
+            .Select(SessionSeriesView.From);
 
     private static async Task<Created<ListPage<EventSessionView>>> AddAsync(
         Caller caller,

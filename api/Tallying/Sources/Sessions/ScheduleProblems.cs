@@ -22,19 +22,25 @@ internal static class ScheduleProblems
         Translatable("A session or event that is over cannot be called off.")
     );
 
+    public static readonly Problem SeriesUnknown = new(
+        "event_series_unknown",
+        404,
+        Translatable("This event has no such series.")
+    );
+
     public static ProblemException ForTime(string field) =>
         ProblemException.ForField(field, Translatable("'{field}' must be an ISO 8601 time.", field));
 
-    public static ProblemException ForRule(RepeatProblem problem) =>
+    public static ProblemException ForRule(RepeatProblem problem, string field = "repeat") =>
         ProblemException.ForField(
-            "repeat",
+            field,
             problem switch
             {
                 RepeatProblem.Empty => Translatable("No date matches these choices."),
                 RepeatProblem.TooMany => Translatable(
                     "Add at most {max} sessions at a time, within {years} years.",
-                    RepeatRule.MaxTimes,
-                    RepeatRule.MaxYears
+                    RepeatGenerator.MaxTimes,
+                    RepeatGenerator.MaxYears
                 ),
                 _ => Translatable("'repeat' must be a rule with COUNT or UNTIL, such as FREQ=WEEKLY;COUNT=8."),
             }

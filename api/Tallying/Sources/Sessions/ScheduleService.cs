@@ -7,12 +7,14 @@ internal sealed class ScheduleService(
     IGrainFactory grains,
     EventSessionStore store,
     TicketCountStore ticketCounts,
+    SessionSeriesStore seriesStore,
     EntryRulesLookup rules,
     ScheduleStore schedules,
     ScheduleNotices notices,
     EventSites sites,
     MailServerProvider mailServer,
-    CampaignActions actions
+    CampaignActions actions,
+    TimeProvider time
 )
 {
     private const Needs ToChange = Needs.Admin | Needs.Exists | Needs.Editable;
@@ -22,10 +24,38 @@ internal sealed class ScheduleService(
     public Task<ListPage<EventSessionView>> AddSessionsAsync(Caller caller, string slug, AddSessionsRequest request) =>
         actions.RunAsync(caller, slug, ToChange, async _ =>
         {
-            var times = request.ToTimes(await rules.GetTimeZoneAsync(slug));
-            var outcome = await grains.GetEventSessionsGrain(slug).AddAsync(times, request.Places);
-            ScheduleProblems.ThrowIfRejected(outcome.Status);
-            return await ToViewsAsync(slug, new(outcome.Sessions, outcome.Sessions.Length), CancellationToken.None);
+            var (times, series) = request.ToSessions(await rules.GetTimeZoneAsync(slug));
+            return series is null
+                ? await ToViewsAsync(slug, await grains.GetEventSessionsGrain(slug).AddAsync(times, request.Places))
+                : await AddSeriesAsync(slug, series, times, adopted: []);
+        });
+
+    /// <summary>Adds the future sessions that a series would have with a later end. A retry adds none.</summary>
+    public Task<ListPage<EventSessionView>> ExtendSeriesAsync(
+        Caller caller,
+        string slug,
+        Guid id,
+        ExtendSeriesRequest request
+    ) => actions.RunAsync(caller, slug, ToChange, $"{id}", async _ =>
+        {
+            var known = await ReadSeriesAsync(slug, CancellationToken.None);
+            var (series, adopted) = known.Items.FirstOrDefault(item => item.Series.Id == id)
+                ?? throw new ProblemException(ScheduleProblems.SeriesUnknown);
+            if (request.LastDay.Year is <= 1970 or >= SessionRules.MaxYear)
+            {
+                throw ScheduleProblems.ForTime("lastDay");
+            }
+
+            var rule = series.Rule.LeaveOut(request.Except ?? []);
+            var result = rule.GenerateAfter(series.LastOriginal, request.LastDay, time.GetUtcNow());
+            if (result.Problem is { } problem)
+            {
+                return problem is RepeatProblem.Empty ? new([], 0) : throw ScheduleProblems.ForRule(problem, "lastDay");
+            }
+
+            var places = request.Places ?? (request.Unlimited ? null : series.Places);
+            var extended = new SessionSeries(id, rule, result.Dates.Max(date => date.Original), places);
+            return await AddSeriesAsync(slug, extended, result.GetTimes(), adopted);
         });
 
     /// <summary>Moves or resizes a session, and waits a few seconds for its tickets to follow.</summary>
@@ -111,19 +141,19 @@ internal sealed class ScheduleService(
         return await grains.GetEventSessionsGrain(slug).GetProgressAsync();
     }
 
-    /// <summary>Returns the sessions of the series' last weeks, which are enough to recognise its pattern.</summary>
-    public async Task<IReadOnlyList<EventSession>> ListLastAsync(
-        Caller caller,
-        string slug,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Returns the stored and the proposed series, in the order of their last days.</summary>
+    public async Task<EventSeries> ListSeriesAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        const int Days = 71;
+        await actions.AuthorizeAsync(caller, slug, Needs.Admin | Needs.Exists);
+        return await ReadSeriesAsync(slug, cancellationToken);
+    }
 
-        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
-        return await store.FindSpanAsync(slug, cancellationToken) is { Until: var end }
-            ? await store.ListAsync(slug, new(end.AddDays(-Days), end), RepeatRule.MaxTimes, cancellationToken)
-            : [];
+    /// <summary>Returns the session that starts last, or null if the event has none.</summary>
+    public async Task<EventSessionView?> FindLastAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        var query = new ListQuery(Limit: 1) { Sort = "start", Descending = true };
+        var page = await ListAsync(caller, slug, from: null, to: null, query, cancellationToken);
+        return page.Items is [var last] ? last : null;
     }
 
     /// <summary>Lists the sessions that overlap a period. Its limits are ISO 8601 dates or times, or null.</summary>
@@ -139,6 +169,33 @@ internal sealed class ScheduleService(
         await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var page = await store.PageAsync(slug, await ParsePeriodAsync(slug, from, to), query, cancellationToken);
         return await ToViewsAsync(slug, page, cancellationToken);
+    }
+
+    private async Task<ListPage<EventSessionView>> AddSeriesAsync(
+        string slug,
+        SessionSeries series,
+        ImmutableArray<TimeWindow> times,
+        ImmutableArray<Guid> adopted
+    )
+    {
+        var dates = times.Select(window => new NewSession(window, series.Places));
+        return await ToViewsAsync(
+            slug,
+            await grains.GetEventSessionsGrain(slug).AddSeriesAsync(series, [.. dates], adopted)
+        );
+    }
+
+    private async Task<EventSeries> ReadSeriesAsync(string slug, CancellationToken cancellationToken)
+    {
+        var stored = await seriesStore.ListAsync(slug, cancellationToken);
+        var others = await store.ListWithoutSeriesAsync(slug, RepeatGenerator.MaxTimes + 1, cancellationToken);
+        var zone = await rules.GetTimeZoneAsync(slug);
+        List<ExtendableSeries> proposed =
+            others.Length > RepeatGenerator.MaxTimes ? [] : [.. ExtendableSeries.Propose(others, zone)];
+        var all = stored
+            .Select(series => new ExtendableSeries(series, Adopted: []))
+            .UnionBy(proposed, item => item.Series.Id);
+        return new([.. all.OrderBy(item => item.LastDay)], HasOtherSessions: proposed.Count == 0 && !others.IsEmpty);
     }
 
     private async Task<WorkProgress> CallOffAsync(Caller caller, string slug, Guid? id, CallOffRequest request)
@@ -163,6 +220,12 @@ internal sealed class ScheduleService(
             Times.TryParseEnd(to, timeZone, out var end) ? end : throw ScheduleProblems.ForTime(nameof(to))
         );
         return period.ToWindow();
+    }
+
+    private Task<ListPage<EventSessionView>> ToViewsAsync(string slug, ScheduleOutcome outcome)
+    {
+        ScheduleProblems.ThrowIfRejected(outcome.Status);
+        return ToViewsAsync(slug, new(outcome.Sessions, outcome.Sessions.Length), CancellationToken.None);
     }
 
     private async Task<ListPage<EventSessionView>> ToViewsAsync(

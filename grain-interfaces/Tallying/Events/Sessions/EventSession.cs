@@ -4,6 +4,9 @@ namespace Actors.Tallying;
 /// <param name="End">The exclusive end.</param>
 /// <param name="Places">The number of places, or null for no limit.</param>
 /// <param name="Revision">The number of times that it was moved or called off.</param>
+/// <param name="SeriesId">Its <see cref="SessionSeries"/>, or null.</param>
+/// <param name="OriginalStart">The start that its series gave it, or null.</param>
+/// <param name="IsEdited">Whether its times or places were changed after it was added.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.event-session")]
 public sealed record EventSession(
     Guid Id,
@@ -11,7 +14,10 @@ public sealed record EventSession(
     DateTimeOffset End,
     int? Places = null,
     bool IsCalledOff = false,
-    int Revision = 0
+    int Revision = 0,
+    Guid? SeriesId = null,
+    DateTimeOffset? OriginalStart = null,
+    bool IsEdited = false
 )
 {
     public const int MaxPlaces = 1_000_000;

@@ -9,6 +9,18 @@ public interface IEventSessionsGrain : IGrainWithStringKey
     [Alias("add"), Idempotent]
     Task<ScheduleOutcome> AddAsync(ImmutableArray<TimeWindow> times, int? places);
 
+    /// <summary>
+    /// Stores or extends a series, and adds its sessions, all or none. Safe to retry: a session with the same times is
+    /// kept as it is, and so is one of the series that was moved away from them.
+    /// </summary>
+    /// <param name="adopted">Sessions without a series that join this one.</param>
+    [Alias("add-series"), Idempotent]
+    Task<ScheduleOutcome> AddSeriesAsync(
+        SessionSeries series,
+        ImmutableArray<NewSession> dates,
+        ImmutableArray<Guid> adopted
+    );
+
     /// <summary>Moves or resizes a session. Its tickets and the emails follow in the background.</summary>
     [Alias("change"), Idempotent]
     Task<ScheduleOutcome> ChangeAsync(Guid id, SessionChange change);

@@ -3,7 +3,10 @@ namespace Actors.Tallying.Events;
 /// <summary>Reads events' sessions, in order of time. Only <see cref="IEventSessionsGrain"/> writes them.</summary>
 public sealed class EventSessionStore(Tables tables)
 {
-    private const string Columns = "s.id, s.starts_at, s.ends_at, s.places, s.is_called_off, s.revision";
+    private const string Columns = """
+        s.id, s.starts_at, s.ends_at, s.places, s.is_called_off, s.revision, s.series_id, s.original_starts_at,
+        s.is_edited
+        """;
     private const string Order = "s.starts_at, s.ends_at, s.id";
     private const string TimeColumns = "starts_at bigint, ends_at bigint";
     private const int MaxSimultaneous = 500;
@@ -129,6 +132,26 @@ public sealed class EventSessionStore(Tables tables)
         return page.Select(row => row.ToSession());
     }
 
+    /// <summary>Returns the first sessions that belong to no series, including those that are called off.</summary>
+    public ValueTask<ImmutableArray<EventSession>> ListWithoutSeriesAsync(
+        string campaign,
+        int limit,
+        CancellationToken cancellationToken
+    ) => QueryAsync("s.campaign = @campaign AND s.series_id IS NULL", new { campaign }, limit, cancellationToken);
+
+    /// <summary>Returns the sessions of a series that were changed and are not called off.</summary>
+    internal ValueTask<ImmutableArray<EventSession>> ListEditedAsync(
+        string campaign,
+        Guid seriesId,
+        CancellationToken cancellationToken
+    ) =>
+        QueryAsync(
+            "s.series_id = @seriesId AND s.is_edited AND s.campaign = @campaign AND NOT s.is_called_off",
+            new { campaign, seriesId },
+            EventSession.MaxPerCampaign,
+            cancellationToken
+        );
+
     /// <summary>Returns the sessions that have exactly these times and are not called off.</summary>
     internal ValueTask<ImmutableArray<EventSession>> ListByTimesAsync(
         string campaign,
@@ -164,27 +187,50 @@ public sealed class EventSessionStore(Tables tables)
         string campaign,
         IEnumerable<EventSession> sessions,
         CancellationToken cancellationToken
+    ) => await tables.WriteAsync([BuildInsert(campaign, sessions)], cancellationToken);
+
+    /// <summary>Like <see cref="AddAsync"/>, and also stores the series, unless it already reaches further.</summary>
+    /// <param name="joining">Existing sessions, which join the series if they have none.</param>
+    internal async Task AddSeriesAsync(
+        string campaign,
+        SessionSeries series,
+        IEnumerable<EventSession> sessions,
+        IEnumerable<Guid> joining,
+        CancellationToken cancellationToken
     )
     {
-        const string Added = $"id uuid, {TimeColumns}, places integer, is_called_off boolean";
-        var rows = sessions.Select(session => new
-        {
-            session.Id,
-            StartsAt = ColumnTypes.ToTicks(session.Start),
-            EndsAt = ColumnTypes.ToTicks(session.End),
-            session.Places,
-            session.IsCalledOff,
-        });
-        await tables.WriteAsync(
+        var save = new SqlStatement(
             $"""
-            INSERT INTO tally_session (campaign, {Tables.GetColumnNames(Added)})
-            SELECT @campaign, item.* FROM {tables.JsonRowsSql("@rows", Added)}
+            INSERT INTO tally_series (campaign, id, rule, last_original, places)
+            SELECT @campaign, @Id, @rule, @lastOriginal, CAST(@Places AS integer)
             WHERE NOT {CampaignLifecycleStore.IsDeletedSql("@campaign")}
-            ON CONFLICT DO NOTHING
+            ON CONFLICT (campaign, id) DO UPDATE
+            SET rule = excluded.rule, last_original = excluded.last_original, places = excluded.places
+            WHERE excluded.last_original > tally_series.last_original
             """,
-            new { campaign, rows = ColumnTypes.ToJson(rows) },
-            cancellationToken
+            new
+            {
+                campaign,
+                series.Id,
+                rule = ColumnTypes.ToJson(series.Rule),
+                lastOriginal = $"{series.LastOriginal:s}",
+                series.Places,
+            }
         );
+        var join = new SqlStatement(
+            $"""
+            UPDATE tally_session SET series_id = @Id, original_starts_at = starts_at
+            WHERE id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
+              AND campaign || '' = @campaign AND series_id IS NULL
+            """,
+            new
+            {
+                campaign,
+                series.Id,
+                ids = ColumnTypes.ToJson(joining.Select(wanted => new { wanted })),
+            }
+        );
+        await tables.WriteAsync([save, BuildInsert(campaign, sessions), join], cancellationToken);
     }
 
     private static object ToParameters(string campaign, TimeWindow window) =>
@@ -195,6 +241,33 @@ public sealed class EventSessionStore(Tables tables)
             from = ColumnTypes.ToTicks(window.From),
             until = ColumnTypes.ToTicks(window.Until),
         };
+
+    private SqlStatement BuildInsert(string campaign, IEnumerable<EventSession> sessions)
+    {
+        const string Added =
+            $"id uuid, {TimeColumns}, places integer, is_called_off boolean, "
+            + "series_id uuid, original_starts_at bigint, is_edited boolean";
+        var rows = sessions.Select(session => new
+        {
+            session.Id,
+            StartsAt = ColumnTypes.ToTicks(session.Start),
+            EndsAt = ColumnTypes.ToTicks(session.End),
+            session.Places,
+            session.IsCalledOff,
+            session.SeriesId,
+            OriginalStartsAt = ColumnTypes.ToTicks(session.OriginalStart),
+            session.IsEdited,
+        });
+        return new(
+            $"""
+            INSERT INTO tally_session (campaign, {Tables.GetColumnNames(Added)})
+            SELECT @campaign, item.* FROM {tables.JsonRowsSql("@rows", Added)}
+            WHERE NOT {CampaignLifecycleStore.IsDeletedSql("@campaign")}
+            ON CONFLICT DO NOTHING
+            """,
+            new { campaign, rows = ColumnTypes.ToJson(rows) }
+        );
+    }
 
     private ValueTask<ImmutableArray<EventSession>> QueryAsync(
         string condition,
@@ -235,9 +308,13 @@ public sealed class EventSessionStore(Tables tables)
         DateTimeOffset EndsAt,
         int? Places,
         bool IsCalledOff,
-        int Revision
+        int Revision,
+        Guid? SeriesId,
+        DateTimeOffset? OriginalStartsAt,
+        bool IsEdited
     )
     {
-        public EventSession ToSession() => new(Id, StartsAt, EndsAt, Places, IsCalledOff, Revision);
+        public EventSession ToSession() =>
+            new(Id, StartsAt, EndsAt, Places, IsCalledOff, Revision, SeriesId, OriginalStartsAt, IsEdited);
     }
 }

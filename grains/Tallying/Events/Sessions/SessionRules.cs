@@ -17,6 +17,35 @@ public static class SessionRules
         return places is < 0 or > EventSession.MaxPlaces ? ScheduleStatus.InvalidPlaces : null;
     }
 
+    /// <inheritdoc cref="Validate(IReadOnlyList{TimeWindow}, int?)"/>
+    public static ScheduleStatus? Validate(IReadOnlyList<NewSession> sessions) =>
+        sessions.Count == 0
+            ? ScheduleStatus.InvalidTimes
+            : sessions
+                .Select(session => Validate([session.Times], session.Places))
+                .FirstOrDefault(problem => problem is not null);
+
+    /// <summary>The ID follows from the rule, so a retry, or the same rule with a later end, is one series.</summary>
+    public static SessionSeries CreateSeries(RepeatRule rule, DateTime lastOriginal, int? places)
+    {
+        var identity = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{rule.Start:s} {rule.End:s} {rule.GetPattern()} {rule.SlotMinutes} {rule.CountShiftedDays()}"
+        );
+        return new(HashedUuid.Create(Encoding.UTF8.GetBytes(identity)), rule, lastOriginal, places);
+    }
+
+    public static EventSession CreateSession(NewSession date, SessionSeries? series) =>
+        new(
+            Guid.NewGuid(),
+            date.Times.From,
+            date.Times.Until,
+            date.Places,
+            SeriesId: series?.Id,
+            OriginalStart: series is null ? null : date.OriginalStart ?? date.Times.From,
+            IsEdited: date.IsEdited
+        );
+
     public static TimeWindow ToWholeSeconds(DateTimeOffset start, DateTimeOffset end) =>
         new(
             DateTimeOffset.FromUnixTimeSeconds(start.ToUnixTimeSeconds()),

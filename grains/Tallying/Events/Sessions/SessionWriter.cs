@@ -16,6 +16,7 @@ public sealed class SessionWriter(Tables tables)
         await tables.WriteAsync(
             $"""
             UPDATE tally_session SET starts_at = @Start, ends_at = @End, places = @Places,
+              is_edited = (is_edited OR {IsMoved} OR coalesce(places, -1) <> coalesce(@Places, -1)),
               revision = CASE WHEN {IsMoved} THEN revision + 1 ELSE revision END,
               former_starts_at = CASE WHEN {LeavesKnownTimes} THEN starts_at ELSE former_starts_at END,
               former_ends_at = CASE WHEN {LeavesKnownTimes} THEN ends_at ELSE former_ends_at END,
@@ -102,6 +103,15 @@ public sealed class SessionWriter(Tables tables)
             cancellationToken
         );
 
+        // A series that is added again must not inherit the end of one that has no session left.
+        await tables.WriteAsync(
+            """
+            DELETE FROM tally_series WHERE campaign = @campaign AND NOT EXISTS (
+              SELECT 1 FROM tally_session s WHERE s.campaign = @campaign AND s.series_id = tally_series.id)
+            """,
+            new { campaign },
+            cancellationToken
+        );
         return count;
     }
 }

@@ -41,5 +41,31 @@ internal sealed class DateShift
 
     public TimeWindow Move(TimeWindow window) => _change.AddDays(window, _days);
 
+    public SessionSeries Move(SessionSeries series) =>
+        SessionRules.CreateSeries(series.Rule.AddDays(_days), series.LastOriginal, series.Places);
+
+    /// <param name="rule">The rule of the session's series before the move, or null.</param>
+    public NewSession Move(EventSession session, RepeatRule? rule)
+    {
+        var times = Move(new TimeWindow(session.Start, session.End), rule);
+        var original = session.OriginalStart is { } start
+            ? Move(new TimeWindow(start, start + (session.End - session.Start)), rule)
+            : null;
+        return new(times, session.Places, original?.From, session.IsEdited);
+    }
+
+    /// <summary>A date whose hours the clocks have changed gets the typed ones back on its new day.</summary>
+    private TimeWindow Move(TimeWindow window, RepeatRule? rule)
+    {
+        if (rule is not { SlotMinutes: null } || _days == 0)
+        {
+            return Move(window);
+        }
+
+        var zone = TimeZones.Find(rule.TimeZone);
+        var (start, end) = rule.ToTypedTimes(window, zone);
+        return zone.ToWindow(start.AddDays(_days), end.AddDays(_days));
+    }
+
     private TimeWindow[]? Move(TimeWindow[]? windows) => windows?.Select(Move).ToArray();
 }

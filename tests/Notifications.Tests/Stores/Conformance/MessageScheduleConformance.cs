@@ -1,6 +1,6 @@
 namespace Actors.Notifications.Tests.Stores;
 
-public abstract class MessageScheduleConformance<THarness> : StorageConformance<THarness>
+public abstract partial class MessageScheduleConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
     private const string Series = "bins";
@@ -167,8 +167,7 @@ public abstract class MessageScheduleConformance<THarness> : StorageConformance<
             Series,
             "key",
             CreateCommand(SendMessage.Everyone),
-            [.. daily],
-            _paris,
+            SamplePlan.For([.. daily], _paris),
             Cancellation
         );
 
@@ -201,7 +200,13 @@ public abstract class MessageScheduleConformance<THarness> : StorageConformance<
     )
     {
         var dates = Enumerable.Range(0, weeks).Select(week => new TimeWindow(At(7 * week, 18), At((7 * week) + 1, 0)));
-        await Schedule.AddDatesAsync(Series, key, CreateCommand(audience), [.. dates], _paris, Cancellation);
+        await Schedule.AddDatesAsync(
+            Series,
+            key,
+            CreateCommand(audience),
+            SamplePlan.For([.. dates], _paris),
+            Cancellation
+        );
         return await ListAsync();
     }
 

@@ -12,6 +12,7 @@ internal sealed class NotificationsPersonalData : ModulePersonalData
             new("push_subscriber", Deleted, "User ID and push endpoint"),
             new("push_group_member", Deleted, "A user's groups"),
             new("push_message", Deleted, "Text and recipient"),
+            new("push_series", NotPlanted, "The text of a repeated message, which only the console writes"),
             new("notification", Deleted, "A user's list of notifications"),
             new("push_delivery", Deleted, "Deliveries to a user's devices"),
             new("push_message_users", Blanked, "The recipients of a message to several users"),

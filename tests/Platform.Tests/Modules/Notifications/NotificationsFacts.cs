@@ -105,6 +105,6 @@ internal sealed class NotificationsFacts : ModuleFacts
 
     public override string StorageWithoutWithdrawals =>
         """
-            notification push_delivery push_message_users push_subscriber push_user state:push-statistics
+            notification push_delivery push_message_users push_series push_subscriber push_user state:push-statistics
             """;
 }

@@ -47,6 +47,8 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.read                GET    /api/campaigns/{slug}/latest-scans
             tally.read                GET    /api/campaigns/{slug}/sessions
             tally.admin               POST   /api/campaigns/{slug}/sessions
+            tally.admin               GET    /api/campaigns/{slug}/series
+            tally.admin               POST   /api/campaigns/{slug}/series/{id}/extend
             tally.admin               PATCH  /api/campaigns/{slug}/sessions/{id}
             tally.admin               DELETE /api/campaigns/{slug}/sessions/{id}
             tally.admin               POST   /api/campaigns/{slug}/sessions/delete
@@ -246,6 +248,7 @@ internal sealed class TallyingFacts : ModuleFacts
             "POST /api/campaigns/{slug}/move/preview",
             "POST /api/campaigns/{slug}/keys",
             "POST /api/campaigns/{slug}/sessions",
+            "POST /api/campaigns/{slug}/series/{id}/extend",
             "PATCH /api/campaigns/{slug}/sessions/{id}",
             "DELETE /api/campaigns/{slug}/sessions/{id}",
             "POST /api/campaigns/{slug}/sessions/delete",
@@ -351,6 +354,6 @@ internal sealed class TallyingFacts : ModuleFacts
             tally_event tally_import tally_import_batch tally_import_journal tally_letter tally_lost_ticket
             tally_mailbox_quota tally_message tally_open_conflict tally_outbox tally_reader tally_reader_list
             tally_recovery tally_shop tally_shop_problem tally_shop_scan tally_shop_ticket
-            tally_speed_warning tally_stay tally_walk_in tally_dismissed_finding
+            tally_speed_warning tally_stay tally_walk_in tally_dismissed_finding tally_series
             """;
 }

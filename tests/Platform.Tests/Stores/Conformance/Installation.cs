@@ -69,6 +69,9 @@ public sealed record Installation(string Folder, string? Database)
             """
             DELETE FROM main.schemaversions;
             DROP INDEX print_import_change_confirmed;
+            DROP TABLE push_series;
+            DROP TABLE tally_series;
+            DROP INDEX tally_session_series;
             DROP INDEX tally_certificate_ticket;
             CREATE TABLE tally_replacement (certificate blob NOT NULL PRIMARY KEY, replacement blob, last_held blob)
             """

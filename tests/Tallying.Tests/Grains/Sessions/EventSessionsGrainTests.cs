@@ -184,7 +184,7 @@ public sealed class EventSessionsGrainTests(SharedCluster shared) : IClassFixtur
 
         var resized = await Schedule.ChangeAsync(_first.Id, new(Places: new(Count: null)));
 
-        Assert.Equal(_first with { Places = null }, resized.Sessions[0]);
+        Assert.Equal(_first with { Places = null, IsEdited = true }, resized.Sessions[0]);
         Assert.False((await ReadAsync(ticket)).Revoked);
         Assert.Equal(SignUpState.Offered, await ReadSignUpStateAsync());
     }

@@ -27,6 +27,51 @@ public abstract class EventSessionConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
+    public async Task Series_AddedExtendedAndDeleted_KeepsItsFurthestEndWhileItHasSessions()
+    {
+        var store = Storage.GetService<SessionSeriesStore>();
+        var start = new DateTime(2027, 3, 28, 2, 30, 0);
+        var rule = new RepeatRule(start, start.AddHours(1), "Europe/Paris", "FREQ=DAILY;COUNT=1").AddDays(1);
+        var series = SessionRules.CreateSeries(rule.LeaveOut([new(2027, 4, 2)]), start, places: null);
+        var single = CreateSlot(0);
+        var member = SessionRules.CreateSession(new(new(At(30), At(60)), Places: null), series);
+        await Store.AddAsync(Campaign, [single], Cancellation);
+        Assert.Equal(single, Assert.Single(await Store.ListWithoutSeriesAsync(Campaign, 9, Cancellation)));
+
+        await Store.AddSeriesAsync(
+            Campaign,
+            series with
+            {
+                LastOriginal = start.AddDays(1),
+                Places = 5,
+            },
+            [member],
+            [single.Id],
+            Cancellation
+        );
+        await Store.AddSeriesAsync(Campaign, series, [], [], Cancellation);
+        await Schedule.ChangeAsync(member with { Places = 3 }, Cancellation);
+
+        var stored = Assert.Single(await store.ListAsync(Campaign, Cancellation));
+        Assert.Equal((start.AddDays(1), 5), (stored.LastOriginal, stored.Places));
+        Assert.Equal(rule, stored.Rule with { Except = [] });
+        Assert.Equal(new(2027, 4, 1), Assert.Single(stored.Rule.Except));
+        Assert.Empty(await Store.ListWithoutSeriesAsync(Campaign, 9, Cancellation));
+        Assert.Equal(
+            member with
+            {
+                Places = 3,
+                IsEdited = true,
+            },
+            Assert.Single(await Store.ListEditedAsync(Campaign, series.Id, Cancellation))
+        );
+
+        await Schedule.DeleteUnusedAsync(Campaign, new(At(0), At(60)), id: null, Cancellation);
+        await Store.AddSeriesAsync(Campaign, series, [member], [], Cancellation);
+        Assert.Equal(start, Assert.Single(await store.ListAsync(Campaign, Cancellation)).LastOriginal);
+    }
+
+    [Fact]
     public async Task Queries_DuringADay_SelectByTimeWithinTheCampaign()
     {
         EventSession[] all =
@@ -72,7 +117,7 @@ public abstract class EventSessionConformance<THarness> : StorageConformance<THa
         await Store.AddAsync(Campaign, [session], Cancellation);
         await Writer.ChangeAsync(session with { Places = null }, Cancellation);
         Assert.Null(await Schedule.FindFollowUpAsync(Campaign, Cancellation));
-        var moved = session with { End = At(45), Revision = 1 };
+        var moved = session with { End = At(45), Revision = 1, IsEdited = true };
         await Writer.ChangeAsync(moved, Cancellation);
         await Writer.EndPassAsync(moved, At(1), Cancellation);
         Assert.Equal(new TimeWindow(At(0), At(30)), await Store.FindFormerTimesAsync(session.Id, Cancellation));
