@@ -206,9 +206,10 @@ internal static class BackupCommands
             await InitialAdminToken.DeleteStaleFileAsync(data, stores.GetRequiredService<TokenStore>());
         }
 
+        var action = isBackup ? PlatformAudit.RecordBackup : PlatformAudit.RestoreBackup;
         await stores
             .GetRequiredService<AuditStore>()
-            .AddAsync(ToolCommands.CreateAuditEvent(parsed.CommandResult.Command.Name, summary));
+            .AddAsync(ToolCommands.CreateAuditEvent(action, parsed.CommandResult.Command.Name, summary));
         return Exit.Success;
 
         // The first Ctrl+C or SIGTERM cancels gracefully, and a second one kills the process. If the backup goes

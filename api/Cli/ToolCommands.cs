@@ -53,6 +53,7 @@ internal static class ToolCommands
                 .SaveBackupFailureAsync(failure, CancellationToken.None);
             await audit.AddAsync(
                 CreateAuditEvent(
+                    PlatformAudit.RecordBackup,
                     command.Name,
                     "",
                     failure is null ? StatusCodes.Status200OK : StatusCodes.Status500InternalServerError
@@ -78,7 +79,12 @@ internal static class ToolCommands
         var id = parsed.GetRequiredValue(Commands.TokenIdArgument);
         var revoked = await tokens.RevokeAsync(id, CancellationToken.None);
         await audit.AddAsync(
-            CreateAuditEvent("token revoke", id, revoked ? StatusCodes.Status200OK : StatusCodes.Status404NotFound)
+            CreateAuditEvent(
+                PlatformAudit.RevokeToken,
+                "token revoke",
+                id,
+                revoked ? StatusCodes.Status200OK : StatusCodes.Status404NotFound
+            )
         );
         foreach (var created in await tokens.ListCreatedByAsync(id, CancellationToken.None))
         {
@@ -96,8 +102,12 @@ internal static class ToolCommands
             .RecordBackupAsync($"{Environment.UserName}@{Environment.MachineName}", CancellationToken.None, madeAt);
 
     /// <summary>Creates the audit event for a CLI command, attributed to the operating system user.</summary>
-    public static AuditEvent CreateAuditEvent(string what, string about, int status = StatusCodes.Status200OK) =>
-        new($"{Environment.UserName} at the server's machine", "", what, about, $"{status}");
+    public static AuditEvent CreateAuditEvent(
+        AuditAction action,
+        string what,
+        AuditDetails about,
+        int status = StatusCodes.Status200OK
+    ) => about.ApplyTo(new(action, $"{Environment.UserName} at the server's machine", "", what, "", $"{status}"));
 
     /// <summary>A tool's output can be long or empty. Its end usually has the cause.</summary>
     private static string ToFailure(string output)
@@ -152,7 +162,9 @@ internal static class ToolCommands
             var (token, secret) = parsed.GetValue(Commands.OrigOption) is { } orig
                 ? await tokens.CreateSigningKeyAsync(name, granted, origin, orig, CancellationToken.None)
                 : await tokens.CreateAsync(name, granted, origin, CancellationToken.None);
-            await audit.AddAsync(CreateAuditEvent("token create", TokenService.Describe(token)));
+            await audit.AddAsync(
+                CreateAuditEvent(PlatformAudit.CreateToken, "token create", TokenService.Describe(token))
+            );
             Console.WriteLine(secret);
             if (tokens.GetStorageWarning(token) is { } warning)
             {

@@ -19,7 +19,7 @@ public sealed class MeetingsApiModule : IApiModule
 
     public IReadOnlyList<SettingTopic> SettingTopics => MeetingsSettingTexts.Topics;
 
-    public IReadOnlyList<AuditPhrase> AuditPhrases => MeetingsAuditPhrases.All;
+    public IReadOnlyList<AuditAction> AuditActions => AuditAction.ListDeclaredIn(typeof(MeetingAudit));
 
     public void AddServices(IServiceCollection services)
     {

@@ -1,5 +1,4 @@
 using System.Buffers.Text;
-using System.Runtime.CompilerServices;
 using Actors.Api.Repeats;
 
 namespace Actors.Api.Notifications;
@@ -45,7 +44,7 @@ internal sealed class NotificationService(
             );
         }
 
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(PushAudit.CreateUserToken);
         var origin = await apiTokens.GetOriginAsync(caller, cancellationToken);
         var expires = origin.LimitExpiry(time.GetUtcNow() + options.Value.UserTokenLifetime);
         return new UserTokenResponse(await tokens.CreateUserTokenAsync(user, expires, cancellationToken), expires);
@@ -58,7 +57,7 @@ internal sealed class NotificationService(
     /// <param name="key">The Idempotency-Key header, or an empty string.</param>
     /// <returns>The message id.</returns>
     public Task<string> SendAsync(Caller caller, NewNotification message, SendMessage command, string key) =>
-        WriteAsync(caller, message, async author =>
+        WriteAsync(caller, PushAudit.SendNotification, message, async author =>
         {
             var id = message.Id ?? CreateMessageId(caller, key);
             var status = await grains.GetMessageGrain(id).SendAsync(command with { Author = author });
@@ -74,7 +73,7 @@ internal sealed class NotificationService(
         RepeatDraft dates,
         string? extendedSeries,
         string key
-    ) => WriteAsync(caller, message, async author =>
+    ) => WriteAsync(caller, PushAudit.RepeatNotification, message, async author =>
         {
             var rule = dates.ToRule(publicOptions.Zone) ?? throw new ProblemException(Problem.Invalid, s_noDate);
             var secret = CreateMessageId(caller, key);
@@ -90,7 +89,7 @@ internal sealed class NotificationService(
         NewNotification message,
         SeriesExtension extension,
         string key
-    ) => WriteAsync(caller, message, async author =>
+    ) => WriteAsync(caller, PushAudit.RepeatNotification, message, async author =>
         {
             var known = await continuations.ReadAsync(extension.SeriesId, CancellationToken.None);
             var series = known.Series ?? throw new ProblemException(Problem.Invalid, s_noDate);
@@ -135,29 +134,29 @@ internal sealed class NotificationService(
     }
 
     public Task<ListedGroup> ReplaceGroupAsync(Caller caller, string group, GroupMembersRequest users) =>
-        ChangeGroupAsync(caller, group, users, grain => grain.ReplaceMembersAsync(users.DistinctUsers));
+        ChangeGroupAsync(caller, PushAudit.ChangeGroup, group, users, grain =>
+            grain.ReplaceMembersAsync(users.DistinctUsers)
+        );
 
     /// <summary>
     /// Empties a group and ends its scheduled messages. Merely emptying it keeps them, because a portal may refill it.
     /// </summary>
     public Task DeleteGroupAsync(Caller caller, string group) =>
-        ChangeGroupAsync(
-            caller,
-            group,
-            new([]),
-            async grain =>
-            {
-                await schedule.EndForGroupAsync(group, CancellationToken.None);
-                await grain.ReplaceMembersAsync([]);
-            },
-            nameof(ReplaceGroupAsync)
-        );
+        ChangeGroupAsync(caller, PushAudit.ChangeGroup, group, new([]), async grain =>
+        {
+            await schedule.EndForGroupAsync(group, CancellationToken.None);
+            await grain.ReplaceMembersAsync([]);
+        });
 
     public Task<ListedGroup> AddToGroupAsync(Caller caller, string group, GroupMembersRequest users) =>
-        ChangeGroupAsync(caller, group, users, grain => grain.AddMembersAsync(users.DistinctUsers));
+        ChangeGroupAsync(caller, PushAudit.AddToGroup, group, users, grain =>
+            grain.AddMembersAsync(users.DistinctUsers)
+        );
 
     public Task<ListedGroup> RemoveFromGroupAsync(Caller caller, string group, GroupMembersRequest users) =>
-        ChangeGroupAsync(caller, group, users, grain => grain.RemoveMembersAsync(users.DistinctUsers));
+        ChangeGroupAsync(caller, PushAudit.RemoveFromGroup, group, users, grain =>
+            grain.RemoveMembersAsync(users.DistinctUsers)
+        );
 
     /// <summary>Returns a page of a group's members. Both senders and staff may read them.</summary>
     public async Task<ListPage<GroupMembership>> ListGroupAsync(
@@ -173,7 +172,7 @@ internal sealed class NotificationService(
         );
         var id = Ids.EnsureValid(group);
         var members = await history.ListMembersAsync(id, query, cancellationToken);
-        await access.RecordReadAsync(subject: id);
+        await access.RecordReadAsync(PushAudit.ListGroup, subject: PushAuditSubjects.Group(id));
         return members;
     }
 
@@ -204,6 +203,9 @@ internal sealed class NotificationService(
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{caller.Id}\n{key}"));
         return Base64Url.EncodeToString(hash.AsSpan(0, MessageIdBytes));
     }
+
+    private static AuditDetails Describe(GroupMembersRequest members) =>
+        members.Users is [var only] ? PushAuditSubjects.User(only ?? "") : PushAuditWords.Users(members.Users.Count);
 
     private async Task<string> AddDatesAsync(string series, string secret, SendMessage command, SeriesPlan plan)
     {
@@ -243,21 +245,22 @@ internal sealed class NotificationService(
     /// <summary>Authorizes, validates and audits the writing of a message.</summary>
     private async Task<string> WriteAsync(
         Caller caller,
+        AuditAction action,
         NewNotification message,
-        Func<NotificationAuthor?, Task<string>> store,
-        [CallerMemberName] string action = ""
+        Func<NotificationAuthor?, Task<string>> store
     )
     {
         var topic = message.TopicId is null ? null : await topics.FindAsync(message.TopicId, CancellationToken.None);
         return await actions.RunRoutineAsync(
             caller,
+            action,
             PushScopes.Send,
             message switch
             {
-                { Everyone: true } => "everyone",
-                { TopicId: { } topicId } => $"topic {topic?.Name ?? topicId}",
-                { Group: { } group } => $"group {group}",
-                _ => $"user {message.User}",
+                { Everyone: true } => PushAuditWords.Everyone,
+                { TopicId: { } topicId } => PushAuditWords.Topic + $" {topic?.Name ?? topicId}",
+                { Group: { } group } => PushAuditWords.Group + " " + PushAuditSubjects.Group(group),
+                _ => PushAuditWords.User + " " + PushAuditSubjects.User(message.User ?? ""),
             },
             async () =>
             {
@@ -272,23 +275,23 @@ internal sealed class NotificationService(
                 }
 
                 return await store(caller.IsConsole ? new NotificationAuthor(caller.Id, caller.Name) : null);
-            },
-            action
+            }
         );
     }
 
     /// <summary>Applies a change to a group and returns it with its new member count.</summary>
     private Task<ListedGroup> ChangeGroupAsync(
         Caller caller,
+        AuditAction action,
         string group,
         GroupMembersRequest users,
-        Func<IGroupGrain, Task> change,
-        [CallerMemberName] string action = ""
+        Func<IGroupGrain, Task> change
     ) =>
         actions.RunRoutineAsync(
             caller,
+            action,
             PushScopes.Send,
-            $"{group}: {(users.Users is [var only] ? only : $"{users.Users.Count} users")}",
+            AuditDetails.Join(": ", [PushAuditSubjects.Group(group), Describe(users)]),
             async () =>
             {
                 ProblemException.ThrowIfInvalid(users);
@@ -296,7 +299,6 @@ internal sealed class NotificationService(
                 var grain = grains.GetGroupGrain(id);
                 await change(grain);
                 return new ListedGroup(id, await grain.CountMembersAsync());
-            },
-            action
+            }
         );
 }

@@ -16,9 +16,7 @@ public sealed class NotificationsApiModule : IApiModule
 
     public IReadOnlyList<SettingTopic> SettingTopics => NotificationsSettingTexts.Topics;
 
-    public IReadOnlyList<AuditPhrase> AuditPhrases => NotificationsAuditPhrases.All;
-
-    public IReadOnlyList<AuditTerm> AuditTerms => NotificationsAuditPhrases.Terms;
+    public IReadOnlyList<AuditAction> AuditActions => AuditAction.ListDeclaredIn(typeof(PushAudit));
 
     public void AddServices(IServiceCollection services)
     {

@@ -17,13 +17,20 @@ internal sealed class PermitService(
 {
     /// <summary>Creates or updates a dossier. An identical or outdated version is ignored.</summary>
     public Task<(SaveDossierStatus Status, bool IsNew)> SaveDossierAsync(Caller caller, Dossier dossier) =>
-        actions.RunCountedAsync(caller, PermitScopes.Write, collection: "", dossier.Key, async () =>
-        {
-            var grain = grains.GetDossierGrain(dossier.Key);
-            var previous = await grain.GetAsync();
-            var status = await grain.SaveAsync(dossier, isBulk: false);
-            return (status, previous is null && status is SaveDossierStatus.Saved);
-        });
+        actions.RunCountedAsync(
+            caller,
+            PermitAudit.SaveDossier,
+            PermitScopes.Write,
+            collection: "",
+            PermitAuditSubjects.Dossier(dossier.Key),
+            async () =>
+            {
+                var grain = grains.GetDossierGrain(dossier.Key);
+                var previous = await grain.GetAsync();
+                var status = await grain.SaveAsync(dossier, isBulk: false);
+                return (status, previous is null && status is SaveDossierStatus.Saved);
+            }
+        );
 
     /// <summary>Saves one dossier of an import. <see cref="ImportAsync"/> writes one audit entry for all.</summary>
     public Task<SaveDossierStatus> SaveImportedDossierAsync(Caller caller, Dossier dossier)
@@ -34,8 +41,8 @@ internal sealed class PermitService(
 
     /// <summary>Runs an import of dossiers and records its counts in the audit log.</summary>
     public Task<ImportReport> ImportAsync(Caller caller, Func<Task<ImportReport>> import) =>
-        actions.RunAsync(caller, PermitScopes.Write, about: "", import, static report =>
-            $"{report.Saved} saved, {report.RefusedCount} refused"
+        actions.RunAsync(caller, PermitAudit.ImportDossiers, PermitScopes.Write, about: "", import, static report =>
+            AuditWords.SavedAndRefused(report.Saved, report.RefusedCount)
         );
 
     /// <summary>Returns a dossier and its alerts.</summary>
@@ -44,7 +51,7 @@ internal sealed class PermitService(
         var access = actions.Authorize(caller, PermitScopes.Read);
         var grain = await GetDossierGrainAsync(key);
         var dossier = await grain.GetAsync() ?? throw new ProblemException(PermitProblems.DossierUnknown);
-        await access.RecordReadAsync(subject: key);
+        await access.RecordReadAsync(PermitAudit.ViewDossiers, subject: PermitAuditSubjects.Dossier(key));
         return dossier.Certificate is { } issued
             ? dossier with
             {
@@ -55,27 +62,33 @@ internal sealed class PermitService(
 
     /// <summary>Deletes a dossier, its alerts and its permit, and requests the erasure of its copies.</summary>
     public Task<bool> DeleteDossierAsync(Caller caller, string key) =>
-        actions.RunAsync(caller, PermitScopes.Write, key, async () =>
-        {
-            var grain = await GetDossierGrainAsync(key);
-            var dossier = await grain.GetAsync();
-            if (!await grain.DeleteAsync())
+        actions.RunAsync(
+            caller,
+            PermitAudit.DeleteDossier,
+            PermitScopes.Write,
+            PermitAuditSubjects.Dossier(key),
+            async () =>
             {
-                throw new ProblemException(PermitProblems.DossierUnknown);
-            }
+                var grain = await GetDossierGrainAsync(key);
+                var dossier = await grain.GetAsync();
+                if (!await grain.DeleteAsync())
+                {
+                    throw new ProblemException(PermitProblems.DossierUnknown);
+                }
 
-            await erasures.RequestAsync(
-                DossierErasureKinds.Deletion,
-                dossier?.Record.Key ?? key,
-                CancellationToken.None
-            );
-            if (dossier?.Certificate is { } certificate)
-            {
-                await attendeeErasures.RequestAsync(certificate.Campaign, certificate.Id, CancellationToken.None);
-            }
+                await erasures.RequestAsync(
+                    DossierErasureKinds.Deletion,
+                    dossier?.Record.Key ?? key,
+                    CancellationToken.None
+                );
+                if (dossier?.Certificate is { } certificate)
+                {
+                    await attendeeErasures.RequestAsync(certificate.Campaign, certificate.Id, CancellationToken.None);
+                }
 
-            return true;
-        });
+                return true;
+            }
+        );
 
     /// <summary>Returns a page of the dossiers that have missing or invalid data.</summary>
     public async Task<ListPage<FaultyDossier>> SearchFaultyAsync(
@@ -84,7 +97,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync();
+        await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync(PermitAudit.ViewDossiers);
         var page = await dossiers.SearchFaultyAsync(query, cancellationToken);
         var dossierLinks = await linkProvider.GetAsync(cancellationToken);
         return page.Select(dossier => dossier with { Url = dossierLinks.GetUrl(dossier.Key) });
@@ -92,28 +105,34 @@ internal sealed class PermitService(
 
     /// <summary>Issues a permit as a signed QR code that a campaign's readers can verify.</summary>
     public Task<(Guid Id, CertificateLink Link, bool IsNew)> IssueAsync(Caller caller, string key, string campaign) =>
-        actions.RunAsync(caller, PermitScopes.Write, key, async () =>
-        {
-            actions.Authorize(caller, TallyScopes.Write);
-            if (!TextRules.IsSlug(campaign))
+        actions.RunAsync(
+            caller,
+            PermitAudit.IssueQrCode,
+            PermitScopes.Write,
+            PermitAuditSubjects.Dossier(key),
+            async () =>
             {
-                throw new ProblemException(PermitProblems.CampaignUnknown);
-            }
+                actions.Authorize(caller, TallyScopes.Write);
+                if (!TextRules.IsSlug(campaign))
+                {
+                    throw new ProblemException(PermitProblems.CampaignUnknown);
+                }
 
-            var grain = await GetDossierGrainAsync(key);
-            var previous = await grain.GetAsync();
-            var outcome = await grain.IssueCertificateAsync(campaign);
-            var ticketId = outcome.Status switch
-            {
-                IssueStatus.UnknownDossier => throw new ProblemException(PermitProblems.DossierUnknown),
-                IssueStatus.UnknownCampaign => throw new ProblemException(PermitProblems.CampaignUnknown),
-                IssueStatus.ArchivedCampaign => throw new ProblemException(TallyProblems.CampaignArchived),
-                IssueStatus.NotValid => throw new ProblemException(PermitProblems.NoValidPermit),
-                _ => outcome.Certificate!.Id,
-            };
-            var id = await GetCurrentCodeAsync(campaign, ticketId);
-            return (id, await links.CreateAsync(caller, campaign, id), ticketId != previous?.Certificate?.Id);
-        });
+                var grain = await GetDossierGrainAsync(key);
+                var previous = await grain.GetAsync();
+                var outcome = await grain.IssueCertificateAsync(campaign);
+                var ticketId = outcome.Status switch
+                {
+                    IssueStatus.UnknownDossier => throw new ProblemException(PermitProblems.DossierUnknown),
+                    IssueStatus.UnknownCampaign => throw new ProblemException(PermitProblems.CampaignUnknown),
+                    IssueStatus.ArchivedCampaign => throw new ProblemException(TallyProblems.CampaignArchived),
+                    IssueStatus.NotValid => throw new ProblemException(PermitProblems.NoValidPermit),
+                    _ => outcome.Certificate!.Id,
+                };
+                var id = await GetCurrentCodeAsync(campaign, ticketId);
+                return (id, await links.CreateAsync(caller, campaign, id), ticketId != previous?.Certificate?.Id);
+            }
+        );
 
     /// <summary>Returns a page of the log of validity checks, newest first.</summary>
     public async ValueTask<ImmutableArray<PermitLookupRow>> ListChecksAsync(
@@ -124,7 +143,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        await actions.Authorize(caller, PermitScopes.Admin).RecordReadAsync();
+        await actions.Authorize(caller, PermitScopes.Admin).RecordReadAsync(PermitAudit.ListChecks);
         return await permits.ListLookupsAsync(number, before, limit, cancellationToken);
     }
 

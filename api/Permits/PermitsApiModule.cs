@@ -13,9 +13,7 @@ public sealed class PermitsApiModule : IApiModule
 
     public IReadOnlyList<SettingTopic> SettingTopics => PermitsSettingTexts.Topics;
 
-    public IReadOnlyList<AuditPhrase> AuditPhrases => PermitsAuditPhrases.All;
-
-    public IReadOnlyList<AuditTerm> AuditTerms => PermitsAuditPhrases.Terms;
+    public IReadOnlyList<AuditAction> AuditActions => AuditAction.ListDeclaredIn(typeof(PermitAudit));
 
     public void AddServices(IServiceCollection services)
     {

@@ -22,11 +22,8 @@ public interface IApiModule
     /// <summary>The labels of the module's settings. The configuration page shows only settings that have one.</summary>
     IReadOnlyList<SettingTopic> SettingTopics => [];
 
-    /// <summary>The phrases in which the audit log shows the module's actions.</summary>
-    IReadOnlyList<AuditPhrase> AuditPhrases => [];
-
-    /// <summary>The words that the module writes into the subjects of audit entries.</summary>
-    IReadOnlyList<AuditTerm> AuditTerms => [];
+    /// <summary>The actions that the module records in the audit log.</summary>
+    IReadOnlyList<AuditAction> AuditActions => [];
 
     /// <summary>Declares the configuration sections that only API processes accept.</summary>
     void AddSettings(SettingsCatalog settings) { }

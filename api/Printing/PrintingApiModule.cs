@@ -15,9 +15,7 @@ public sealed class PrintingApiModule : IApiModule
 
     public IReadOnlyList<SettingTopic> SettingTopics => PrintingSettingTexts.Topics;
 
-    public IReadOnlyList<AuditPhrase> AuditPhrases => PrintingAuditPhrases.All;
-
-    public IReadOnlyList<AuditTerm> AuditTerms => PrintingAuditPhrases.Terms;
+    public IReadOnlyList<AuditAction> AuditActions => AuditAction.ListDeclaredIn(typeof(PrintAudit));
 
     public void AddSettings(SettingsCatalog settings) => settings.Add<MailboxOptions>();
 

@@ -16,9 +16,7 @@ public sealed class TallyingApiModule : IApiModule
 
     public IReadOnlyList<SettingTopic> SettingTopics => TallyingSettingTexts.Topics;
 
-    public IReadOnlyList<AuditPhrase> AuditPhrases => TallyingAuditPhrases.All;
-
-    public IReadOnlyList<AuditTerm> AuditTerms => TallyingAuditPhrases.Terms;
+    public IReadOnlyList<AuditAction> AuditActions => AuditAction.ListDeclaredIn(typeof(TallyAudit));
 
     public void AddSettings(SettingsCatalog settings) => settings.Add<FontOptions>().Add<WalletOptions>();
 

@@ -89,7 +89,6 @@ public sealed class PrintingGrainModule : IGrainModule
     private static void AddPrivacy(IServiceCollection services) =>
         services
             .AddSingleton<MemberDataStore>()
-            .AddSingleton<MemberAuditNames>()
             .AddSingleton<MemberFiles>()
             .AddSingleton<MemberRemover>()
             .AddSingleton<MemberEraser>()

@@ -18,6 +18,7 @@ internal static class BbbServerEndpoints
             .RequireScope(Scopes.Admin)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("addMeetingServer")
+            .WithAuditAction(MeetingAudit.AddServer)
             .WithSummary("Adds a BigBlueButton server. Repeating the request with the same values has no effect.");
         routes
             .MapGet("servers/{name}", GetAsync)
@@ -29,6 +30,7 @@ internal static class BbbServerEndpoints
             .RequireScope(Scopes.Admin)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("changeMeetingServer")
+            .WithAuditAction(MeetingAudit.ChangeServer)
             .WithSummary(
                 "Updates a BigBlueButton server, unless it is defined in the settings. Set `weight` to 0 to "
                     + "stop new conferences from being created on it."
@@ -38,6 +40,7 @@ internal static class BbbServerEndpoints
             .RequireScope(Scopes.Admin)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("removeMeetingServer")
+            .WithAuditAction(MeetingAudit.RemoveServer)
             .WithSummary(
                 "Removes a BigBlueButton server. Fails if the server is defined in the settings or has "
                     + "running conferences."
@@ -46,6 +49,7 @@ internal static class BbbServerEndpoints
             .MapPost("servers/{name}/test", TestAsync)
             .RequireScope(MeetingScopes.Manage)
             .WithName("testMeetingServer")
+            .WithAuditAction(MeetingAudit.TestServer)
             .WithSummary("Tests the URL, secret and clock of a BigBlueButton server, and suggests a fix.");
         routes
             .MapGet("removed-servers", ListRemovedAsync)
@@ -56,6 +60,7 @@ internal static class BbbServerEndpoints
             .MapDelete("removed-servers/{name}", ForgetRemovedAsync)
             .RequireScope(Scopes.Admin)
             .WithName("forgetRemovedMeetingServer")
+            .WithAuditAction(MeetingAudit.ConfirmRecordingsDeleted)
             .WithSummary("Confirms that a removed server's recordings are deleted, so that Actors stops trying.");
     }
 

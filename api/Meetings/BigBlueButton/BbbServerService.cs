@@ -64,7 +64,7 @@ internal sealed class BbbServerService(
     }
 
     public Task AddAsync(Caller caller, string name, BbbServerRequest body, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, FormatAuditText(name, body), async () =>
+        actions.RunAsync(caller, MeetingAudit.AddServer, Scopes.Admin, FormatAuditText(name, body), async () =>
         {
             await tokens.EnsurePermanentAsync(caller, cancellationToken);
             var server = ValidateAndMerge(body, new RuntimeBbbServer(name, Pool: null, new()));
@@ -83,7 +83,7 @@ internal sealed class BbbServerService(
         });
 
     public Task ChangeAsync(Caller caller, string name, BbbServerRequest body, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, FormatAuditText(name, body), async () =>
+        actions.RunAsync(caller, MeetingAudit.ChangeServer, Scopes.Admin, FormatAuditText(name, body), async () =>
         {
             // This also covers a new URL, which needs a secret.
             if (body.Secret is not null)
@@ -101,7 +101,7 @@ internal sealed class BbbServerService(
         });
 
     public Task RemoveAsync(Caller caller, string name, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, name, async () =>
+        actions.RunAsync(caller, MeetingAudit.RemoveServer, Scopes.Admin, name, async () =>
         {
             var server = await GetRuntimeServerAsync(name, cancellationToken);
             var grain = grains.GetBbbServerGrain(server.Name);
@@ -128,7 +128,7 @@ internal sealed class BbbServerService(
 
     /// <summary>Drops the pending deletions of a removed server, whose recordings were deleted by hand.</summary>
     public Task ConfirmRecordingsDeletedAsync(Caller caller, string name, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, name, async () =>
+        actions.RunAsync(caller, MeetingAudit.ConfirmRecordingsDeleted, Scopes.Admin, name, async () =>
         {
             if ((await servers.ReadAsync(cancellationToken)).All.ContainsKey(name))
             {
@@ -140,7 +140,7 @@ internal sealed class BbbServerService(
         });
 
     public Task<BbbServerCheckResult> TestAsync(Caller caller, string name, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, MeetingScopes.Manage, name, async () =>
+        actions.RunAsync(caller, MeetingAudit.TestServer, MeetingScopes.Manage, name, async () =>
         {
             var serverSet = await servers.ReadAsync(cancellationToken);
             if (serverSet.All.GetValueOrDefault(name) is not { } server)

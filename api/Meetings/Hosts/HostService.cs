@@ -28,7 +28,7 @@ internal sealed class HostService(
     /// <summary>Returns the people who have meetings to hand over.</summary>
     public async Task<IReadOnlyList<HostChoice>> ListHostsAsync(Caller caller, CancellationToken cancellationToken)
     {
-        await actions.Authorize(caller, MeetingScopes.Manage).RecordReadAsync();
+        await actions.Authorize(caller, MeetingScopes.Manage).RecordReadAsync(MeetingAudit.ListHosts);
         return await appointments.ListHostsAsync(time.GetUtcNow(), cancellationToken);
     }
 
@@ -40,22 +40,28 @@ internal sealed class HostService(
         CancellationToken cancellationToken
     )
     {
-        await actions.Authorize(caller, MeetingScopes.Manage).RecordReadAsync();
+        await actions.Authorize(caller, MeetingScopes.Manage).RecordReadAsync(MeetingAudit.ListClashes);
         return await appointments.ListOpenAsync(hostKeys, period, cancellationToken);
     }
 
     /// <inheritdoc cref="IMeetingGrain.AssignHostAsync" path="/summary"/>
     public Task AssignHostAsync(Caller caller, MeetingInfo meeting, string account, int? replacedLink) =>
-        actions.RunAsync(caller, MeetingScopes.Write, $"{meeting.Content.Name} → {account}", async () =>
-        {
-            var command = await CreateCommandAsync(caller, account) with { ReplacedLink = replacedLink };
-            return await grains.GetMeetingGrain(meeting.Id).AssignHostAsync(command) switch
+        actions.RunAsync(
+            caller,
+            MeetingAudit.AssignHost,
+            MeetingScopes.Write,
+            AuditDetails.Join(" → ", [MeetingAuditSubjects.Name(meeting.Content.Name), account]),
+            async () =>
             {
-                LinkStatus.Done => true,
-                LinkStatus.UnknownHost => throw CreateUnknownHost(),
-                var status => throw new ProblemException(MeetingProblems.From(status)),
-            };
-        });
+                var command = await CreateCommandAsync(caller, account) with { ReplacedLink = replacedLink };
+                return await grains.GetMeetingGrain(meeting.Id).AssignHostAsync(command) switch
+                {
+                    LinkStatus.Done => true,
+                    LinkStatus.UnknownHost => throw CreateUnknownHost(),
+                    var status => throw new ProblemException(MeetingProblems.From(status)),
+                };
+            }
+        );
 
     /// <summary>Lists what a hand-over would change. Meetings that are over keep their host.</summary>
     /// <param name="from">The key of the current host, or null for the meetings without one.</param>
@@ -67,7 +73,7 @@ internal sealed class HostService(
         CancellationToken cancellationToken
     )
     {
-        await actions.Authorize(caller, MeetingScopes.Manage).RecordReadAsync();
+        await actions.Authorize(caller, MeetingScopes.Manage).RecordReadAsync(MeetingAudit.PreviewHandOver);
         var ahead = period with { From = new[] { period.From, time.GetUtcNow() }.Max() };
         var candidates = await appointments.ListOpenAsync(from is null ? null : [from], ahead, cancellationToken);
         var busy = await appointments.ListOpenAsync([to], ahead, cancellationToken);
@@ -79,24 +85,30 @@ internal sealed class HostService(
 
     /// <summary>Hands over the selected meetings of a preview. The work continues in the background.</summary>
     public Task HandOverAsync(Caller caller, HandOverPlan plan, IReadOnlySet<Guid> selected) =>
-        actions.RunAsync(caller, MeetingScopes.Write, $"{selected.Count} → {plan.To}", async () =>
-        {
-            var command = await CreateCommandAsync(caller, plan.To);
-            var items =
-                from candidate in plan.Candidates
-                where selected.Contains(candidate.Meeting.Id)
-                let replaced = plan.FindReplacedHost(candidate)
-                select new HandOverItem(candidate.Meeting.Id, command with { ReplacedLink = replaced?.Link });
-            if (!await grains.GetHandOverGrain().StartAsync([.. items]))
+        actions.RunAsync(
+            caller,
+            MeetingAudit.HandOver,
+            MeetingScopes.Write,
+            $"{selected.Count} → {plan.To}",
+            async () =>
             {
-                throw new ProblemException(
-                    Problem.Conflict,
-                    Translatable("Other meetings are still being handed over. Try again in a few minutes.")
-                );
-            }
+                var command = await CreateCommandAsync(caller, plan.To);
+                var items =
+                    from candidate in plan.Candidates
+                    where selected.Contains(candidate.Meeting.Id)
+                    let replaced = plan.FindReplacedHost(candidate)
+                    select new HandOverItem(candidate.Meeting.Id, command with { ReplacedLink = replaced?.Link });
+                if (!await grains.GetHandOverGrain().StartAsync([.. items]))
+                {
+                    throw new ProblemException(
+                        Problem.Conflict,
+                        Translatable("Other meetings are still being handed over. Try again in a few minutes.")
+                    );
+                }
 
-            return true;
-        });
+                return true;
+            }
+        );
 
     public Task<HandOverProgress?> GetProgressAsync(Caller caller)
     {

@@ -12,6 +12,7 @@ internal static class LinkEndpoints
             .MapGet("links", ListAsync)
             .RequireScope(MeetingScopes.Read)
             .WithName("listMeetingLinks")
+            .WithAuditAction(MeetingAudit.ViewParticipants)
             .WithSummary(
                 "Lists a meeting's personal links, including recently revoked ones. The search matches `name`"
                     + " and `email`. Sort by `name` or `firstUsed`."
@@ -22,6 +23,7 @@ internal static class LinkEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(CreateLinkRequest.MaxBytes))
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("addMeetingLink")
+            .WithAuditAction(MeetingAudit.AddLink)
             .WithSummary(
                 "Creates a personal link, and emails it if `invite` is true. Repeating the request with the "
                     + "same `id` returns the existing link."
@@ -30,27 +32,32 @@ internal static class LinkEndpoints
             .MapGet("links/{linkId}", GetAsync)
             .RequireScope(MeetingScopes.Read)
             .WithName("getMeetingLink")
+            .WithAuditAction(MeetingAudit.ViewParticipants)
             .WithSummary("Returns a personal link. If its ID was reused after a revocation, returns the latest.");
         meeting
             .MapDelete("links/{linkId}", RevokeAsync)
             .RequireScope(MeetingScopes.Write)
             .WithName("revokeMeetingLink")
+            .WithAuditAction(MeetingAudit.RevokeLink)
             .WithSummary("Revokes a personal link. An invited holder gets a cancellation, unless `notify` is false.");
         meeting
             .MapPost("links/{linkId}/invitation", InviteAsync)
             .RequireScope(MeetingScopes.Write)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("inviteToMeeting")
+            .WithAuditAction(MeetingAudit.SendInvitation)
             .WithSummary("Emails a link's invitation again, at most once per minute. A spent link gets a new URL.");
         meeting
             .MapPut("invitation-only", RequireInvitationAsync)
             .RequireScope(MeetingScopes.Write)
             .WithName("requireMeetingInvitation")
+            .WithAuditAction(MeetingAudit.RequireInvitation)
             .WithSummary("Disables the shared link for users, who then need a personal link.");
         meeting
             .MapDelete("invitation-only", EnableSharedLinkAsync)
             .RequireScope(MeetingScopes.Write)
             .WithName("enableMeetingSharedLink")
+            .WithAuditAction(MeetingAudit.EnableSharedLink)
             .WithSummary("Enables the shared link for users again.");
     }
 

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace Actors.Api.Meetings;
 
 /// <summary>Authorizes, audits and runs the operations on a meeting's personal links.</summary>
@@ -22,7 +20,7 @@ internal sealed class MeetingLinkService(
         MeetingReference reference,
         CreateLinkRequest link,
         bool isOwn = false
-    ) => ChangeAsync(caller, reference, link.Id, async meeting =>
+    ) => ChangeAsync(caller, MeetingAudit.AddLink, reference, link.Id, async meeting =>
         {
             ProblemException.ThrowIfInvalid(link);
             var defaultLanguage = organisations.Current.DefaultLanguage;
@@ -47,14 +45,14 @@ internal sealed class MeetingLinkService(
         MeetingReference reference,
         string id,
         bool notifies = true
-    ) => ChangeAsync(caller, reference, id, meeting => meeting.RevokeLinkAsync(id, notifies));
+    ) => ChangeAsync(caller, MeetingAudit.RevokeLink, reference, id, meeting => meeting.RevokeLinkAsync(id, notifies));
 
     /// <summary>Emails a link's invitation again, at most once per minute.</summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> InviteAsync(
         Caller caller,
         MeetingReference reference,
         string id
-    ) => ChangeAsync(caller, reference, id, async meeting =>
+    ) => ChangeAsync(caller, MeetingAudit.SendInvitation, reference, id, async meeting =>
         {
             // The address can come from a forged Host header, and later emails about the link would keep it.
             var origin = await tokens.GetOriginAsync(caller, MeetingScopes.Write, CancellationToken.None);
@@ -63,12 +61,12 @@ internal sealed class MeetingLinkService(
 
     /// <summary>Disables the shared link for users, who then need a personal link.</summary>
     public Task RequireInvitationAsync(Caller caller, MeetingReference reference) =>
-        actions.RunAsync(caller, MeetingScopes.Write, "", () =>
+        actions.RunAsync(caller, MeetingAudit.RequireInvitation, MeetingScopes.Write, "", () =>
             SetInvitationOnlyAsync(reference, isInvitationOnly: true)
         );
 
     public Task EnableSharedLinkAsync(Caller caller, MeetingReference reference) =>
-        actions.RunAsync(caller, MeetingScopes.Write, "", () =>
+        actions.RunAsync(caller, MeetingAudit.EnableSharedLink, MeetingScopes.Write, "", () =>
             SetInvitationOnlyAsync(reference, isInvitationOnly: false)
         );
 
@@ -79,7 +77,7 @@ internal sealed class MeetingLinkService(
     {
         var access = actions.Authorize(caller, MeetingScopes.Read);
         var meeting = await meetings.GetAsync(reference);
-        await access.RecordReadAsync(subject: $"{meeting.Id}");
+        await access.RecordReadAsync(MeetingAudit.ViewParticipants, subject: $"{meeting.Id}");
         var links = await grains.GetMeetingGrain(meeting.Id).GetLinksAsync()
             ?? throw new ProblemException(MeetingProblems.UnknownMeeting);
         return (meeting, links);
@@ -134,24 +132,16 @@ internal sealed class MeetingLinkService(
 
     private Task<(MeetingInfo Meeting, LinkInfo Link)> ChangeAsync(
         Caller caller,
+        AuditAction action,
         MeetingReference reference,
         string link,
-        Func<IMeetingGrain, Task<LinkOutcome>> change,
-        [CallerMemberName] string action = ""
-    ) =>
-        actions.RunAsync(
-            caller,
-            MeetingScopes.Write,
-            link,
-            async () =>
-            {
-                var meeting = await meetings.GetAsync(reference);
-                var outcome = await change(grains.GetMeetingGrain(meeting.Id));
-                return outcome.Status is LinkStatus.Done
-                    ? (meeting, outcome.Link!)
-                    : throw new ProblemException(MeetingProblems.From(outcome.Status));
-            },
-            describe: null,
-            action
-        );
+        Func<IMeetingGrain, Task<LinkOutcome>> change
+    ) => actions.RunAsync(caller, action, MeetingScopes.Write, MeetingAuditSubjects.Link(link ?? ""), async () =>
+        {
+            var meeting = await meetings.GetAsync(reference);
+            var outcome = await change(grains.GetMeetingGrain(meeting.Id));
+            return outcome.Status is LinkStatus.Done
+                ? (meeting, outcome.Link!)
+                : throw new ProblemException(MeetingProblems.From(outcome.Status));
+        });
 }

@@ -11,6 +11,7 @@ internal static class MeetingEndpoints
         app.MapGet("/api/meetings", ListAsync)
             .RequireScope(MeetingScopes.Manage)
             .WithName("listMeetings")
+            .WithAuditAction(MeetingAudit.ViewMeetings)
             .WithSummary(
                 "Lists meetings, newest first. The search matches `name` and `idempotentId`. Sort by `name`, "
                     + "`start` or `created`."
@@ -18,6 +19,7 @@ internal static class MeetingEndpoints
         app.MapGet("/api/meetings/waiting", ListWaitingAsync)
             .RequireScope(MeetingScopes.Manage)
             .WithName("listWaitingMeetings")
+            .WithAuditAction(MeetingAudit.ViewMeetings)
             .WithSummary("Lists the meetings in which users are waiting for an agent, longest wait first.");
         app.MapPost("/api/meetings", CreateAsync)
             .RequireScope(MeetingScopes.Write)
@@ -25,6 +27,7 @@ internal static class MeetingEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict)
             .ProducesProblem(StatusCodes.Status422UnprocessableEntity)
             .WithName("createMeeting")
+            .WithAuditAction(MeetingAudit.CreateMeeting)
             .WithSummary("Creates a meeting. Repeating the request with the same `idempotentId` returns that meeting.");
 
         var meeting = app.MapGroup("/api/meetings/{id}");
@@ -32,11 +35,13 @@ internal static class MeetingEndpoints
             .MapGet("", GetAsync)
             .RequireScope(MeetingScopes.Read)
             .WithName("getMeeting")
+            .WithAuditAction(MeetingAudit.ViewMeetings)
             .WithSummary("Returns a meeting with its shared join links.");
         meeting
             .MapGet("attendance", GetAttendanceAsync)
             .RequireScope(MeetingScopes.Manage)
             .WithName("getMeetingAttendance")
+            .WithAuditAction(MeetingAudit.ViewParticipants)
             .WithSummary("Returns the current and past attendees, and the delivery status of the invitations.");
         meeting
             .MapPost("reschedule", RescheduleAsync)
@@ -44,22 +49,26 @@ internal static class MeetingEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(RescheduleRequest.MaxBytes))
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("rescheduleMeeting")
+            .WithAuditAction(MeetingAudit.Reschedule)
             .WithSummary("Moves a meeting and emails updated invitations. Used single-use links get new URLs.");
         meeting
             .MapPost("cancel", CancelAsync)
             .RequireScope(MeetingScopes.Write)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("cancelMeeting")
+            .WithAuditAction(MeetingAudit.CancelMeeting)
             .WithSummary("Disables all links permanently and emails a cancellation to each invitee.");
         meeting
             .MapPost("end", EndAsync)
             .RequireScope(MeetingScopes.Write)
             .WithName("endMeetingConference")
+            .WithAuditAction(MeetingAudit.EndMeeting)
             .WithSummary("Disconnects all participants. They can rejoin with their links.");
         meeting
             .MapPost("close", CloseAsync)
             .RequireScope(MeetingScopes.Write)
             .WithName("closeMeeting")
+            .WithAuditAction(MeetingAudit.EndMeeting)
             .WithSummary(
                 "Disconnects all participants and disables all links permanently. Emails a cancellation to "
                     + "invitees only if the meeting has not started."

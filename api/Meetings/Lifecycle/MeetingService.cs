@@ -20,8 +20,9 @@ internal sealed class MeetingService(
     ) =>
         actions.RunAsync(
             caller,
+            MeetingAudit.CreateMeeting,
             MeetingScopes.Write,
-            caller.IsConsole ? content.Name : content.IdempotentId,
+            MeetingAuditSubjects.Name(caller.IsConsole ? content.Name : content.IdempotentId),
             async () =>
             {
                 if (!await ServerExistsAsync(content.Slug, cancellationToken))
@@ -71,7 +72,7 @@ internal sealed class MeetingService(
     {
         var access = actions.Authorize(caller, MeetingScopes.Read);
         var meeting = await GetAsync(reference);
-        await access.RecordReadAsync(subject: $"{meeting.Id}");
+        await access.RecordReadAsync(MeetingAudit.ViewMeetings, subject: $"{meeting.Id}");
         return meeting;
     }
 
@@ -81,53 +82,66 @@ internal sealed class MeetingService(
         MeetingReference reference,
         RescheduleRequest request,
         string? name = null
-    ) => actions.RunAsync(caller, MeetingScopes.Write, name ?? Times.Format(request.Start) ?? "", async () =>
-        {
-            ProblemException.ThrowIfInvalid(request);
-            var meeting = await GetAsync(reference);
-            var status = await grains.GetMeetingGrain(meeting.Id).RescheduleAsync(request.ToCommand());
-            return status switch
+    ) =>
+        actions.RunAsync(
+            caller,
+            MeetingAudit.Reschedule,
+            MeetingScopes.Write,
+            Describe(name, Times.Format(request.Start) ?? ""),
+            async () =>
             {
-                RescheduleStatus.Done => await GetAsync(reference),
-                RescheduleStatus.Closed => throw new ProblemException(MeetingProblems.MeetingClosed),
-                RescheduleStatus.ConferenceNotEnded => throw ProblemException.ForField(
-                    "allowRecording",
-                    Translatable(
-                        "To change whether recording is allowed, end the conference first. "
-                            + "The video server must be reachable."
-                    )
-                ),
-                RescheduleStatus.InThePast => throw ProblemException.ForField(
-                    "start",
-                    Translatable("The meeting would already be over. Choose a later start.")
-                ),
-                RescheduleStatus.ClosesTooEarly => throw ProblemException.ForField(
-                    "notAfter",
-                    MeetingProblems.ClosesTooEarly
-                ),
-                RescheduleStatus.OpensTooLate => throw ProblemException.ForField(
-                    "notBefore",
-                    MeetingProblems.OpensTooLate
-                ),
-                _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
-            };
-        });
+                ProblemException.ThrowIfInvalid(request);
+                var meeting = await GetAsync(reference);
+                var status = await grains.GetMeetingGrain(meeting.Id).RescheduleAsync(request.ToCommand());
+                return status switch
+                {
+                    RescheduleStatus.Done => await GetAsync(reference),
+                    RescheduleStatus.Closed => throw new ProblemException(MeetingProblems.MeetingClosed),
+                    RescheduleStatus.ConferenceNotEnded => throw ProblemException.ForField(
+                        "allowRecording",
+                        Translatable(
+                            "To change whether recording is allowed, end the conference first. "
+                                + "The video server must be reachable."
+                        )
+                    ),
+                    RescheduleStatus.InThePast => throw ProblemException.ForField(
+                        "start",
+                        Translatable("The meeting would already be over. Choose a later start.")
+                    ),
+                    RescheduleStatus.ClosesTooEarly => throw ProblemException.ForField(
+                        "notAfter",
+                        MeetingProblems.ClosesTooEarly
+                    ),
+                    RescheduleStatus.OpensTooLate => throw ProblemException.ForField(
+                        "notBefore",
+                        MeetingProblems.OpensTooLate
+                    ),
+                    _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
+                };
+            }
+        );
 
     /// <summary>Disables all links permanently and emails a cancellation to each invitee.</summary>
     /// <param name="name">Names the meeting in the audit log, if the request's path does not.</param>
     public Task CancelMeetingAsync(Caller caller, MeetingReference reference, string name = "") =>
-        actions.RunAsync(caller, MeetingScopes.Write, name, async () =>
-        {
-            var meeting = await GetAsync(reference);
-            var status = await grains.GetMeetingGrain(meeting.Id).CancelAsync();
-            return status switch
+        actions.RunAsync(
+            caller,
+            MeetingAudit.CancelMeeting,
+            MeetingScopes.Write,
+            MeetingAuditSubjects.Name(name),
+            async () =>
             {
-                MeetingStatus.Done => true,
-                MeetingStatus.TooLate => throw new ProblemException(MeetingProblems.MeetingClosed),
-                MeetingStatus.Unavailable => throw new ProblemException(MeetingProblems.ClosedButNotEnded),
-                _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
-            };
-        });
+                var meeting = await GetAsync(reference);
+                var status = await grains.GetMeetingGrain(meeting.Id).CancelAsync();
+                return status switch
+                {
+                    MeetingStatus.Done => true,
+                    MeetingStatus.TooLate => throw new ProblemException(MeetingProblems.MeetingClosed),
+                    MeetingStatus.Unavailable => throw new ProblemException(MeetingProblems.ClosedButNotEnded),
+                    _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
+                };
+            }
+        );
 
     /// <summary>Ends the conference for all participants.</summary>
     /// <param name="close">
@@ -135,19 +149,29 @@ internal sealed class MeetingService(
     /// started and no guest has attended, or if it is adjourned.
     /// </param>
     public Task EndAsync(Caller caller, MeetingReference reference, bool close, string? name = null) =>
-        actions.RunAsync(caller, MeetingScopes.Write, name ?? (close ? "close" : ""), async () =>
-        {
-            var meeting = await GetAsync(reference);
-            var status = await grains.GetMeetingGrain(meeting.Id).EndConferenceAsync(close);
-            return status switch
+        actions.RunAsync(
+            caller,
+            MeetingAudit.EndMeeting,
+            MeetingScopes.Write,
+            Describe(name, close ? "close" : ""),
+            async () =>
             {
-                MeetingStatus.Done => true,
-                MeetingStatus.Unavailable => throw new ProblemException(
-                    close ? MeetingProblems.ClosedButNotEnded : MeetingProblems.BbbUnavailable
-                ),
-                _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
-            };
-        });
+                var meeting = await GetAsync(reference);
+                var status = await grains.GetMeetingGrain(meeting.Id).EndConferenceAsync(close);
+                return status switch
+                {
+                    MeetingStatus.Done => true,
+                    MeetingStatus.Unavailable => throw new ProblemException(
+                        close ? MeetingProblems.ClosedButNotEnded : MeetingProblems.BbbUnavailable
+                    ),
+                    _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
+                };
+            }
+        );
+
+    /// <summary>Names the meeting in the audit log if the console has given its name.</summary>
+    private static AuditDetails Describe(string? name, AuditDetails otherwise) =>
+        name is null ? otherwise : MeetingAuditSubjects.Name(name);
 
     private async Task<bool> ServerExistsAsync(string slug, CancellationToken cancellationToken)
     {

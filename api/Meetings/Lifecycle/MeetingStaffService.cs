@@ -27,7 +27,7 @@ internal sealed class MeetingStaffService(
         CancellationToken cancellationToken
     )
     {
-        await actions.Authorize(caller, MeetingScopes.Manage).RecordReadAsync();
+        await actions.Authorize(caller, MeetingScopes.Manage).RecordReadAsync(MeetingAudit.ViewMeetings);
         var zone = organisation.Zone;
         var names = (await servers.ReadAsync(cancellationToken)).All.Keys;
         if (await samples.FindAsync(cancellationToken) is { } set)
@@ -105,7 +105,7 @@ internal sealed class MeetingStaffService(
         // Every open console polls this list, so it runs no statement while it is empty.
         if (guests.Count > 0)
         {
-            await access.RecordReadAsync();
+            await access.RecordReadAsync(MeetingAudit.ListWaiting);
             var ids = guests.Select(group => group.Key).ToList();
             listed = (await list.ListAsync(new(Limit: ids.Count), ids, from: null, cancellationToken)).Items;
         }
@@ -147,7 +147,7 @@ internal sealed class MeetingStaffService(
     {
         var access = actions.Authorize(caller, MeetingScopes.Manage);
         var meeting = await meetings.GetAsync(reference);
-        await access.RecordReadAsync(subject: $"{meeting.Id}");
+        await access.RecordReadAsync(MeetingAudit.GetAttendance, subject: $"{meeting.Id}");
         var server = grains.GetBbbServerGrain(meeting.Server);
         return new(
             meeting.Server,

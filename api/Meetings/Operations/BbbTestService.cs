@@ -6,7 +6,7 @@ namespace Actors.Api.Meetings;
 internal sealed class BbbTestService(IGrainFactory grains, SiloTester silos, StaffActions actions)
 {
     public Task<Finding[]> TestBbbAsync(Caller caller) =>
-        actions.RunAsync(caller, Scopes.Admin, "", () =>
+        actions.RunAsync(caller, MeetingAudit.TestBbb, Scopes.Admin, "", () =>
             silos.TestEachSiloAsync(id => grains.GetBbbProbeGrain(id).TestBbbAsync())
         );
 }

@@ -12,6 +12,7 @@ internal static class PasserelleLinkEndpoints
             .WithExample(MeetingExamples.AddLinkRequest, MeetingExamples.Link)
             .AllowSignedUrls()
             .WithName("bbbAddMeetingLink")
+            .WithAuditAction(MeetingAudit.AddLink)
             .WithSummary(
                 "Creates a personal link, and emails it if `invite` is true. "
                     + "Repeating the request with the same `id` returns the existing link."
@@ -22,6 +23,7 @@ internal static class PasserelleLinkEndpoints
             .WithExample(response: MeetingExamples.Links)
             .AllowSignedUrls()
             .WithName("bbbListMeetingLinks")
+            .WithAuditAction(MeetingAudit.ViewParticipants)
             .WithSummary("Lists a meeting's personal links, including recently revoked ones.");
         links
             .MapDelete("{id}", RevokeAsync)
@@ -29,6 +31,7 @@ internal static class PasserelleLinkEndpoints
             .WithExample(response: MeetingExamples.Link)
             .AllowSignedUrls()
             .WithName("bbbRevokeMeetingLink")
+            .WithAuditAction(MeetingAudit.RevokeLink)
             .WithSummary("Revokes a personal link. If its holder was invited by email, emails them a cancellation.");
         links
             .MapPost("{id}/invitation", InviteAsync)
@@ -36,6 +39,7 @@ internal static class PasserelleLinkEndpoints
             .WithExample(response: MeetingExamples.Link)
             .AllowSignedUrls()
             .WithName("bbbInviteToMeeting")
+            .WithAuditAction(MeetingAudit.SendInvitation)
             .WithSummary("Emails a link's invitation again, at most once per minute.");
     }
 

@@ -14,6 +14,7 @@ internal static class PasserelleMeetingEndpoints
             .RequireScope(MeetingScopes.Write)
             .AllowSignedUrls()
             .WithName("bbbCreateMeeting")
+            .WithAuditAction(MeetingAudit.CreateMeeting)
             .WithExample(MeetingExamples.CreateRequest, MeetingExamples.Meeting)
             .WithSummary("Creates a meeting. Repeating the request with the same idempotent_id returns that meeting.");
         meetings
@@ -38,6 +39,7 @@ internal static class PasserelleMeetingEndpoints
             .MapGet("{guid}/attendance", GetAttendanceAsync)
             .RequireScope(MeetingScopes.Manage)
             .WithName("bbbGetMeetingAttendance")
+            .WithAuditAction(MeetingAudit.ViewParticipants)
             .WithExample(response: MeetingExamples.Attendance)
             .WithSummary(
                 "Returns the current attendees, how long each person has attended, and the delivery status of the "
@@ -48,6 +50,7 @@ internal static class PasserelleMeetingEndpoints
             .RequireScope(MeetingScopes.Write)
             .AllowSignedUrls()
             .WithName("bbbRescheduleMeeting")
+            .WithAuditAction(MeetingAudit.Reschedule)
             .WithExample(MeetingExamples.RescheduleBody, MeetingExamples.Meeting)
             .WithSummary("Moves a meeting and emails updated invitations. Used single-use links get new URLs.");
         meetings
@@ -55,10 +58,12 @@ internal static class PasserelleMeetingEndpoints
             .RequireScope(MeetingScopes.Write)
             .AllowSignedUrls()
             .WithName("bbbCancelMeeting")
+            .WithAuditAction(MeetingAudit.CancelMeeting)
             .WithExample(response: MeetingExamples.EndResponse)
             .WithSummary("Disables all links permanently and emails a cancellation to each invitee.");
         meetings
             .MapPost("{guid}/end", EndAsync)
+            .WithAuditAction(MeetingAudit.EndMeeting)
             .RequireScope(MeetingScopes.Write)
             .AllowSignedUrls()
             .ProducesProblem(StatusCodes.Status408RequestTimeout)

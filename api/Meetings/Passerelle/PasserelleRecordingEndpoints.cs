@@ -9,6 +9,7 @@ internal static class PasserelleRecordingEndpoints
             .MapGet("{guid}/recordings", ListAsync)
             .RequireScope(MeetingScopes.Read)
             .WithName("bbbListMeetingRecordings")
+            .WithAuditAction(MeetingAudit.ListRecordings)
             .WithExample(response: MeetingExamples.Recordings)
             .WithSummary(
                 "Lists the recordings of all conferences of a meeting, with their playback URLs. The list may be "
@@ -18,6 +19,7 @@ internal static class PasserelleRecordingEndpoints
             .MapDelete("{guid}/recordings/{recordingId}", DeleteAsync)
             .RequireScope(MeetingScopes.Write)
             .WithName("bbbDeleteMeetingRecording")
+            .WithAuditAction(MeetingAudit.DeleteRecording)
             .WithExample(response: MeetingExamples.EndResponse)
             .WithSummary("Deletes a recording from its BigBlueButton server.");
     }

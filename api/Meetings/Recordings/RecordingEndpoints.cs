@@ -11,6 +11,7 @@ internal static class RecordingEndpoints
             .MapGet("recordings", ListAsync)
             .RequireScope(MeetingScopes.Read)
             .WithName("listMeetingRecordings")
+            .WithAuditAction(MeetingAudit.ListRecordings)
             .WithSummary(
                 "Lists the recordings of all conferences of a meeting, oldest first. Fails with 503 if one of"
                     + " its BigBlueButton servers does not respond, unless `skipUnreachable` is true."
@@ -19,6 +20,7 @@ internal static class RecordingEndpoints
             .MapDelete("recordings/{recordingId}", DeleteAsync)
             .RequireScope(MeetingScopes.Write)
             .WithName("deleteMeetingRecording")
+            .WithAuditAction(MeetingAudit.DeleteRecording)
             .WithSummary("Deletes a recording from its BigBlueButton server.");
     }
 

@@ -11,7 +11,7 @@ internal sealed class RecordingService(MeetingService meetings, MeetingRecording
     {
         var access = actions.Authorize(caller, MeetingScopes.Read);
         var meeting = await meetings.GetAsync(reference);
-        await access.RecordReadAsync(subject: $"{meeting.Id}");
+        await access.RecordReadAsync(MeetingAudit.ListRecordings, subject: $"{meeting.Id}");
         return await recordings.ListAsync(meeting, downServer: null, cancellationToken);
     }
 
@@ -21,7 +21,7 @@ internal sealed class RecordingService(MeetingService meetings, MeetingRecording
         MeetingReference reference,
         string id,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, MeetingScopes.Write, id, async () =>
+    ) => actions.RunAsync(caller, MeetingAudit.DeleteRecording, MeetingScopes.Write, id, async () =>
         {
             var meeting = await meetings.GetAsync(reference);
             var list = await recordings.ListAsync(meeting, downServer: null, cancellationToken);

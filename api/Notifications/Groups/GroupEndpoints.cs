@@ -20,6 +20,7 @@ internal static class GroupEndpoints
             .MapGet("", ListMembersAsync)
             .RequireEitherScope(PushScopes.Send, PushScopes.Manage)
             .WithName("listGroupMembers")
+            .WithAuditAction(PushAudit.ViewRecipients)
             .WithSummary("Lists the members of the group. Sort by `user` (the default) or `added`.");
         var changes = members
             .MapGroup("")
@@ -33,6 +34,7 @@ internal static class GroupEndpoints
             )
             .WithExample(Example)
             .WithName("replaceGroup")
+            .WithAuditAction(PushAudit.ChangeGroup)
             .WithSummary("Replaces all members of the group.");
         changes
             .MapPost(
@@ -42,6 +44,7 @@ internal static class GroupEndpoints
             )
             .WithExample(Example)
             .WithName("addToGroup")
+            .WithAuditAction(PushAudit.ChangeGroup)
             .WithSummary("Adds members to the group.");
         changes
             .MapPost(
@@ -51,8 +54,13 @@ internal static class GroupEndpoints
             )
             .WithExample(Example)
             .WithName("removeFromGroup")
+            .WithAuditAction(PushAudit.ChangeGroup)
             .WithSummary("Removes the given members from the group.");
-        changes.MapDelete("", ClearAsync).WithName("clearGroup").WithSummary("Removes all members of the group.");
+        changes
+            .MapDelete("", ClearAsync)
+            .WithName("clearGroup")
+            .WithAuditAction(PushAudit.ChangeGroup)
+            .WithSummary("Removes all members of the group.");
     }
 
     private static Task<ListPage<ListedGroup>> ListAsync(

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace Actors.Api.Notifications;
 
 /// <summary>Lets staff edit scheduled messages, and skip or end the dates of a series.</summary>
@@ -45,7 +43,7 @@ internal sealed class MessageScheduleService(
     }
 
     public Task EditNotificationAsync(Caller caller, string reference, MessageEdit edit, bool includesFollowing) =>
-        ChangeAsync(caller, reference, async message =>
+        ChangeAsync(caller, PushAudit.EditNotification, reference, async message =>
         {
             // The recipients cannot change, so any will do for validating the text.
             var request = NewNotification.From(edit.After.Text) with { Everyone = true };
@@ -69,18 +67,18 @@ internal sealed class MessageScheduleService(
         });
 
     public Task SkipNotificationAsync(Caller caller, string reference) =>
-        ChangeAsync(caller, reference, _ =>
+        ChangeAsync(caller, PushAudit.SkipNotification, reference, _ =>
             schedule.TrySetSkippedAsync(reference, isSkipped: true, CancellationToken.None)
         );
 
     public Task UnskipNotificationAsync(Caller caller, string reference) =>
-        ChangeAsync(caller, reference, _ =>
+        ChangeAsync(caller, PushAudit.UnskipNotification, reference, _ =>
             schedule.TrySetSkippedAsync(reference, isSkipped: false, CancellationToken.None)
         );
 
     /// <summary>Deletes the unsent dates of a message's series from a time on.</summary>
     public Task EndNotificationSeriesAsync(Caller caller, string reference, DateTimeOffset from) =>
-        ChangeAsync(caller, reference, async message =>
+        ChangeAsync(caller, PushAudit.EndNotificationSeries, reference, async message =>
         {
             var series = message.SeriesId ?? throw new ProblemException(PushProblems.NotificationUnknown);
             await schedule.EndSeriesAsync(series, from, CancellationToken.None);
@@ -89,26 +87,18 @@ internal sealed class MessageScheduleService(
 
     private Task<MessageReport> ChangeAsync(
         Caller caller,
+        AuditAction action,
         string reference,
-        Func<ListedMessage, Task<bool>> tryChange,
-        [CallerMemberName] string action = ""
-    ) =>
-        actions.RunAsync(
-            caller,
-            PushScopes.Send,
-            ColumnText.Truncate(reference),
-            async () =>
-            {
-                var report = await history.FindMessageAsync(reference, CancellationToken.None)
-                    ?? throw new ProblemException(PushProblems.NotificationUnknown);
-                return await tryChange(report.Message)
-                    ? report
-                    : throw new ProblemException(
-                        Problem.Conflict,
-                        Translatable("Nothing was changed, because this message has already been sent or stopped.")
-                    );
-            },
-            describe: null,
-            action
-        );
+        Func<ListedMessage, Task<bool>> tryChange
+    ) => actions.RunAsync(caller, action, PushScopes.Send, ColumnText.Truncate(reference), async () =>
+        {
+            var report = await history.FindMessageAsync(reference, CancellationToken.None)
+                ?? throw new ProblemException(PushProblems.NotificationUnknown);
+            return await tryChange(report.Message)
+                ? report
+                : throw new ProblemException(
+                    Problem.Conflict,
+                    Translatable("Nothing was changed, because this message has already been sent or stopped.")
+                );
+        });
 }

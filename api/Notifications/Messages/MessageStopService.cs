@@ -10,30 +10,42 @@ internal sealed class MessageStopService(
 )
 {
     public Task StopNotificationAsync(Caller caller, string reference) =>
-        actions.RunAsync(caller, PushScopes.Send, ColumnText.Truncate(reference), async () =>
-        {
-            Ids.EnsureValid(reference, nameof(reference));
-            await StopSendingAsync(reference);
+        actions.RunAsync(
+            caller,
+            PushAudit.StopNotification,
+            PushScopes.Send,
+            ColumnText.Truncate(reference),
+            async () =>
+            {
+                Ids.EnsureValid(reference, nameof(reference));
+                await StopSendingAsync(reference);
 
-            var report = await history.FindMessageAsync(reference, CancellationToken.None)
-                ?? throw new ProblemException(PushProblems.NotificationUnknown);
-            return report.Message.Status is PushMessageStatus.Stopped
-                ? report
-                : throw new ProblemException(PushProblems.NotificationFinished);
-        });
+                var report = await history.FindMessageAsync(reference, CancellationToken.None)
+                    ?? throw new ProblemException(PushProblems.NotificationUnknown);
+                return report.Message.Status is PushMessageStatus.Stopped
+                    ? report
+                    : throw new ProblemException(PushProblems.NotificationFinished);
+            }
+        );
 
     public Task WithdrawNotificationAsync(Caller caller, string reference) =>
-        actions.RunAsync(caller, PushScopes.Send, ColumnText.Truncate(reference), async () =>
-        {
-            Ids.EnsureValid(reference, nameof(reference));
-            if (!await messages.TryWithdrawAsync(reference, CancellationToken.None))
+        actions.RunAsync(
+            caller,
+            PushAudit.WithdrawNotification,
+            PushScopes.Send,
+            ColumnText.Truncate(reference),
+            async () =>
             {
-                throw new ProblemException(PushProblems.NotificationUnknown);
-            }
+                Ids.EnsureValid(reference, nameof(reference));
+                if (!await messages.TryWithdrawAsync(reference, CancellationToken.None))
+                {
+                    throw new ProblemException(PushProblems.NotificationUnknown);
+                }
 
-            await StopSendingAsync(reference);
-            return reference;
-        });
+                await StopSendingAsync(reference);
+                return reference;
+            }
+        );
 
     private async Task StopSendingAsync(string reference)
     {

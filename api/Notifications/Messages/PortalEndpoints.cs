@@ -26,6 +26,7 @@ internal static class PortalEndpoints
         app.MapPost("/api/users/{id}/tokens", CreateTokenAsync)
             .RequireScope(PushScopes.User)
             .WithName("createUserToken")
+            .WithAuditAction(PushAudit.CreateUserToken)
             .WithSummary(
                 "Creates a short-lived token that lets a user's browser subscribe to notifications and read them."
             )
@@ -37,6 +38,7 @@ internal static class PortalEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(MaxRequestBytes))
             .WithExample(Example)
             .WithName("sendNotification")
+            .WithAuditAction(PushAudit.SendNotification)
             .WithSummary(
                 "Sends a message to one user, a list of users (at most 100,000), a group, a topic or everyone. "
                     + "A retry with the same `id` or `Idempotency-Key` header does not send the message twice."

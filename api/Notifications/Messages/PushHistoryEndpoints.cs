@@ -15,6 +15,7 @@ internal static class PushHistoryEndpoints
             )
             .RequireScope(PushScopes.Send)
             .WithName("stopPushMessage")
+            .WithAuditAction(PushAudit.StopNotification)
             .WithSummary("Stops a message that is scheduled or being sent, and takes it off the subscription page.")
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -28,6 +29,7 @@ internal static class PushHistoryEndpoints
             )
             .RequireScope(PushScopes.Send)
             .WithName("withdrawPushMessage")
+            .WithAuditAction(PushAudit.WithdrawNotification)
             .WithSummary("Takes a message to a topic or to everyone off the subscription page, and stops sending it.")
             .ProducesProblem(StatusCodes.Status404NotFound);
 
@@ -45,6 +47,7 @@ internal static class PushHistoryEndpoints
                 ) => history.ListMessagesAsync(caller, query, cancellationToken)
             )
             .WithName("listPushMessages")
+            .WithAuditAction(PushAudit.ViewNotifications)
             .WithSummary("Lists the messages of all senders, newest first. Sort by `created` or `summary`.");
         routes
             .MapGet(
@@ -58,6 +61,7 @@ internal static class PushHistoryEndpoints
                 ) => history.ListUpcomingMessagesAsync(caller, seriesId, query, cancellationToken)
             )
             .WithName("listUpcomingPushMessages")
+            .WithAuditAction(PushAudit.ViewNotifications)
             .WithSummary("Lists the scheduled messages and the future dates of repeated ones, earliest first.");
         routes
             .MapGet(
@@ -66,6 +70,7 @@ internal static class PushHistoryEndpoints
                     history.GetMessageAsync(caller, reference, cancellationToken)
             )
             .WithName("getPushMessage")
+            .WithAuditAction(PushAudit.ViewNotifications)
             .WithSummary("Returns a message with the counts of its sent, waiting and unsuccessful deliveries.")
             .ProducesProblem(StatusCodes.Status404NotFound);
         routes
@@ -81,6 +86,7 @@ internal static class PushHistoryEndpoints
                 ) => history.ListRecipientsAsync(caller, reference, undelivered ?? false, query, cancellationToken)
             )
             .WithName("listPushRecipients")
+            .WithAuditAction(PushAudit.ViewRecipients)
             .WithSummary("Lists the recipients of a message, with the delivery outcome on each of their devices.");
         routes
             .MapGet(
@@ -93,12 +99,14 @@ internal static class PushHistoryEndpoints
                 ) => history.ListUsersAsync(caller, query, cancellationToken)
             )
             .WithName("listPushUsers")
+            .WithAuditAction(PushAudit.ViewRecipients)
             .WithSummary("Lists the users who have at least one device.");
         routes
             .MapGet("users/{id}", (Caller caller, PushHistoryService history, string id, HttpContext http) =>
                 history.GetUserAsync(caller, Ids.DecodeRouteId(http, id), http.RequestAborted)
             )
             .WithName("getPushUser")
+            .WithAuditAction(PushAudit.ViewRecipients)
             .WithSummary("Returns a user's devices, muted senders, quiet hours, groups and scheduled messages.");
         routes
             .MapGet(
@@ -112,6 +120,7 @@ internal static class PushHistoryEndpoints
                 ) => history.ListReceivedAsync(caller, Ids.DecodeRouteId(http, id), query, http.RequestAborted)
             )
             .WithName("listReceivedPushMessages")
+            .WithAuditAction(PushAudit.ViewNotifications)
             .WithSummary("Lists a user's messages, newest first, with the delivery outcome on each device.");
     }
 }

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace Actors.Api.Notifications;
 
 /// <summary>Authorizes and audits staff queries for messages, users, devices and groups.</summary>
@@ -15,14 +13,17 @@ internal sealed class PushHistoryService(
         Caller caller,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => ReadPersonalAsync(caller, () => history.ListMessagesAsync(query, cancellationToken));
+    ) =>
+        ReadPersonalAsync(caller, PushAudit.ViewNotifications, () =>
+            history.ListMessagesAsync(query, cancellationToken)
+        );
 
     public Task<ListPage<ListedMessage>> ListUpcomingMessagesAsync(
         Caller caller,
         string? seriesId,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => ReadPersonalAsync(caller, () =>
+    ) => ReadPersonalAsync(caller, PushAudit.ListUpcomingMessages, () =>
         {
             var series = seriesId is null ? null : Ids.EnsureValid(seriesId, nameof(seriesId));
             return history.ListUpcomingAsync(series, query, cancellationToken);
@@ -33,17 +34,20 @@ internal sealed class PushHistoryService(
         string series,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => ReadPersonalAsync(caller, () => history.ListSeriesAsync(Ids.EnsureValid(series), query, cancellationToken));
+    ) =>
+        ReadPersonalAsync(caller, PushAudit.ListSeriesMessages, () =>
+            history.ListSeriesAsync(Ids.EnsureValid(series), query, cancellationToken)
+        );
 
     public Task<SeriesContinuation> GetSeriesAsync(Caller caller, string series, CancellationToken cancellationToken) =>
-        ReadPersonalAsync(caller, () => seriesReader.ReadAsync(series, cancellationToken));
+        ReadPersonalAsync(caller, PushAudit.ListSeriesMessages, () => seriesReader.ReadAsync(series, cancellationToken));
 
     public async Task<MessageReport> GetMessageAsync(
         Caller caller,
         string reference,
         CancellationToken cancellationToken
     ) =>
-        await ReadPersonalAsync(caller, () =>
+        await ReadPersonalAsync(caller, PushAudit.GetMessage, () =>
             history.FindMessageAsync(Ids.EnsureValid(reference, nameof(reference)), cancellationToken)
         ) ?? throw new ProblemException(PushProblems.NotificationUnknown);
 
@@ -54,7 +58,7 @@ internal sealed class PushHistoryService(
         ListQuery query,
         CancellationToken cancellationToken
     ) =>
-        ReadPersonalAsync(caller, () =>
+        ReadPersonalAsync(caller, PushAudit.ListRecipients, () =>
             history.ListRecipientsAsync(
                 Ids.EnsureValid(reference, nameof(reference)),
                 undelivered,
@@ -67,13 +71,13 @@ internal sealed class PushHistoryService(
         Caller caller,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => ReadPersonalAsync(caller, () => history.ListUsersAsync(query, cancellationToken));
+    ) => ReadPersonalAsync(caller, PushAudit.ListUsers, () => history.ListUsersAsync(query, cancellationToken));
 
     public async Task<UserReport> GetUserAsync(Caller caller, string? user, CancellationToken cancellationToken)
     {
         var access = actions.Authorize(caller.WithoutPath(), PushScopes.Manage);
         var id = Ids.EnsureValid(user);
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(PushAudit.ViewRecipients);
         var grain = grains.GetUserGrain(id);
         return new(
             id,
@@ -91,7 +95,9 @@ internal sealed class PushHistoryService(
         ListQuery query,
         CancellationToken cancellationToken
     ) =>
-        ReadPersonalAsync(caller, () => history.ListUserMessagesAsync(Ids.EnsureValid(user), query, cancellationToken));
+        ReadPersonalAsync(caller, PushAudit.ListReceived, () =>
+            history.ListUserMessagesAsync(Ids.EnsureValid(user), query, cancellationToken)
+        );
 
     public Task<ListPage<ListedGroup>> ListGroupsAsync(
         Caller caller,
@@ -109,11 +115,11 @@ internal sealed class PushHistoryService(
         return history.CountGroupDevicesAsync(Ids.EnsureValid(group), cancellationToken);
     }
 
-    private async Task<T> ReadPersonalAsync<T>(Caller caller, Func<Task<T>> read, [CallerMemberName] string action = "")
+    private async Task<T> ReadPersonalAsync<T>(Caller caller, AuditAction action, Func<Task<T>> read)
     {
         var access = actions.Authorize(caller.WithoutPath(), PushScopes.Manage);
         var result = await read();
-        await access.RecordReadAsync(action: action);
+        await access.RecordReadAsync(action);
         return result;
     }
 }

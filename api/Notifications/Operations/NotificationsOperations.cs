@@ -24,6 +24,7 @@ internal static class NotificationsOperations
             .MapPost("tests/push", TestPushAsync)
             .WithExample("""{"user":"ada"}""")
             .WithName("testPush")
+            .WithAuditAction(PushAudit.TestPush)
             .WithSummary("Sends a test notification to each enabled device of a user and returns the results.");
 
     public static void MapUserTokenKey(this IEndpointRouteBuilder app)
@@ -47,6 +48,7 @@ internal static class NotificationsOperations
             )
             .WithExample("""{"graceDays":30}""")
             .WithName("rotateUserTokenKey")
+            .WithAuditAction(PushAudit.RotateUserTokenKey)
             .WithSummary("Replaces the key that signs user and device tokens. Old tokens work for the grace period.");
     }
 

@@ -22,33 +22,39 @@ internal sealed class PushTestService(
     private static readonly TimeSpan s_pushPollInterval = TimeSpan.FromMilliseconds(200);
 
     public Task<Finding[]> TestPushAsync(Caller caller, TestPushRequest test) =>
-        actions.RunAsync(caller, Scopes.Admin, ColumnText.Truncate(test.User), async () =>
-        {
-            if (!Ids.IsValidUserOrGroupId(test.User))
+        actions.RunAsync(
+            caller,
+            PushAudit.TestPush,
+            Scopes.Admin,
+            PushAuditSubjects.User(ColumnText.Truncate(test.User)),
+            async () =>
             {
-                throw ProblemException.ForField("user", Translatable("Enter a user ID of 1 to 128 characters."));
-            }
+                if (!Ids.IsValidUserOrGroupId(test.User))
+                {
+                    throw ProblemException.ForField("user", Translatable("Enter a user ID of 1 to 128 characters."));
+                }
 
-            var user = grains.GetUserGrain(test.User);
-            var devices = await user.GetDevicesAsync();
-            var findings = await Task.WhenAll(
-                devices.Where(device => device.IsOn).Select(device => TestDeviceAsync(user, device))
-            );
-            return findings
-                .DefaultIfEmpty(
-                    Findings.Create(
-                        test.User,
-                        Warning,
-                        Translatable("Nothing was sent because this user has no enabled device."),
-                        Translatable("Subscribe a test device, or enter another user.")
+                var user = grains.GetUserGrain(test.User);
+                var devices = await user.GetDevicesAsync();
+                var findings = await Task.WhenAll(
+                    devices.Where(device => device.IsOn).Select(device => TestDeviceAsync(user, device))
+                );
+                return findings
+                    .DefaultIfEmpty(
+                        Findings.Create(
+                            test.User,
+                            Warning,
+                            Translatable("Nothing was sent because this user has no enabled device."),
+                            Translatable("Subscribe a test device, or enter another user.")
+                        )
                     )
-                )
-                .ToArray();
-        });
+                    .ToArray();
+            }
+        );
 
     /// <summary>Creates a link to the page on which a browser subscribes as <see cref="TestUserId"/>.</summary>
     public Task<string> CreateTestLinkAsync(Caller caller, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, TestUserId, async () =>
+        actions.RunAsync(caller, PushAudit.CreateTestLink, Scopes.Admin, TestUserId, async () =>
         {
             var created = await notifications.CreateUserTokenAsync(caller, TestUserId, cancellationToken);
             return $"/notifications#token={created.Token}";

@@ -13,12 +13,19 @@ internal sealed class SecretsService(SecretCipher cipher, UserTokenKeys keys, St
         Caller caller,
         RotateUserTokenKeyRequest request,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, Scopes.Admin, $"grace period in days: {request.GraceDays}", async () =>
-        {
-            ProblemException.ThrowIfInvalid(request);
-            var grace = TimeSpan.FromDays(request.GraceDays);
-            return Describe(await keys.RotateAsync(grace, cancellationToken));
-        });
+    ) =>
+        actions.RunAsync(
+            caller,
+            PushAudit.RotateUserTokenKey,
+            Scopes.Admin,
+            $"grace period in days: {request.GraceDays}",
+            async () =>
+            {
+                ProblemException.ThrowIfInvalid(request);
+                var grace = TimeSpan.FromDays(request.GraceDays);
+                return Describe(await keys.RotateAsync(grace, cancellationToken));
+            }
+        );
 
     private SecretsInfo Describe(UserTokenKeyRing ring)
     {

@@ -12,6 +12,7 @@ internal static class PublikNotificationEndpoints
 
     public static void MapPublikNotifications(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/notification/add/", AddAsync)
+            .WithAuditAction(PushAudit.SendNotification)
             .AsForeignProtocol()
             .RequireScope(PushScopes.Send)
             .WithMetadata(Envelope.Instance)

@@ -17,7 +17,7 @@ internal sealed class PublikNotificationService(IGrainFactory grains, TokenStore
         Caller caller,
         PublikNotification notification,
         CancellationToken cancellationToken
-    ) => actions.RunRoutineAsync(caller, PushScopes.Send, about: "", async () =>
+    ) => actions.RunRoutineAsync(caller, PushAudit.SendNotification, PushScopes.Send, about: "", async () =>
         {
             var id = notification.Id ?? Guid.NewGuid().ToString("n");
             var key = await GetReplacementKeyAsync(caller, id, cancellationToken);

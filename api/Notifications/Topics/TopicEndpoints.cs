@@ -51,6 +51,7 @@ internal static class TopicEndpoints
             .MapPost("topics", CreateAsync)
             .WithExample(Example)
             .WithName("createPushTopic")
+            .WithAuditAction(PushAudit.CreateTopic)
             .WithSummary("Creates a topic, which the public home page then offers. There can be 50.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         writes
@@ -61,12 +62,14 @@ internal static class TopicEndpoints
             )
             .WithExample(Example)
             .WithName("renamePushTopic")
+            .WithAuditAction(PushAudit.RenameTopic)
             .WithSummary("Renames a public topic. It keeps its subscribers.")
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status409Conflict);
         writes
             .MapDelete("topics/{topicId}", RemoveAsync)
             .WithName("removePushTopic")
+            .WithAuditAction(PushAudit.RemoveTopic)
             .WithSummary("Removes a topic and ends its scheduled messages. Subscribers still get those to everyone.")
             .ProducesProblem(StatusCodes.Status404NotFound);
     }

@@ -40,7 +40,7 @@ internal sealed class TopicService(TopicStore topics, BroadcastStore broadcasts,
         Caller caller,
         TopicRequest request,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, PushScopes.Send, ColumnText.Truncate(request.Name), async () =>
+    ) => actions.RunAsync(caller, PushAudit.CreateTopic, PushScopes.Send, ColumnText.Truncate(request.Name), async () =>
         {
             ProblemException.ThrowIfInvalid(request);
             var topic = new PublicTopic(RandomNumberGenerator.GetHexString(12, lowercase: true), request.Name.Trim());
@@ -58,7 +58,7 @@ internal sealed class TopicService(TopicStore topics, BroadcastStore broadcasts,
         string topicId,
         TopicRequest request,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, PushScopes.Send, ColumnText.Truncate(request.Name), async () =>
+    ) => actions.RunAsync(caller, PushAudit.RenameTopic, PushScopes.Send, ColumnText.Truncate(request.Name), async () =>
         {
             ProblemException.ThrowIfInvalid(request);
             var topic = await GetTopicAsync(caller, topicId, cancellationToken);
@@ -74,6 +74,7 @@ internal sealed class TopicService(TopicStore topics, BroadcastStore broadcasts,
     public Task RemoveTopicAsync(Caller caller, string topicId) =>
         actions.RunAsync(
             caller,
+            PushAudit.RemoveTopic,
             PushScopes.Send,
             ColumnText.Truncate(topicId),
             async () =>

@@ -11,6 +11,7 @@ internal static class AlertEndpoints
         app.MapGet("/api/alerts", ListAsync)
             .RequireScope(PermitScopes.Read)
             .WithName("listAlerts")
+            .WithAuditAction(PermitAudit.ViewAlerts)
             .WithSummary(
                 "Lists alerts, oldest first. Search by dossier ID. Filter by `group` (department), `code`, `open`, "
                     + "`handled` or `snoozed`. Sort by `dossierId`, `code` or `openedAt`."
@@ -19,11 +20,13 @@ internal static class AlertEndpoints
             .RequireScope(PermitScopes.Read)
             .WithBasicChallenge()
             .WithName("downloadAlerts")
+            .WithAuditAction(PermitAudit.ViewAlerts)
             .WithSummary("Downloads the open alerts as an Excel workbook.")
             .ProducesFile(Workbook.ContentType);
         app.MapDelete("/api/alerts", DeleteAllAsync)
             .RequireScope(PermitScopes.Admin)
             .WithName("deleteAlerts")
+            .WithAuditAction(PermitAudit.DeleteAlerts)
             .WithSummary(
                 "Deletes all alerts and their comments. It takes no filter. "
                     + "An alert whose cause still exists is raised again when its dossier is next evaluated."
@@ -32,6 +35,7 @@ internal static class AlertEndpoints
         app.MapPatch("/api/alerts/{dossierId}/{code:int}", ChangeAsync)
             .RequireScope(PermitScopes.Write)
             .WithName("changeAlert")
+            .WithAuditAction(PermitAudit.ChangeAlert)
             .WithSummary(
                 "Marks an alert as handled, comments on it or snoozes it. Omitted properties are left unchanged."
             )

@@ -25,7 +25,7 @@ internal sealed class PermitAlertService(
     {
         var access = actions.Authorize(caller, PermitScopes.Read);
         ValidateCode(search.Code);
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(PermitAudit.ViewAlerts);
         var page = await alerts.SearchAsync(search, query, time.GetUtcNow(), cancellationToken);
         var dossierLinks = await linkProvider.GetAsync(cancellationToken);
         return page.Select(alert => AlertResponse.From(alert, dossierLinks, language));
@@ -37,7 +37,7 @@ internal sealed class PermitAlertService(
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync();
+        await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync(PermitAudit.ViewAlerts);
         await foreach (var page in alerts.ReadPagesAsync(new AlertFilter(IsOpen: true), cancellationToken))
         {
             yield return page;
@@ -46,32 +46,47 @@ internal sealed class PermitAlertService(
 
     /// <summary>Updates the handled flag, the comment or the snooze time of an alert.</summary>
     public Task<PermitAlert> ChangeAlertAsync(Caller caller, string key, int code, ChangeAlertRequest body) =>
-        actions.RunAsync(caller, PermitScopes.Write, $"{key}/{code}{FormatAuditText(body)}", async () =>
-        {
-            if (
-                body.Comment is { } comment
-                && (comment.Length > MaxCommentLength || comment.Contains('\0', StringComparison.Ordinal))
-            )
+        actions.RunAsync(
+            caller,
+            PermitAudit.ChangeAlert,
+            PermitScopes.Write,
+            DescribeChange(key, code, body),
+            async () =>
             {
-                throw ProblemException.ForField(
-                    "comment",
-                    Translatable("A comment can have at most {max} characters, and no NUL character.", MaxCommentLength)
+                if (
+                    body.Comment is { } comment
+                    && (comment.Length > MaxCommentLength || comment.Contains('\0', StringComparison.Ordinal))
+                )
+                {
+                    throw ProblemException.ForField(
+                        "comment",
+                        Translatable(
+                            "A comment can have at most {max} characters, and no NUL character.",
+                            MaxCommentLength
+                        )
+                    );
+                }
+
+                var change = new ChangeAlert(
+                    (AlertCode)code,
+                    caller.Name,
+                    body.Handled,
+                    body.Comment,
+                    body.SnoozedUntil
                 );
-            }
+                if (!DossierReader.IsValidKey(key) || !Enum.IsDefined(change.Code))
+                {
+                    throw new ProblemException(PermitProblems.AlertUnknown);
+                }
 
-            var change = new ChangeAlert((AlertCode)code, caller.Name, body.Handled, body.Comment, body.SnoozedUntil);
-            if (!DossierReader.IsValidKey(key) || !Enum.IsDefined(change.Code))
-            {
-                throw new ProblemException(PermitProblems.AlertUnknown);
+                var alert = await grains.GetDossierGrain(key).ChangeAlertAsync(change);
+                return alert ?? throw new ProblemException(PermitProblems.AlertUnknown);
             }
-
-            var alert = await grains.GetDossierGrain(key).ChangeAlertAsync(change);
-            return alert ?? throw new ProblemException(PermitProblems.AlertUnknown);
-        });
+        );
 
     /// <summary>Deletes all alerts and their comments, and returns the number of alerts.</summary>
     public Task<int> DeleteAlertsAsync(Caller caller, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, PermitScopes.Admin, "alerts", async () =>
+        actions.RunAsync(caller, PermitAudit.DeleteAlerts, PermitScopes.Admin, "alerts", async () =>
         {
             var count = 0;
             await foreach (var page in alerts.ReadPagesAsync(new AlertFilter(), cancellationToken))
@@ -105,21 +120,28 @@ internal sealed class PermitAlertService(
     }
 
     /// <summary>Describes an alert change for the audit log, without the text of the comment.</summary>
-    private string FormatAuditText(ChangeAlertRequest body)
+    private AuditDetails DescribeChange(string key, int code, ChangeAlertRequest body)
     {
         var handled = body.Handled switch
         {
-            true => " handled",
-            false => " not handled",
-            null => "",
+            true => " " + AuditDetails.Words(TranslatableIn("audit subject", "handled")),
+            false => " " + AuditDetails.Words(TranslatableIn("audit subject", "not handled")),
+            null => AuditDetails.None,
         };
-        var comment = body.Comment is null ? "" : " comment";
+        var comment = body.Comment is null
+            ? AuditDetails.None
+            : " " + AuditDetails.Words(TranslatableIn("audit subject", "comment"));
         var snooze = body.SnoozedUntil switch
         {
-            null => "",
-            { } until when until > time.GetUtcNow() => $" snoozed until {calendar.GetLocalDate(until):yyyy-MM-dd}",
-            _ => " woken",
+            null => AuditDetails.None,
+            { } until when until > time.GetUtcNow() => " "
+                + AuditDetails.Words(TranslatableIn("audit subject", "snoozed"))
+                + " "
+                + AuditWords.Until
+                + $" {calendar.GetLocalDate(until):yyyy-MM-dd}",
+            _ => " " + AuditDetails.Words(TranslatableIn("audit subject", "woken")),
         };
-        return handled + comment + snooze;
+        AuditDetails dossier = PermitAuditSubjects.Dossier(key);
+        return dossier + $"/{code}" + handled + comment + snooze;
     }
 }

@@ -42,6 +42,7 @@ internal static class DossierEndpoints
             .ReadsBody(typeof(Dictionary<string, JsonElement>), MediaTypeNames.Application.Json)
             .WithExample(Example)
             .WithName("putDossier")
+            .WithAuditAction(PermitAudit.SaveDossier)
             .WithSummary(
                 "Creates or updates a dossier from a record in the Kinto format, whose `ds_key` is the ID. "
                     + "Missing or invalid data is reported in 'faults'. The request is idempotent. "
@@ -52,11 +53,13 @@ internal static class DossierEndpoints
             .MapGet("{id}", GetAsync)
             .RequireScope(PermitScopes.Read)
             .WithName("getDossier")
+            .WithAuditAction(PermitAudit.ViewDossiers)
             .WithSummary("Returns a dossier and its alerts.");
         dossiers
             .MapDelete("{id}", DeleteAsync)
             .RequireScope(PermitScopes.Write)
             .WithName("deleteDossier")
+            .WithAuditAction(PermitAudit.DeleteDossier)
             .WithSummary(
                 "Deletes a dossier, its alerts and its permit, and soon afterwards its copies in emails, webhook "
                     + "deliveries and reports. Unlike an erased dossier, it can be stored again."
@@ -65,6 +68,7 @@ internal static class DossierEndpoints
             .MapGet("problems", SearchFaultyAsync)
             .RequireScope(PermitScopes.Read)
             .WithName("listFaultyDossiers")
+            .WithAuditAction(PermitAudit.ViewDossiers)
             .WithSummary(
                 "Searches the dossiers that have missing or invalid data, by ID or department. Sort by "
                     + "`id`, `group` or `savedAt`."
@@ -74,6 +78,7 @@ internal static class DossierEndpoints
             .RequireScope(PermitScopes.Write)
             .RequireScope(TallyScopes.Write)
             .WithName("issuePermit")
+            .WithAuditAction(PermitAudit.IssueQrCode)
             .WithExample("""{"campaignId":"permits"}""")
             .WithSummary(
                 "Issues the permit as a signed QR code that a campaign's readers can verify offline. "
@@ -87,6 +92,7 @@ internal static class DossierEndpoints
             .WithStreamedBody()
             .ReadsFile("application/x-ndjson")
             .WithName("importDossiers")
+            .WithAuditAction(PermitAudit.ImportDossiers)
             .WithSummary(
                 "Imports dossiers from NDJSON, one per line. Invalid lines are skipped and reported by line number. "
                     + "The request is idempotent."

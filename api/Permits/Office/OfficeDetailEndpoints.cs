@@ -19,10 +19,12 @@ internal static class OfficeDetailEndpoints
             .RequireScope(PermitScopes.Admin)
             .WithExample("""{"name":"Number plate","audience":"staff"}""")
             .WithName("savePermitDetail")
+            .WithAuditAction(PermitAudit.SavePermitDetail)
             .WithSummary("Creates or changes one of at most 8 details. The ID has lower-case letters and digits.");
         app.MapDelete("/api/permits/details/{id}", DeleteAsync)
             .RequireScope(PermitScopes.Admin)
             .WithName("deletePermitDetail")
+            .WithAuditAction(PermitAudit.DeletePermitDetail)
             .WithSummary("Deletes a detail, and its value in every permit.");
     }
 

@@ -34,32 +34,39 @@ internal sealed class PermitOfficeService(
         string? id,
         OfficeDetailRequest request,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, PermitScopes.Admin, id ?? OfficeDetails.CreateId(request.Name ?? ""), async () =>
-        {
-            if (id is not null && (id.Length > TextRules.MaxNameLength || !id.All(IsIdCharacter)))
+    ) =>
+        actions.RunAsync(
+            caller,
+            PermitAudit.SavePermitDetail,
+            PermitScopes.Admin,
+            id ?? OfficeDetails.CreateId(request.Name ?? ""),
+            async () =>
             {
-                throw ProblemException.ForField("id", Translatable("Use only lower-case letters and digits."));
-            }
-
-            var name = request.Name?.Trim() ?? "";
-            var detailId = id ?? OfficeDetails.Create(name, await store.ListAsync(cancellationToken)).Id;
-            var detail = new OfficeDetail(detailId, name, request.Audience);
-            OfficeDetail? old = null;
-            await store.ChangeAsync(
-                details =>
+                if (id is not null && (id.Length > TextRules.MaxNameLength || !id.All(IsIdCharacter)))
                 {
-                    old = details.FirstOrDefault(other => other.Id == detailId);
-                    return Validate(old is null ? details.Add(detail) : details.Replace(old, detail), "name");
-                },
-                cancellationToken
-            );
-            return (detail, old is null);
-        });
+                    throw ProblemException.ForField("id", Translatable("Use only lower-case letters and digits."));
+                }
+
+                var name = request.Name?.Trim() ?? "";
+                var detailId = id ?? OfficeDetails.Create(name, await store.ListAsync(cancellationToken)).Id;
+                var detail = new OfficeDetail(detailId, name, request.Audience);
+                OfficeDetail? old = null;
+                await store.ChangeAsync(
+                    details =>
+                    {
+                        old = details.FirstOrDefault(other => other.Id == detailId);
+                        return Validate(old is null ? details.Add(detail) : details.Replace(old, detail), "name");
+                    },
+                    cancellationToken
+                );
+                return (detail, old is null);
+            }
+        );
 
     /// <summary>Deletes a detail and its values. It continues if the caller disconnects.</summary>
     /// <remarks>The name goes last, so that an interrupted deletion stays visible and can be repeated.</remarks>
     public Task DeletePermitDetailAsync(Caller caller, string id) =>
-        actions.RunAsync(caller, PermitScopes.Admin, id, async () =>
+        actions.RunAsync(caller, PermitAudit.DeletePermitDetail, PermitScopes.Admin, id, async () =>
         {
             var known = await store.ListAsync(CancellationToken.None);
             if (!known.Any(detail => detail.Id == id))

@@ -33,7 +33,7 @@ internal sealed class WardenService(
     )
     {
         var access = actions.Authorize(caller, PermitScopes.Lookup);
-        await limiter.CountReadAsync(caller, s_limit, about: "", cancellationToken);
+        await limiter.CountReadAsync(caller, PermitAudit.LookUpPermit, s_limit, about: "", cancellationToken);
 
         var details = await ListDetailsAsync(caller, cancellationToken);
         var matches = await FindAsync(text);
@@ -49,7 +49,7 @@ internal sealed class WardenService(
         var shown = current.Count > 0 ? current : matches;
         if (shown.Count is 0 or > MaxMatches)
         {
-            await access.RecordReadAsync();
+            await access.RecordReadAsync(PermitAudit.LookUpPermit);
         }
 
         if (shown.Count > MaxMatches)
@@ -63,7 +63,10 @@ internal sealed class WardenService(
         var permits = shown.ConvertAll(Describe);
         foreach (var permit in permits)
         {
-            await access.RecordReadAsync(subject: permit.Number.ToString(CultureInfo.InvariantCulture));
+            await access.RecordReadAsync(
+                PermitAudit.LookUpPermit,
+                subject: PermitAuditSubjects.Dossier(permit.Number.ToString(CultureInfo.InvariantCulture))
+            );
         }
 
         return permits;

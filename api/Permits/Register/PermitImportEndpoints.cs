@@ -12,6 +12,7 @@ internal static class PermitImportEndpoints
             .RequireScope(PermitScopes.Write)
             .AcceptsImportFile()
             .WithName("importPermits")
+            .WithAuditAction(PermitAudit.ImportPermits)
             .WithSummary(
                 "Imports permits from the CSV, XLSX or XLS file in the body. The request is idempotent. With "
                     + "`preview=true`, nothing is stored."
@@ -23,6 +24,7 @@ internal static class PermitImportEndpoints
         app.MapPost("/api/permits/imports/{importId}/undo", UndoAsync)
             .RequireScope(PermitScopes.Write)
             .WithName("undoPermitImport")
+            .WithAuditAction(PermitAudit.UndoPermitImport)
             .WithSummary(
                 "Deletes the permits that an import created, and restores those that it changed. Permits that"
                     + " were corrected since are kept, and a withdrawn one is not deleted."

@@ -32,7 +32,7 @@ internal sealed class PermitImportService(
         actions.Authorize(caller, PermitScopes.Write);
         var access = actions.Authorize(caller, PermitScopes.Read);
         var plan = await PlanAsync(table, cancellationToken);
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(PermitAudit.PreviewImport);
         return new ImportResult(table, [.. plan.Permits.Select(permit => permit.Row)])
         {
             Questions = plan.Questions,
@@ -45,6 +45,7 @@ internal sealed class PermitImportService(
     public Task<ImportResult> ImportPermitsAsync(Caller caller, ImportTable table, IProgress<int>? progress) =>
         actions.RunAsync(
             caller,
+            PermitAudit.ImportPermits,
             PermitScopes.Write,
             about: "",
             async () =>
@@ -74,7 +75,7 @@ internal sealed class PermitImportService(
 
                 return new ImportResult(table, rows) { Id = isRepeat ? null : id, Questions = plan.Questions };
             },
-            static result => $"{result.Rows.Count(IsChange)} saved, {result.RejectedRows.Count} refused"
+            static result => AuditWords.SavedAndRefused(result.Rows.Count(IsChange), result.RejectedRows.Count)
         );
 
     public async Task<IReadOnlyList<UndoableImport>> ListImportsAsync(
@@ -94,7 +95,7 @@ internal sealed class PermitImportService(
     )
     {
         actions.Authorize(caller, PermitScopes.Write);
-        await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync();
+        await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync(PermitAudit.PreviewUndo);
         return await register.ListKeptAsync(id, cancellationToken);
     }
 
@@ -103,7 +104,7 @@ internal sealed class PermitImportService(
     public async Task<int> UndoPermitImportAsync(Caller caller, Guid id, IProgress<WorkProgress>? progress = null)
     {
         var grain = grains.GetPermitUndoGrain(id);
-        var total = await actions.RunAsync(caller, PermitScopes.Write, $"{id}", async () =>
+        var total = await actions.RunAsync(caller, PermitAudit.UndoPermitImport, PermitScopes.Write, $"{id}", async () =>
         {
             var count = await register.CountUndoableAsync(id, CancellationToken.None);
             var keys = await register.ListImportedKeysAsync(id, CancellationToken.None);

@@ -16,6 +16,7 @@ internal static class PermitRegisterEndpoints
         app.MapGet("/api/permits", SearchAsync)
             .RequireScope(PermitScopes.Read)
             .WithName("listPermits")
+            .WithAuditAction(PermitAudit.ViewPermits)
             .WithSummary(
                 "Searches permits by name, number, reference, purpose, SIRET or detail. `status` is `valid`,"
                     + " `upcoming`, `expired`, `withdrawn` or `expiring` (to renew within 30 days)."
@@ -26,12 +27,14 @@ internal static class PermitRegisterEndpoints
             .ProducesFile(Workbook.ContentType)
             .ProducesProblem(StatusCodes.Status429TooManyRequests)
             .WithName("exportPermits")
+            .WithAuditAction(PermitAudit.ExportPermits)
             .WithSummary("Downloads all permits with their check codes and links. The file can be imported again.");
         app.MapPost("/api/permits", EnterAsync)
             .RequireScope(PermitScopes.Write)
             .WithExample(Example)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("enterPermit")
+            .WithAuditAction(PermitAudit.EnterPermit)
             .WithSummary(
                 "Creates a permit that has no dossier source, or adds a term to the one with this reference"
                     + " and holder. Repeating the request returns the same permit."
@@ -39,12 +42,14 @@ internal static class PermitRegisterEndpoints
         app.MapGet("/api/permits/{id}", GetAsync)
             .RequireScope(PermitScopes.Read)
             .WithName("getPermit")
+            .WithAuditAction(PermitAudit.ViewPermits)
             .WithSummary("Returns a permit.");
         app.MapPut("/api/permits/{id}", CorrectAsync)
             .RequireScope(PermitScopes.Write)
             .WithExample(Example)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("correctPermit")
+            .WithAuditAction(PermitAudit.CorrectPermit)
             .WithSummary(
                 "Replaces the values of an entered or imported permit. Its number cannot change. The dates"
                     + " correct the term that they lengthen or shorten, or else the current one. Another"
@@ -54,19 +59,23 @@ internal static class PermitRegisterEndpoints
             .RequireScope(PermitScopes.Write)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("deletePermit")
+            .WithAuditAction(PermitAudit.DeleteDossier)
             .WithSummary("Deletes an entered or imported permit.");
         app.MapPost("/api/permits/{id}/withdraw", WithdrawAsync)
             .RequireScope(PermitScopes.Write)
             .WithName("withdrawPermit")
+            .WithAuditAction(PermitAudit.WithdrawPermit)
             .WithSummary("Makes a permit of any origin fail the public check, and revokes its certificate.");
         app.MapPost("/api/permits/{id}/reinstate", ReinstateAsync)
             .RequireScope(PermitScopes.Write)
             .WithName("reinstatePermit")
+            .WithAuditAction(PermitAudit.ReinstatePermit)
             .WithSummary("Undoes a withdrawal. A revoked certificate must be issued again.");
         app.MapGet("/api/permits/{id}/handout.pdf", DownloadAsync)
             .RequireScope(PermitScopes.Read)
             .ProducesFile(MediaTypeNames.Application.Pdf)
             .WithName("downloadPermitHandout")
+            .WithAuditAction(PermitAudit.ViewPermits)
             .WithSummary("Returns a sheet in the holder's language, with a QR code that opens the public check.");
     }
 

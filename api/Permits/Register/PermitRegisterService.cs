@@ -23,7 +23,7 @@ internal sealed class PermitRegisterService(
         CancellationToken cancellationToken
     )
     {
-        await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync();
+        await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync(PermitAudit.ViewPermits);
         var today = Today;
         var page = await register.SearchAsync(status, today, query, cancellationToken);
         var keys = page.Items.Select(permit => permit.Record.Key);
@@ -40,7 +40,7 @@ internal sealed class PermitRegisterService(
     public Task<IAsyncEnumerable<PermitResponse>> ExportPermitsAsync(
         Caller caller,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, PermitScopes.Read, about: "", async () =>
+    ) => actions.RunAsync(caller, PermitAudit.ExportPermits, PermitScopes.Read, about: "", async () =>
         {
             await actionLimiter.CountExportAsync(caller, cancellationToken);
             var today = Today;
@@ -54,7 +54,7 @@ internal sealed class PermitRegisterService(
     {
         var access = actions.Authorize(caller, PermitScopes.Read);
         var permit = await ReadAsync(caller, id, cancellationToken);
-        await access.RecordReadAsync(subject: permit.Id);
+        await access.RecordReadAsync(PermitAudit.GetPermit, subject: PermitAuditSubjects.Dossier(permit.Id));
         var current = await reminders.FindCurrentAsync([permit.Id], Today, cancellationToken);
         return permit with { Reminder = current.GetValueOrDefault(permit.Id) };
     }
@@ -96,6 +96,7 @@ internal sealed class PermitRegisterService(
     ) =>
         actions.RunAsync(
             caller,
+            PermitAudit.EnterPermit,
             PermitScopes.Write,
             about: "",
             async () =>
@@ -129,7 +130,7 @@ internal sealed class PermitRegisterService(
                 var isNew = await SaveAsync(id, new EnterPermit(entry));
                 return (Permit: await ReadSavedAsync(caller, id, cancellationToken), IsNew: isNew);
             },
-            static result => result.Permit.Id
+            static result => PermitAuditSubjects.Dossier(result.Permit.Id)
         );
 
     public Task<PermitResponse> CorrectPermitAsync(
@@ -137,7 +138,7 @@ internal sealed class PermitRegisterService(
         string id,
         PermitRequest request,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, PermitScopes.Write, id, async () =>
+    ) => actions.RunAsync(caller, PermitAudit.CorrectPermit, PermitScopes.Write, PermitAuditSubjects.Dossier(id), async () =>
         {
             var permit = await ReadManualAsync(caller, id, cancellationToken);
             if (request.Number is { } number && number != permit.Number && ManualPermits.GetKey(number) != id)
@@ -175,12 +176,12 @@ internal sealed class PermitRegisterService(
         });
 
     public Task WithdrawPermitAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, PermitScopes.Write, id, () =>
+        actions.RunAsync(caller, PermitAudit.WithdrawPermit, PermitScopes.Write, PermitAuditSubjects.Dossier(id), () =>
             SetWithdrawnAsync(caller, id, isWithdrawn: true, cancellationToken)
         );
 
     public Task ReinstatePermitAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, PermitScopes.Write, id, () =>
+        actions.RunAsync(caller, PermitAudit.ReinstatePermit, PermitScopes.Write, PermitAuditSubjects.Dossier(id), () =>
             SetWithdrawnAsync(caller, id, isWithdrawn: false, cancellationToken)
         );
 

@@ -15,22 +15,26 @@ internal static class PermitRenewalEndpoints
             .WithExample(TermExample)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("renewPermit")
+            .WithAuditAction(PermitAudit.RenewPermit)
             .WithSummary("Adds a term to an entered or imported permit. Repeating the request changes nothing.");
         app.MapDelete("/api/permits/{id}/terms/{starts}", RemoveAsync)
             .RequireScope(PermitScopes.Write)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("removePermitTerm")
+            .WithAuditAction(PermitAudit.RemovePermitTerm)
             .WithSummary("Removes the term that starts on this day, unless it is the only one.");
         app.MapPost("/api/permits/renew/preview", PreviewAsync)
             .RequireScope(PermitScopes.Read)
             .WithExample("""{"ids":["manual_123456"]}""")
             .WithName("previewPermitRenewals")
+            .WithAuditAction(PermitAudit.ViewPermits)
             .WithSummary("Proposes the next term of each permit, and changes nothing.");
         app.MapPost("/api/permits/renew", RenewManyAsync)
             .RequireScope(PermitScopes.Read)
             .RequireScope(PermitScopes.Write)
             .WithExample($$"""{"permits":[{"id":"manual_123456","term":{{TermExample}} }]}""")
             .WithName("renewPermits")
+            .WithAuditAction(PermitAudit.RenewPermits)
             .WithSummary("Adds a term to each permit, and reports each outcome. Repeating it changes nothing.");
     }
 

@@ -31,30 +31,43 @@ internal sealed class PermitRenewalService(
         string id,
         PermitTerm term,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, PermitScopes.Write, id, async () =>
-        {
-            actions.Authorize(caller, PermitScopes.Read);
-            var permit = await permits.ReadManualAsync(caller, id, cancellationToken);
-            Validate(term);
-            var outcome = await grains.GetDossierGrain(permit.Id).RenewAsync(term, importId: null, importSize: 0);
-            return outcome switch
+    ) =>
+        actions.RunAsync(
+            caller,
+            PermitAudit.RenewPermit,
+            PermitScopes.Write,
+            PermitAuditSubjects.Dossier(id),
+            async () =>
             {
-                RenewalOutcome.Withdrawn => throw new ProblemException(
-                    PermitProblems.PermitWithdrawn,
-                    PermitRenewal.Explain(outcome)
-                ),
-                RenewalOutcome.Overlaps => throw new ProblemException(PermitProblems.TermOverlaps),
-                _ => await permits.ReadManualAsync(caller, id, cancellationToken),
-            };
-        });
+                actions.Authorize(caller, PermitScopes.Read);
+                var permit = await permits.ReadManualAsync(caller, id, cancellationToken);
+                Validate(term);
+                var outcome = await grains.GetDossierGrain(permit.Id).RenewAsync(term, importId: null, importSize: 0);
+                return outcome switch
+                {
+                    RenewalOutcome.Withdrawn => throw new ProblemException(
+                        PermitProblems.PermitWithdrawn,
+                        PermitRenewal.Explain(outcome)
+                    ),
+                    RenewalOutcome.Overlaps => throw new ProblemException(PermitProblems.TermOverlaps),
+                    _ => await permits.ReadManualAsync(caller, id, cancellationToken),
+                };
+            }
+        );
 
     public Task RemovePermitTermAsync(Caller caller, string id, DateOnly starts, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, PermitScopes.Write, id, async () =>
-        {
-            var permit = await permits.ReadManualAsync(caller, id, cancellationToken);
-            var isRemoved = await grains.GetDossierGrain(permit.Id).RemoveTermAsync(starts);
-            return isRemoved ? permit : throw new ProblemException(PermitProblems.OnlyTerm);
-        });
+        actions.RunAsync(
+            caller,
+            PermitAudit.RemovePermitTerm,
+            PermitScopes.Write,
+            PermitAuditSubjects.Dossier(id),
+            async () =>
+            {
+                var permit = await permits.ReadManualAsync(caller, id, cancellationToken);
+                var isRemoved = await grains.GetDossierGrain(permit.Id).RemoveTermAsync(starts);
+                return isRemoved ? permit : throw new ProblemException(PermitProblems.OnlyTerm);
+            }
+        );
 
     public async Task<PermitRenewals> PreviewRenewalsAsync(
         Caller caller,
@@ -75,7 +88,7 @@ internal sealed class PermitRenewalService(
             proposals.Add(Propose(id, await FindAsync(id, cancellationToken), request));
         }
 
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(PermitAudit.PreviewRenewals);
         return new(proposals, ImportId: null);
     }
 
@@ -83,6 +96,7 @@ internal sealed class PermitRenewalService(
     public Task<PermitRenewals> RenewPermitsAsync(Caller caller, RenewPermitsRequest request) =>
         actions.RunAsync(
             caller,
+            PermitAudit.RenewPermits,
             PermitScopes.Write,
             about: "",
             async () =>
@@ -107,7 +121,7 @@ internal sealed class PermitRenewalService(
             static result =>
             {
                 var refused = result.Permits.Count(permit => permit.Term is null);
-                return $"{result.Permits.Count - refused} saved, {refused} refused";
+                return AuditWords.SavedAndRefused(result.Permits.Count - refused, refused);
             }
         );
 

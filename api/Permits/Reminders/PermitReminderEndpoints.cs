@@ -12,6 +12,7 @@ internal static class PermitReminderEndpoints
         app.MapPut("/api/permits/reminders", SaveAsync)
             .RequireScope(PermitScopes.Admin)
             .WithName("putPermitReminders")
+            .WithAuditAction(PermitAudit.SavePermitReminders)
             .WithSummary("Switches reminders on or off. The `reminders` schedule sends them daily at 9:00.");
     }
 

@@ -19,7 +19,7 @@ internal sealed class PermitReminderService(
         Caller caller,
         PermitReminderSettings settings,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, PermitScopes.Admin, about: "", async () =>
+    ) => actions.RunAsync(caller, PermitAudit.SavePermitReminders, PermitScopes.Admin, about: "", async () =>
         {
             Validate(settings);
             await store.SaveSettingsAsync(settings, cancellationToken);

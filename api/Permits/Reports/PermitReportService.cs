@@ -65,7 +65,7 @@ internal sealed class PermitReportService(
             );
         }
 
-        await access.RecordReadAsync(subject: $"{month:yyyy-MM}");
+        await access.RecordReadAsync(PermitAudit.GetReport, subject: $"{month:yyyy-MM}");
         if (await reports.ReadAsync(group, month, cancellationToken) is { } existing)
         {
             return existing;

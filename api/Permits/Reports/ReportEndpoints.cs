@@ -29,6 +29,7 @@ internal static class ReportEndpoints
             .RequireScope(PermitScopes.Read)
             .WithBasicChallenge()
             .WithName("downloadReport")
+            .WithAuditAction(PermitAudit.GetReport)
             .WithSummary(
                 "Downloads a department's report for a past month, such as 2026-01, as an Excel workbook. "
                     + "The report is computed first if necessary."
@@ -37,6 +38,7 @@ internal static class ReportEndpoints
         app.MapGet("/api/permits/checks", ListChecksAsync)
             .RequireScope(PermitScopes.Admin)
             .WithName("listPermitChecks")
+            .WithAuditAction(PermitAudit.ListChecks)
             .WithSummary("Lists the public permit validity checks and who requested them, newest first.");
     }
 

@@ -42,7 +42,7 @@ internal sealed class PermitScheduleService(IGrainFactory grains, ScheduleRunSto
 
     /// <summary>Starts a scheduled job now, unless it is already running, and returns the id of the run.</summary>
     public Task<Guid> RunScheduleAsync(Caller caller, string name) =>
-        actions.RunAsync(caller, PermitScopes.Admin, name, () =>
+        actions.RunAsync(caller, PermitAudit.RunSchedule, PermitScopes.Admin, name, () =>
             PermitJobs.AllJobNames.Contains(name)
                 ? grains.GetPermitJobGrain(name).RunNowAsync()
                 : throw new ProblemException(

@@ -14,6 +14,7 @@ internal static class ScheduleEndpoints
         app.MapPost("/api/schedules/{id}/run", RunAsync)
             .RequireScope(PermitScopes.Admin)
             .WithName("runSchedule")
+            .WithAuditAction(PermitAudit.RunSchedule)
             .WithSummary(
                 "Starts a scheduled job now, unless it is already running. `alerts` re-evaluates the alerts of all "
                     + "dossiers, and `all-reports` recomputes all monthly reports."

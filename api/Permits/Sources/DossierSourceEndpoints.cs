@@ -17,6 +17,7 @@ internal static class DossierSourceEndpoints
                 sources.SaveDossierSourceAsync(caller, body)
             )
             .WithName("putDossierSource")
+            .WithAuditAction(PermitAudit.SaveDossierSource)
             .WithSummary(
                 "Replaces the source of dossiers and the mapping, and starts the `validity-checks` schedule. "
                     + "Without `procedureNumber`, the source is disconnected. No dossier is deleted."
@@ -26,6 +27,7 @@ internal static class DossierSourceEndpoints
                 sources.TestDossierSourceAsync(caller, body)
             )
             .WithName("testDossierSource")
+            .WithAuditAction(PermitAudit.TestDossierSource)
             .WithSummary("Lists a source's fields and tries a mapping on its latest dossiers. Nothing is saved.");
         source
             .MapGet(
@@ -38,6 +40,7 @@ internal static class DossierSourceEndpoints
         source
             .MapPost("earlier-dossiers/purge", PurgeAsync)
             .WithName("purgeEarlierDossiers")
+            .WithAuditAction(PermitAudit.DeleteEarlierDossiers)
             .WithSummary(
                 "Deletes up to 5,000 dossiers from sources that are no longer connected, with their alerts and "
                     + "permits. Repeat the request until none are left."

@@ -28,7 +28,7 @@ internal sealed class DossierSourceService(
 
     /// <summary>Reads the procedure's fields and tries the mapping on its latest dossiers. Nothing is saved.</summary>
     public Task<DossierSourceTest> TestDossierSourceAsync(Caller caller, DossierSourceRequest request) =>
-        actions.RunAsync(caller, Scopes.Admin, request.ToString(), async () =>
+        actions.RunAsync(caller, PermitAudit.TestDossierSource, Scopes.Admin, request.ToString(), async () =>
         {
             DossierSourceRules.EnsureWithinLimits(request.Mapping);
             var source = await FindSourceAsync(request)
@@ -43,7 +43,7 @@ internal sealed class DossierSourceService(
 
     /// <summary>Saves the settings and starts an import, which reads all dossiers again if they changed.</summary>
     public Task<DossierSourceInfo> SaveDossierSourceAsync(Caller caller, DossierSourceRequest request) =>
-        actions.RunAsync(caller, Scopes.Admin, request.ToString(), async () =>
+        actions.RunAsync(caller, PermitAudit.SaveDossierSource, Scopes.Admin, request.ToString(), async () =>
         {
             await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
             DossierSourceRules.EnsureWithinLimits(request.Mapping);
@@ -75,6 +75,7 @@ internal sealed class DossierSourceService(
     public Task<long> DeleteEarlierDossiersAsync(Caller caller, string origin) =>
         actions.RunAsync(
             caller,
+            PermitAudit.DeleteEarlierDossiers,
             Scopes.Admin,
             about: "",
             async () =>

@@ -17,6 +17,7 @@ internal static class WorkInFranceEndpoints
             .RequireScope(PermitScopes.Read)
             .WithBasicChallenge()
             .WithName("downloadWorkInFranceAlerts")
+            .WithAuditAction(PermitAudit.ViewAlerts)
             .WithSummary("Downloads the open alerts as an Excel workbook.")
             .ProducesFile(Workbook.ContentType);
         routes
@@ -28,6 +29,7 @@ internal static class WorkInFranceEndpoints
                     "[Alerts] Global synchronisation launched"
                 )
             )
+            .WithAuditAction(PermitAudit.RunSchedule)
             .RequireScope(PermitScopes.Admin)
             .WithName("syncWorkInFranceAlerts")
             .WithSummary("Re-evaluates alerts for all dossiers.");
@@ -35,6 +37,7 @@ internal static class WorkInFranceEndpoints
             .MapDelete("alerts", DeleteAlertsAsync)
             .RequireScope(PermitScopes.Admin)
             .WithName("deleteWorkInFranceAlerts")
+            .WithAuditAction(PermitAudit.DeleteAlerts)
             .WithSummary(
                 "Deletes all alerts and their comments. "
                     + "An alert whose cause still exists is raised again when its dossier is next evaluated."
@@ -48,6 +51,7 @@ internal static class WorkInFranceEndpoints
                     "[Monthly Reports] Global synchronisation launched"
                 )
             )
+            .WithAuditAction(PermitAudit.RunSchedule)
             .RequireScope(PermitScopes.Admin)
             .WithName("syncWorkInFranceReports")
             .WithSummary("Recomputes all monthly reports.");
@@ -56,6 +60,7 @@ internal static class WorkInFranceEndpoints
             .RequireScope(PermitScopes.Read)
             .WithBasicChallenge()
             .WithName("downloadWorkInFranceReport")
+            .WithAuditAction(PermitAudit.GetReport)
             .WithSummary("Downloads a monthly report as an Excel workbook, computing it first if necessary.")
             .ProducesFile(Workbook.ContentType);
     }

@@ -4,10 +4,8 @@ namespace Actors.Api.Permits;
 internal static class PermitGuesses
 {
     /// <summary>Numbers of work permits and the birth dates of their holders.</summary>
-    public static readonly GuessKind Permits = new(
-        "permits",
-        PermitScopes.Read,
-        PermitScopes.Write,
-        PermitScopes.Admin
-    );
+    public static readonly GuessKind Permits = new("permits", PermitScopes.Read, PermitScopes.Write, PermitScopes.Admin)
+    {
+        Action = PermitAudit.FailPublicCheck,
+    };
 }

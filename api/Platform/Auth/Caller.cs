@@ -27,6 +27,12 @@ public sealed record Caller(
     /// </summary>
     public string Route { get; init; } = "";
 
+    /// <summary>The action that the request's endpoint declares, or null.</summary>
+    internal AuditAction? RouteAction { get; init; }
+
+    /// <summary>The route template of the console page, such as <c>/console/webhooks/{id}</c>, or empty.</summary>
+    internal string PageRoute { get; init; } = "";
+
     /// <summary>The open console page that makes the call, or null.</summary>
     internal PageVisit? Visit { get; init; }
 
@@ -68,6 +74,7 @@ public sealed record Caller(
             Address = http.Connection.RemoteIpAddress?.ToString() ?? "",
             MethodAndPath = $"{http.Request.Method} {masker.MaskSecrets(http.Request.Path.Value ?? "")}",
             Route = GetRoute(http),
+            RouteAction = http.GetEndpoint()?.Metadata.GetMetadata<AuditAction>(),
             BaseUrl = http.RequestServices.GetRequiredService<PublicUrlProvider>().GetBaseUrl(http.Request),
         };
     }
@@ -99,6 +106,38 @@ public sealed record Caller(
         user.HasClaim(ScopeClaim, scope) || user.HasClaim(ScopeClaim, Auth.Scopes.Admin);
 
     public static string? GetId(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.NameIdentifier)?.Value;
+
+    /// <summary>Returns the action of a request that is refused before a service names one.</summary>
+    internal AuditAction GetAction()
+    {
+        if (RouteAction is not null)
+        {
+            return RouteAction;
+        }
+
+        if (IsConsole || MethodAndPath.StartsWith("GET /console", StringComparison.Ordinal))
+        {
+            return PlatformAudit.UsePage;
+        }
+
+        return AuditCatalog.GetGeneralAction(MethodAndPath);
+    }
+
+    /// <summary>Returns the values in <see cref="MethodAndPath"/>, as subjects of an audit event.</summary>
+    internal IEnumerable<AuditSubject> ListSubjects()
+    {
+        if (!IsConsole)
+        {
+            return RouteSubjects.List(WithoutMethod(Route), WithoutMethod(MethodAndPath));
+        }
+
+        // Unlike the path of a request, that of a page is URL-encoded.
+        return RouteSubjects
+            .List(PageRoute, WithoutMethod(MethodAndPath))
+            .Select(subject => subject with { Id = Uri.UnescapeDataString(subject.Id) });
+    }
+
+    private static string WithoutMethod(string request) => request.Split(' ', 2)[^1];
 
     private static string GetRoute(HttpContext http)
     {

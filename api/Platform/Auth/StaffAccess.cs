@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace Actors.Api.Auth;
 
 /// <summary>The access that <see cref="StaffActions"/> has granted to a caller.</summary>
@@ -15,6 +13,6 @@ public sealed class StaffAccess
     }
 
     /// <inheritdoc cref="AuditTrail.AddAccessAsync"/>
-    public Task RecordReadAsync(string collection = "", string subject = "", [CallerMemberName] string action = "") =>
-        _audit.AddAccessAsync(_caller, collection, subject, action);
+    public Task RecordReadAsync(AuditAction action, AuditDetails? collection = null, AuditDetails? subject = null) =>
+        _audit.AddAccessAsync(_caller, action, collection, subject);
 }

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace Actors.Api.Auth;
 
 /// <summary>
@@ -24,18 +22,14 @@ public sealed class StaffActions(AuditTrail audit, PollCache cache)
     /// </summary>
     /// <param name="about">The target of the action, such as the id of a terminal.</param>
     /// <param name="describe">Describes the resource that the action created; null if it creates none.</param>
-    /// <param name="action">
-    /// The name of the calling service method. An action in the console has no HTTP method, so the audit log shows this
-    /// name instead.
-    /// </param>
     /// <exception cref="ProblemException">The caller lacks the scope, or the action was rejected.</exception>
     public async Task<T> RunAsync<T>(
         Caller caller,
+        AuditAction action,
         string scope,
-        string about,
+        AuditDetails about,
         Func<Task<T>> operation,
-        Func<T, string>? describe = null,
-        [CallerMemberName] string action = ""
+        Func<T, AuditDetails>? describe = null
     )
     {
         var outcome = StatusCodes.Status500InternalServerError;
@@ -49,7 +43,7 @@ public sealed class StaffActions(AuditTrail audit, PollCache cache)
             }
             else
             {
-                about = describe(result);
+                about = describe(result).Concerning(about.Subjects);
                 outcome = StatusCodes.Status201Created;
             }
 
@@ -70,7 +64,7 @@ public sealed class StaffActions(AuditTrail audit, PollCache cache)
                 cache.Invalidate(caller);
             }
 
-            await audit.AddActionAsync(caller, isAuthorized, outcome, about, action);
+            await audit.AddActionAsync(caller, action, isAuthorized, outcome, about);
         }
     }
 
@@ -80,14 +74,11 @@ public sealed class StaffActions(AuditTrail audit, PollCache cache)
     /// </summary>
     public Task<T> RunRoutineAsync<T>(
         Caller caller,
+        AuditAction action,
         string scope,
-        string about,
-        Func<Task<T>> operation,
-        [CallerMemberName] string action = ""
-    ) =>
-        caller.IsConsole || !caller.HasScope(scope)
-            ? RunAsync(caller, scope, about, operation, describe: null, action)
-            : operation();
+        AuditDetails about,
+        Func<Task<T>> operation
+    ) => caller.IsConsole || !caller.HasScope(scope) ? RunAsync(caller, action, scope, about, operation) : operation();
 
     /// <summary>
     /// Runs a frequent operation, such as creating a certificate, if the caller has the scope. An API client's first
@@ -98,28 +89,28 @@ public sealed class StaffActions(AuditTrail audit, PollCache cache)
     /// </param>
     public async Task<T> RunCountedAsync<T>(
         Caller caller,
+        AuditAction action,
         string scope,
-        string collection,
-        string about,
-        Func<Task<T>> operation,
-        [CallerMemberName] string action = ""
+        AuditDetails collection,
+        AuditDetails about,
+        Func<Task<T>> operation
     )
     {
         if (caller.IsConsole || !caller.HasScope(scope))
         {
-            return await RunAsync(caller, scope, about, operation, describe: null, action);
+            return await RunAsync(caller, action, scope, about, operation);
         }
 
         try
         {
             var result = await operation();
-            await audit.AddAccessAsync(caller, collection);
+            await audit.AddAccessAsync(caller, action, collection);
             return result;
         }
         catch (Exception exception)
         {
             MarkAsAudited(exception);
-            await audit.AddAsync(caller, GetOutcome(exception), about);
+            await audit.AddAsync(caller, action, GetOutcome(exception), about);
             throw;
         }
     }

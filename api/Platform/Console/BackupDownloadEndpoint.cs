@@ -14,6 +14,7 @@ internal static class BackupDownloadEndpoint
 
     public static void MapBackupDownload(this IEndpointRouteBuilder app) =>
         app.MapGet($"{PagePath}/{{name}}", DownloadAsync)
+            .WithAuditAction(PlatformAudit.DownloadBackup)
             .RequireScope(Scopes.Admin)
             .WithMetadata(new RequiresSession())
             .ExcludeFromDescription();

@@ -25,7 +25,11 @@ internal static class ConsoleExtensions
             .AddInteractiveServerComponents()
             .AddHubOptions(hub => hub.MaximumParallelInvocationsPerClient = 1);
         services.AddCascadingAuthenticationState();
-        services.AddSingleton<ConsoleModules>().AddSingleton<ConsoleMenu>().AddSingleton<PollCache>();
+        services
+            .AddSingleton<ConsoleModules>()
+            .AddSingleton<ConsoleRoutes>()
+            .AddSingleton<ConsoleMenu>()
+            .AddSingleton<PollCache>();
         services.AddSingleton<TodayService>().AddSingleton<SetupChecklist>();
         services.TryAddSingleton<ICampaignChoices, NoCampaignChoices>();
         services.AddScoped<ConsoleState>();

@@ -18,6 +18,7 @@ public sealed partial class ConsoleState(
     IJSRuntime browser,
     SessionService sessions,
     AuditTrail audit,
+    ConsoleRoutes pages,
     SecretMasker masker,
     OrganisationProvider organisations,
     RequestFailures failures,
@@ -275,6 +276,7 @@ public sealed partial class ConsoleState(
             BaseUrl = _user.FindFirstValue(SessionService.BaseUrlClaim) ?? "",
             MethodAndPath = masker.MaskSecrets(path),
             IsConsole = true,
+            PageRoute = pages.FindTemplate(path),
             Visit = new PageVisit(),
         };
         _page = new PageContext(address, _user, path, GetArea(path), caller);

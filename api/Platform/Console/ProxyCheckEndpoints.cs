@@ -21,6 +21,7 @@ internal static class ProxyCheckEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(MaxReportBytes));
         check
             .MapPost("proxy-check/upload", DiscardUploadAsync)
+            .WithAuditAction(PlatformAudit.TestProxyUpload)
             .RequireAuthorization(Scopes.Admin)
             .WithStreamedBody()
             .WithMetadata(new RequestSizeLimitAttribute(ProxyCheckService.MaxUploadBytes));

@@ -18,6 +18,7 @@ public sealed class ActionLimiter(AttemptCounter counter, LimitsOptions limits, 
     /// <param name="about">What the audit log shows as the target. It must not contain personal data.</param>
     public async Task CountReadAsync(
         Caller caller,
+        AuditAction action,
         ActionLimit limit,
         string about,
         CancellationToken cancellationToken
@@ -29,7 +30,7 @@ public sealed class ActionLimiter(AttemptCounter counter, LimitsOptions limits, 
         }
         catch (ProblemException)
         {
-            await audit.AddAsync(caller, limit.Problem.Status, about);
+            await audit.AddAsync(caller, action, limit.Problem.Status, about);
             throw;
         }
     }

@@ -11,4 +11,7 @@ public sealed record GuessKind(string Name, params string[] ExemptScopes)
 
     /// <summary>The one-time links and the passkeys of staff accounts.</summary>
     public static readonly GuessKind AccountCredentials = new("account-credentials");
+
+    /// <summary>The action under which the audit log records a wrong guess.</summary>
+    public AuditAction Action { get; init; } = PlatformAudit.GuessWrong;
 }

@@ -157,7 +157,7 @@ public sealed class GuessLimiter(
             // The requester's key is either a name, such as "token abc", or an IP address. Only names contain a space,
             // and only they belong in the audit event's Who field.
             var who = requester.Key.Contains(' ', StringComparison.Ordinal) ? requester.Key : "";
-            await audit.AddWrongGuessAsync(who, requester.Address, kind.Name);
+            await audit.AddWrongGuessAsync(who, requester.Address, kind);
         }
     }
 

@@ -36,7 +36,7 @@ public static class LimitExtensions
                 {
                     var caller = Caller.From(http.User).WithRequest(http).WithoutPath();
                     var limiter = http.RequestServices.GetRequiredService<ActionLimiter>();
-                    await limiter.CountReadAsync(caller, limit, about: "", http.RequestAborted);
+                    await limiter.CountReadAsync(caller, caller.GetAction(), limit, about: "", http.RequestAborted);
                 }
 
                 await next(http);

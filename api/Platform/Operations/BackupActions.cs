@@ -45,6 +45,7 @@ internal sealed class BackupActions(
     public Task<StoredBackup> MakeBackupAsync(Caller caller) =>
         actions.RunAsync(
             caller,
+            PlatformAudit.MakeBackup,
             Scopes.Admin,
             about: "",
             async () =>
@@ -84,7 +85,7 @@ internal sealed class BackupActions(
         CancellationToken cancellationToken
     )
     {
-        var backup = await actions.RunAsync(caller, Scopes.Admin, about: "", async () =>
+        var backup = await actions.RunAsync(caller, PlatformAudit.DownloadBackup, Scopes.Admin, about: "", async () =>
         {
             await tokens.EnsurePermanentAsync(caller, cancellationToken);
             var found = folder?.ListOwn().FirstOrDefault(stored => stored.Name == name)

@@ -9,7 +9,7 @@ public sealed class DataLossService(EpochStore epochs, StaffActions actions)
 
     /// <param name="id">The loss that the caller has seen. A later one stays unconfirmed.</param>
     public Task ConfirmLossAsync(Caller caller, Guid id, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, "", async () =>
+        actions.RunAsync(caller, PlatformAudit.ConfirmLoss, Scopes.Admin, "", async () =>
             await epochs.ConfirmLossAsync(id, cancellationToken) ? id : throw new ProblemException(Problem.NotFound)
         );
 }

@@ -47,26 +47,32 @@ internal sealed class MailServerService(
     }
 
     public Task<MailServerInfo> SaveMailServerAsync(Caller caller, MailServerRequest request) =>
-        actions.RunAsync(caller, Scopes.Admin, ColumnText.Truncate(request.Host ?? ""), async () =>
-        {
-            await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
-            if (request.MaxPerHour is < 1 or > MailOptions.HighestRate)
+        actions.RunAsync(
+            caller,
+            PlatformAudit.ChangeMailServer,
+            Scopes.Admin,
+            ColumnText.Truncate(request.Host ?? ""),
+            async () =>
             {
-                throw ProblemException.ForField(
-                    "maxPerHour",
-                    Translatable(
-                        "Enter a number of emails per hour from 1 to {max}, or leave it empty.",
-                        MailOptions.HighestRate
-                    )
-                );
-            }
+                await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+                if (request.MaxPerHour is < 1 or > MailOptions.HighestRate)
+                {
+                    throw ProblemException.ForField(
+                        "maxPerHour",
+                        Translatable(
+                            "Enter a number of emails per hour from 1 to {max}, or leave it empty.",
+                            MailOptions.HighestRate
+                        )
+                    );
+                }
 
-            var server = await ParseAsync(request);
-            return await ReplaceAsync(caller, server with { MaxPerHour = request.MaxPerHour });
-        });
+                var server = await ParseAsync(request);
+                return await ReplaceAsync(caller, server with { MaxPerHour = request.MaxPerHour });
+            }
+        );
 
     public Task<MailServerInfo> RemoveMailServerAsync(Caller caller) =>
-        actions.RunAsync(caller, Scopes.Admin, "", async () =>
+        actions.RunAsync(caller, PlatformAudit.RemoveMailServer, Scopes.Admin, "", async () =>
         {
             await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
             return await ReplaceAsync(caller, server: null);
@@ -76,32 +82,47 @@ internal sealed class MailServerService(
     /// <param name="scope">The scope with which the caller sends emails.</param>
     /// <param name="campaign">The campaign for which the caller needs that scope, or null.</param>
     public Task ResumeMailAsync(Caller caller, string scope, string? campaign = null) =>
-        actions.RunAsync(campaign is null ? caller : caller.ForCampaign(scope, campaign), scope, "", async () =>
-        {
-            var isPaused = await throttle.FindPauseAsync(CancellationToken.None) is not null;
-            if (isPaused)
+        actions.RunAsync(
+            campaign is null ? caller : caller.ForCampaign(scope, campaign),
+            PlatformAudit.ResumeMail,
+            scope,
+            "",
+            async () =>
             {
-                await throttle.ResumeAsync(CancellationToken.None);
-            }
+                var isPaused = await throttle.FindPauseAsync(CancellationToken.None) is not null;
+                if (isPaused)
+                {
+                    await throttle.ResumeAsync(CancellationToken.None);
+                }
 
-            return isPaused;
-        });
+                return isPaused;
+            }
+        );
 
     /// <summary>Sends a test email from this process, without saving the mail server.</summary>
     public Task<Finding> TestMailServerAsync(Caller caller, string to, MailServerRequest server) =>
-        actions.RunAsync(caller, Scopes.Admin, ColumnText.Truncate(server.Host ?? ""), async () =>
-        {
-            await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
-            var options = mailServer.Combine(await ParseAsync(server, prefix: "server."));
-            if (!IsAddress(to))
+        actions.RunAsync(
+            caller,
+            PlatformAudit.TestMailServer,
+            Scopes.Admin,
+            ColumnText.Truncate(server.Host ?? ""),
+            async () =>
             {
-                throw ProblemException.ForField("to", Translatable("Enter an email address such as ada@example.org."));
-            }
+                await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+                var options = mailServer.Combine(await ParseAsync(server, prefix: "server."));
+                if (!IsAddress(to))
+                {
+                    throw ProblemException.ForField(
+                        "to",
+                        Translatable("Enter an email address such as ada@example.org.")
+                    );
+                }
 
-            var profile = organisation.Current;
-            var test = new MailServerTest(options, profile, profile.DefaultLanguage, mailer);
-            return await test.RunAsync(to);
-        });
+                var profile = organisation.Current;
+                var test = new MailServerTest(options, profile, profile.DefaultLanguage, mailer);
+                return await test.RunAsync(to);
+            }
+        );
 
     private static bool IsLine(string text, int maxLength) => text.Length <= maxLength && TextRules.IsSingleLine(text);
 

@@ -52,18 +52,21 @@ public static class OperationsEndpoints
             )
             .RequireScope(Scopes.Admin)
             .WithName("recordBackup")
+            .WithAuditAction(PlatformAudit.RecordBackup)
             .WithSummary("Records that a backup has just completed. This does not create a backup.");
         status
             .MapPost("confirm-date", ConfirmDateAsync)
             .RequireScope(Scopes.Admin)
             .WithExample("""{"date":"2027-01-01"}""")
             .WithName("confirmDate")
+            .WithAuditAction(PlatformAudit.ConfirmDate)
             .WithSummary("Confirms the server's date after an implausible jump, which resumes retention.")
             .Produces(StatusCodes.Status204NoContent);
         status
             .MapPost("losses/{id}/confirm", ConfirmLossAsync)
             .RequireScope(Scopes.Admin)
             .WithName("confirmLoss")
+            .WithAuditAction(PlatformAudit.ConfirmLoss)
             .WithSummary("Confirms the loss of data after a restore or a failover, and so resumes sign-up.")
             .WithDescription("The ID is `stored.epoch.loss.id` in `GET /api/status`.")
             .Produces(StatusCodes.Status204NoContent);
@@ -71,6 +74,7 @@ public static class OperationsEndpoints
             .MapDelete("processes/{name}", ForgetAsync)
             .RequireScope(Scopes.Admin)
             .WithName("forgetProcess")
+            .WithAuditAction(PlatformAudit.ForgetProcess)
             .WithSummary("Removes a process from the status list. A running process reappears with its next heartbeat.")
             .Produces(StatusCodes.Status204NoContent);
 
@@ -89,6 +93,7 @@ public static class OperationsEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithExample("""{"to":"ada@example.org"}""")
             .WithName("testMail")
+            .WithAuditAction(PlatformAudit.TestMailServer)
             .WithSummary("Sends a test email through the mail server in effect, or through one that is not saved.");
     }
 

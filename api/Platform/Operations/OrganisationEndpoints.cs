@@ -47,17 +47,20 @@ internal static class OrganisationEndpoints
             )
             .WithExample(ProfileExample)
             .WithName("saveOrganisation")
+            .WithAuditAction(PlatformAudit.SaveOrganisation)
             .WithSummary("Replaces the profile. A field that is set in the configuration keeps its configured value.");
         organisation
             .MapPut("logo", SaveLogoAsync)
             .ReadsFile("image/png", "image/jpeg", "image/webp")
             .Produces(StatusCodes.Status204NoContent)
             .WithName("saveLogo")
+            .WithAuditAction(PlatformAudit.ChangeLogo)
             .WithSummary("Replaces the logo. The body is a PNG, JPEG or WebP file of up to 2 MB.");
         organisation
             .MapDelete("logo", RemoveLogoAsync)
             .Produces(StatusCodes.Status204NoContent)
             .WithName("removeLogo")
+            .WithAuditAction(PlatformAudit.ChangeLogo)
             .WithSummary("Removes the logo.");
     }
 
@@ -76,6 +79,7 @@ internal static class OrganisationEndpoints
             .WithExample("""{"enabled":true}""")
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("switchModule")
+            .WithAuditAction(PlatformAudit.SwitchModule)
             .WithSummary("Switches a module on or off. While it is off, its routes and pages answer 404.");
     }
 
@@ -94,16 +98,19 @@ internal static class OrganisationEndpoints
             .WithExample(MailServerExample)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("saveMailServer")
+            .WithAuditAction(PlatformAudit.ChangeMailServer)
             .WithSummary("Replaces the mail server. The password can be omitted if the host and user stay the same.");
         organisation
             .MapDelete("mail-server", RemoveMailServerAsync)
             .Produces(StatusCodes.Status204NoContent)
             .WithName("removeMailServer")
+            .WithAuditAction(PlatformAudit.ChangeMailServer)
             .WithSummary("Removes the saved mail server. Emails stay queued until there is another.");
         organisation
             .MapPost("mail-server/resume", ResumeMailAsync)
             .Produces(StatusCodes.Status204NoContent)
             .WithName("resumeMail")
+            .WithAuditAction(PlatformAudit.ResumeMail)
             .WithSummary("Tries the waiting emails now. A pause ends when the mail server accepts one.");
     }
 
@@ -130,12 +137,14 @@ internal static class OrganisationEndpoints
             .WithExample("""{"url":"https://actors.example.org"}""")
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("savePublicAddress")
+            .WithAuditAction(PlatformAudit.ChangePublicAddress)
             .WithSummary("Replaces the public address. Passkeys then work only there. Sent links keep the old one.");
         organisation
             .MapDelete("public-address", RemovePublicAddressAsync)
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("removePublicAddress")
+            .WithAuditAction(PlatformAudit.ChangePublicAddress)
             .WithSummary("Removes the saved public address. Links then use the address of each request.");
     }
 

@@ -1,4 +1,5 @@
 using Actors.Api.Branding;
+using Actors.Api.StaffConsole;
 
 namespace Actors.Api.Operations;
 
@@ -7,6 +8,7 @@ internal sealed class OrganisationService(
     OrganisationStore store,
     OrganisationProvider organisation,
     IEnumerable<ProductModule> modules,
+    IEnumerable<ConsoleModule> consoleModules,
     TokenService tokens,
     StaffActions actions
 )
@@ -20,7 +22,7 @@ internal sealed class OrganisationService(
     }
 
     public Task<OrganisationDetails> SaveOrganisationAsync(Caller caller, OrganisationDetails entered) =>
-        actions.RunAsync(caller, Scopes.Admin, "", async () =>
+        actions.RunAsync(caller, PlatformAudit.SaveOrganisation, Scopes.Admin, "", async () =>
         {
             var details = entered.Normalize();
             var errors = details
@@ -55,10 +57,12 @@ internal sealed class OrganisationService(
 
     /// <param name="file">A PNG, JPEG or WebP file.</param>
     public Task SaveLogoAsync(Caller caller, byte[] file) =>
-        actions.RunAsync(caller, Scopes.Admin, "", () => ReplaceLogoAsync(LogoImage.Normalize(file)));
+        actions.RunAsync(caller, PlatformAudit.ChangeLogo, Scopes.Admin, "", () =>
+            ReplaceLogoAsync(LogoImage.Normalize(file))
+        );
 
     public Task RemoveLogoAsync(Caller caller) =>
-        actions.RunAsync(caller, Scopes.Admin, "", () => ReplaceLogoAsync(png: null));
+        actions.RunAsync(caller, PlatformAudit.RemoveLogo, Scopes.Admin, "", () => ReplaceLogoAsync(png: null));
 
     public async Task<ModuleInfo[]> ListModulesAsync(Caller caller, CancellationToken cancellationToken)
     {
@@ -68,7 +72,7 @@ internal sealed class OrganisationService(
     }
 
     public Task<ModuleInfo> SwitchModuleAsync(Caller caller, string name, bool isEnabled) =>
-        actions.RunAsync(caller, Scopes.Admin, ColumnText.Truncate($"{name} {(isEnabled ? "on" : "off")}"), async () =>
+        actions.RunAsync(caller, PlatformAudit.SwitchModule, Scopes.Admin, DescribeSwitch(name, isEnabled), async () =>
         {
             var found = modules.FirstOrDefault(module => module == ProductModule.FromName(name))
                 ?? throw new ProblemException(Problem.NotFound, Translatable("There is no module with this name."));
@@ -105,5 +109,19 @@ internal sealed class OrganisationService(
         await store.SaveLogoAsync(png, CancellationToken.None);
         await organisation.RefreshAsync(CancellationToken.None);
         return true;
+    }
+
+    private AuditDetails DescribeSwitch(string name, bool isEnabled)
+    {
+        var text = ColumnText.Truncate($"{name} {(isEnabled ? "on" : "off")}");
+        if (consoleModules.FirstOrDefault(module => module.Product.Name == name) is not { } known)
+        {
+            return text;
+        }
+
+        var state = isEnabled ? TranslatableIn("module", "On") : TranslatableIn("module", "Off");
+        return AuditDetails.Words(text, known.Title)
+            + AuditDetails.Words("", Verbatim(" · "))
+            + AuditDetails.Words("", state);
     }
 }

@@ -21,13 +21,15 @@ internal sealed class PublicAddressService(
     public Task<PublicAddressInfo> SavePublicAddressAsync(Caller caller, string entered)
     {
         var address = Parse(entered.Trim());
-        return actions.RunAsync(caller, Scopes.Admin, address ?? "", () =>
+        return actions.RunAsync(caller, PlatformAudit.ChangePublicAddress, Scopes.Admin, address ?? "", () =>
             ReplaceAsync(caller, address ?? throw CreateInvalidException())
         );
     }
 
     public Task<PublicAddressInfo> RemovePublicAddressAsync(Caller caller) =>
-        actions.RunAsync(caller, Scopes.Admin, "", () => ReplaceAsync(caller, address: null));
+        actions.RunAsync(caller, PlatformAudit.RemovePublicAddress, Scopes.Admin, "", () =>
+            ReplaceAsync(caller, address: null)
+        );
 
     /// <summary>Returns the origin in ASCII, which HTTP headers need, or null if the text is not an origin.</summary>
     private static string? Parse(string text)

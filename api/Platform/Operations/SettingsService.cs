@@ -47,9 +47,17 @@ internal sealed class SettingsService(
     }
 
     public Task<Finding[]> TestMailAsync(Caller caller, string to) =>
-        actions.RunAsync(caller, Scopes.Admin, ColumnText.Truncate(to), () =>
-            to.Length <= MaxAddressLength && MailAddresses.IsValid(to)
-                ? silos.TestEachSiloAsync(async id => [await grains.GetProbeGrain(id).TestMailAsync(to)])
-                : throw ProblemException.ForField("to", Translatable("Enter an email address such as ada@example.org."))
+        actions.RunAsync(
+            caller,
+            PlatformAudit.TestMail,
+            Scopes.Admin,
+            AuditDetails.FromString(ColumnText.Truncate(to)).Concerning(AuditSubject.Email(to)),
+            () =>
+                to.Length <= MaxAddressLength && MailAddresses.IsValid(to)
+                    ? silos.TestEachSiloAsync(async id => [await grains.GetProbeGrain(id).TestMailAsync(to)])
+                    : throw ProblemException.ForField(
+                        "to",
+                        Translatable("Enter an email address such as ada@example.org.")
+                    )
         );
 }

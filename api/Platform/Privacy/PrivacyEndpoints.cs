@@ -18,6 +18,7 @@ internal static class PrivacyEndpoints
         requests
             .MapPost("search", SearchAsync)
             .WithName("searchPersonalData")
+            .WithAuditAction(PlatformAudit.FindPerson)
             .WithSummary("Finds a person's records by name, email address, member number, user ID or dossier number.")
             .WithExample("""{"term":"Ada Lovelace"}""");
         requests
@@ -25,6 +26,7 @@ internal static class PrivacyEndpoints
                 ExportAsync(caller, body, ExportFormat.Json, privacy, http)
             )
             .WithName("exportPersonalData")
+            .WithAuditAction(PlatformAudit.ExportPersonalData)
             .WithSummary("Exports up to 100 records as JSON.")
             .WithExample(RecordsExample)
             .Produces<PersonalDataExport>()
@@ -34,6 +36,7 @@ internal static class PrivacyEndpoints
                 ExportAsync(caller, body, ExportFormat.Html, privacy, http)
             )
             .WithName("exportPersonalDataAsHtml")
+            .WithAuditAction(PlatformAudit.ExportPersonalData)
             .WithSummary("Exports up to 100 records as an HTML document in the caller's language.")
             .WithExample(RecordsExample)
             .ProducesFile("text/html")
@@ -41,6 +44,7 @@ internal static class PrivacyEndpoints
         requests
             .MapPost("erasures", EraseAsync)
             .WithName("erasePersonalData")
+            .WithAuditAction(PlatformAudit.ErasePersonalData)
             .WithSummary("Erases up to 100 records. If that takes over five seconds, the report is still 'pending'.")
             .WithDescription("A record that does not exist has the state `unknown`. Staff accounts require `admin`.")
             .WithExample(RecordsExample)
@@ -48,6 +52,7 @@ internal static class PrivacyEndpoints
         requests
             .MapPost("erasures/status", GetErasureStatusAsync)
             .WithName("getErasureStatus")
+            .WithAuditAction(PlatformAudit.GetErasureStatus)
             .WithSummary("Returns the state of the erasures of up to 100 records.")
             .WithExample(RecordsExample);
         requests
@@ -63,6 +68,7 @@ internal static class PrivacyEndpoints
         retention
             .MapPut("retention", ChangeRetentionAsync)
             .WithName("changeRetention")
+            .WithAuditAction(PlatformAudit.ChangeRetention)
             .WithSummary("Changes the periods of the named rules. Null restores a rule's default.")
             .WithExample("""{"days":{"meetings":180}}""")
             .ProducesProblem(StatusCodes.Status409Conflict);

@@ -48,8 +48,8 @@ internal sealed partial class PrivacyService(
             );
         }
 
-        await limiter.CountReadAsync(caller, s_searchLimit, about: "", cancellationToken);
-        await access.RecordReadAsync();
+        await limiter.CountReadAsync(caller, PlatformAudit.FindPerson, s_searchLimit, about: "", cancellationToken);
+        await access.RecordReadAsync(PlatformAudit.FindPerson);
         var groups = new List<PersonSearchGroup>();
         foreach (var handler in PersonHandlers)
         {
@@ -66,12 +66,19 @@ internal sealed partial class PrivacyService(
         ExportFormat format,
         Language language,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, Scopes.PrivacyManage, CountByKind(records), async () =>
-        {
-            await limiter.CountExportAsync(caller, cancellationToken);
-            var exported = await ReadRecordsAsync(Validate(records), cancellationToken);
-            return await files.WriteAsync(exported, format, language);
-        });
+    ) =>
+        actions.RunAsync(
+            caller,
+            PlatformAudit.ExportPersonalData,
+            Scopes.PrivacyManage,
+            CountByKind(records),
+            async () =>
+            {
+                await limiter.CountExportAsync(caller, cancellationToken);
+                var exported = await ReadRecordsAsync(Validate(records), cancellationToken);
+                return await files.WriteAsync(exported, format, language);
+            }
+        );
 
     /// <summary>Requests the erasure of the records that exist, and waits a few seconds for it to complete.</summary>
     public async Task<ErasureReport> ErasePersonalDataAsync(
@@ -80,8 +87,12 @@ internal sealed partial class PrivacyService(
         CancellationToken cancellationToken
     )
     {
-        var requested = await actions.RunAsync(caller, Scopes.PrivacyManage, CountByKind(records), () =>
-            RequestErasuresAsync(caller, Validate(records), cancellationToken)
+        var requested = await actions.RunAsync(
+            caller,
+            PlatformAudit.ErasePersonalData,
+            Scopes.PrivacyManage,
+            CountByKind(records),
+            () => RequestErasuresAsync(caller, Validate(records), cancellationToken)
         );
 
         var startedAt = time.GetTimestamp();
@@ -105,7 +116,7 @@ internal sealed partial class PrivacyService(
         var valid = Validate(records);
 
         // The answer tells whether a person was erased.
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(PlatformAudit.GetErasureStatus);
         return await ReadReportAsync(valid, cancellationToken);
     }
 
@@ -175,11 +186,14 @@ internal sealed partial class PrivacyService(
         PersonHandlers.First(handler => handler.Kind == record.Kind);
 
     /// <summary>Describes a selection for the audit log. It never repeats text from the request.</summary>
-    private string CountByKind(IReadOnlyList<RecordReference?> records)
+    private AuditDetails CountByKind(IReadOnlyList<RecordReference?> records)
     {
         var byKind = records.OfType<RecordReference>().Distinct().ToLookup(record => record.Kind);
-        var kinds = PersonHandlers.Select(handler => handler.Kind).Where(byKind.Contains);
-        return string.Join(", ", kinds.Select(kind => $"{byKind[kind].Count()} × {kind}"));
+        var counts =
+            from handler in PersonHandlers
+            where byKind.Contains(handler.Kind)
+            select $"{byKind[handler.Kind].Count()} × " + AuditDetails.Words(handler.Kind, handler.Title);
+        return AuditDetails.Join(", ", counts);
     }
 
     /// <summary>Checks a selection, and returns it without duplicates.</summary>

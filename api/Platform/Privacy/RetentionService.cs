@@ -28,17 +28,23 @@ internal sealed class RetentionService(RetentionPeriods periods, RetentionStore 
         var changes = rules
             .Select(status => status.Rule.Name)
             .Where(days.ContainsKey)
-            .Select(name => days[name] is { } period ? $"{name}: {period} days" : $"{name}: default");
-        await actions.RunAsync(caller, Scopes.Admin, string.Join(", ", changes), async () =>
-        {
-            foreach (var (name, period) in days)
+            .Select(name => $"{name}: " + (days[name] is { } period ? AuditWords.Days(period) : AuditWords.Default));
+        await actions.RunAsync(
+            caller,
+            PlatformAudit.ChangeRetention,
+            Scopes.Admin,
+            AuditDetails.Join(", ", changes),
+            async () =>
             {
-                EnsureAllowed(rules, name, period);
-            }
+                foreach (var (name, period) in days)
+                {
+                    EnsureAllowed(rules, name, period);
+                }
 
-            await store.SavePeriodsAsync(days, cancellationToken);
-            return true;
-        });
+                await store.SavePeriodsAsync(days, cancellationToken);
+                return true;
+            }
+        );
     }
 
     private static int GetMinimumDays(RetentionRule rule) => Math.Max(1, (int)Math.Ceiling(rule.Minimum.TotalDays));

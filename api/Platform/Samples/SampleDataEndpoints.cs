@@ -22,12 +22,14 @@ internal static class SampleDataEndpoints
             .RequireScope(Scopes.Admin)
             .WithTags(Tag)
             .WithName("addSampleData")
+            .WithAuditAction(PlatformAudit.AddSampleData)
             .WithSummary("Adds a sample to each module that is switched on and has none yet.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         app.MapDelete(Path, RemoveAsync)
             .RequireScope(Scopes.Admin)
             .WithTags(Tag)
             .WithName("removeSampleData")
+            .WithAuditAction(PlatformAudit.RemoveSampleData)
             .WithSummary("Deletes all samples, with everything that was added to them.");
     }
 

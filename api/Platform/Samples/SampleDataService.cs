@@ -25,7 +25,7 @@ internal sealed class SampleDataService(
     }
 
     public Task AddSampleDataAsync(Caller caller, Language language) =>
-        actions.RunAsync(caller, Scopes.Admin, about: "", async () =>
+        actions.RunAsync(caller, PlatformAudit.AddSampleData, Scopes.Admin, about: "", async () =>
         {
             if (await store.FindAsync(CancellationToken.None) is { IsBeingRemoved: true } leftover)
             {
@@ -41,7 +41,8 @@ internal sealed class SampleDataService(
             return true;
         });
 
-    public Task RemoveSampleDataAsync(Caller caller) => actions.RunAsync(caller, Scopes.Admin, about: "", async () =>
+    public Task RemoveSampleDataAsync(Caller caller) =>
+        actions.RunAsync(caller, PlatformAudit.RemoveSampleData, Scopes.Admin, about: "", async () =>
         {
             var set = await store.ChangeAsync(current =>
                 current is null ? null : current with { IsBeingRemoved = true }

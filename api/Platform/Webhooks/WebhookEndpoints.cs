@@ -15,6 +15,7 @@ internal static class WebhookEndpoints
         var all = app.MapGroup("/api/webhooks").RequireScope(Scopes.Admin).WithTags("Webhooks");
         all.MapPost("", CreateAsync)
             .WithName("createWebhook")
+            .WithAuditAction(PlatformAudit.CreateWebhook)
             .WithSummary("Creates a webhook. The signing secret is returned only in this response.")
             .Produces<WebhookSecret>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -48,22 +49,26 @@ internal static class WebhookEndpoints
                 ) => hooks.UpdateAsync(caller, id, body, cancellationToken)
             )
             .WithName("updateWebhook")
+            .WithAuditAction(PlatformAudit.UpdateWebhook)
             .WithSummary("Updates a webhook. Pending events are delivered to the new URL.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         one.MapPost("enable", (Caller caller, string id, WebhookService hooks, CancellationToken cancellationToken) =>
                 hooks.EnableAsync(caller, id, cancellationToken)
             )
             .WithName("enableWebhook")
+            .WithAuditAction(PlatformAudit.EnableWebhook)
             .WithSummary("Enables a webhook and delivers its pending events.");
         one.MapPost("disable", (Caller caller, string id, WebhookService hooks, CancellationToken cancellationToken) =>
                 hooks.DisableAsync(caller, id, cancellationToken)
             )
             .WithName("disableWebhook")
+            .WithAuditAction(PlatformAudit.DisableWebhook)
             .WithSummary("Disables a webhook. Its events are still queued, but not delivered.");
         one.MapPost("test", (Caller caller, string id, WebhookService hooks, CancellationToken cancellationToken) =>
                 hooks.TestAsync(caller, id, cancellationToken)
             )
             .WithName("testWebhook")
+            .WithAuditAction(PlatformAudit.TestWebhook)
             .WithSummary("Queues a test event of type `webhook.test` for delivery.");
         one.MapGet(
                 "deliveries",
@@ -76,6 +81,7 @@ internal static class WebhookEndpoints
                 ) => hooks.ListDeliveriesAsync(caller, id, query, cancellationToken)
             )
             .WithName("listWebhookDeliveries")
+            .WithAuditAction(PlatformAudit.ListDeliveries)
             .WithSummary("Lists a webhook's deliveries, newest first.")
             .WithDescription("Sort by `time`.");
         one.MapPost(
@@ -84,6 +90,7 @@ internal static class WebhookEndpoints
                     hooks.ResendAsync(caller, id, eventId, cancellationToken)
             )
             .WithName("resendWebhookDelivery")
+            .WithAuditAction(PlatformAudit.ResendDelivery)
             .WithSummary("Delivers an event again, with the same `webhook-id` header as before.");
         one.MapPost(
                 "deliveries/{eventId}/skip",
@@ -91,13 +98,16 @@ internal static class WebhookEndpoints
                     hooks.SkipAsync(caller, id, eventId, cancellationToken)
             )
             .WithName("skipWebhookDelivery")
+            .WithAuditAction(PlatformAudit.SkipDelivery)
             .WithSummary("Skips a pending delivery, so that later events can be delivered.");
         one.MapPost("secret", ReplaceSecretAsync)
             .WithName("replaceWebhookSecret")
+            .WithAuditAction(PlatformAudit.ReplaceWebhookSecret)
             .WithSummary("Replaces the signing secret. The new secret takes effect immediately.")
             .WithDescription("With `overlapHours` (up to 168), events also carry a signature by the old secret.");
         one.MapDelete("", DeleteAsync)
             .WithName("deleteWebhook")
+            .WithAuditAction(PlatformAudit.DeleteWebhook)
             .WithSummary("Deletes a webhook and its deliveries.")
             .Produces(StatusCodes.Status204NoContent);
     }

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Actors.Webhooks;
 
 namespace Actors.Api.Webhooks;
@@ -85,13 +84,14 @@ internal sealed class WebhookService(
     {
         var access = actions.Authorize(caller, Scopes.Admin);
         var hook = await GetWebhookAsync(id, cancellationToken);
-        await access.RecordReadAsync(hook.Id);
+        await access.RecordReadAsync(PlatformAudit.ListDeliveries, hook.Id);
         return await queue.ListAsync(hook.Id, query, cancellationToken);
     }
 
     public Task<WebhookSecret> CreateAsync(Caller caller, WebhookBody body, CancellationToken cancellationToken) =>
         actions.RunAsync(
             caller,
+            PlatformAudit.CreateWebhook,
             Scopes.Admin,
             GetHost(body),
             async () =>
@@ -131,6 +131,7 @@ internal sealed class WebhookService(
     ) =>
         ChangeAsync(
             caller,
+            PlatformAudit.UpdateWebhook,
             id,
             async old =>
             {
@@ -153,6 +154,7 @@ internal sealed class WebhookService(
     public Task<WebhookInfo> EnableAsync(Caller caller, string id, CancellationToken cancellationToken) =>
         ChangeAsync(
             caller,
+            PlatformAudit.EnableWebhook,
             id,
             hook => hooks.SetEnabledAsync(hook.Id, enabled: true, cancellationToken),
             cancellationToken,
@@ -162,6 +164,7 @@ internal sealed class WebhookService(
     public Task<WebhookInfo> DisableAsync(Caller caller, string id, CancellationToken cancellationToken) =>
         ChangeAsync(
             caller,
+            PlatformAudit.DisableWebhook,
             id,
             hook => hooks.SetEnabledAsync(hook.Id, enabled: false, cancellationToken),
             cancellationToken
@@ -179,6 +182,7 @@ internal sealed class WebhookService(
         var secret = WebhookSender.CreateSecret();
         await ChangeAsync(
             caller,
+            PlatformAudit.ReplaceWebhookSecret,
             id,
             hook => hooks.SetSecretAsync(hook.Id, secret, GetOverlapEnd(overlapHours), cancellationToken),
             cancellationToken,
@@ -190,6 +194,7 @@ internal sealed class WebhookService(
     public Task<WebhookInfo> TestAsync(Caller caller, string id, CancellationToken cancellationToken) =>
         ChangeAsync(
             caller,
+            PlatformAudit.TestWebhook,
             id,
             async hook =>
             {
@@ -214,6 +219,7 @@ internal sealed class WebhookService(
     ) =>
         ChangeAsync(
             caller,
+            PlatformAudit.ResendDelivery,
             id,
             hook => queue.RequeueOrSkipAsync(hook.Id, eventId, requeue: true, cancellationToken),
             cancellationToken,
@@ -223,6 +229,7 @@ internal sealed class WebhookService(
     public Task<WebhookInfo> SkipAsync(Caller caller, string id, string eventId, CancellationToken cancellationToken) =>
         ChangeAsync(
             caller,
+            PlatformAudit.SkipDelivery,
             id,
             hook => queue.RequeueOrSkipAsync(hook.Id, eventId, requeue: false, cancellationToken),
             cancellationToken,
@@ -230,7 +237,7 @@ internal sealed class WebhookService(
         );
 
     public Task DeleteAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, id, async () =>
+        actions.RunAsync(caller, PlatformAudit.DeleteWebhook, Scopes.Admin, id, async () =>
             await hooks.DeleteAsync((await GetWebhookAsync(id, cancellationToken)).Id, cancellationToken)
         );
 
@@ -317,35 +324,27 @@ internal sealed class WebhookService(
 
     private Task<WebhookInfo> ChangeAsync(
         Caller caller,
+        AuditAction action,
         string id,
         Func<Webhook, Task<bool>> change,
         CancellationToken cancellationToken,
         string? auditSubject = null,
-        bool needsPermanentAccess = false,
-        [CallerMemberName] string action = ""
-    ) =>
-        actions.RunAsync(
-            caller,
-            Scopes.Admin,
-            auditSubject ?? id,
-            async () =>
+        bool needsPermanentAccess = false
+    ) => actions.RunAsync(caller, action, Scopes.Admin, auditSubject ?? id, async () =>
+        {
+            if (needsPermanentAccess)
             {
-                if (needsPermanentAccess)
-                {
-                    await tokens.EnsurePermanentAsync(caller, cancellationToken);
-                }
+                await tokens.EnsurePermanentAsync(caller, cancellationToken);
+            }
 
-                var hook = await GetWebhookAsync(id, cancellationToken);
-                if (!await change(hook))
-                {
-                    throw new ProblemException(s_webhookUnknown);
-                }
+            var hook = await GetWebhookAsync(id, cancellationToken);
+            if (!await change(hook))
+            {
+                throw new ProblemException(s_webhookUnknown);
+            }
 
-                return await GetAsync(caller, id, cancellationToken);
-            },
-            describe: null,
-            action
-        );
+            return await GetAsync(caller, id, cancellationToken);
+        });
 
     private async Task<bool> IsNameTakenAsync(Webhook hook, CancellationToken cancellationToken) =>
         (await hooks.ListAsync(cancellationToken)).Any(other => other.Name == hook.Name && other.Id != hook.Id);

@@ -27,6 +27,7 @@ internal static class BadgePrinterEndpoints
             .RequireCampaignScope(TallyScopes.Write)
             .RequireScope(PrintScopes.TerminalService)
             .WithName("pairBadgePrinter")
+            .WithAuditAction(PrintAudit.ChangeBadgePrinter)
             .WithSummary("Pairs a reader with a print terminal. Its check-ins then print one badge per attendee.")
             .Produces<BadgePrinter>()
             .Produces<BadgePrinter>(StatusCodes.Status201Created)
@@ -35,12 +36,14 @@ internal static class BadgePrinterEndpoints
             .MapDelete("readers/{readerId}/badge-printer", UnpairAsync)
             .RequireCampaignScope(TallyScopes.Write)
             .WithName("unpairBadgePrinter")
+            .WithAuditAction(PrintAudit.ChangeBadgePrinter)
             .WithSummary("Stops a reader's check-ins from printing badges.")
             .Produces(StatusCodes.Status204NoContent);
         campaign
             .MapPost("certificates/{certificateId}/badge", PrintAsync)
             .RequireCampaignScope(TallyScopes.Write, alternative: TallyScopes.Desk)
             .WithName("printBadge")
+            .WithAuditAction(PrintAudit.PrintBadge)
             .WithSummary("Prints an attendee's badge at a terminal that is paired with one of the campaign's readers.")
             .WithDescription($"A caller can request {BadgeRequestQueue.MaxRequests} badges in ten minutes.")
             .ProducesProblem(StatusCodes.Status409Conflict);

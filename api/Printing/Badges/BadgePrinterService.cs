@@ -71,6 +71,7 @@ internal sealed class BadgePrinterService(
     ) =>
         actions.RunAsync(
             caller,
+            PrintAudit.ChangeBadgePrinter,
             slug,
             Needs.Write | Needs.LateCheck,
             async access =>
@@ -104,8 +105,11 @@ internal sealed class BadgePrinterService(
                 return (Printer: await DescribeAsync(pairing, cancellationToken), IsNew: isNew);
             },
             paired =>
-                $"{slug} reader {paired.Printer.ReaderId} "
-                + $"terminal {paired.Printer.TerminalId} {paired.Printer.TerminalName}"
+                $"{slug} "
+                + TallyAuditWords.Reader
+                + $" {paired.Printer.ReaderId} "
+                + PrintAuditWords.Terminal
+                + $" {paired.Printer.TerminalId} {paired.Printer.TerminalName}"
         );
 
     /// <summary>Stops a reader's check-ins from printing badges, and returns the reader's public ID.</summary>
@@ -117,6 +121,7 @@ internal sealed class BadgePrinterService(
     ) =>
         actions.RunAsync(
             caller,
+            PrintAudit.UnpairBadgePrinter,
             slug,
             Needs.Write | Needs.AnyState,
             async _ =>
@@ -126,7 +131,7 @@ internal sealed class BadgePrinterService(
                 await grains.GetReaderGrain(reader).OnConfigurationChangedAsync();
                 return ReaderRules.GetPublicId(reader);
             },
-            id => $"{slug} reader {id}"
+            id => $"{slug} " + TallyAuditWords.Reader + $" {id}"
         );
 
     /// <summary>Prints an attendee's badge for staff. A later check-in of that attendee prints no other.</summary>
@@ -136,15 +141,23 @@ internal sealed class BadgePrinterService(
         string certificateId,
         PrintBadgeRequest request,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, slug, Needs.Write | Needs.OrDesk | Needs.AnyState, certificateId, async access =>
-        {
-            EnsurePrintingIsOn();
-            await access.RequireAsync(Needs.Exists);
-            var certificate = await GetValidTicketAsync(slug, certificateId, cancellationToken);
-            var pairing = await ChoosePairingAsync(slug, request.TerminalId, cancellationToken);
-            var requestId = request.RequestId ?? Guid.NewGuid();
-            return await queue.AddAsync(caller, pairing, certificate, requestId, cancellationToken);
-        });
+    ) =>
+        actions.RunAsync(
+            caller,
+            PrintAudit.PrintBadge,
+            slug,
+            Needs.Write | Needs.OrDesk | Needs.AnyState,
+            certificateId,
+            async access =>
+            {
+                EnsurePrintingIsOn();
+                await access.RequireAsync(Needs.Exists);
+                var certificate = await GetValidTicketAsync(slug, certificateId, cancellationToken);
+                var pairing = await ChoosePairingAsync(slug, request.TerminalId, cancellationToken);
+                var requestId = request.RequestId ?? Guid.NewGuid();
+                return await queue.AddAsync(caller, pairing, certificate, requestId, cancellationToken);
+            }
+        );
 
     /// <summary>Prints the badge of a checked-in attendee at the reader's terminal.</summary>
     /// <param name="caller">The reader, as the audit log shows it.</param>
@@ -166,7 +179,12 @@ internal sealed class BadgePrinterService(
         }
 
         var queued = await queue.AddAsync(caller, pairing, request.Certificate, request.RequestId, cancellationToken);
-        await audit.AddAccessAsync(caller, reader.Campaign, $"badge {request.Certificate}");
+        await audit.AddAccessAsync(
+            caller,
+            PrintAudit.PrintBadge,
+            TallyAuditSubjects.Campaign(reader.Campaign),
+            $"badge {request.Certificate}"
+        );
         return queued;
     }
 

@@ -14,6 +14,7 @@ internal static class GuestPrintingEndpoints
         api.MapPut("/guests", SaveAsync)
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("saveGuestPrinting")
+            .WithAuditAction(PrintAudit.SaveGuestPrinting)
             .WithSummary("Switches guest printing on or off, and sets its daily sheet limits.")
             .Produces(StatusCodes.Status204NoContent);
     }

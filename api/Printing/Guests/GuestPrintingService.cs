@@ -34,11 +34,14 @@ internal sealed class GuestPrintingService(
 
     public Task SaveGuestPrintingAsync(Caller caller, GuestSettings settings, CancellationToken cancellationToken)
     {
-        var limits = $"{settings.SheetsPerDevice}/{settings.SheetsPerAddress}/{settings.SheetsInTotal} sheets a day";
+        var limits =
+            $"{settings.SheetsPerDevice}/{settings.SheetsPerAddress}/{settings.SheetsInTotal} "
+            + PrintAuditWords.SheetsADay;
         return actions.RunAsync(
             caller,
+            PrintAudit.SaveGuestPrinting,
             PrintScopes.UserUpdate,
-            settings.IsEnabled ? $"on, {limits}" : "off",
+            settings.IsEnabled ? AuditWords.On + ", " + limits : AuditWords.Off,
             async () =>
             {
                 ProblemException.ThrowIfInvalid(settings);

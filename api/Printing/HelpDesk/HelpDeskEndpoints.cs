@@ -13,6 +13,7 @@ internal static class HelpDeskEndpoints
             .WithSummary("Returns the number of waiting, printed and failed files.");
         desk.MapGet("files", SearchAsync)
             .WithName("searchFiles")
+            .WithAuditAction(PrintAudit.SearchFiles)
             .WithSummary(
                 "Searches files by surname or file name. PINs are not returned. "
                     + "Filters by `stage` (waiting, printed, failed or over-limit). "
@@ -21,15 +22,18 @@ internal static class HelpDeskEndpoints
         var file = desk.MapGroup("files/{fileId}");
         file.MapPost("pin", ShowPinAsync)
             .WithName("showPin")
+            .WithAuditAction(PrintAudit.ShowPin)
             .WithSummary("Reveals the file's PIN. The request is recorded in the audit log.");
         file.MapDelete("job", CancelAsync)
             .WithName("cancelJob")
+            .WithAuditAction(PrintAudit.CancelJob)
             .Produces(StatusCodes.Status204NoContent)
             .WithSummary(
                 "Cancels the job that contains this file, even if the terminal has received it. No sheets are charged."
             );
         file.MapPut("refunds/{printId}", RefundAsync)
             .WithName("refundPrint")
+            .WithAuditAction(PrintAudit.RefundPrint)
             .Produces(StatusCodes.Status204NoContent)
             .WithSummary(
                 "Refunds a print: returns its sheets to the owner's quota and the file's release. Idempotent."
@@ -38,19 +42,23 @@ internal static class HelpDeskEndpoints
                 service.GetJobReleaseAsync(caller, fileId, http.RequestAborted)
             )
             .WithName("getJobRelease")
+            .WithAuditAction(PrintAudit.SearchFiles)
             .WithSummary("Returns how many sheets of the file are beyond the limit, and how many staff have released.");
         file.MapPut("release", ReleaseAsync)
             .WithName("releaseJob")
+            .WithAuditAction(PrintAudit.ReleaseJob)
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithSummary("Lets the file print once beyond the limit. Idempotent. Answers 409 if the excess changed.");
         file.MapDelete("release", WithdrawReleaseAsync)
             .WithName("withdrawJobRelease")
+            .WithAuditAction(PrintAudit.WithdrawJobRelease)
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithSummary("Takes back the unused released sheets. Answers 409 while a job with the file is unfinished.");
         file.MapDelete("", RemoveAsync)
             .WithName("removeFile")
+            .WithAuditAction(PrintAudit.RemoveFile)
             .WithSummary("Deletes the file and frees its PIN.")
             .Produces(StatusCodes.Status204NoContent);
     }

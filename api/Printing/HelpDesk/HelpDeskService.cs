@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace Actors.Api.Printing;
 
 /// <summary>The help desk operations, with which staff search and manage members' files.</summary>
@@ -53,7 +51,7 @@ internal sealed class HelpDeskService(
             );
         }
 
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(PrintAudit.SearchFiles);
         var page = await list.SearchAsync(query, stage, cancellationToken);
         var terminals = await names.LoadAllAsync(cancellationToken);
         var ownedFileIds = page.Items.Where(file => file.Owner is not null).Select(file => file.Id);
@@ -83,11 +81,12 @@ internal sealed class HelpDeskService(
     }
 
     public Task<string> ShowPinAsync(Caller caller, Guid id, CancellationToken cancellationToken) =>
-        WithFileAsync(caller, id, file => Task.FromResult(file.Pin), cancellationToken);
+        WithFileAsync(caller, PrintAudit.ShowPin, id, file => Task.FromResult(file.Pin), cancellationToken);
 
     public Task CancelJobAsync(Caller caller, Guid id, CancellationToken cancellationToken) =>
         WithFileAsync(
             caller,
+            PrintAudit.CancelJob,
             id,
             async file =>
             {
@@ -106,6 +105,7 @@ internal sealed class HelpDeskService(
     public Task RefundPrintAsync(Caller caller, Guid id, Guid printId, CancellationToken cancellationToken) =>
         WithFileAsync(
             caller,
+            PrintAudit.RefundPrint,
             id,
             async _ =>
             {
@@ -128,6 +128,7 @@ internal sealed class HelpDeskService(
     public Task RemoveFileAsync(Caller caller, Guid id, CancellationToken cancellationToken) =>
         WithFileAsync(
             caller,
+            PrintAudit.RemoveFile,
             id,
             async file =>
             {
@@ -153,7 +154,14 @@ internal sealed class HelpDeskService(
     )
     {
         var before = await releases.GetAsync(id, cancellationToken);
-        await WithFileAsync(caller, id, ReleaseAsync, cancellationToken, Math.Max(0, body.Released - before.Sheets));
+        await WithFileAsync(
+            caller,
+            PrintAudit.ReleaseJob,
+            id,
+            ReleaseAsync,
+            cancellationToken,
+            Math.Max(0, body.Released - before.Sheets)
+        );
 
         async Task<bool> ReleaseAsync(ListedFile file)
         {
@@ -187,7 +195,7 @@ internal sealed class HelpDeskService(
     public async Task WithdrawJobReleaseAsync(Caller caller, Guid id, CancellationToken cancellationToken)
     {
         var before = await releases.GetAsync(id, cancellationToken);
-        await WithFileAsync(caller, id, WithdrawAsync, cancellationToken, before.Unused);
+        await WithFileAsync(caller, PrintAudit.WithdrawJobRelease, id, WithdrawAsync, cancellationToken, before.Unused);
 
         async Task<bool> WithdrawAsync(ListedFile file)
         {
@@ -243,21 +251,21 @@ internal sealed class HelpDeskService(
     /// <param name="sheets">The number of sheets that the action concerns, for the audit log.</param>
     private async Task<T> WithFileAsync<T>(
         Caller caller,
+        AuditAction action,
         Guid id,
         Func<ListedFile, Task<T>> act,
         CancellationToken cancellationToken,
-        int? sheets = null,
-        [CallerMemberName] string action = ""
+        int? sheets = null
     )
     {
         var file = await list.FindAsync(id, cancellationToken);
+        var about = PrintAuditWords.File + $" {id} " + PrintAuditSubjects.FileOwner(file?.Owner ?? "");
         return await actions.RunAsync(
             caller,
+            action,
             PrintScopes.FileService,
-            sheets is null ? $"file {id} {file?.Owner}" : $"file {id} {file?.Owner}: {sheets} sheets",
-            ActAsync,
-            describe: null,
-            action
+            sheets is { } count ? about + ": " + PrintAuditWords.Sheets(count) : about,
+            ActAsync
         );
 
         async Task<T> ActAsync()

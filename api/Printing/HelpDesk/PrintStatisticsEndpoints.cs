@@ -9,15 +9,18 @@ internal static class PrintStatisticsEndpoints
     {
         api.MapGet("/statistics", ReadAsync)
             .WithName("getPrintStatistics")
+            .WithAuditAction(PrintAudit.GetStatistics)
             .WithSummary("Returns print and sheet totals by day (in Public:TimeZone), member or terminal.")
             .RequireScope(PrintScopes.TerminalService);
         api.MapGet("/statistics.csv", ExportAsync)
             .WithName("exportPrintStatistics")
+            .WithAuditAction(PrintAudit.GetStatistics)
             .WithSummary("Returns the print statistics as CSV, with the columns key, label, prints and sheets.")
             .RequireScope(PrintScopes.TerminalService)
             .ProducesFile("text/csv");
         api.MapGet("/statistics.xlsx", ExportReportAsync)
             .WithName("exportPrintReport")
+            .WithAuditAction(PrintAudit.GetStatistics)
             .WithSummary("Returns the print statistics as a workbook, with the period, released sheets and totals.")
             .WithDescription("It includes member numbers if the caller also has the scope `print.user.update`.")
             .RequireScope(PrintScopes.TerminalService)

@@ -31,7 +31,7 @@ internal sealed class PrintStatisticsService(
 
         if (by is PrintSumBy.Member)
         {
-            await access.RecordReadAsync("members");
+            await access.RecordReadAsync(PrintAudit.GetStatistics, "members");
         }
 
         var zone = organisation.Zone;

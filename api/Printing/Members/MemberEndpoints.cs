@@ -14,6 +14,7 @@ internal static class MemberEndpoints
     {
         print
             .MapPost("/is_union_member", AddOrReplaceAsync)
+            .WithAuditAction(PrintAudit.ImportMembers)
             .WithName("putMembers")
             .WithSummary(
                 "Adds members in one transaction. Each replaces any member with the same union or student number."
@@ -27,6 +28,7 @@ internal static class MemberEndpoints
             .WithExample(PrintExamples.MembersRequest, PrintExamples.MembersResponse);
         print
             .MapGet("/is_union_member", FindAsync)
+            .WithAuditAction(PrintAudit.CheckMemberNumber)
             .WithName("findMember")
             .WithSummary("Checks whether a surname and number belong to a member.")
             .WithDescription("With `v=1`, the body is a bare true or false, and an unknown person gets no 404.")
@@ -43,12 +45,14 @@ internal static class MemberEndpoints
         api.MapGet("/members", SearchAsync)
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("listMembers")
+            .WithAuditAction(PrintAudit.ViewMembers)
             .WithSummary(
                 "Lists members with quotas. Searches by surname or number. Sorts by `surname` or `unionNumber`."
             );
         api.MapDelete("/members/{number}", DeleteByNumberAsync)
             .RequireScope(PrintScopes.UserDelete)
             .WithName("deleteMembersByNumber")
+            .WithAuditAction(PrintAudit.RemoveMember)
             .WithSummary(
                 "Erases the members with this union or student number, and their files. A number that differs only in "
                     + "spaces, dashes or leading zeros also matches, but only if it identifies a single member."
@@ -59,6 +63,7 @@ internal static class MemberEndpoints
         api.MapPost("/members", AddAsync)
             .RequireScope(PrintScopes.UserCreate)
             .WithName("addMember")
+            .WithAuditAction(PrintAudit.AddMember)
             .WithSummary("Adds a member. Fails if the union or student number is already in use.")
             .Produces<MemberQuota>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -71,6 +76,7 @@ internal static class MemberEndpoints
         api.MapPut("/member-limit", SetGeneralLimitAsync)
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("setGeneralLimit")
+            .WithAuditAction(PrintAudit.SetGeneralLimit)
             .WithSummary("Sets the sheet limits of members without their own.")
             .Produces(StatusCodes.Status204NoContent);
         // A number cannot address a member: it is a credential, it is optional, and one member's union number can be
@@ -80,11 +86,13 @@ internal static class MemberEndpoints
             .MapGet("", GetAsync)
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("getMember")
+            .WithAuditAction(PrintAudit.ViewMembers)
             .WithSummary("Returns a member with this month's quota.");
         member
             .MapPut("", UpdateAsync)
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("updateMember")
+            .WithAuditAction(PrintAudit.UpdateMember)
             .WithSummary("Replaces a member's surname and numbers. Fails if another member has one of the numbers.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -92,24 +100,28 @@ internal static class MemberEndpoints
             .MapDelete("", DeleteByIdAsync)
             .RequireScope(PrintScopes.UserDelete)
             .WithName("deleteMember")
+            .WithAuditAction(PrintAudit.RemoveMember)
             .WithSummary("Erases a member by id, and the member's files.")
             .Produces(StatusCodes.Status204NoContent);
         member
             .MapDelete("printers", RevokePrintersAsync)
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("endMemberPrinters")
+            .WithAuditAction(PrintAudit.EndMemberPrinters)
             .WithSummary("Revokes all personal printers of a member.")
             .Produces(StatusCodes.Status204NoContent);
         member
             .MapPut("limit", SetLimitAsync)
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("setMemberLimit")
+            .WithAuditAction(PrintAudit.SetMemberLimit)
             .WithSummary("Sets a member's individual sheet limits.")
             .Produces(StatusCodes.Status204NoContent);
         member
             .MapPost("grants", GrantAsync)
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("grantSheets")
+            .WithAuditAction(PrintAudit.GrantSheets)
             .WithSummary("Adds sheets for today and this month, or deducts them. The member must have a limit.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict);

@@ -18,6 +18,7 @@ internal static class MemberImportEndpoints
             .AcceptsImportFile()
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("importMembers")
+            .WithAuditAction(PrintAudit.ImportMembers)
             .WithSummary("Imports print members from the CSV, XLSX or XLS file in the body.")
             .WithDescription(
                 "A row replaces the existing member with the same union or student number. "
@@ -32,6 +33,7 @@ internal static class MemberImportEndpoints
             .AcceptsImportFile()
             .ProducesFile(Workbook.ContentType)
             .WithName("exportRefusedMembers")
+            .WithAuditAction(PrintAudit.PreviewImport)
             .WithSummary("Returns the rows that an import of the file would refuse, as a workbook. Nothing is stored.");
         members
             .MapGet("/member-imports", ListAsync)
@@ -40,6 +42,7 @@ internal static class MemberImportEndpoints
         members
             .MapPost("/member-imports/{importId}/undo", UndoAsync)
             .WithName("undoMemberImport")
+            .WithAuditAction(PrintAudit.UndoMemberImport)
             .WithSummary("Removes the members that an import added, and restores those that it changed or removed.")
             .WithDescription(
                 "Members who were changed since are kept, and so are added members who have files, prints or "

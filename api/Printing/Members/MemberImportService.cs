@@ -21,7 +21,7 @@ internal sealed class MemberImportService(
     public async Task<ImportResult> PreviewAsync(Caller caller, ImportTable table, CancellationToken cancellationToken)
     {
         // The preview shows the stored names and numbers of the members that the file changes or omits.
-        await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync();
+        await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync(PrintAudit.PreviewImport);
         var plan = MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(cancellationToken));
         return new ImportResult(table, plan.Rows) { Questions = plan.Questions };
     }
@@ -38,14 +38,13 @@ internal sealed class MemberImportService(
         var listed = plan.ListedIds.Count + plan.Changes.Count(change => change.Old is null);
         var limited = plan.Changes.Count(change => change.New is not null && change.OldLimit != change.NewLimit);
         var removed = plan.Changes.Count(change => change is { New: null, IsMerge: false });
-        var save = WithAudit("PutMembers", listed, () => SaveAsync(plan, progress));
-        save = limited > 0 ? WithAudit("SetMemberLimits", limited, save) : save;
-        save = removed > 0 ? WithAudit("RemoveUnusedMembers", removed, save) : save;
+        var save = WithAudit(PrintAudit.ImportMembers, listed, () => SaveAsync(plan, progress));
+        save = limited > 0 ? WithAudit(PrintAudit.SetMemberLimits, limited, save) : save;
+        save = removed > 0 ? WithAudit(PrintAudit.RemoveUnusedMembers, removed, save) : save;
         return new ImportResult(table, plan.Rows) { Id = await save(), Questions = plan.Questions };
 
-        Func<Task<Guid?>> WithAudit(string action, int count, Func<Task<Guid?>> operation) =>
-            () =>
-                actions.RunAsync(caller, PrintScopes.UserCreate, $"{count} members", operation, describe: null, action);
+        Func<Task<Guid?>> WithAudit(AuditAction action, int count, Func<Task<Guid?>> operation) =>
+            () => actions.RunAsync(caller, action, PrintScopes.UserCreate, PrintAuditWords.Members(count), operation);
     }
 
     public async Task<UnfinishedMemberImport?> FindUnfinishedAsync(Caller caller, CancellationToken cancellationToken)
@@ -79,7 +78,7 @@ internal sealed class MemberImportService(
     )
     {
         Authorize(caller);
-        await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync();
+        await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync(PrintAudit.PreviewUndo);
         return await imports.ListKeptAsync(id, cancellationToken);
     }
 
@@ -88,18 +87,24 @@ internal sealed class MemberImportService(
     public async Task<int> UndoMemberImportAsync(Caller caller, Guid id, IProgress<WorkProgress>? progress = null)
     {
         var grain = grains.GetMemberUndoGrain(id);
-        var total = await actions.RunAsync(caller, PrintScopes.UserDelete, $"{id}", async () =>
-        {
-            Authorize(caller);
-            var units = await imports.ListUndoableUnitsAsync(id, CancellationToken.None);
-            if (!units.IsEmpty)
+        var total = await actions.RunAsync(
+            caller,
+            PrintAudit.UndoMemberImport,
+            PrintScopes.UserDelete,
+            $"{id}",
+            async () =>
             {
-                await grain.StartAsync(units.Length);
-            }
+                Authorize(caller);
+                var units = await imports.ListUndoableUnitsAsync(id, CancellationToken.None);
+                if (!units.IsEmpty)
+                {
+                    await grain.StartAsync(units.Length);
+                }
 
-            await memory.ForgetAsync(Target, id);
-            return units.Length;
-        });
+                await memory.ForgetAsync(Target, id);
+                return units.Length;
+            }
+        );
         if (total > 0)
         {
             await WorkPolling.WaitUntilDoneAsync(grain.GetProgressAsync, progress);

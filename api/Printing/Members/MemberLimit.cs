@@ -25,12 +25,12 @@ public sealed record MemberLimit([property: Range(0, MemberService.MaxQuotaSheet
     internal bool HasDailySheets { get; private set; }
 
     /// <summary>Returns the limits as the audit log stores them, or null if neither is set.</summary>
-    internal string? DescribeForAudit() =>
+    internal AuditDetails? DescribeForAudit() =>
         (DailySheets, MonthlySheets) switch
         {
             (null, null) => null,
-            (null, _) => $"{MonthlySheets} sheets a month",
-            (_, null) => $"{DailySheets} sheets a day",
-            _ => $"{DailySheets} sheets a day, {MonthlySheets} sheets a month",
+            (null, _) => $"{MonthlySheets} " + PrintAuditWords.SheetsAMonth,
+            (_, null) => $"{DailySheets} " + PrintAuditWords.SheetsADay,
+            _ => $"{DailySheets} " + PrintAuditWords.SheetsADay + $", {MonthlySheets} " + PrintAuditWords.SheetsAMonth,
         };
 }

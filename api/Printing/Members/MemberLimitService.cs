@@ -13,7 +13,7 @@ internal sealed class MemberLimitService(QuotaStore quotas, StaffActions actions
     public Task SetGeneralLimitAsync(Caller caller, MemberLimit body, CancellationToken cancellationToken)
     {
         var about = body.DescribeForAudit() ?? "";
-        return actions.RunAsync(caller, PrintScopes.UserUpdate, about, async () =>
+        return actions.RunAsync(caller, PrintAudit.SetGeneralLimit, PrintScopes.UserUpdate, about, async () =>
         {
             ProblemException.ThrowIfInvalid(body);
             var stored = await quotas.ReadGeneralLimitAsync(cancellationToken);

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace Actors.Api.Printing;
 
 /// <summary>Authorizes, validates and audits the changes to the list of members and to their quotas.</summary>
@@ -24,7 +22,7 @@ internal sealed class MemberService(
         CancellationToken cancellationToken
     )
     {
-        await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync();
+        await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync(PrintAudit.ViewMembers);
         var page = await members.SearchAsync(query, cancellationToken);
         return new(await LoadMemberQuotasAsync(page.Items, cancellationToken), page.Total);
     }
@@ -38,7 +36,7 @@ internal sealed class MemberService(
             throw CreateUnknownMemberException();
         }
 
-        await access.RecordReadAsync(subject: $"member {id}");
+        await access.RecordReadAsync(PrintAudit.GetMember, subject: PrintAuditWords.Member(id));
         return member;
     }
 
@@ -49,6 +47,7 @@ internal sealed class MemberService(
     ) =>
         actions.RunAsync(
             caller,
+            PrintAudit.AddMember,
             PrintScopes.UserCreate,
             about: "",
             async () =>
@@ -61,13 +60,14 @@ internal sealed class MemberService(
                 );
                 return withQuota[0];
             },
-            static added => $"member {added.Id} {added.Surname}"
+            static added => PrintAuditWords.Member(added.Id, added.Surname)
         );
 
     /// <summary>Changes the surname and numbers. The member keeps their files, printers, quota and history.</summary>
     public Task UpdateMemberAsync(Caller caller, long id, AddMemberRequest body, CancellationToken cancellationToken) =>
         WithMemberAsync(
             caller,
+            PrintAudit.UpdateMember,
             PrintScopes.UserUpdate,
             id,
             change: "",
@@ -89,23 +89,34 @@ internal sealed class MemberService(
         Caller caller,
         ImmutableArray<NewMember> list,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, PrintScopes.UserCreate, $"{list.Length} members", async () =>
-        {
-            actions.Authorize(caller, PrintScopes.UserUpdate);
-            actions.Authorize(caller, PrintScopes.UserDelete);
-            if (MemberRules.HaveDuplicateNumbers(list))
+    ) =>
+        actions.RunAsync(
+            caller,
+            PrintAudit.ImportMembers,
+            PrintScopes.UserCreate,
+            PrintAuditWords.Members(list.Length),
+            async () =>
             {
-                throw new ProblemException(PrintProblems.DuplicateMembers);
-            }
+                actions.Authorize(caller, PrintScopes.UserUpdate);
+                actions.Authorize(caller, PrintScopes.UserDelete);
+                if (MemberRules.HaveDuplicateNumbers(list))
+                {
+                    throw new ProblemException(PrintProblems.DuplicateMembers);
+                }
 
-            await members.AddOrReplaceAsync(list, cancellationToken);
-            return list.Length;
-        });
+                await members.AddOrReplaceAsync(list, cancellationToken);
+                return list.Length;
+            }
+        );
 
     /// <summary>Deletes and erases a member. The audit event has no surname, because it outlasts the erasure.</summary>
     public Task RemoveMemberAsync(Caller caller, long id, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, PrintScopes.UserDelete, $"member {id}", async () =>
-            await remover.DeleteAsync(id, cancellationToken) ? true : throw CreateUnknownMemberException()
+        actions.RunAsync(
+            caller,
+            PrintAudit.RemoveMember,
+            PrintScopes.UserDelete,
+            PrintAuditWords.Member(id),
+            async () => await remover.DeleteAsync(id, cancellationToken) ? true : throw CreateUnknownMemberException()
         );
 
     /// <summary>Deletes and erases the members with this union or student number.</summary>
@@ -113,8 +124,8 @@ internal sealed class MemberService(
     {
         // Write member IDs to the audit log instead of the number, because the number is a credential.
         var ids = await members.FindIdsByNumberAsync(number, cancellationToken);
-        var about = string.Join(", ", ids.Select(id => $"member {id}"));
-        return await actions.RunAsync(caller, PrintScopes.UserDelete, about, async () =>
+        var about = AuditDetails.Join(", ", ids.Select(id => PrintAuditWords.Member(id)));
+        return await actions.RunAsync(caller, PrintAudit.RemoveMember, PrintScopes.UserDelete, about, async () =>
         {
             // An erasure cannot be undone, and the caller may have sent a member's ID by mistake.
             var isOtherMembersId =
@@ -145,6 +156,7 @@ internal sealed class MemberService(
     public Task EndMemberPrintersAsync(Caller caller, long id, CancellationToken cancellationToken) =>
         WithMemberAsync(
             caller,
+            PrintAudit.EndMemberPrinters,
             PrintScopes.UserUpdate,
             id,
             change: "",
@@ -157,9 +169,10 @@ internal sealed class MemberService(
     public Task SetMemberLimitAsync(Caller caller, long id, MemberLimit body, CancellationToken cancellationToken) =>
         WithMemberAsync(
             caller,
+            PrintAudit.SetMemberLimit,
             PrintScopes.UserUpdate,
             id,
-            $": {body.DescribeForAudit() ?? "the general limit"}",
+            ": " + (body.DescribeForAudit() ?? "the general limit"),
             async _ =>
             {
                 ProblemException.ThrowIfInvalid(body);
@@ -173,9 +186,10 @@ internal sealed class MemberService(
     public Task GrantSheetsAsync(Caller caller, long id, SheetGrant body, CancellationToken cancellationToken) =>
         WithMemberAsync(
             caller,
+            PrintAudit.GrantSheets,
             PrintScopes.UserUpdate,
             id,
-            $": {body.Sheets:+0;-0} sheets",
+            (body.Sheets < 0 ? ": -" : ": +") + PrintAuditWords.Sheets(Math.Abs((long)body.Sheets)),
             async _ =>
             {
                 ProblemException.ThrowIfInvalid(body);
@@ -263,26 +277,24 @@ internal sealed class MemberService(
     }
 
     /// <summary>Runs an audited action on an existing member.</summary>
-    /// <remarks>Erasures parse the audit event's target to find the surname, so its format must not change.</remarks>
     /// <param name="change">The text that follows the member's name in the audit log.</param>
     private async Task WithMemberAsync(
         Caller caller,
+        AuditAction action,
         string scope,
         long id,
-        string change,
+        AuditDetails change,
         Func<PrintOwner, Task> act,
-        CancellationToken cancellationToken,
-        [CallerMemberName] string action = ""
+        CancellationToken cancellationToken
     )
     {
         var member = (await members.ListAsync([id], cancellationToken)).FirstOrDefault();
         await actions.RunAsync(
             caller,
+            action,
             scope,
-            $"member {id} {member?.Surname}{change}",
-            ActAsync,
-            describe: null,
-            action
+            (member is null ? PrintAuditWords.Member(id) + " " : PrintAuditWords.Member(id, member.Surname)) + change,
+            ActAsync
         );
 
         async Task<bool> ActAsync()

@@ -27,6 +27,7 @@ internal static class PairingEndpoints
         api.MapGet("/pairings/{id}", PollPairingAsync).ExcludeFromDescription();
         api.MapPost("/terminals/pair", ConfirmAsync)
             .WithName("confirmPairing")
+            .WithAuditAction(PrintAudit.CreateTerminal)
             .WithSummary("Registers a kiosk as a terminal, given the pairing code on its screen.")
             .WithDescription("The terminal is created a few seconds later, when the kiosk fetches its API token.")
             .RequireScope(PrintScopes.TerminalService)

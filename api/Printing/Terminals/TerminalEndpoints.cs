@@ -11,6 +11,7 @@ internal static class TerminalEndpoints
         terminals
             .MapPost("", CreateAsync)
             .WithName("createTerminal")
+            .WithAuditAction(PrintAudit.CreateTerminal)
             .WithSummary("Creates a terminal. Its API token is returned only in this response.")
             .Produces<CreatedTerminal>(StatusCodes.Status201Created);
         terminals
@@ -31,21 +32,25 @@ internal static class TerminalEndpoints
         terminals
             .MapDelete("{terminalId}/jobs/{jobId}", CancelJobAsync)
             .WithName("cancelTerminalJob")
+            .WithAuditAction(PrintAudit.CancelJob)
             .WithSummary("Cancels a job, even if the terminal has received it. Its sheets are not charged.")
             .Produces(StatusCodes.Status204NoContent);
         terminals
             .MapPatch("{terminalId}", RenameAsync)
             .WithName("renameTerminal")
+            .WithAuditAction(PrintAudit.RenameTerminal)
             .WithSummary("Renames a terminal.")
             .Produces(StatusCodes.Status204NoContent);
         terminals
             .MapDelete("{terminalId}", RemoveAsync)
             .WithName("removeTerminal")
+            .WithAuditAction(PrintAudit.RemoveTerminal)
             .WithSummary("Cancels a terminal's jobs and revokes its API token.")
             .Produces(StatusCodes.Status204NoContent);
         terminals
             .MapPost("{terminalId}/commands", SendCommandAsync)
             .WithName("commandTerminal")
+            .WithAuditAction(PrintAudit.CommandTerminal)
             .WithSummary("Queues a command for a terminal: check for updates, or reboot.")
             .Produces(StatusCodes.Status204NoContent);
     }
@@ -70,6 +75,7 @@ internal static class TerminalEndpoints
                     SendCommandByTerminalTokenAsync(http, caller, tokens, terminals, command)
             )
             .RequireScope(PrintScopes.TerminalService)
+            .WithAuditAction(PrintAudit.CommandTerminal)
             .LimitAttempts(PrintGuesses.Terminals, PrintProblems.UnknownTerminal)
             .ProducesPrintApiValidationErrors()
             .Produces<PrintApiResponses.PrintApiSuccess>()

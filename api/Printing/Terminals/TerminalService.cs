@@ -30,6 +30,7 @@ internal sealed class TerminalService(
     ) =>
         actions.RunAsync(
             caller,
+            PrintAudit.CreateTerminal,
             PrintScopes.TerminalService,
             about: "",
             async () =>
@@ -44,7 +45,7 @@ internal sealed class TerminalService(
 
     /// <summary>Confirms a kiosk's pairing code. The kiosk receives its API token the next time it polls.</summary>
     public Task<bool> ConfirmPairingAsync(Caller caller, string code, string name) =>
-        actions.RunAsync(caller, PrintScopes.TerminalService, name, async () =>
+        actions.RunAsync(caller, PrintAudit.ConfirmPairing, PrintScopes.TerminalService, name, async () =>
         {
             ValidateTerminalName(name);
             code = string.Concat(TypedCode.Normalize(code).Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
@@ -94,13 +95,20 @@ internal sealed class TerminalService(
         string terminal,
         Guid job,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, PrintScopes.TerminalService, $"{terminal} job {job}", async () =>
-        {
-            await GetTerminalTokenAsync(terminal, cancellationToken);
-            return await grains.GetTerminalGrain(terminal).ForceCancelJobAsync(job)
-                ? true
-                : throw new ProblemException(PrintProblems.NoJob);
-        });
+    ) =>
+        actions.RunAsync(
+            caller,
+            PrintAudit.CancelTerminalJob,
+            PrintScopes.TerminalService,
+            $"{terminal} " + PrintAuditWords.Job + $" {job}",
+            async () =>
+            {
+                await GetTerminalTokenAsync(terminal, cancellationToken);
+                return await grains.GetTerminalGrain(terminal).ForceCancelJobAsync(job)
+                    ? true
+                    : throw new ProblemException(PrintProblems.NoJob);
+            }
+        );
 
     /// <summary>Queues a command, which is delivered when the terminal is connected.</summary>
     public Task<QueueStatus> CommandAsync(
@@ -108,35 +116,52 @@ internal sealed class TerminalService(
         string terminal,
         TerminalCommand command,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, PrintScopes.TerminalService, $"{terminal} {command}", async () =>
-        {
-            await GetTerminalTokenAsync(terminal, cancellationToken);
-            var id = Guid.NewGuid();
-            var status = await Retry.ExecuteAsync(
-                _ => grains.GetTerminalGrain(terminal).QueueCommandAsync(id, command),
-                PrintService.RetryTimeout,
-                time,
-                cancellationToken
-            );
-            return status is QueueStatus.Full ? throw new ProblemException(PrintProblems.TerminalQueueFull) : status;
-        });
+    ) =>
+        actions.RunAsync(
+            caller,
+            PrintAudit.CommandTerminal,
+            PrintScopes.TerminalService,
+            $"{terminal} {command}",
+            async () =>
+            {
+                await GetTerminalTokenAsync(terminal, cancellationToken);
+                var id = Guid.NewGuid();
+                var status = await Retry.ExecuteAsync(
+                    _ => grains.GetTerminalGrain(terminal).QueueCommandAsync(id, command),
+                    PrintService.RetryTimeout,
+                    time,
+                    cancellationToken
+                );
+                return status is QueueStatus.Full
+                    ? throw new ProblemException(PrintProblems.TerminalQueueFull)
+                    : status;
+            }
+        );
 
     public Task<bool> RenameTerminalAsync(
         Caller caller,
         string terminal,
         string name,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, PrintScopes.TerminalService, $"{terminal} {ColumnText.Truncate(name)}", async () =>
-        {
-            ValidateTerminalName(name);
-            await EnsureCanChangeTerminalAsync(caller, terminal, cancellationToken);
-            return await tokens.RenameAsync(terminal, name, cancellationToken);
-        });
+    ) =>
+        actions.RunAsync(
+            caller,
+            PrintAudit.RenameTerminal,
+            PrintScopes.TerminalService,
+            $"{terminal} {ColumnText.Truncate(name)}",
+            async () =>
+            {
+                ValidateTerminalName(name);
+                await EnsureCanChangeTerminalAsync(caller, terminal, cancellationToken);
+                return await tokens.RenameAsync(terminal, name, cancellationToken);
+            }
+        );
 
     /// <summary>Cancels the terminal's jobs and revokes its API token.</summary>
     public async Task RemoveTerminalAsync(Caller caller, string terminal, CancellationToken cancellationToken) =>
         await actions.RunAsync(
             caller,
+            PrintAudit.RemoveTerminal,
             PrintScopes.TerminalService,
             $"{terminal} {await names.FindAsync(terminal, cancellationToken)}",
             async () =>

@@ -66,7 +66,7 @@ internal sealed class TerminalSocketMiddleware(
                 }
                 else if (!caller.HasScope(PrintScopes.QrTaskGet))
                 {
-                    await audit.AddAsync(caller.WithRequest(http), StatusCodes.Status403Forbidden);
+                    await audit.AddDenialAsync(caller.WithRequest(http));
                 }
             }
         }

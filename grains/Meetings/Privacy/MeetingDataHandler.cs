@@ -89,8 +89,8 @@ internal sealed class MeetingDataHandler(
             Webhooks = [new WebhookTrace(MeetingEndedWebhooks.EventType, "idempotentId", meeting.Content.IdempotentId)],
             Audit =
             [
-                .. MeetingAuditTraces.ForMeeting(meeting),
-                .. links.Select(link => MeetingAuditTraces.ForLink(link.Content)),
+                .. MeetingAuditSubjects.ListNames(meeting).Select(name => new AuditTrace(name)),
+                .. links.Select(link => new AuditTrace(MeetingAuditSubjects.Link(link.Content.Id))),
             ],
         };
     }

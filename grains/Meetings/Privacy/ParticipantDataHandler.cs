@@ -73,7 +73,7 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
         {
             MailIdPrefixes = [InvitationSender.GetMailIdPrefix(record.Meeting, link.GetNumber(), link.Created)],
             MailRecipients = link.Content.Email is { } address ? [address] : [],
-            Audit = [MeetingAuditTraces.ForLink(link.Content)],
+            Audit = [new AuditTrace(MeetingAuditSubjects.Link(link.Content.Id))],
         };
     }
 

@@ -7,18 +7,6 @@ internal sealed class NotificationUserHandler(IGrainFactory grains, UserDataStor
 {
     private const int MaxUserIdLength = 128;
 
-    /// <summary>The routes and console actions whose audit events can contain a user ID.</summary>
-    private static readonly string[] s_auditedActions =
-    [
-        "/api/users/",
-        "/api/push/",
-        "/api/groups/",
-        "/api/notifications",
-        "/tests/push",
-        "/console/notifications",
-        "TestPush",
-    ];
-
     public string Kind => "notification-user";
 
     public LocalizableText Title { get; } = Translatable("Recipient of notifications");
@@ -103,11 +91,14 @@ internal sealed class NotificationUserHandler(IGrainFactory grains, UserDataStor
         }
 
         // The audit log has decoded paths, except that a slash in an ID stays escaped.
-        var spellings = new[] { id, id.Replace("/", "%2F", StringComparison.Ordinal) }.Distinct();
+        var spellings = new[] { id, id.Replace("/", "%2F", StringComparison.Ordinal) }.Distinct().ToList();
+
+        // A portal can name a group after its only member.
+        var subjects = spellings.Select(PushAuditSubjects.User).Concat(spellings.Select(PushAuditSubjects.Group));
         var traces = new RecordTraces
         {
             Webhooks = [new WebhookTrace(DeliveryWebhookEvents.EventType, "user", id)],
-            Audit = [.. spellings.Select(spelling => new AuditTrace(spelling, s_auditedActions))],
+            Audit = [.. subjects.Select(subject => new AuditTrace(subject))],
         };
         return Task.FromResult(traces);
     }

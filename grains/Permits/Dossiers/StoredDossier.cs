@@ -121,9 +121,6 @@ internal sealed record StoredDossier(
             }
             : this;
 
-    /// <summary>Keeps every undo from changing the permit. Returns the same instance if none could.</summary>
-    public StoredDossier CloseImports() => Imports.IsEmpty ? this : KeepLastImports(0);
-
     public StoredDossier WithoutDetail(string id)
     {
         return this with

@@ -63,7 +63,7 @@ internal sealed class DossierHandler(
         }
 
         var traces = await copies.FindTracesAsync(id, cancellationToken);
-        return traces with { Audit = [new AuditTrace(id, [])] };
+        return traces with { Audit = [.. PermitAuditSubjects.ListAll(id).Select(subject => new AuditTrace(subject))] };
     }
 
     public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)

@@ -7,7 +7,7 @@ internal sealed class MemberDataHandler(
     MemberDirectory members,
     PrinterStore printers,
     MemberDataStore data,
-    MemberAuditNames auditNames,
+    AuditStore audit,
     MemberFiles files,
     MemberExporter exporter,
     MemberEraser eraser
@@ -31,7 +31,7 @@ internal sealed class MemberDataHandler(
         candidates.AddRange((await members.SearchAsync(bySubstring, cancellationToken)).Items);
         candidates.AddRange(await files.ListFormerOwnersAsync(cancellationToken));
         candidates.AddRange(await data.ListReplacedIdentitiesAsync(cancellationToken));
-        candidates.AddRange(await auditNames.ListAsync(cancellationToken));
+        candidates.AddRange(await ListAuditedNamesAsync(cancellationToken));
         var matches = candidates.Where(search.Matches).ToList();
         if (await printers.FindByEmailAddressAsync(query.Text.ToLowerInvariant(), cancellationToken) is { } printer)
         {
@@ -68,12 +68,11 @@ internal sealed class MemberDataHandler(
         var ownFiles = await files.ListAsync(member, cancellationToken);
         var identities = await ListIdentitiesAsync(member, ownFiles, cancellationToken);
 
-        // A surname is matched together with the ID or the end of the number, so that namesakes keep their events.
-        var withIds = identities.Select(identity => $"{member} {identity.Surname}");
         var displayNames = identities
             .Where(identity => (identity.UnionNumber ?? identity.StudentNumber) is not null)
             .SelectMany(numbered => identities.Select(identity => numbered with { Surname = identity.Surname }))
-            .Select(MemberDirectory.GetDisplayName);
+            .Select(MemberDirectory.GetDisplayName)
+            .Distinct();
         var ownPrinters = await data.ListPrintersAsync(member, cancellationToken);
         var codes = await data.ListMailCodesAsync(member, cancellationToken);
         var addresses = ownPrinters.Select(printer => printer.Mail).Union(codes.Select(code => code.Address));
@@ -82,7 +81,11 @@ internal sealed class MemberDataHandler(
             MailIdPrefixes = [PrintMailIds.GetPrefix(member)],
             MailRecipients = [.. addresses.OfType<string>()],
             Webhooks = [new WebhookTrace(PrintWebhookEvents.EventType, "member", $"{member}")],
-            Audit = [.. withIds.Union(displayNames).Select(value => new AuditTrace(value, Actions: []))],
+            Audit =
+            [
+                new AuditTrace(PrintAuditSubjects.Member(member), KeepsId: true),
+                .. displayNames.Select(name => new AuditTrace(PrintAuditSubjects.FileOwner(name))),
+            ],
         };
     }
 
@@ -111,6 +114,15 @@ internal sealed class MemberDataHandler(
         return new PersonalRecord($"{member.Id}", member.Surname, identifiers, identifiers);
     }
 
+    /// <summary>
+    /// Returns the surnames in the audit log. They include former ones, and those of removed members.
+    /// </summary>
+    private async Task<IEnumerable<PrintOwner>> ListAuditedNamesAsync(CancellationToken cancellationToken) =>
+        from subject in await audit.ListNamedSubjectsAsync(PrintAuditSubjects.MemberKind, cancellationToken)
+        let id = ParseId(subject.Id)
+        where id is not null
+        select new PrintOwner(id.Value, subject.Name, UnionNumber: null, StudentNumber: null);
+
     /// <summary>Returns the surnames and numbers that are stored for a member, the current ones first.</summary>
     private async Task<List<PrintOwner>> ListIdentitiesAsync(
         long member,
@@ -129,7 +141,7 @@ internal sealed class MemberDataHandler(
         identities.AddRange(
             imported.Select(row => new PrintOwner(member, row.Surname, row.UnionNumber, row.StudentNumber))
         );
-        identities.AddRange((await auditNames.ListAsync(cancellationToken)).Where(named => named.Id == member));
+        identities.AddRange((await ListAuditedNamesAsync(cancellationToken)).Where(named => named.Id == member));
         return [.. identities.Distinct()];
     }
 }

@@ -26,10 +26,7 @@ public sealed class ConversionTables
     {
         var keyName = Tables.GetColumnNames(key);
         var names = Tables.GetColumnNames(columns).Split(", ");
-        var items =
-            _connection is NpgsqlConnection
-                ? PostgresTables.BuildJsonRowsSql("@rows", $"{key}, {columns}")
-                : SqliteTables.BuildJsonRowsSql("@rows", $"{key}, {columns}");
+        var items = BuildJsonRowsSql($"{key}, {columns}");
         var assignments = string.Join(", ", names.Select(name => $"{name} = item.{name}"));
         var differs = string.Join(" OR ", names.Select(name => $"{table}.{name} IS DISTINCT FROM item.{name}"));
         return _connection.ExecuteAsync(
@@ -37,4 +34,20 @@ public sealed class ConversionTables
             new { rows = ColumnTypes.ToJson(rows) }
         );
     }
+
+    /// <summary>Inserts rows with one statement.</summary>
+    /// <param name="columns">As for <see cref="Tables.JsonRowsSql"/>.</param>
+    public Task InsertAsync<T>(string table, string columns, IEnumerable<T> rows)
+    {
+        var names = Tables.GetColumnNames(columns);
+        return _connection.ExecuteAsync(
+            $"INSERT INTO {table} ({names}) SELECT {names} FROM {BuildJsonRowsSql(columns)}",
+            new { rows = ColumnTypes.ToJson(rows) }
+        );
+    }
+
+    private string BuildJsonRowsSql(string columns) =>
+        _connection is NpgsqlConnection
+            ? PostgresTables.BuildJsonRowsSql("@rows", columns)
+            : SqliteTables.BuildJsonRowsSql("@rows", columns);
 }

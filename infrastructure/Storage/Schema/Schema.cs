@@ -40,9 +40,13 @@ internal static class Schema
     private static readonly TimeSpan s_lockTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_lockRetryDelay = TimeSpan.FromMilliseconds(10);
 
+    /// <summary>The platform's steps that are written in C#.</summary>
+    public static ModuleSchema Platform { get; } =
+        new("platform", typeof(Schema).Assembly) { Conversions = [AuditConversion.Step] };
+
     /// <summary>Migrates the SQLite file with the tables of the platform and the modules.</summary>
     public static void UpgradeTablesFile(string file, IReadOnlyList<ModuleSchema> modules) =>
-        UpgradeFile(file, LoadTableScripts(modules), new ConversionScripts(modules));
+        UpgradeFile(file, LoadTableScripts(modules), LoadConversions(modules));
 
     /// <summary>Migrates the SQLite file with grain state and reminders.</summary>
     public static void UpgradeStateFile(string file) =>
@@ -70,7 +74,7 @@ internal static class Schema
             "uuid",
             "bytea",
             [.. scripts],
-            new ConversionScripts(modules)
+            LoadConversions(modules)
         );
     }
 
@@ -276,7 +280,10 @@ internal static class Schema
     }
 
     private static IEnumerable<string> ListTableSteps(IReadOnlyList<ModuleSchema> modules) =>
-        LoadTableScripts(modules).Select(script => script.Name).Concat(new ConversionScripts(modules).Names);
+        LoadTableScripts(modules).Select(script => script.Name).Concat(LoadConversions(modules).Names);
+
+    private static ConversionScripts LoadConversions(IReadOnlyList<ModuleSchema> modules) =>
+        new([Platform, .. modules]);
 
     private static IEnumerable<SqlScript> LoadTableScripts(IReadOnlyList<ModuleSchema> modules) =>
         modules

@@ -61,7 +61,7 @@ public sealed class MeetingErasureTests
 
         Assert.Equal(
             [first.Name, "Omar Haddad", "Hearing", first.IdempotentId],
-            traces.Audit.Select(trace => trace.Value)
+            traces.Audit.Select(trace => trace.Subject.Id)
         );
     }
 

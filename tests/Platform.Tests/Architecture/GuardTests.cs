@@ -10,6 +10,15 @@ namespace Actors.Platform.Tests.Architecture;
 /// </summary>
 public sealed class GuardTests(CallGraph graph, TallyApi api) : IClassFixture<CallGraph>, IClassFixture<TallyApi>
 {
+    /// <summary>The actions of refusals and floods, which any route can reach.</summary>
+    private static readonly string[] s_generalActions =
+    [
+        PlatformAudit.Other.Code,
+        PlatformAudit.RequestData.Code,
+        PlatformAudit.SendRequest.Code,
+        PlatformAudit.UsePage.Code,
+    ];
+
     [Fact]
     public void ServiceMethod_ThatTakesACallerOrServesAPage_ReachesTheGuard()
     {
@@ -103,6 +112,23 @@ public sealed class GuardTests(CallGraph graph, TallyApi api) : IClassFixture<Ca
             select route.Name;
 
         AssertOnly(exceptions, unaudited);
+    }
+
+    [Fact]
+    public void AuditedRoute_DeclaresAnActionThatItsServiceRecords()
+    {
+        var mismatched =
+            from route in ListScopedEndpoints()
+            let recorded = route
+                .Calls.Append(GetHandler(route.Endpoint))
+                .SelectMany(ListActionCodes)
+                .Except(s_generalActions)
+                .ToHashSet()
+            let declared = route.Endpoint.Metadata.GetMetadata<AuditAction>()?.Code
+            where recorded.Count > 0 && (declared is null || !recorded.Contains(declared))
+            select $"{route.Name} declares {declared ?? "no action"}, and records {string.Join(", ", recorded)}";
+
+        AssertOnly([], mismatched);
     }
 
     [Fact]
@@ -204,16 +230,37 @@ public sealed class GuardTests(CallGraph graph, TallyApi api) : IClassFixture<Ca
             .GetInstructions(method)
             .Any(instruction => instruction.Operand is >= (int)Needs.LateCheck and < 2 * (int)Needs.LateCheck);
 
+    private static IEnumerable<string> ListActionCodes(MethodDefinition method) =>
+        from member in CallGraph
+            .GetInstructions(method)
+            .Select(step => step.Operand)
+            .OfType<Mono.Cecil.FieldReference>()
+        where member.FieldType.Name == nameof(AuditAction)
+        from assembly in ProductAssemblies.Api
+        let declared = assembly.GetType(member.DeclaringType.FullName)?.GetField(member.Name)
+        where declared is { IsStatic: true }
+        select ((AuditAction)declared.GetValue(null)!).Code;
+
+    private MethodDefinition GetHandler(RouteEndpoint endpoint) =>
+        graph.GetDefinition(endpoint.Metadata.OfType<MethodInfo>().Last());
+
     private bool MakesLateCheck(MethodDefinition method) =>
         graph
             .GetReachable(method, follows: call => CallGraph.GetOwner(call) == CallGraph.GetOwner(method))
             .Any(call => IsIn<CampaignAccess>(call) && call.Name.StartsWith("Require", StringComparison.Ordinal));
 
     private IEnumerable<(string Name, IReadOnlySet<MethodDefinition> Calls)> ListScopedRoutes() =>
+        ListScopedEndpoints().Select(route => (route.Name, route.Calls));
+
+    private IEnumerable<(
+        string Name,
+        RouteEndpoint Endpoint,
+        IReadOnlySet<MethodDefinition> Calls
+    )> ListScopedEndpoints() =>
         from endpoint in api.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
         where endpoint.Metadata.GetMetadata<RequiredScope>() is not null
         from handler in endpoint.Metadata.OfType<MethodInfo>()
         where ProductAssemblies.Api.Contains(handler.Module.Assembly)
         let verb = endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods[0]
-        select ($"{verb} {endpoint.RoutePattern.RawText}", graph.GetReachable(graph.GetDefinition(handler)));
+        select ($"{verb} {endpoint.RoutePattern.RawText}", endpoint, graph.GetReachable(graph.GetDefinition(handler)));
 }

@@ -88,7 +88,11 @@ public sealed class AuditFloodTests(AuditFloodTests.Fixture server) : IClassFixt
         var trail = api.Services.GetRequiredService<AuditTrail>();
         await api.RejectInsertsAsync("audit_event");
         var caller = new Caller("1", "Ada", [Scopes.Admin], MethodAndPath: "PUT /backlog");
-        await Task.WhenAll(Enumerable.Range(0, 1_050).Select(number => trail.AddAsync(caller, 200, $"item {number}")));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 1_050)
+                .Select(number => trail.AddAsync(caller, PlatformAudit.Other, 200, $"item {number}"))
+        );
         using var revoked = await admin.DeleteAsync("/api/tokens/victim".ToUri(), Cancellation);
 
         await api.StopRejectingInsertsAsync("audit_event");

@@ -54,6 +54,10 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
         Assert.Contains(log, line => IsMatchingRecord(line, "", "guess tokens", "", "wrong"));
         Assert.Contains(log, line => IsMatchingRecord(line, $"auditor ({id})", $"DELETE /api/tokens/{id}", "", "403"));
         Assert.Contains(log, line => IsMatchingRecord(line, "admin (", "DELETE /api/tokens/unknown", "", "404"));
+        Assert.All(
+            log.Where(line => $"{line["what"]}".StartsWith("DELETE /api/tokens/", StringComparison.Ordinal)),
+            line => Assert.Equal("platform.revoke_token", (string?)line["action"])
+        );
         Assert.DoesNotContain(log, line =>
             line.ToJsonString().Contains(secret, StringComparison.Ordinal)
             || line.ToJsonString().Contains("act_wrong_one", StringComparison.Ordinal)
@@ -67,11 +71,11 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
         var trail = api.Services.GetRequiredService<AuditTrail>();
         var caller = new Caller("1", "watcher", []) { IsConsole = true, Visit = new PageVisit() };
 
-        await trail.AddAccessAsync(caller, "members");
-        await PageVisit.RefreshAsync(() => trail.AddAccessAsync(caller, "members"));
-        await PageVisit.RefreshAsync(() => trail.AddAccessAsync(caller, "files"));
-        await PageVisit.RefreshAsync(() => trail.AddAccessAsync(caller, "files"));
-        await trail.AddAccessAsync(caller, "members");
+        await trail.AddAccessAsync(caller, PlatformAudit.ViewTeam, "members");
+        await PageVisit.RefreshAsync(() => trail.AddAccessAsync(caller, PlatformAudit.ViewTeam, "members"));
+        await PageVisit.RefreshAsync(() => trail.AddAccessAsync(caller, PlatformAudit.ViewTeam, "files"));
+        await PageVisit.RefreshAsync(() => trail.AddAccessAsync(caller, PlatformAudit.ViewTeam, "files"));
+        await trail.AddAccessAsync(caller, PlatformAudit.ViewTeam, "members");
         await trail.FlushSummariesAsync();
 
         var log = JsonNode.Parse(await admin.GetStringAsync("/api/audit?search=watcher".ToUri(), Cancellation))!;
@@ -88,7 +92,7 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
         var trail = api.Services.GetRequiredService<AuditTrail>();
         foreach (var outcome in (string[])["200", "403", "201"])
         {
-            await trail.AddAsync(new AuditEvent("pager", "", "backup", "", outcome));
+            await trail.AddAsync(new AuditEvent(PlatformAudit.RecordBackup, "pager", "", "backup", "", outcome));
         }
 
         var oldest = await AssertPageAsync("", "200", "403");

@@ -93,7 +93,7 @@ public sealed class SessionTests(SharedApiFactory api)
     {
         var audit = api.Services.GetRequiredService<Api.Auth.AuditTrail>();
         var caller = new Api.Auth.Caller("1", "Ada", ["admin"]);
-        await audit.AddAsync(caller, 200, "hid\0den");
+        await audit.AddAsync(caller, Api.Auth.PlatformAudit.Other, 200, "hid\0den");
 
         using var admin = api.CreateClientWithToken();
         var page = await admin.WaitForAuditRecordAsync("hidden");

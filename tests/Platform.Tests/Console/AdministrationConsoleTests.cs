@@ -90,6 +90,24 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Token_CreatedInTheConsoleAndThroughTheApi_IsAuditedAsTheSameAction()
+    {
+        await using var page = await host.OpenPageAsync("/console/tokens");
+        await page.ClickAsync("New API key");
+        await page.FillAsync("Name", "Twinkey");
+        await page.SetCheckboxAsync("push.send");
+        await page.SubmitAsync();
+        await host.PostAsync("/api/tokens", new CreateTokenRequest("Twinkey", ["push.send"]));
+
+        var log = await host.ListItemsAsync("/api/audit?search=Twinkey");
+
+        Assert.Equal(
+            ["platform.create_token: Create /console/tokens", "platform.create_token: POST /api/tokens"],
+            log.Select(entry => $"{entry["action"]}: {entry["what"]}")
+        );
+    }
+
+    [Fact]
     public async Task NewWebhook_SignsItsTestEventWithTheDisplayedSecret()
     {
         await using var receiver = await WebhookReceiver.StartAsync();

@@ -27,6 +27,7 @@ public static class PersonalDataCatalog
         new("mail", Blanked, "Recipient and content"),
         new("webhook_delivery", Deleted, "Events about tickets, members, meetings, users and dossiers"),
         new("audit_event", Blanked, "Staff names, IP addresses and targets of actions"),
+        new("audit_subject", Blanked, "The IDs and names of what an audited action concerned"),
         new("erasure", NotPlanted, "A record's ID and traces, only while an erasure runs"),
         new("webhook", NotPlanted, "The operator's contact address, which no request erases"),
         new("setting", NotPlanted, "Keys, and the staff member who last recorded a backup"),

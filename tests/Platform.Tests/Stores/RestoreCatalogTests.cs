@@ -4,9 +4,9 @@ namespace Actors.Platform.Tests.Stores;
 public sealed class RestoreCatalogTests
 {
     private const string PlatformStorageWithoutWithdrawals = """
-        audit_event cluster cluster_process console_session erasure grain_state import_choices job_run lease log_head mail
-        membership_copy orleansquery probe reminder retention_setting schemaversions silo staff_challenge
-        staff_link storage_epoch storage_generation used_login used_nonce webhook_cursor webhook_delivery
+        audit_event audit_subject cluster cluster_process console_session erasure grain_state import_choices job_run
+        lease log_head mail membership_copy orleansquery probe reminder retention_setting schemaversions silo
+        staff_challenge staff_link storage_epoch storage_generation used_login used_nonce webhook_cursor webhook_delivery
         """;
 
     private static readonly IReadOnlyList<ModuleSchema> s_schemas = SiloModules.All.GetSchemas();

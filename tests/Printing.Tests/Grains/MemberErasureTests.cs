@@ -32,7 +32,7 @@ public sealed class MemberErasureTests
             sections!.Where(section => section.Items.Count > 0).Select(section => section.Name)
         );
         Assert.Contains((await handler.FindTracesAsync(s_memberId, Cancellation)).Audit, trace =>
-            trace.Value == "1 ADA"
+            trace.Subject == PrintAuditSubjects.Member(1)
         );
 
         Assert.True(await handler.EraseAsync(s_memberId, Cancellation));

@@ -40,7 +40,7 @@ public sealed class PostgresSchemaTests
                 name.StartsWith("schema/postgres/", StringComparison.Ordinal)
                 || name.StartsWith("schema/tables/", StringComparison.Ordinal)
             );
-        scripts += options.Modules.Sum(module => module.Conversions.Count);
+        scripts += options.Modules.Append(Schema.Platform).Sum(module => module.Conversions.Count);
         Assert.Equal(scripts, QueryScalar<long>(after, "SELECT count(DISTINCT scriptname) FROM schemaversions"));
         Assert.Equal(scripts, QueryScalar<long>(after, "SELECT count(*) FROM schemaversions"));
     }

@@ -82,6 +82,7 @@ public sealed class UpgradeTests : IDisposable
         using var errands = new OpenErrands(admin, installation, servers);
         var permits = new RenewedPermits(admin);
         var series = new RepeatedDates(admin, installation);
+        var audit = new AuditedActions(admin, installation);
         var emails = new WaitingEmails(admin, installation);
 
         await fair.BeginAsync();
@@ -89,6 +90,7 @@ public sealed class UpgradeTests : IDisposable
         await play.BeginAsync();
         await permits.BeginAsync();
         await series.BeginAsync();
+        await audit.BeginAsync();
         var tooEarly = await RunAsync(
             programs: null,
             installation,
@@ -123,6 +125,7 @@ public sealed class UpgradeTests : IDisposable
         await emails.FinishAsync();
         await permits.ContinueAsync();
         await series.ContinueAsync();
+        await audit.ContinueAsync();
         var dailyReminder = Assert.Single(reminders, reminder =>
             reminder.EndsWith(" expiry", StringComparison.Ordinal)
         );

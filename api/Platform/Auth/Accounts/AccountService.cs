@@ -34,7 +34,7 @@ internal sealed class AccountService(
         }
 
         // What was typed is not recorded, because it can be a stranger's address or a password.
-        await audit.AddFailedAttemptAsync(CreateAnonymousEvent(http, account?.Id ?? "", "401"));
+        await audit.AddFailedAttemptAsync(CreateAnonymousEvent(http, PlatformAudit.SignIn, account?.Id ?? "", "401"));
         await uniformDuration;
         throw new ProblemException(AccountProblems.SignInFailed);
     }
@@ -60,7 +60,7 @@ internal sealed class AccountService(
         )
         {
             await links.SendAsync(account, link, url, CancellationToken.None);
-            await audit.AddAsync(CreateAnonymousEvent(http, account.Id, "200"));
+            await audit.AddAsync(CreateAnonymousEvent(http, PlatformAudit.RequestPasswordReset, account.Id, "200"));
         }
 
         await uniformDuration;
@@ -98,7 +98,12 @@ internal sealed class AccountService(
         }
 
         await notices.SendAsync(changed, Translatable("Your password was set with an invitation or reset link."));
-        await RecordAndSignInAsync(http, changed, account.IsActive ? "password reset" : "invitation accepted");
+        await RecordAndSignInAsync(
+            http,
+            changed,
+            PlatformAudit.SetPassword,
+            account.IsActive ? "password reset" : "invitation accepted"
+        );
     }
 
     /// <summary>Creates the first administrator with a setup link, and signs them in.</summary>
@@ -119,13 +124,18 @@ internal sealed class AccountService(
             throw new ProblemException(AccountProblems.InvalidLink);
         }
 
-        await RecordAndSignInAsync(http, account, "first administrator created");
+        await RecordAndSignInAsync(http, account, PlatformAudit.CreateFirstAccount, "first administrator created");
     }
 
-    private static AuditEvent CreateAnonymousEvent(HttpContext http, string accountId, string outcome)
+    private static AuditEvent CreateAnonymousEvent(
+        HttpContext http,
+        AuditAction action,
+        string accountId,
+        string outcome
+    )
     {
         var caller = new Caller("", "", []).WithRequest(http);
-        return new AuditEvent(Who: "", caller.Address, caller.Route, accountId, outcome);
+        return new AuditEvent(action, who: "", caller.Address, caller.Route, accountId, outcome);
     }
 
     private async Task<StaffAccount?> FindByEmailAsync(string email, CancellationToken cancellationToken) =>
@@ -140,10 +150,10 @@ internal sealed class AccountService(
     private async Task<bool> IsValidSetupLinkAsync(byte[] hash, CancellationToken cancellationToken) =>
         initialLink.IsOffered && await accounts.IsValidSetupLinkAsync(hash, cancellationToken);
 
-    private async Task RecordAndSignInAsync(HttpContext http, StaffAccount account, string change)
+    private async Task RecordAndSignInAsync(HttpContext http, StaffAccount account, AuditAction action, string change)
     {
         var caller = new Caller(account.Id, account.Name, []).WithRequest(http);
-        await audit.AddAsync(caller, StatusCodes.Status200OK, change);
+        await audit.AddAsync(caller, action, StatusCodes.Status200OK, change);
         await sessions.SignInAsync(http, account);
     }
 }

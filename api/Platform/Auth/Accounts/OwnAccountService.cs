@@ -57,7 +57,12 @@ internal sealed class OwnAccountService(
         }
 
         sessions.RememberBrowser(http, account with { PasswordHash = hash });
-        await audit.AddAsync(Caller.From(http.User).WithRequest(http), StatusCodes.Status200OK, "password changed");
+        await audit.AddAsync(
+            Caller.From(http.User).WithRequest(http),
+            PlatformAudit.SetPassword,
+            StatusCodes.Status200OK,
+            "password changed"
+        );
         await notices.SendAsync(account, Translatable("Your password was changed."));
     }
 
@@ -73,7 +78,12 @@ internal sealed class OwnAccountService(
             throw new ProblemException(Problem.NotFound);
         }
 
-        await audit.AddAsync(caller, StatusCodes.Status200OK, $"{PasskeyService.Describe(id)} renamed");
+        await audit.AddAsync(
+            caller,
+            PlatformAudit.ChangeOwnAccount,
+            StatusCodes.Status200OK,
+            PasskeyService.Describe(id, AuditWords.Renamed)
+        );
     }
 
     public async Task RemovePasskeyAsync(Caller caller, string id, CancellationToken cancellationToken)
@@ -83,7 +93,12 @@ internal sealed class OwnAccountService(
             throw new ProblemException(Problem.NotFound);
         }
 
-        await audit.AddAsync(caller, StatusCodes.Status200OK, $"{PasskeyService.Describe(id)} removed");
+        await audit.AddAsync(
+            caller,
+            PlatformAudit.ChangeOwnAccount,
+            StatusCodes.Status200OK,
+            PasskeyService.Describe(id, AuditWords.Removed)
+        );
         if (await accounts.FindAsync(caller.Id, CancellationToken.None) is { } account)
         {
             await notices.SendAsync(account, Translatable("A passkey was removed from your account."));

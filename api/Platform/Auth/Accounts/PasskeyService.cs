@@ -39,7 +39,7 @@ internal sealed class PasskeyService(
     }
 
     /// <summary>Names a passkey in the audit log.</summary>
-    public static string Describe(string id) => $"passkey {id[..8]}";
+    public static AuditDetails Describe(string id, AuditDetails change) => AuditWords.Passkey + $" {id[..8]} " + change;
 
     /// <summary>Starts adding a passkey. It needs the password, so that a stolen session cannot add one.</summary>
     public async Task<PasskeyChallenge> StartAddingAsync(HttpContext http, string name, string password)
@@ -104,7 +104,12 @@ internal sealed class PasskeyService(
         }
 
         var caller = Caller.From(http.User).WithRequest(http);
-        await audit.AddAsync(caller, StatusCodes.Status201Created, $"{Describe(passkey.Id)} added");
+        await audit.AddAsync(
+            caller,
+            PlatformAudit.AddPasskey,
+            StatusCodes.Status201Created,
+            Describe(passkey.Id, AuditWords.Added)
+        );
         await notices.SendAsync(account, Translatable("A passkey was added to your account."));
     }
 

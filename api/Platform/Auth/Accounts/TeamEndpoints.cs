@@ -11,36 +11,46 @@ internal static class TeamEndpoints
         staff
             .MapGet("", ListAsync)
             .WithName("listStaff")
+            .WithAuditAction(PlatformAudit.ViewTeam)
             .WithSummary("Lists the staff accounts. Results can be sorted by 'name' or 'signedInAt'.");
         staff
             .MapPost("", InviteAsync)
             .WithName("inviteStaff")
+            .WithAuditAction(PlatformAudit.InviteStaff)
             .WithSummary("Creates an account and its invitation link, which is valid for seven days.")
             .WithExample($$"""{"email":"ada@example.org","name":"Ada Lovelace","roles":{{RolesExample}}}""")
             .Produces<IssuedAccountLink>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status409Conflict);
-        staff.MapGet("{accountId}", GetAsync).WithName("getStaff").WithSummary("Returns a staff account.");
+        staff
+            .MapGet("{accountId}", GetAsync)
+            .WithName("getStaff")
+            .WithAuditAction(PlatformAudit.ViewTeam)
+            .WithSummary("Returns a staff account.");
         staff
             .MapDelete("{accountId}", DeleteAsync)
             .WithName("deleteStaff")
+            .WithAuditAction(PlatformAudit.DeleteAccount)
             .WithSummary("Deactivates an account immediately, and erases it in the background.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict);
         staff
             .MapPut("{accountId}/roles", SetRolesAsync)
             .WithName("setStaffRoles")
+            .WithAuditAction(PlatformAudit.SetRoles)
             .WithSummary("Replaces the roles of an account. The change applies to its open sessions.")
             .WithExample($$"""{"roles":{{RolesExample}}}""")
             .ProducesProblem(StatusCodes.Status409Conflict);
         staff
             .MapPost("{accountId}/link", IssueLinkAsync)
             .WithName("issueStaffLink")
+            .WithAuditAction(PlatformAudit.IssueSignInLink)
             .WithSummary("Issues a new invitation, or a reset link for an active account. Earlier links stop working.")
             .WithExample("""{"sendEmail":false}""")
             .ProducesProblem(StatusCodes.Status409Conflict);
         staff
             .MapPost("{accountId}/deactivate", DeactivateAsync)
             .WithName("deactivateStaff")
+            .WithAuditAction(PlatformAudit.DeactivateAccount)
             .WithSummary(
                 "Deactivates an account and ends its sessions. The last administrator needs 'force=true', from a "
                     + "caller whose access does not expire."
@@ -50,6 +60,7 @@ internal static class TeamEndpoints
         staff
             .MapPost("{accountId}/reactivate", ReactivateAsync)
             .WithName("reactivateStaff")
+            .WithAuditAction(PlatformAudit.ReactivateAccount)
             .WithSummary("Reactivates an account with its roles, password and passkeys.")
             .Produces(StatusCodes.Status204NoContent);
     }

@@ -27,7 +27,7 @@ internal sealed class TeamService(
     {
         var access = actions.Authorize(caller, Scopes.Admin);
         var page = await accounts.ListAsync(query, cancellationToken);
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(PlatformAudit.ViewTeam);
         return page.Select(account => TeamMember.From(account, time.GetUtcNow()));
     }
 
@@ -35,7 +35,7 @@ internal sealed class TeamService(
     {
         var access = actions.Authorize(caller, Scopes.Admin);
         var account = await GetAccountAsync(id, cancellationToken);
-        await access.RecordReadAsync(subject: account.Id);
+        await access.RecordReadAsync(PlatformAudit.GetStaff, subject: account.Id);
         return TeamMember.From(account, time.GetUtcNow());
     }
 
@@ -46,6 +46,7 @@ internal sealed class TeamService(
     ) =>
         actions.RunAsync(
             caller,
+            PlatformAudit.InviteStaff,
             Scopes.Admin,
             about: "",
             async () =>
@@ -71,7 +72,7 @@ internal sealed class TeamService(
         string id,
         bool sendEmail,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, Scopes.Admin, id, async () =>
+    ) => actions.RunAsync(caller, PlatformAudit.IssueSignInLink, Scopes.Admin, id, async () =>
         {
             EnsureCanIssueLink(sendEmail);
             var account = await GetAccountAsync(id, cancellationToken);
@@ -111,6 +112,7 @@ internal sealed class TeamService(
     ) =>
         actions.RunAsync(
             caller,
+            PlatformAudit.SetRoles,
             Scopes.Admin,
             id,
             async () =>
@@ -132,10 +134,12 @@ internal sealed class TeamService(
     /// <summary>Ends the account's sessions and links, and stops it from signing in.</summary>
     /// <param name="force">Whether it may be the last administrator, if the caller's access is permanent.</param>
     public Task DeactivateAsync(Caller caller, string id, bool force, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, id, () => DeactivateAccountAsync(caller, id, force, cancellationToken));
+        actions.RunAsync(caller, PlatformAudit.DeactivateAccount, Scopes.Admin, id, () =>
+            DeactivateAccountAsync(caller, id, force, cancellationToken)
+        );
 
     public Task ReactivateAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, id, async () =>
+        actions.RunAsync(caller, PlatformAudit.ReactivateAccount, Scopes.Admin, id, async () =>
         {
             var account = await GetAccountAsync(id, cancellationToken);
             await EnsureRolesEndWithCallerAsync(caller, account.Roles, cancellationToken);
@@ -145,7 +149,7 @@ internal sealed class TeamService(
 
     /// <summary>Deactivates the account at once, and requests its erasure.</summary>
     public Task DeleteAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, id, async () =>
+        actions.RunAsync(caller, PlatformAudit.DeleteAccount, Scopes.Admin, id, async () =>
         {
             var account = await DeactivateAccountAsync(caller, id, force: false, cancellationToken);
             await audit.FlushSummariesAsync();
@@ -173,14 +177,13 @@ internal sealed class TeamService(
             && held.Campaigns.ToHashSet(StringComparer.Ordinal).SetEquals(role.Campaigns)
         );
 
-    private static string Describe(string id, IEnumerable<RoleAssignment> roles) =>
-        $"{id}: {string.Join("; ", roles.Select(DescribeRole))}";
+    private static AuditDetails Describe(string id, IEnumerable<RoleAssignment> roles) =>
+        $"{id}: " + AuditDetails.Join("; ", roles.Select(DescribeRole));
 
-    private static string DescribeRole(RoleAssignment role)
+    private static AuditDetails DescribeRole(RoleAssignment role)
     {
         var campaigns = role.Campaigns.Count == 0 ? "" : $" for {string.Join(' ', role.Campaigns)}";
-        var expiry = role.ExpiresAt is null ? "" : $", expires {Times.Format(role.ExpiresAt)}";
-        return role.Role + campaigns + expiry;
+        return role.Role + campaigns + AuditWords.Expiry(role.ExpiresAt);
     }
 
     private async Task<StaffAccount> GetAccountAsync(string id, CancellationToken cancellationToken) =>

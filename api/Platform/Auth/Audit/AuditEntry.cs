@@ -10,13 +10,17 @@ namespace Actors.Api.Auth;
 /// repeated events, the text begins with their count and period: <c>150 more from … to …</c>.
 /// </param>
 /// <param name="Outcome">An HTTP status code, or <c>wrong</c> for a wrong guess.</param>
+/// <param name="Action">
+/// The stable code of the action, such as <c>platform.create_token</c>. It is the same for the console and the API.
+/// </param>
 public sealed record AuditEntry(
     DateTimeOffset Time,
     string Who,
     string Address,
     string What,
     string About,
-    string Outcome
+    string Outcome,
+    string Action
 )
 {
     internal static AuditEntry From((long Position, AuditEvent Event) logged) =>
@@ -26,6 +30,7 @@ public sealed record AuditEntry(
             logged.Event.Address,
             logged.Event.What,
             logged.Event.About,
-            logged.Event.Outcome
+            logged.Event.Outcome,
+            logged.Event.Action
         );
 }

@@ -1,5 +1,3 @@
-using Actors.Api.StaffConsole.Administration;
-
 namespace Actors.Api.Auth;
 
 /// <summary>Registers the audit log service and maps the endpoint that reads the log.</summary>
@@ -12,7 +10,7 @@ internal static class AuditExtensions
         services.AddSingleton<AuditTrail>();
         services.AddSingleton<StaffActions>();
         services.AddSingleton<AuditLogService>();
-        services.AddSingleton<AuditDescriber>();
+        services.AddSingleton<AuditCatalog>();
         services.AddExceptionHandler<DenialAuditHandler>();
         services.AddHostedService(provider => provider.GetRequiredService<AuditTrail>());
         services.AddHostedService<AuditRetention>();

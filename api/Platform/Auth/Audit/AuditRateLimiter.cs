@@ -18,7 +18,7 @@ internal sealed class AuditRateLimiter(int maxRowsPerKind, int maxKinds)
     private const int MaxSources = 20;
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<AuditEvent, Period> _periods = [];
+    private readonly Dictionary<Key, Period> _periods = [];
 
     /// <summary>
     /// Returns true if the event should get its own audit row. Otherwise counts the event for a later summary row and
@@ -29,12 +29,12 @@ internal sealed class AuditRateLimiter(int maxRowsPerKind, int maxKinds)
     /// </param>
     /// <param name="subject">The id of the record that was accessed, or empty.</param>
     /// <param name="canWrite">False to always count the event instead of writing it.</param>
-    public bool ShouldWrite(AuditEvent kind, string subject, bool canWrite, DateTimeOffset now)
+    public bool ShouldWrite(AuditEvent kind, AuditDetails subject, bool canWrite, DateTimeOffset now)
     {
         lock (_lock)
         {
             var period = GetOrAddPeriod(kind, now);
-            var source = new Source(kind.Address, subject);
+            var source = new Source(kind.Address, subject.Text);
             var isFirst = period.Sources.Count < MaxSources && period.Sources.TryAdd(source, null);
             if (canWrite && (isFirst || period.WrittenCount < maxRowsPerKind))
             {
@@ -46,9 +46,10 @@ internal sealed class AuditRateLimiter(int maxRowsPerKind, int maxKinds)
             {
                 var address = period.Sources.Count < 2 * MaxSources ? kind.Address : "";
                 source = new Source(address, Subject: "");
+                subject = AuditDetails.None;
             }
 
-            var repeats = period.Sources.GetValueOrDefault(source) ?? new CountedEvents(Count: 0, now, now);
+            var repeats = period.Sources.GetValueOrDefault(source) ?? new CountedEvents(subject, Count: 0, now, now);
             period.Sources[source] = repeats with { Count = repeats.Count + 1, Last = now };
             return false;
         }
@@ -60,21 +61,21 @@ internal sealed class AuditRateLimiter(int maxRowsPerKind, int maxKinds)
         var summaries = new List<AuditEvent>();
         lock (_lock)
         {
-            foreach (var (kind, period) in _periods.Where(entry => entry.Value.Start < startedBefore).ToList())
+            foreach (var (key, period) in _periods.Where(entry => entry.Value.Start < startedBefore).ToList())
             {
                 // Carry the summarized sources over to the next period. Otherwise each would look new there, and its
                 // next event would be written even above the limit.
-                var next = new Period(now);
+                var next = new Period(period.Kind, now);
                 foreach (var (source, repeats) in period.Sources.Where(entry => entry.Value is not null))
                 {
-                    summaries.Add(Summarize(kind, source, repeats!));
+                    summaries.Add(Summarize(period.Kind, source, repeats!));
                     next.Sources.Add(source, null);
                 }
 
-                _periods[kind] = next;
+                _periods[key] = next;
                 if (next.Sources.Count == 0)
                 {
-                    _periods.Remove(kind);
+                    _periods.Remove(key);
                 }
             }
         }
@@ -85,33 +86,42 @@ internal sealed class AuditRateLimiter(int maxRowsPerKind, int maxKinds)
     private static AuditEvent Summarize(AuditEvent kind, Source source, CountedEvents repeats)
     {
         var count = $"{repeats.Count} more from {repeats.First:u} to {repeats.Last:u}";
-        var about = $"{kind.About} {source.Subject}".Trim();
-        return kind with { Address = source.Address, About = about.Length > 0 ? $"{count}: {about}" : count };
+        var collection = AuditDetails.FromString(kind.About);
+        var details = AuditDetails.Join(" ", new[] { collection, repeats.Subject }.Where(part => part.Text.Length > 0));
+        var prefix = AuditDetails.Technical(details.Text.Length > 0 ? $"{count}: " : count);
+        return (prefix + details).ApplyTo(kind with { Address = source.Address, Repeats = repeats.Count });
     }
+
+    private static Key GetKey(AuditEvent kind) => new(kind.Action, kind.Who, kind.What, kind.About, kind.Outcome);
 
     private Period GetOrAddPeriod(AuditEvent kind, DateTimeOffset now)
     {
-        var key = kind with { Address = "", What = AuditWriter.Sanitize(kind.What) };
-        if (_periods.Count >= maxKinds && !_periods.ContainsKey(key))
+        kind = kind with { What = AuditWriter.Sanitize(kind.What) };
+        if (_periods.Count >= maxKinds && !_periods.ContainsKey(GetKey(kind)))
         {
-            key = new AuditEvent(Who: "", Address: "", "other events", About: "", kind.Outcome);
+            kind = new AuditEvent(PlatformAudit.Other, who: "", address: "", "other events", about: "", kind.Outcome);
         }
 
+        var key = GetKey(kind);
         if (!_periods.TryGetValue(key, out var period))
         {
-            period = new Period(now);
+            period = new Period(kind, now);
             _periods.Add(key, period);
         }
 
         return period;
     }
 
+    private sealed record Key(string Action, string Who, string What, string About, string Outcome);
+
     private sealed record Source(string Address, string Subject);
 
-    private sealed record CountedEvents(long Count, DateTimeOffset First, DateTimeOffset Last);
+    private sealed record CountedEvents(AuditDetails Subject, long Count, DateTimeOffset First, DateTimeOffset Last);
 
-    private sealed class Period(DateTimeOffset start)
+    private sealed class Period(AuditEvent kind, DateTimeOffset start)
     {
+        public AuditEvent Kind => kind;
+
         public DateTimeOffset Start => start;
 
         public int WrittenCount { get; set; }

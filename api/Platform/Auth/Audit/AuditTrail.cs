@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Actors.Silo.Telemetry;
 
 namespace Actors.Api.Auth;
@@ -33,17 +32,17 @@ public sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvid
     private volatile bool _isStopped;
 
     /// <summary>Records the outcome of an action. Failed changes get more rows than other rejections.</summary>
-    internal Task AddActionAsync(Caller caller, bool isAuthorized, int outcome, string about, string action)
+    internal Task AddActionAsync(Caller caller, AuditAction action, bool isAuthorized, int outcome, AuditDetails about)
     {
         caller = WithConsoleAction(caller, action);
         var isRead = caller.Route.StartsWith("GET ", StringComparison.Ordinal);
         if (outcome < StatusCodes.Status400BadRequest || !isAuthorized || isRead)
         {
-            return AddAsync(caller, outcome, about);
+            return AddAsync(caller, action, outcome, about);
         }
 
-        var failed = CreateEvent(caller, outcome, about);
-        return AddOrCountAsync(_failedActions, failed, GetEventKind(caller, failed, about: ""), maxBacklog: MaxBacklog);
+        var failed = CreateEvent(caller, action, outcome, about);
+        return AddOrCountAsync(_failedActions, failed, GetEventKind(caller, failed), maxBacklog: MaxBacklog);
     }
 
     /// <summary>
@@ -55,37 +54,39 @@ public sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvid
     /// <param name="subject">The id of a single record that was read, or empty.</param>
     public Task AddAccessAsync(
         Caller caller,
-        string collection = "",
-        string subject = "",
-        [CallerMemberName] string action = ""
+        AuditAction action,
+        AuditDetails? collection = null,
+        AuditDetails? subject = null
     )
     {
-        if (caller.Visit is { } visit && !visit.ShouldRecord(action, collection, subject))
+        collection ??= AuditDetails.None;
+        subject ??= AuditDetails.None;
+        if (caller.Visit is { } visit && !visit.ShouldRecord(action.ConsoleName, collection.Text, subject.Text))
         {
             return Task.CompletedTask;
         }
 
         caller = WithConsoleAction(caller, action);
-        var auditEvent = CreateEvent(caller, StatusCodes.Status200OK, subject.Length > 0 ? subject : collection);
-        return AddOrCountAsync(
-            _dataAccesses,
-            auditEvent,
-            GetEventKind(caller, auditEvent, collection),
-            masker.MaskSecrets(subject)
-        );
+        var about = subject.Text.Length > 0 ? subject.Concerning(collection.Subjects) : collection;
+        var auditEvent = CreateEvent(caller, action, StatusCodes.Status200OK, about);
+        var kind = collection.ApplyTo(GetEventKind(caller, auditEvent));
+        return AddOrCountAsync(_dataAccesses, auditEvent, kind, subject.Map(masker.MaskSecrets));
     }
 
     /// <summary>
     /// Records the outcome of a request. Repeated rejections for the same caller and route are counted in a summary
     /// row.
     /// </summary>
-    public Task AddAsync(Caller caller, int outcome, string about = "")
+    public Task AddAsync(Caller caller, AuditAction action, int outcome, AuditDetails? about = null)
     {
-        var auditEvent = CreateEvent(caller, outcome, about);
+        var auditEvent = CreateEvent(caller, action, outcome, about ?? AuditDetails.None);
         return outcome < StatusCodes.Status400BadRequest
             ? AddAsync(auditEvent)
-            : AddOrCountAsync(_rejections, auditEvent, GetEventKind(caller, auditEvent, about: ""));
+            : AddOrCountAsync(_rejections, auditEvent, GetEventKind(caller, auditEvent));
     }
+
+    /// <summary>Records that a request or a page was denied before a service named its action.</summary>
+    public Task AddDenialAsync(Caller caller) => AddAsync(caller, caller.GetAction(), StatusCodes.Status403Forbidden);
 
     /// <summary>Records an exception if it denies access and is not in the audit log yet.</summary>
     public async Task AddDenialAsync(Caller caller, ProblemException exception)
@@ -93,7 +94,7 @@ public sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvid
         if (exception is { Problem.Status: StatusCodes.Status403Forbidden, IsAudited: false })
         {
             exception.IsAudited = true;
-            await AddAsync(caller, StatusCodes.Status403Forbidden);
+            await AddDenialAsync(caller);
         }
     }
 
@@ -106,7 +107,7 @@ public sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvid
         }
 
         _writer.CopyToProcessLog(auditEvent);
-        _backlogOverflow.ShouldWrite(auditEvent with { About = "" }, subject: "", canWrite: false, Time.GetUtcNow());
+        _backlogOverflow.ShouldWrite(WithoutDetails(auditEvent), AuditDetails.None, canWrite: false, Time.GetUtcNow());
         return Task.CompletedTask;
     }
 
@@ -115,12 +116,12 @@ public sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvid
     /// a summary row.
     /// </summary>
     public Task AddFailedAttemptAsync(AuditEvent auditEvent) =>
-        AddOrCountAsync(_failedAttempts, auditEvent, auditEvent with { About = "" });
+        AddOrCountAsync(_failedAttempts, auditEvent, WithoutDetails(auditEvent));
 
     /// <summary>Records a wrong guess. The caller's name is masked, because it can contain a credential.</summary>
-    public Task AddWrongGuessAsync(string who, string address, string kind) =>
+    public Task AddWrongGuessAsync(string who, string address, GuessKind kind) =>
         AddFailedAttemptAsync(
-            new AuditEvent(masker.MaskSecrets(who), address, $"guess {kind}", About: "", Outcome: "wrong")
+            new AuditEvent(kind.Action, masker.MaskSecrets(who), address, $"guess {kind.Name}", about: "", "wrong")
         );
 
     /// <summary>
@@ -157,52 +158,54 @@ public sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvid
         }
     }
 
-    /// <summary>
-    /// Sets the action that the audit log shows for a console caller, who has no HTTP method or route. The action is
-    /// the name of the service method. API callers are returned unchanged.
-    /// </summary>
-    private static Caller WithConsoleAction(Caller caller, string action)
-    {
-        var name = action.Replace("Async", "", StringComparison.Ordinal);
-        return caller.IsConsole
+    /// <summary>Gives a console caller the action's name in place of the HTTP method and route that it lacks.</summary>
+    private static Caller WithConsoleAction(Caller caller, AuditAction action) =>
+        caller.IsConsole
             ? caller with
             {
-                MethodAndPath = $"{name} {caller.MethodAndPath}".TrimEnd(),
-                Route = name,
+                MethodAndPath = $"{action.ConsoleName} {caller.MethodAndPath}".TrimEnd(),
+                Route = action.ConsoleName,
             }
             : caller;
-    }
 
-    private AuditEvent CreateEvent(Caller caller, int outcome, string about)
+    private static AuditEvent WithoutDetails(AuditEvent auditEvent) => auditEvent with { About = "", Details = null };
+
+    /// <summary>Removes what differs between the events that one summary row counts.</summary>
+    private static AuditEvent GetEventKind(Caller caller, AuditEvent auditEvent) =>
+        caller.Route.Length > 0
+            ? WithoutDetails(auditEvent) with
+            {
+                What = caller.Route,
+                Subjects = [],
+            }
+            : WithoutDetails(auditEvent) with
+            {
+                Subjects = [.. caller.ListSubjects()],
+            };
+
+    private AuditEvent CreateEvent(Caller caller, AuditAction action, int outcome, AuditDetails about)
     {
-        about = masker.MaskSecrets(about);
-        var isInPath = !caller.IsConsole && caller.MethodAndPath.Contains(about, StringComparison.Ordinal);
-        return new AuditEvent(
-            $"{caller.Name} ({caller.Id})",
-            caller.Address,
-            caller.MethodAndPath,
-            isInPath ? "" : about,
-            outcome.ToString(CultureInfo.InvariantCulture)
-        );
-    }
-
-    private static AuditEvent GetEventKind(Caller caller, AuditEvent auditEvent, string about) =>
-        auditEvent with
+        var status = outcome.ToString(CultureInfo.InvariantCulture);
+        var who = $"{caller.Name} ({caller.Id})";
+        var bare = new AuditEvent(action, who, caller.Address, caller.MethodAndPath, about: "", status)
         {
-            What = caller.Route.Length > 0 ? caller.Route : caller.MethodAndPath,
-            About = about,
+            ActorId = caller.Id,
         };
+        var auditEvent = about.Map(masker.MaskSecrets).Concerning(caller.ListSubjects()).ApplyTo(bare);
+        var isInPath = !caller.IsConsole && caller.MethodAndPath.Contains(auditEvent.About, StringComparison.Ordinal);
+        return isInPath ? WithoutDetails(auditEvent) : auditEvent;
+    }
 
     private async Task AddOrCountAsync(
         AuditRateLimiter limiter,
         AuditEvent auditEvent,
         AuditEvent kind,
-        string subject = "",
+        AuditDetails? subject = null,
         int maxBacklog = MaxRoutineBacklog
     )
     {
         var canWrite = _writer.Backlog < maxBacklog;
-        if (_isStopped || limiter.ShouldWrite(kind, subject, canWrite, Time.GetUtcNow()))
+        if (_isStopped || limiter.ShouldWrite(kind, subject ?? AuditDetails.None, canWrite, Time.GetUtcNow()))
         {
             await AddAsync(auditEvent);
         }

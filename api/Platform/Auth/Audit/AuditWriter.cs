@@ -35,13 +35,22 @@ internal sealed partial class AuditWriter(AuditStore store, TimeProvider time, I
     public async Task WriteAsync(AuditEvent auditEvent)
     {
         Interlocked.Increment(ref _backlog);
-        var clean = new AuditEvent(
-            Sanitize(auditEvent.Who),
-            Sanitize(auditEvent.Address),
-            Sanitize(auditEvent.What),
-            Sanitize(auditEvent.About),
-            auditEvent.Outcome
-        );
+        var clean = auditEvent with
+        {
+            ActorId = ColumnText.Truncate(Sanitize(auditEvent.ActorId)),
+            Who = Sanitize(auditEvent.Who),
+            Address = Sanitize(auditEvent.Address),
+            What = Sanitize(auditEvent.What),
+            About = Sanitize(auditEvent.About),
+            Details = auditEvent.Details?.Select(part => part with { Text = Sanitize(part.Text) }).ToList(),
+            Subjects =
+            [
+                .. auditEvent
+                    .Subjects.Where(subject => subject.Id.Length > 0)
+                    .Select(subject => subject with { Id = Sanitize(subject.Id), Name = Sanitize(subject.Name) })
+                    .DistinctBy(subject => (subject.Kind, subject.Id)),
+            ],
+        };
 
         // A row's timestamp is the time at which it is written, and a retry can happen much later. Prepare a copy for
         // retries whose text says when the event really occurred.

@@ -99,6 +99,7 @@ internal static class OpenIdConnect
             .RequestServices.GetRequiredService<AuditTrail>()
             .AddFailedAttemptAsync(
                 new AuditEvent(
+                    PlatformAudit.SignIn,
                     "",
                     http.Connection.RemoteIpAddress?.ToString() ?? "",
                     "OpenID Connect",
@@ -186,7 +187,9 @@ internal static class OpenIdConnect
     /// <param name="problem">Selects the text on the sign-in page.</param>
     private static async Task RefuseAsync(HttpContext http, Caller caller, int status, string reason, string problem)
     {
-        await http.RequestServices.GetRequiredService<AuditTrail>().AddAsync(caller.WithRequest(http), status, reason);
+        await http
+            .RequestServices.GetRequiredService<AuditTrail>()
+            .AddAsync(caller.WithRequest(http), PlatformAudit.SignIn, status, reason);
         http.Response.Redirect(ProblemUrl + problem);
     }
 }

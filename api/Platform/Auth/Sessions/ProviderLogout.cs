@@ -78,7 +78,12 @@ internal sealed class ProviderLogout(
         foreach (var session in ended)
         {
             var user = new Caller(session.Subject, session.Name, []).WithRequest(http);
-            await audit.AddAsync(user, StatusCodes.Status200OK, $"session {session.Id}");
+            await audit.AddAsync(
+                user,
+                PlatformAudit.SignOut,
+                StatusCodes.Status200OK,
+                AuditDetails.Technical($"session {session.Id}")
+            );
         }
     }
 

@@ -149,7 +149,12 @@ public sealed partial class SessionService(
         }
 
         var idToken = await store.DeleteAndGetIdTokenAsync(id, http.RequestAborted);
-        await audit.AddAsync(Caller.From(http.User).WithRequest(http), StatusCodes.Status200OK, $"session {id}");
+        await audit.AddAsync(
+            Caller.From(http.User).WithRequest(http),
+            PlatformAudit.SignOut,
+            StatusCodes.Status200OK,
+            AuditDetails.Technical($"session {id}")
+        );
         http.Response.Cookies.Delete(GetCookieName(http.Request), CreateCookieOptions(http.Request));
         return idToken;
     }
@@ -160,7 +165,7 @@ public sealed partial class SessionService(
         CancellationToken cancellationToken
     )
     {
-        await actions.Authorize(caller, Scopes.Admin).RecordReadAsync("sessions");
+        await actions.Authorize(caller, Scopes.Admin).RecordReadAsync(PlatformAudit.ViewSessions, "sessions");
         var page = await store.ListAsync(query, cancellationToken);
         return page.Select(session => session with { Scopes = access.GetScopes(session) });
     }
@@ -169,7 +174,7 @@ public sealed partial class SessionService(
     /// Ends any user's session at an administrator's request. Its open pages disconnect within a second.
     /// </summary>
     public Task EndAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, id, async () =>
+        actions.RunAsync(caller, PlatformAudit.EndSession, Scopes.Admin, id, async () =>
             await store.DeleteAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound)
         );
 
@@ -190,7 +195,12 @@ public sealed partial class SessionService(
         }
 
         await store.DeleteAsync(session.Id, cancellationToken);
-        await audit.AddAsync(caller, StatusCodes.Status200OK, $"session {session.Id} ended");
+        await audit.AddAsync(
+            caller,
+            PlatformAudit.EndSession,
+            StatusCodes.Status200OK,
+            AuditDetails.Technical($"session {session.Id} ended")
+        );
     }
 
     private StaffSession CreateSession(HttpContext http, Caller caller) =>
@@ -223,8 +233,9 @@ public sealed partial class SessionService(
         await store.InsertAsync(session, [.. TokenSecret.Hash(secret)], login, http.RequestAborted);
         await audit.AddAsync(
             caller.WithRequest(http),
+            PlatformAudit.SignIn,
             StatusCodes.Status200OK,
-            $"session {session.Id}: {string.Join(' ', caller.Scopes)}"
+            AuditDetails.Technical($"session {session.Id}: {string.Join(' ', caller.Scopes)}")
         );
         http.Response.Cookies.Append(GetCookieName(http.Request), secret, CreateCookieOptions(http.Request));
     }

@@ -100,7 +100,7 @@ public sealed class TokenAuthenticationHandler(
     protected override async Task HandleForbiddenAsync(AuthenticationProperties properties)
     {
         var caller = Caller.From(Context.User).WithRequest(Context);
-        await audit.AddAsync(caller, StatusCodes.Status403Forbidden);
+        await audit.AddDenialAsync(caller);
         var needed = Context.GetEndpoint()?.Metadata.GetOrderedMetadata<RequiredScope>() ?? [];
         var missing = needed.FirstOrDefault(required => !required.IsMetBy(caller, Context));
         if (missing is null)

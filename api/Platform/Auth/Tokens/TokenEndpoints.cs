@@ -9,6 +9,7 @@ internal static class TokenEndpoints
         tokens
             .MapPost("", CreateAsync)
             .WithName("createToken")
+            .WithAuditAction(PlatformAudit.CreateToken)
             .WithSummary("Creates a token. Its secret is returned only in this response.")
             .Produces<CreateTokenResponse>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -24,6 +25,7 @@ internal static class TokenEndpoints
         tokens
             .MapDelete("{id}", RevokeAsync)
             .WithName("revokeToken")
+            .WithAuditAction(PlatformAudit.RevokeToken)
             .WithSummary("Revokes a token immediately.")
             .Produces(StatusCodes.Status204NoContent);
 
@@ -39,10 +41,12 @@ internal static class TokenEndpoints
                 ) => service.ListAsync(caller, query, cancellationToken)
             )
             .WithName("listSessions")
+            .WithAuditAction(PlatformAudit.ViewSessions)
             .WithSummary("Lists the active console sessions.");
         sessions
             .MapDelete("{id}", EndSessionAsync)
             .WithName("endSession")
+            .WithAuditAction(PlatformAudit.EndSession)
             .WithSummary("Ends a console session immediately.")
             .Produces(StatusCodes.Status204NoContent);
     }

@@ -64,11 +64,10 @@ public sealed class TokenService(
     }
 
     /// <summary>Describes a token for the audit log.</summary>
-    public static string Describe(ApiToken token)
+    public static AuditDetails Describe(ApiToken token)
     {
-        var expiry = token.ExpiresAt is null ? "" : $", expires {Times.Format(token.ExpiresAt)}";
         var orig = token.Orig is null ? "" : $", signs for {token.Orig}";
-        return $"{token.Name} ({token.Id}): {DescribeScopes(token)}{expiry}{orig}";
+        return $"{token.Name} ({token.Id}): {DescribeScopes(token)}" + AuditWords.Expiry(token.ExpiresAt) + orig;
     }
 
     /// <summary>Lists a token's scopes and, if it is limited, its campaigns.</summary>
@@ -91,6 +90,7 @@ public sealed class TokenService(
     ) =>
         actions.RunAsync(
             caller,
+            PlatformAudit.CreateToken,
             Scopes.Admin,
             about: "",
             async () =>
@@ -348,7 +348,7 @@ public sealed class TokenService(
 
     /// <summary>Revokes a token at an administrator's request, and records that in the audit log.</summary>
     public Task<bool> RevokeAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, about: id, async () =>
+        actions.RunAsync(caller, PlatformAudit.RevokeToken, Scopes.Admin, about: id, async () =>
             await RevokeAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound)
         );
 

@@ -59,7 +59,7 @@ internal sealed class SetupChecklist(
 
     /// <summary>Hides the checklist for all administrators.</summary>
     public Task HideSetupChecklistAsync(Caller caller, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, "", async () =>
+        actions.RunAsync(caller, PlatformAudit.HideSetupChecklist, Scopes.Admin, "", async () =>
         {
             await settings.GetOrCreateAsync(HiddenSetting, () => [1], cancellationToken);
             return true;

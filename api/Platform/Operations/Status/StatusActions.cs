@@ -10,14 +10,16 @@ internal sealed class StatusActions(
 )
 {
     public Task<BackupInfo> RecordBackupAsync(Caller caller, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, "", () => store.RecordBackupAsync(caller.Name, cancellationToken));
+        actions.RunAsync(caller, PlatformAudit.RecordBackup, Scopes.Admin, "", () =>
+            store.RecordBackupAsync(caller.Name, cancellationToken)
+        );
 
     /// <summary>
     /// Resumes retention. The caller states the date, so that a wrong clock cannot be confirmed unseen.
     /// </summary>
     /// <exception cref="ProblemException">The date is not that of the server.</exception>
     public Task ConfirmDateAsync(Caller caller, DateOnly? date, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, $"{date:yyyy-MM-dd}", async () =>
+        actions.RunAsync(caller, PlatformAudit.ConfirmDate, Scopes.Admin, $"{date:yyyy-MM-dd}", async () =>
         {
             var today = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
             if (date is not { } stated || Math.Abs(stated.DayNumber - today.DayNumber) > 1)
@@ -35,5 +37,7 @@ internal sealed class StatusActions(
         });
 
     public Task ForgetProcessAsync(Caller caller, string name, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, Scopes.Admin, name, () => processes.DeleteAsync(name, cancellationToken));
+        actions.RunAsync(caller, PlatformAudit.ForgetProcess, Scopes.Admin, name, () =>
+            processes.DeleteAsync(name, cancellationToken)
+        );
 }

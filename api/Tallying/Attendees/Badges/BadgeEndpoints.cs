@@ -12,6 +12,7 @@ internal static class BadgeEndpoints
             .ProducesFile("application/pdf")
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("printCodes")
+            .WithAuditAction(TallyAudit.PrintCodes)
             .WithSummary("Returns a PDF of badges or labels, sorted by surname, each with a QR code and short code.")
             .WithDescription(
                 "Filter with `type` and `from` (created or changed since then), or select up to 100 certificates "

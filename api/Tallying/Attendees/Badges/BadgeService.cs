@@ -48,7 +48,7 @@ internal sealed class BadgeService(
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Write);
         var badges = await GetEventAsync(slug);
         var format = Validate(request);
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.PreviewBadges);
         using var lease = await limiter.AcquireAsync(caller, rows: 0, cancellationToken);
         var attendees = await ListAsync(slug, request, cancellationToken);
         return await Task.Run(() => renderer.Preview(badges, format, attendees, cancellationToken), cancellationToken);
@@ -63,33 +63,41 @@ internal sealed class BadgeService(
         string slug,
         PrintBadgesRequest request,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, slug, Needs.Write | Needs.AnyState, FormatAuditSubject(request), async _ =>
-        {
-            var badges = await GetEventAsync(slug);
-            var format = Validate(request);
-            if (request.Certificates is not { Count: 1 })
+    ) =>
+        actions.RunAsync(
+            caller,
+            TallyAudit.PrintCodes,
+            slug,
+            Needs.Write | Needs.AnyState,
+            FormatAuditSubject(request),
+            async _ =>
             {
-                await actionLimiter.CountExportAsync(caller, cancellationToken);
-            }
+                var badges = await GetEventAsync(slug);
+                var format = Validate(request);
+                if (request.Certificates is not { Count: 1 })
+                {
+                    await actionLimiter.CountExportAsync(caller, cancellationToken);
+                }
 
-            using var lease = request.Certificates is null
-                ? await limiter.AcquireAsync(caller, rows: 0, cancellationToken)
-                : null;
-            PrintableTicket?[] labels =
-            [
-                .. new PrintableTicket?[request.LabelsToSkip],
-                .. await ListAsync(slug, request, cancellationToken),
-            ];
-            var part = labels.Chunk(format.LabelsPerFile).ElementAtOrDefault(request.Part - 1);
-            if (part is null || part[^1] is null)
-            {
-                // The requested part does not exist, or all of its labels are blank.
-                throw new ProblemException(s_nothingToPrint);
-            }
+                using var lease = request.Certificates is null
+                    ? await limiter.AcquireAsync(caller, rows: 0, cancellationToken)
+                    : null;
+                PrintableTicket?[] labels =
+                [
+                    .. new PrintableTicket?[request.LabelsToSkip],
+                    .. await ListAsync(slug, request, cancellationToken),
+                ];
+                var part = labels.Chunk(format.LabelsPerFile).ElementAtOrDefault(request.Part - 1);
+                if (part is null || part[^1] is null)
+                {
+                    // The requested part does not exist, or all of its labels are blank.
+                    throw new ProblemException(s_nothingToPrint);
+                }
 
-            var pdf = await renderer.RenderSheetsAsync(caller, badges, format, part, cancellationToken);
-            return (pdf, format.CountFiles(labels.Length));
-        });
+                var pdf = await renderer.RenderSheetsAsync(caller, badges, format, part, cancellationToken);
+                return (pdf, format.CountFiles(labels.Length));
+            }
+        );
 
     private static string FormatAuditSubject(PrintBadgesRequest request) =>
         request.Certificates switch

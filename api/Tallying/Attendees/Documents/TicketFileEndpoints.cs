@@ -18,18 +18,21 @@ internal static class TicketFileEndpoints
             .MapGet("qrcode.png", GetPngAsync)
             .ProducesFile(MediaTypeNames.Image.Png)
             .WithName("getQrCodePng")
+            .WithAuditAction(TallyAudit.ViewAttendee)
             .WithSummary("Returns a valid certificate's QR code as a PNG image.")
             .WithDescription(LabelDescription);
         certificate
             .MapGet("qrcode.svg", GetSvgAsync)
             .ProducesFile(MediaTypeNames.Image.Svg)
             .WithName("getQrCodeSvg")
+            .WithAuditAction(TallyAudit.ViewAttendee)
             .WithSummary("Returns a valid certificate's QR code as an SVG image.")
             .WithDescription(LabelDescription);
         certificate
             .MapGet("ticket.pdf", GetPdfAsync)
             .ProducesFile(MediaTypeNames.Application.Pdf)
             .WithName("getTicketPdf")
+            .WithAuditAction(TallyAudit.ViewAttendee)
             .WithSummary("Returns a valid certificate as the PDF ticket that attendees receive.")
             .WithDescription(
                 "`language` is a code such as `de`. "

@@ -28,7 +28,7 @@ internal sealed class TicketFileService(
             throw new ProblemException(problem);
         }
 
-        await access.RecordReadAsync($"{id}");
+        await access.RecordReadAsync(TallyAudit.ViewAttendee, $"{id}");
         return ticket;
     }
 

@@ -20,6 +20,7 @@ internal static class AttendanceEndpoints
         var read = campaign.MapGroup("").RequireCampaignScope(TallyScopes.Read);
         read.MapGet("certificates", ListCertificatesAsync)
             .WithName("listCertificates")
+            .WithAuditAction(TallyAudit.ListCertificates)
             .WithSummary("Searches the campaign's attendees.")
             .WithDescription(
                 "`status` is one of `expected` (never checked in), `came` (checked in at least once), `inside`, "
@@ -40,6 +41,7 @@ internal static class AttendanceEndpoints
                 ) => people.ListScansAsync(caller, slug, certificateId, query, http.RequestAborted)
             )
             .WithName("listScans")
+            .WithAuditAction(TallyAudit.ViewAttendee)
             .WithSummary("Lists an attendee's scans, newest first, including scans of their earlier certificates.");
         read.MapGet("metadata-names", ListMetadataNamesAsync)
             .WithName("listMetadataNames")
@@ -51,6 +53,7 @@ internal static class AttendanceEndpoints
         read.MapGet("attendance.csv", ExportCsvAsync)
             .ProducesFile("text/csv")
             .WithName("exportAttendanceCsv")
+            .WithAuditAction(TallyAudit.ExportAttendance)
             .WithSummary("Exports the attendance list as CSV.")
             .WithDescription(
                 "`language` is any available language, such as `en` (the default) or `fr`. It also selects the "
@@ -69,6 +72,7 @@ internal static class AttendanceEndpoints
         read.MapGet("attendance.xlsx", ExportWorkbookAsync)
             .ProducesFile(Workbook.ContentType)
             .WithName("exportAttendanceXlsx")
+            .WithAuditAction(TallyAudit.ExportAttendance)
             .WithSummary("Exports the attendance list as an Excel workbook.")
             .WithDescription(
                 "`language` is any available language, such as `en` (the default) or `fr`. "
@@ -82,6 +86,7 @@ internal static class AttendanceEndpoints
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("undoScan")
+            .WithAuditAction(TallyAudit.UndoScan)
             .WithSummary("Undoes one of an attendee's entries or exits.");
     }
 

@@ -23,22 +23,28 @@ internal sealed class AttendanceExportService(
         AttendanceFile? file = null;
         try
         {
-            return await actions.RunAsync(caller, slug, Needs.Read | Needs.AnyState, async _ =>
-            {
-                var filter = await lists.CreateFilterAsync(caller, slug, filters, AttendeeStatuses.Came);
-                await actionLimiter.CountExportAsync(caller, cancellationToken);
-                await lists.WaitUntilCurrentAsync(slug, cancellationToken);
-                file = await AttendanceFile.CreateAsync(
-                    store,
-                    exportLimiter,
-                    caller,
-                    slug,
-                    filter,
-                    language,
-                    cancellationToken
-                );
-                return file;
-            });
+            return await actions.RunAsync(
+                caller,
+                TallyAudit.ExportAttendance,
+                slug,
+                Needs.Read | Needs.AnyState,
+                async _ =>
+                {
+                    var filter = await lists.CreateFilterAsync(caller, slug, filters, AttendeeStatuses.Came);
+                    await actionLimiter.CountExportAsync(caller, cancellationToken);
+                    await lists.WaitUntilCurrentAsync(slug, cancellationToken);
+                    file = await AttendanceFile.CreateAsync(
+                        store,
+                        exportLimiter,
+                        caller,
+                        slug,
+                        filter,
+                        language,
+                        cancellationToken
+                    );
+                    return file;
+                }
+            );
         }
         catch
         {

@@ -95,7 +95,7 @@ internal sealed class AttendanceService(
             cancel => overviews.ListLatestScansAsync(slug, refusedOnly, FeedLength, cancel),
             cancellationToken
         );
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.ViewScans);
         return scans;
     }
 
@@ -115,7 +115,7 @@ internal sealed class AttendanceService(
             cancel => store.ListConflictsAsync(slug, query, cancel),
             cancellationToken
         );
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.ViewConflicts);
         return conflicts;
     }
 

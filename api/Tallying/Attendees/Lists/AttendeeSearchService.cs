@@ -29,7 +29,7 @@ internal sealed class AttendeeSearchService(
         var includeCodes = caller.HasScope(TallyScopes.Write, slug);
         var exact = await codes.FindExactMatchAsync(slug, query.Search, includeCodes, cancellationToken);
         query = exact is null ? query : query with { Search = null };
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.ListCertificates);
         if (await codes.FindReplacedAsync(slug, exact, cancellationToken) is { } replaced)
         {
             return new([replaced], Total: 1);

@@ -25,7 +25,7 @@ internal sealed class AttendeeService(
     {
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var person = await GetAttendeeOrThrowAsync(slug, uuid, cancellationToken);
-        await access.RecordReadAsync($"{person.Certificate.Id}");
+        await access.RecordReadAsync(TallyAudit.ViewAttendee, $"{person.Certificate.Id}");
         return person;
     }
 
@@ -86,7 +86,7 @@ internal sealed class AttendeeService(
     /// </summary>
     /// <returns>False if the scan was already undone.</returns>
     public Task<bool> UndoScanAsync(Caller caller, string slug, string uuid, string eventId) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, eventId, async access =>
+        actions.RunAsync(caller, TallyAudit.UndoScan, slug, Needs.Write | Needs.LateCheck, eventId, async access =>
         {
             var history = (await GetAttendeeOrThrowAsync(slug, uuid, CancellationToken.None)).History;
             if (!Uuids.TryParse(eventId, out var id) || history.FindCurrentRow(id) is not { } target)

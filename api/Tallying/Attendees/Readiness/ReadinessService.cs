@@ -44,6 +44,7 @@ internal sealed class ReadinessService(
     public Task DismissFindingAsync(Caller caller, string slug, Dismissal dismissal) =>
         actions.RunAsync(
             caller,
+            TallyAudit.DismissFinding,
             slug,
             Needs.Write | Needs.Exists | Needs.Editable,
             $"{slug} {dismissal.FindingId}",
@@ -61,13 +62,20 @@ internal sealed class ReadinessService(
         );
 
     public Task RestoreFindingAsync(Caller caller, string slug, string findingId) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Editable, $"{slug} {findingId}", async _ =>
-        {
-            var stored = await dismissals.ListAsync(slug, CancellationToken.None);
-            return stored.FirstOrDefault(dismissal => dismissal.FindingId == findingId) is { } found
-                ? await dismissals.DeleteAsync(slug, found, CancellationToken.None)
-                : 0;
-        });
+        actions.RunAsync(
+            caller,
+            TallyAudit.RestoreFinding,
+            slug,
+            Needs.Write | Needs.Exists | Needs.Editable,
+            $"{slug} {findingId}",
+            async _ =>
+            {
+                var stored = await dismissals.ListAsync(slug, CancellationToken.None);
+                return stored.FirstOrDefault(dismissal => dismissal.FindingId == findingId) is { } found
+                    ? await dismissals.DeleteAsync(slug, found, CancellationToken.None)
+                    : 0;
+            }
+        );
 
     /// <summary>Only consoles get cached results, which can be a minute old.</summary>
     private static Caller WithoutCache(Caller caller) => caller with { IsConsole = false };

@@ -18,11 +18,13 @@ internal static class RollEndpoints
             .RequireCampaignScope(TallyScopes.Read);
         zone.MapGet("roll", ListAsync)
             .WithName("listRoll")
+            .WithAuditAction(TallyAudit.ListRoll)
             .WithSummary("Lists the attendees who are present in a zone or missing from it, by surname.")
             .WithDescription("Those who are present have the `status` `inside`. " + FiltersDescription);
         zone.MapGet("roll.pdf", ExportAsync)
             .ProducesFile("application/pdf")
             .WithName("exportRollPdf")
+            .WithAuditAction(TallyAudit.ExportRoll)
             .WithSummary("Exports a zone's roll of at most 5,000 attendees as a PDF, with a column for signatures.")
             .WithDescription(
                 "Repeat `details` for up to four keys of the metadata or data, which each get a column. "

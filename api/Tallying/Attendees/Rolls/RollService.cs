@@ -68,7 +68,7 @@ internal sealed class RollService(
     {
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var filter = await CreateFilterAsync(slug, roll, cancellationToken);
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.ListRoll);
         return await lists.ReadWholeEventAsync(
             caller,
             slug,
@@ -116,30 +116,37 @@ internal sealed class RollService(
         IReadOnlyList<string> detailKeys,
         Language language,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, slug, Needs.Read | Needs.Exists | Needs.AnyState, async access =>
-        {
-            if (detailKeys.Count > PrintedRoll.MaxDetails)
+    ) =>
+        actions.RunAsync(
+            caller,
+            TallyAudit.ExportRoll,
+            slug,
+            Needs.Read | Needs.Exists | Needs.AnyState,
+            async access =>
             {
-                throw ProblemException.ForField("details", PrintedRoll.TooManyDetails);
-            }
+                if (detailKeys.Count > PrintedRoll.MaxDetails)
+                {
+                    throw ProblemException.ForField("details", PrintedRoll.TooManyDetails);
+                }
 
-            await actionLimiter.CountExportAsync(caller, cancellationToken);
-            using var lease = await exportLimiter.AcquireAsync(caller, cancellationToken);
-            var filter = await CreateFilterAsync(slug, roll, cancellationToken);
-            await lists.WaitUntilCurrentAsync(slug, cancellationToken);
-            var lines = await store.ReadForPrintingAsync(
-                slug,
-                filter,
-                detailKeys,
-                PrintedRoll.MaxLines,
-                cancellationToken
-            ) ?? throw new ProblemException(Problem.Invalid, PrintedRoll.TooManyLines);
-            using var pdf = new RollPdf(
-                fonts,
-                new PrintedRoll(access.Campaign.Name, filter, detailKeys, lines, language)
-            );
-            return pdf.Write(cancellationToken);
-        });
+                await actionLimiter.CountExportAsync(caller, cancellationToken);
+                using var lease = await exportLimiter.AcquireAsync(caller, cancellationToken);
+                var filter = await CreateFilterAsync(slug, roll, cancellationToken);
+                await lists.WaitUntilCurrentAsync(slug, cancellationToken);
+                var lines = await store.ReadForPrintingAsync(
+                    slug,
+                    filter,
+                    detailKeys,
+                    PrintedRoll.MaxLines,
+                    cancellationToken
+                ) ?? throw new ProblemException(Problem.Invalid, PrintedRoll.TooManyLines);
+                using var pdf = new RollPdf(
+                    fonts,
+                    new PrintedRoll(access.Campaign.Name, filter, detailKeys, lines, language)
+                );
+                return pdf.Write(cancellationToken);
+            }
+        );
 
     private async Task<RollFilter> CreateFilterAsync(string slug, RollQuery roll, CancellationToken cancellationToken)
     {

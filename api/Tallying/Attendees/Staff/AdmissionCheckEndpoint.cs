@@ -8,6 +8,7 @@ internal static class AdmissionCheckEndpoint
             .RequireCampaignScope(TallyScopes.Read)
             .WithTags("Entry rules")
             .WithName("checkAdmission")
+            .WithAuditAction(TallyAudit.ViewAttendee)
             .WithSummary("Returns whether a certificate would be admitted, and why. Nothing is recorded.")
             .WithDescription(
                 "`zone` defaults to `main`. `at` is an ISO 8601 time and defaults to now. A time without an offset "

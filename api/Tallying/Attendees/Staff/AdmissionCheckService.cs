@@ -50,7 +50,7 @@ internal sealed class AdmissionCheckService(
         var question = Scan.CreateForStaff(Guid.Empty, slug, TallyEventType.Seen, scanTime) with { Zone = zone.Id };
         var entry = AdmissionRules.Decide(history, certificate.GetTermsAt, visit, question, scanTime, inside);
 
-        await access.RecordReadAsync($"{id}");
+        await access.RecordReadAsync(TallyAudit.CheckAdmission, $"{id}");
         var explainer = new AdmissionExplainer(history, certificate, entry, visit, language);
         var answer = entry.Answer!.Value;
         return new AdmissionCheck(

@@ -24,6 +24,7 @@ internal static class StaffEndpoints
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("changeCertificate")
+            .WithAuditAction(TallyAudit.ChangeTicket)
             .WithSummary("Blocks or unblocks a certificate, or sets its ticket type or note.")
             .WithDescription("The QR code stays the same. For a lost certificate, the replacement is changed.");
     }
@@ -39,6 +40,7 @@ internal static class StaffEndpoints
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("checkInAttendee")
+            .WithAuditAction(TallyAudit.CheckIn)
             .WithSummary("Checks an attendee in to a zone, if its rules allow it.")
             .WithDescription(
                 "A refusal is recorded and also has the status 200, so check `answer`. To admit the attendee anyway, "
@@ -54,6 +56,7 @@ internal static class StaffEndpoints
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("checkOutAttendee")
+            .WithAuditAction(TallyAudit.CheckOut)
             .WithSummary("Checks an attendee out of a zone.");
     }
 

@@ -17,26 +17,38 @@ internal sealed class TicketService(
     /// <summary>Checks an attendee in if the zone's rules allow it. A refusal is recorded and returned.</summary>
     /// <remarks>The refusal of an erased ticket cannot be overridden.</remarks>
     public Task<StaffScanResult> CheckInAsync(Caller caller, string slug, string uuid, StaffScanRequest request) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.OrDesk | Needs.LateCheck, uuid, access =>
+        actions.RunAsync(caller, TallyAudit.CheckIn, slug, Needs.Write | Needs.OrDesk | Needs.LateCheck, uuid, access =>
             ScanAsync(access, uuid, TallyEventType.Seen, request)
         );
 
     public Task<StaffScanResult> CheckOutAsync(Caller caller, string slug, string uuid, StaffScanRequest request) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.OrDesk | Needs.LateCheck, uuid, access =>
-            ScanAsync(access, uuid, TallyEventType.Exit, request)
+        actions.RunAsync(
+            caller,
+            TallyAudit.CheckOut,
+            slug,
+            Needs.Write | Needs.OrDesk | Needs.LateCheck,
+            uuid,
+            access => ScanAsync(access, uuid, TallyEventType.Exit, request)
         );
 
     /// <summary>Changes the type, block, note or session, and returns the changed certificate's UUID.</summary>
     public Task<Guid> ChangeTicketAsync(Caller caller, string slug, string uuid, ChangeTicketRequest request) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, request.FormatAuditSubject(uuid), async access =>
-        {
-            var edit = request.ToEdit();
-            await access.RequireAsync(Needs.Exists | Needs.Open);
-            var id = (await GetCurrentCertificateAsync(slug, uuid)).Id;
-            var outcome = await tickets.ChangeAsync(slug, id, edit);
-            TallyProblems.ThrowIfRejected(outcome);
-            return id;
-        });
+        actions.RunAsync(
+            caller,
+            TallyAudit.ChangeTicket,
+            slug,
+            Needs.Write | Needs.LateCheck,
+            request.FormatAuditSubject(uuid),
+            async access =>
+            {
+                var edit = request.ToEdit();
+                await access.RequireAsync(Needs.Exists | Needs.Open);
+                var id = (await GetCurrentCertificateAsync(slug, uuid)).Id;
+                var outcome = await tickets.ChangeAsync(slug, id, edit);
+                TallyProblems.ThrowIfRejected(outcome);
+                return id;
+            }
+        );
 
     private static ScanAnswer[]? ParseOverride(string[]? names, TallyEventType type)
     {

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace Actors.Api.Tallying.Common;
 
 /// <summary>The access to one campaign that <see cref="CampaignActions"/> has granted to a caller.</summary>
@@ -45,8 +43,8 @@ public sealed class CampaignAccess
 
     /// <summary>Records in the audit log that the caller read personal data. Call it before returning any.</summary>
     /// <param name="subject">The ID of a single record that was read, or empty for a list.</param>
-    public Task RecordReadAsync(string subject = "", [CallerMemberName] string action = "") =>
-        _access.RecordReadAsync(Slug, subject, action);
+    public Task RecordReadAsync(AuditAction action, string subject = "") =>
+        _access.RecordReadAsync(action, TallyAuditSubjects.Campaign(Slug), subject);
 
     /// <summary>Returns the grain of a reader that may be new. The next call places it with the campaign.</summary>
     internal IReaderGrain GetReaderGrain(Guid id)

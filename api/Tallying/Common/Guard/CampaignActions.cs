@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace Actors.Api.Tallying.Common;
 
 /// <summary>
@@ -22,40 +20,43 @@ public sealed class CampaignActions(StaffActions actions, IGrainFactory grains)
     /// <exception cref="ProblemException">A need is not met, or the action was rejected.</exception>
     public Task<T> RunAsync<T>(
         Caller caller,
+        AuditAction action,
         string slug,
         Needs needs,
         Func<CampaignAccess, Task<T>> operation,
-        Func<T, string>? describe = null,
-        [CallerMemberName] string action = ""
-    ) => RunAsync(caller, slug, needs, about: slug, operation, describe, action);
+        Func<T, AuditDetails>? describe = null
+    ) => RunAsync(caller, action, slug, needs, about: slug, operation, describe);
 
     /// <inheritdoc cref="StaffActions.RunAsync"/>
     public Task<T> RunAsync<T>(
         Caller caller,
+        AuditAction action,
         string slug,
         Needs needs,
-        string about,
+        AuditDetails about,
         Func<CampaignAccess, Task<T>> operation,
-        Func<T, string>? describe = null,
-        [CallerMemberName] string action = ""
+        Func<T, AuditDetails>? describe = null
     )
     {
         var (scoped, scope) = needs.Resolve(caller, slug);
-        return actions.RunAsync(scoped, scope, about, Guard(caller, slug, needs, operation), describe, action);
+        var details = about.Concerning(TallyAuditSubjects.Campaign(slug));
+        return actions.RunAsync(scoped, action, scope, details, Guard(caller, slug, needs, operation), describe);
     }
 
     /// <inheritdoc cref="StaffActions.RunCountedAsync"/>
     public Task<T> RunCountedAsync<T>(
         Caller caller,
+        AuditAction action,
         string slug,
         Needs needs,
-        string about,
-        Func<CampaignAccess, Task<T>> operation,
-        [CallerMemberName] string action = ""
+        AuditDetails about,
+        Func<CampaignAccess, Task<T>> operation
     )
     {
         var (scoped, scope) = needs.Resolve(caller, slug);
-        return actions.RunCountedAsync(scoped, scope, slug, about, Guard(caller, slug, needs, operation), action);
+        var campaign = TallyAuditSubjects.Campaign(slug);
+        var guarded = Guard(caller, slug, needs, operation);
+        return actions.RunCountedAsync(scoped, action, scope, campaign, about.Concerning(campaign), guarded);
     }
 
     private Func<Task<T>> Guard<T>(Caller caller, string slug, Needs needs, Func<CampaignAccess, Task<T>> operation)

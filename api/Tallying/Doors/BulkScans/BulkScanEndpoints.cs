@@ -29,6 +29,7 @@ internal static class BulkScanEndpoints
             })
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("voidEarlyScans")
+            .WithAuditAction(TallyAudit.VoidEarlyScans)
             .WithSummary("Undoes all entries and exits from before the event, such as those of a rehearsal.")
             .WithDescription(
                 "At an event of more than a month, multi-entry cards keep their scans. " + BackgroundDescription
@@ -47,6 +48,7 @@ internal static class BulkScanEndpoints
             .MapPost("check-out", CheckOutEverybodyAsync)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("checkOutEverybody")
+            .WithAuditAction(TallyAudit.CheckOutAttendees)
             .WithSummary("Checks out all attendees who are inside a zone, or inside any zone.")
             .WithDescription(BackgroundDescription);
         campaign
@@ -63,6 +65,7 @@ internal static class BulkScanEndpoints
             .MapPost("void", VoidScansAsync)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("voidReaderScans")
+            .WithAuditAction(TallyAudit.VoidScans)
             .WithSummary("Undoes a reader's entries and exits since a given time, and revokes its walk-ins.")
             .WithDescription($"{BackgroundDescription} Repeat the request to include scans that were uploaded later.");
         reader

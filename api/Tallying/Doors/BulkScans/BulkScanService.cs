@@ -32,6 +32,7 @@ internal sealed class BulkScanService(
     {
         var reader = await actions.RunAsync(
             caller,
+            TallyAudit.VoidScans,
             slug,
             Needs.Write | Needs.Open,
             async _ =>
@@ -61,16 +62,22 @@ internal sealed class BulkScanService(
     /// <summary>Undoes all entries and exits from before the event. See <see cref="EarlyEntry"/>.</summary>
     public async Task<BulkScanProgress> VoidEarlyScansAsync(Caller caller, string slug)
     {
-        var grain = await actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Open, async _ =>
-        {
-            var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
+        var grain = await actions.RunAsync(
+            caller,
+            TallyAudit.VoidEarlyScans,
+            slug,
+            Needs.Admin | Needs.Exists | Needs.Open,
+            async _ =>
+            {
+                var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
 
-            // No scan comes before an event without dates.
-            var cutoff = EarlyEntry.GetCutoff(rules) ?? DateTimeOffset.UnixEpoch;
-            var started = grains.GetEarlyVoidGrain(slug);
-            await started.StartAsync(BulkScanCommand.CreateEarlyVoid(slug, cutoff));
-            return started;
-        });
+                // No scan comes before an event without dates.
+                var cutoff = EarlyEntry.GetCutoff(rules) ?? DateTimeOffset.UnixEpoch;
+                var started = grains.GetEarlyVoidGrain(slug);
+                await started.StartAsync(BulkScanCommand.CreateEarlyVoid(slug, cutoff));
+                return started;
+            }
+        );
         return await WaitAsync(caller, grain);
     }
 
@@ -88,6 +95,7 @@ internal sealed class BulkScanService(
         var about = TextRules.IsSlug(zone) ? $"{slug} zone {zone}" : slug;
         var grain = await actions.RunAsync(
             caller,
+            TallyAudit.CheckOutEverybody,
             slug,
             Needs.Write | Needs.Exists | Needs.LateCheck,
             about,
@@ -111,10 +119,15 @@ internal sealed class BulkScanService(
         return await GetProgressAsync(grains.GetCheckOutGrain(slug, zone));
     }
 
-    private static string FormatAuditSubject(Guid reader, DateTimeOffset? since, bool isEnded)
+    private static AuditDetails FormatAuditSubject(Guid reader, DateTimeOffset? since, bool isEnded)
     {
-        var subject = $"reader {ReaderRules.GetPublicId(reader)} since {Times.Format(since) ?? "the beginning"}";
-        return isEnded ? $"{subject}, ended" : subject;
+        var subject =
+            TallyAuditWords.Reader
+            + " "
+            + TallyAuditSubjects.Reader(ReaderRules.GetPublicId(reader))
+            + " "
+            + TallyAuditWords.Since(since);
+        return isEnded ? subject + ", ended" : subject;
     }
 
     private static async Task<BulkScanProgress> GetProgressAsync(IBulkScanGrain grain) =>

@@ -19,6 +19,7 @@ internal static class DeskEndpoints
             .RequireCampaignScope(TallyScopes.Desk)
             .WithTags("Campaigns")
             .WithName("searchAtDesk")
+            .WithAuditAction(TallyAudit.SearchAtDesk)
             .WithSummary("Finds up to 10 attendees for checking them in or out.")
             .WithDescription(
                 "There is no paging: if `total` is higher, use a more specific search. "
@@ -29,6 +30,7 @@ internal static class DeskEndpoints
             .RequireCampaignScope(TallyScopes.Desk)
             .WithTags("Campaigns")
             .WithName("listBookingAtDesk")
+            .WithAuditAction(TallyAudit.ViewBooking)
             .WithSummary("Lists the tickets of a booking, for checking them in. It counts as a search.");
     }
 

@@ -60,7 +60,7 @@ internal sealed class DeskService(
             );
         }
 
-        await limiter.CountReadAsync(caller, s_searchLimit, slug, cancellationToken);
+        await limiter.CountReadAsync(caller, TallyAudit.SearchAtDesk, s_searchLimit, slug, cancellationToken);
         var details = await attendees.GetShownDetailsAsync(slug);
         var page = await attendance.FindByIdentityAsync(
             caller,
@@ -70,7 +70,7 @@ internal sealed class DeskService(
             MaxResults,
             cancellationToken
         );
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.SearchAtDesk);
         return await attendees.AddDetailsAsync(slug, page, details, cancellationToken);
     }
 
@@ -101,8 +101,8 @@ internal sealed class DeskService(
     )
     {
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Desk | Needs.Exists);
-        await limiter.CountReadAsync(caller, s_searchLimit, slug, cancellationToken);
-        await access.RecordReadAsync();
+        await limiter.CountReadAsync(caller, TallyAudit.ViewBooking, s_searchLimit, slug, cancellationToken);
+        await access.RecordReadAsync(TallyAudit.ViewBooking);
         var tickets = await attendees.ListBookingAsync(slug, booking, cancellationToken);
         return tickets.Count > 0 ? tickets : throw new ProblemException(Problem.NotFound);
     }

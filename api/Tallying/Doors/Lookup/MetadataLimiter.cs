@@ -23,13 +23,19 @@ internal static class MetadataLimiter
             return null;
         }
 
+        var actor = TallyAuditSubjects.GetActorId(ReaderRules.GetPublicId(reader.Id));
         var excess = new AuditEvent(
-            Who: $"reader {ReaderRules.GetPublicId(reader.Id)} {reader.Name}",
-            Address: http.Connection.RemoteIpAddress?.ToString() ?? "",
-            What: "read metadata over the limit",
-            About: reader.Campaign,
-            Outcome: "429"
-        );
+            TallyAudit.LookUpOnReader,
+            who: $"{actor} {reader.Name}",
+            address: http.Connection.RemoteIpAddress?.ToString() ?? "",
+            what: "read metadata over the limit",
+            about: reader.Campaign,
+            outcome: "429"
+        )
+        {
+            ActorId = actor,
+            Subjects = [TallyAuditSubjects.Campaign(reader.Campaign)],
+        };
         await http.RequestServices.GetRequiredService<AuditTrail>().AddFailedAttemptAsync(excess);
         return http.CreateTooManyAttemptsResult(wait.Value, TallyProblems.TooManyMetadataReads);
     }

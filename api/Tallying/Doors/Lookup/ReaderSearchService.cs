@@ -39,7 +39,13 @@ internal sealed class ReaderSearchService(
             );
         }
 
-        await limiter.CountReadAsync(caller, s_searchLimit, reader.Campaign, cancellationToken);
+        await limiter.CountReadAsync(
+            caller,
+            TallyAudit.LookUpOnReader,
+            s_searchLimit,
+            reader.Campaign,
+            cancellationToken
+        );
         var campaign = await grains.GetCampaignGrain(reader.Campaign).GetAsync();
         if (campaign is null or { Lifecycle.Stage: >= CampaignStage.Deleting })
         {
@@ -48,7 +54,12 @@ internal sealed class ReaderSearchService(
 
         if (ReaderRules.GetNameSearch(reader, campaign.Doors) == NameSearch.None)
         {
-            await audit.AddAsync(caller, TallyProblems.NamesNotAllowed.Status, reader.Campaign);
+            await audit.AddAsync(
+                caller,
+                TallyAudit.LookUpOnReader,
+                TallyProblems.NamesNotAllowed.Status,
+                reader.Campaign
+            );
             throw new ProblemException(TallyProblems.NamesNotAllowed);
         }
 
@@ -56,7 +67,7 @@ internal sealed class ReaderSearchService(
         var isCurrent = await index.TryCatchUpAsync(reader.Campaign, cancellationToken);
         var details = ShownDetails.For(reader, campaign.Doors);
         var ids = await FindIdsAsync(reader.Campaign, text, details, cancellationToken);
-        await audit.AddAccessAsync(caller, reader.Campaign);
+        await audit.AddAccessAsync(caller, TallyAudit.LookUpOnReader, TallyAuditSubjects.Campaign(reader.Campaign));
         if (ids.Count == 0 && !isCurrent)
         {
             throw new ProblemException(TallyProblems.AttendeeListUpdating);

@@ -20,6 +20,7 @@ internal static class PassEndpoints
             )
             .RequireCampaignScope(TallyScopes.Read, alternative: TallyScopes.Desk)
             .WithName("getPass")
+            .WithAuditAction(TallyAudit.ViewAttendee)
             .WithSummary("Returns a certificate's balance, period, top-ups and renewals.");
         campaign
             .MapPost(
@@ -29,11 +30,13 @@ internal static class PassEndpoints
             )
             .RequireCampaignScope(TallyScopes.Write)
             .WithName("applyTicketTypePeriod")
+            .WithAuditAction(TallyAudit.ApplyPeriod)
             .WithSummary("Gives a ticket type's period to up to 1,000 of its certificates that have no end.");
 
         var desk = campaign.MapGroup("").RequireCampaignScope(TallyScopes.Write, alternative: TallyScopes.Desk);
         desk.MapPut(ExtensionPath, ExtendAsync)
             .WithName("extendPass")
+            .WithAuditAction(TallyAudit.ExtendPass)
             .WithSummary("Tops up or renews a certificate. Its QR code stays valid.")
             .WithDescription("Choose a random UUID as `extensionId`. Repeating the request changes nothing.")
             .WithExample("""{"entries":10}""");
@@ -48,8 +51,12 @@ internal static class PassEndpoints
                     )
             )
             .WithName("undoPassExtension")
+            .WithAuditAction(TallyAudit.UndoPassExtension)
             .WithSummary("Takes back a top-up or renewal.");
-        desk.MapPost("desk/members", IssuePassAsync).WithName("issuePass").WithSummary("Issues a pass and emails it.");
+        desk.MapPost("desk/members", IssuePassAsync)
+            .WithName("issuePass")
+            .WithAuditAction(TallyAudit.IssuePass)
+            .WithSummary("Issues a pass and emails it.");
     }
 
     private static async Task<Results<Created<PassView>, Ok<PassView>>> ExtendAsync(

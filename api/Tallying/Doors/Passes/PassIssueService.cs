@@ -20,6 +20,7 @@ internal sealed class PassIssueService(
         var id = HashedUuid.Create(Encoding.UTF8.GetBytes($"member:{slug}:{request.RequestId}"));
         return actions.RunAsync(
             caller,
+            TallyAudit.IssuePass,
             slug,
             Needs.Write | Needs.OrDesk | Needs.Exists | Needs.Editable,
             $"{id}",
@@ -42,7 +43,7 @@ internal sealed class PassIssueService(
 
     /// <summary>Emails a ticket that staff have just added. Returns false if it cannot be sent.</summary>
     public Task<bool> SendNewTicketAsync(Caller caller, string slug, Guid id) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.Editable, $"{id}", async _ =>
+        actions.RunAsync(caller, TallyAudit.SendNewTicket, slug, Needs.Write | Needs.Editable, $"{id}", async _ =>
         {
             await limiter.CountMailingAsync(caller, CancellationToken.None);
             return await mailer.TryQueueAsync(caller, slug, id);

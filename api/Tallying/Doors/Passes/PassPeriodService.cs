@@ -24,22 +24,29 @@ internal sealed class PassPeriodService(
 
     /// <summary>Changes the next batch of certificates.</summary>
     public Task<AppliedPeriod> ApplyPeriodAsync(Caller caller, string slug, string type) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Editable, type, async _ =>
-        {
-            if ((await rules.GetCurrentAsync(slug)).FindType(type)?.ValidFor is null)
+        actions.RunAsync(
+            caller,
+            TallyAudit.ApplyPeriod,
+            slug,
+            Needs.Write | Needs.Exists | Needs.Editable,
+            type,
+            async _ =>
             {
-                throw new ProblemException(PassProblems.NoPeriod);
-            }
+                if ((await rules.GetCurrentAsync(slug)).FindType(type)?.ValidFor is null)
+                {
+                    throw new ProblemException(PassProblems.NoPeriod);
+                }
 
-            var command = new PassCommand(PassAction.ApplyPeriod);
-            var changed = 0;
-            var endless = await store.ListEndlessAsync(slug, type, BatchSize, CancellationToken.None);
-            foreach (var ids in endless.Chunk(MaxConcurrency))
-            {
-                var statuses = await Task.WhenAll(ids.Select(id => tickets.ChangePassAsync(slug, id, command)));
-                changed += statuses.Count(status => status == PassStatus.Saved);
-            }
+                var command = new PassCommand(PassAction.ApplyPeriod);
+                var changed = 0;
+                var endless = await store.ListEndlessAsync(slug, type, BatchSize, CancellationToken.None);
+                foreach (var ids in endless.Chunk(MaxConcurrency))
+                {
+                    var statuses = await Task.WhenAll(ids.Select(id => tickets.ChangePassAsync(slug, id, command)));
+                    changed += statuses.Count(status => status == PassStatus.Saved);
+                }
 
-            return new AppliedPeriod(changed, await store.CountEndlessAsync(slug, type, CancellationToken.None));
-        });
+                return new AppliedPeriod(changed, await store.CountEndlessAsync(slug, type, CancellationToken.None));
+            }
+        );
 }

@@ -24,13 +24,19 @@ internal sealed class PassService(
         Guid id,
         ExtendPassRequest request
     ) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.OrDesk | Needs.Exists | Needs.LateCheck, uuid, access =>
-            ChangeAsync(access, uuid, current => request.ToCommand(id, current))
+        actions.RunAsync(
+            caller,
+            TallyAudit.ExtendPass,
+            slug,
+            Needs.Write | Needs.OrDesk | Needs.Exists | Needs.LateCheck,
+            uuid,
+            access => ChangeAsync(access, uuid, current => request.ToCommand(id, current))
         );
 
     public Task<PassView> UndoPassExtensionAsync(Caller caller, string slug, string uuid, Guid id) =>
         actions.RunAsync(
             caller,
+            TallyAudit.UndoPassExtension,
             slug,
             Needs.Write | Needs.OrDesk | Needs.Exists | Needs.LateCheck,
             uuid,

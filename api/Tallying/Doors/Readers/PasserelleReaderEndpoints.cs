@@ -28,6 +28,7 @@ internal static class PasserelleReaderEndpoints
                     string campaign
                 ) => SaveAsync(http, caller, credentials, rules, campaign, Guid.NewGuid().ToString())
             )
+            .WithAuditAction(TallyAudit.SaveReader)
             .Produces<Enveloped<SavedReader>>()
             .WithExample(Examples.SaveReader, Examples.ReaderSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
@@ -36,6 +37,7 @@ internal static class PasserelleReaderEndpoints
             .WithSummary("Creates a reader. Anyone with the returned URL can use it.");
         staff
             .MapPost("save-reader/{uuid}", SaveAsync)
+            .WithAuditAction(TallyAudit.SaveReader)
             .Produces<Enveloped<SavedReader>>()
             .WithExample(Examples.SaveReader, Examples.ReaderSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
@@ -44,6 +46,7 @@ internal static class PasserelleReaderEndpoints
             .WithSummary("Creates or updates the reader with this UUID.");
         staff
             .MapGet("get-reader/{uuid}", GetAsync)
+            .WithAuditAction(TallyAudit.GetReaderLink)
             .Produces<Enveloped<PasserelleReader>>()
             .WithExample(response: Examples.ReaderResponse)
             .AllowSignedUrls()

@@ -12,19 +12,26 @@ internal sealed class ReaderCredentialService(IGrainFactory grains, CampaignActi
     {
         RouteValues.ThrowIfInvalidSlug(campaign);
         var id = RouteValues.ParseUuid(uuid, TallyProblems.ReaderUnknown);
-        var about = $"reader {ReaderRules.GetPublicId(id)}";
-        return actions.RunAsync(caller, campaign, Needs.Write | Needs.Editable, about, async access =>
-        {
-            var zone = await grains.ValidateReaderZoneAsync(campaign, reader.Zone);
-            var grain = access.GetReaderGrain(id);
-            var status = await grain.SaveAsync(reader.ToReader(campaign, $"Reader {id.ToString()[..8]}", zone));
-            if (TallyProblems.FromStatus(status) is { } problem)
+        var about = TallyAuditWords.Reader + " " + TallyAuditSubjects.Reader(ReaderRules.GetPublicId(id));
+        return actions.RunAsync(
+            caller,
+            TallyAudit.SaveReader,
+            campaign,
+            Needs.Write | Needs.Editable,
+            about,
+            async access =>
             {
-                throw new ProblemException(problem);
-            }
+                var zone = await grains.ValidateReaderZoneAsync(campaign, reader.Zone);
+                var grain = access.GetReaderGrain(id);
+                var status = await grain.SaveAsync(reader.ToReader(campaign, $"Reader {id.ToString()[..8]}", zone));
+                if (TallyProblems.FromStatus(status) is { } problem)
+                {
+                    throw new ProblemException(problem);
+                }
 
-            return id;
-        });
+                return id;
+            }
+        );
     }
 
     public async Task<ReaderInfo> GetReaderAsync(Caller caller, string campaign, string uuid)

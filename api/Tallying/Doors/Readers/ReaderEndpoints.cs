@@ -27,34 +27,41 @@ internal static class ReaderEndpoints
         write
             .MapPost("readers", CreateAsync)
             .WithName("createReader")
+            .WithAuditAction(TallyAudit.AddReader)
             .WithSummary("Creates a reader, and returns the URL that opens it on a phone.")
             .WithExample("""{"name":"Door A","gate":"North","direction":"both"}""");
         write
             .MapPatch("readers/{readerId}", ChangeAsync)
             .WithName("changeReader")
+            .WithAuditAction(TallyAudit.SaveReader)
             .WithSummary("Changes a reader's settings. Its link stays the same.")
             .WithExample("""{"zone":"lounge","supervisor":true}""");
         write
             .MapGet("readers/{readerId}/link", GetLinkAsync)
             .WithName("getReaderLink")
+            .WithAuditAction(TallyAudit.GetReaderLink)
             .WithSummary("Returns the URL that opens the reader on a phone.");
         write
             .MapPost("readers/{readerId}/end", EndAsync)
             .WithName("endReader")
+            .WithAuditAction(TallyAudit.EndReader)
             .WithSummary("Expires a reader immediately.")
             .WithDescription("A reader cannot be deleted, because the scan log refers to it.");
         write
             .MapPost("readers/{readerId}/reopen", ReopenAsync)
             .WithName("reopenReader")
+            .WithAuditAction(TallyAudit.ReopenReader)
             .WithSummary("Reactivates an expired reader.");
         write
             .MapPost("readers/{readerId}/replace", ReplaceAsync)
             .WithName("replaceReader")
+            .WithAuditAction(TallyAudit.ReplaceReader)
             .WithSummary("Replaces a reader whose phone or URL was lost.")
             .WithDescription("The old reader expires immediately. The new reader has the same settings and a new URL.");
         write
             .MapDelete("readers/{readerId}/speed-warning", DismissSpeedWarningAsync)
             .WithName("dismissSpeedWarning")
+            .WithAuditAction(TallyAudit.DismissSpeedWarning)
             .WithSummary("Dismisses the warning that a reader scanned faster than people can walk.");
     }
 

@@ -20,5 +20,7 @@ public static class ReaderRequests
 
     /// <summary>Returns the reader's identity for the audit log, which must not contain its UUID.</summary>
     public static Caller ToCaller(this ReaderInfo reader, HttpContext http) =>
-        new Caller($"reader {ReaderRules.GetPublicId(reader.Id)}", reader.Name, []).WithRequest(http);
+        new Caller(TallyAuditSubjects.GetActorId(ReaderRules.GetPublicId(reader.Id)), reader.Name, []).WithRequest(
+            http
+        );
 }

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>
@@ -84,6 +82,7 @@ public sealed class ReaderService(
     {
         var reader = await actions.RunAsync(
             caller,
+            TallyAudit.AddReader,
             slug,
             Needs.Write | Needs.LateCheck,
             access => CreateAsync(access, request),
@@ -96,7 +95,9 @@ public sealed class ReaderService(
     public async Task<ReaderLink> GetReaderLinkAsync(Caller caller, string slug, string readerId) =>
         ReaderLink.From(
             caller,
-            await WithReaderAsync(caller, slug, readerId, (_, id) => grains.GetReaderGrain(id).GetAsync())
+            await WithReaderAsync(caller, TallyAudit.GetReaderLink, slug, readerId, (_, id) =>
+                grains.GetReaderGrain(id).GetAsync()
+            )
         );
 
     public Task<ReaderInfo> UpdateReaderAsync(
@@ -104,7 +105,7 @@ public sealed class ReaderService(
         string slug,
         string readerId,
         ChangeReaderRequest request
-    ) => WithReaderAsync(caller, slug, readerId, async (access, id) =>
+    ) => WithReaderAsync(caller, TallyAudit.SaveReader, slug, readerId, async (access, id) =>
         {
             await access.RequireAsync(Needs.Exists);
             var current = ReaderRules.ApplyCampaignPermissions(await GetStoredAsync(id), access.Campaign.Doors);
@@ -112,11 +113,13 @@ public sealed class ReaderService(
         });
 
     public Task<ReaderInfo> EndReaderAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, (_, id) => grains.GetReaderGrain(id).EndAsync());
+        WithReaderAsync(caller, TallyAudit.EndReader, slug, readerId, (_, id) => grains.GetReaderGrain(id).EndAsync());
 
     /// <summary>Reactivates an expired reader, so that a recovered phone can upload its remaining scans.</summary>
     public Task<ReaderInfo> ReopenReaderAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, (_, id) => grains.GetReaderGrain(id).ReopenAsync());
+        WithReaderAsync(caller, TallyAudit.ReopenReader, slug, readerId, (_, id) =>
+            grains.GetReaderGrain(id).ReopenAsync()
+        );
 
     /// <summary>
     /// Expires a reader and creates a replacement with the same settings. A retry returns the same replacement, unless
@@ -124,7 +127,7 @@ public sealed class ReaderService(
     /// </summary>
     public async Task<ReaderLink> ReplaceReaderAsync(Caller caller, string slug, string readerId)
     {
-        var reader = await WithReaderAsync(caller, slug, readerId, async (_, id) =>
+        var reader = await WithReaderAsync(caller, TallyAudit.ReplaceReader, slug, readerId, async (_, id) =>
         {
             var replacement = await grains.GetReaderGrain(id).ReplaceAsync();
             if (replacement is not null)
@@ -138,14 +141,17 @@ public sealed class ReaderService(
     }
 
     public Task DismissSpeedWarningAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, async (_, id) =>
+        WithReaderAsync(caller, TallyAudit.DismissSpeedWarning, slug, readerId, async (_, id) =>
         {
             await grains.GetReaderGrain(id).DismissSpeedWarningAsync();
             return await grains.GetReaderGrain(id).GetAsync();
         });
 
-    private static string FormatAuditSubject(ReaderInfo reader) =>
-        $"reader {ReaderRules.GetPublicId(reader.Id)} {reader.Name}";
+    private static AuditDetails FormatAuditSubject(ReaderInfo reader)
+    {
+        var subject = TallyAuditSubjects.Reader(ReaderRules.GetPublicId(reader.Id), reader.Name);
+        return (AuditDetails.Technical($"reader {subject.Id} ") + reader.Name).Concerning(subject);
+    }
 
     private static Guid ParseSecret(string secret) =>
         Uuids.TryParse(secret, out var uuid) && uuid != Guid.Empty
@@ -226,13 +232,14 @@ public sealed class ReaderService(
     /// </param>
     private Task<ReaderInfo> WithReaderAsync(
         Caller caller,
+        AuditAction action,
         string slug,
         string readerId,
-        Func<CampaignAccess, Guid, Task<ReaderInfo?>> operation,
-        [CallerMemberName] string action = ""
+        Func<CampaignAccess, Guid, Task<ReaderInfo?>> operation
     ) =>
         actions.RunAsync(
             caller,
+            action,
             slug,
             Needs.Write | Needs.LateCheck,
             async access =>
@@ -244,8 +251,7 @@ public sealed class ReaderService(
                 var reader = await operation(access, id) ?? throw new ProblemException(TallyProblems.CampaignClosed);
                 return reader;
             },
-            FormatAuditSubject,
-            action
+            FormatAuditSubject
         );
 
     /// <summary>Returns the UUID of the campaign's reader that has this public ID or UUID, or null.</summary>

@@ -37,7 +37,11 @@ internal static class SnapshotEndpoint
         var snapshot = await snapshots.GetAsync(key, http.RequestAborted);
         if (key.Content.HasNames && snapshot.TicketCount > 0)
         {
-            await audit.AddAccessAsync(reader.ToCaller(http), reader.Campaign);
+            await audit.AddAccessAsync(
+                reader.ToCaller(http),
+                TallyAudit.DownloadToReader,
+                TallyAuditSubjects.Campaign(reader.Campaign)
+            );
         }
 
         await using var timer = time.CreateTimer(_ => http.Abort(), null, s_downloadTimeout, Timeout.InfiniteTimeSpan);

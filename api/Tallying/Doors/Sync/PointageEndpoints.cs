@@ -172,7 +172,11 @@ internal static class PointageEndpoints
                 );
             if (content.HasNames && !changes!.Certificates.IsEmpty)
             {
-                await audit.AddAccessAsync(reader.ToCaller(http), reader.Campaign);
+                await audit.AddAccessAsync(
+                    reader.ToCaller(http),
+                    TallyAudit.DownloadToReader,
+                    TallyAuditSubjects.Campaign(reader.Campaign)
+                );
             }
 
             var secret = (await secrets.FindAsync(reader.Campaign))!;
@@ -348,7 +352,12 @@ internal static class PointageEndpoints
     private static Task AuditReadAsync(HttpContext http, ReaderInfo reader, Guid certificate)
     {
         var audit = http.RequestServices.GetRequiredService<AuditTrail>();
-        return audit.AddAccessAsync(reader.ToCaller(http).WithoutPath(), reader.Campaign, $"{certificate}");
+        return audit.AddAccessAsync(
+            reader.ToCaller(http).WithoutPath(),
+            TallyAudit.LookUpOnReader,
+            TallyAuditSubjects.Campaign(reader.Campaign),
+            $"{certificate}"
+        );
     }
 
     /// <summary>

@@ -100,7 +100,12 @@ internal sealed partial class WalkInService(
             {
                 // Repeats are only counted, so that a reader cannot flood the audit log.
                 var subject = item.IsCancelled ? $"walk-in {id} cancelled" : $"walk-in {id}";
-                await audit.AddAccessAsync(caller, reader.Campaign, subject);
+                await audit.AddAccessAsync(
+                    caller,
+                    TallyAudit.SaveWalkIn,
+                    TallyAuditSubjects.Campaign(reader.Campaign),
+                    subject
+                );
             }
 
             failures.Record(Operation, hasFailed: false);

@@ -26,6 +26,7 @@ internal static class CampaignEndpoints
             .RequireScope(TallyScopes.Admin)
             .WithTags("Campaigns")
             .WithName("createCampaign")
+            .WithAuditAction(TallyAudit.CreateCampaign)
             .WithSummary("Creates a campaign with a slug derived from its name.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         var campaigns = app.MapGroup("/api/campaigns/{slug}").WithTags("Campaigns");
@@ -33,6 +34,7 @@ internal static class CampaignEndpoints
             .MapPut("", SaveAsync)
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("saveCampaign")
+            .WithAuditAction(TallyAudit.SaveCampaign)
             .WithSummary("Creates a campaign with a signing key, or updates its name and settings.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaigns
@@ -50,6 +52,7 @@ internal static class CampaignEndpoints
             .MapPost("keys", RotateKeyAsync)
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("rotateKeys")
+            .WithAuditAction(TallyAudit.RotateKey)
             .WithSummary("Creates a new signing key. Certificates signed with older keys remain valid.")
             .ProducesProblem(StatusCodes.Status409Conflict);
     }

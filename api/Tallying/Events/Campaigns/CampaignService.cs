@@ -36,6 +36,7 @@ internal sealed class CampaignService(
     ) =>
         actions.RunAsync(
             caller,
+            TallyAudit.CreateCampaign,
             slug: "",
             Needs.Admin | Needs.AllCampaigns | Needs.AnyState,
             async _ =>
@@ -60,7 +61,7 @@ internal sealed class CampaignService(
         Caller caller,
         string slug,
         SaveCampaign campaign
-    ) => actions.RunAsync(caller, slug, Needs.Admin | Needs.LateCheck, async access =>
+    ) => actions.RunAsync(caller, TallyAudit.SaveCampaign, slug, Needs.Admin | Needs.LateCheck, async access =>
         {
             if (!TextRules.IsSlug(slug))
             {
@@ -86,20 +87,13 @@ internal sealed class CampaignService(
         string slug,
         string[] readableMetadata,
         bool? offlineRoster
-    ) =>
-        actions.RunAsync(
-            caller,
-            slug,
-            Needs.Admin | Needs.Open,
-            async _ =>
-            {
-                var fields = ValidateFieldNames(readableMetadata);
-                var doors = new DoorSettings(Gates: null, fields, offlineRoster, SharesMetadata: true);
-                return await GetCampaignGrain(slug).ConfigureAsync(doors)
-                    ?? throw new ProblemException(TallyProblems.CampaignUnknown);
-            },
-            action: nameof(SaveCampaignAsync)
-        );
+    ) => actions.RunAsync(caller, TallyAudit.SaveCampaign, slug, Needs.Admin | Needs.Open, async _ =>
+        {
+            var fields = ValidateFieldNames(readableMetadata);
+            var doors = new DoorSettings(Gates: null, fields, offlineRoster, SharesMetadata: true);
+            return await GetCampaignGrain(slug).ConfigureAsync(doors)
+                ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        });
 
     public async Task<CampaignInfo> GetCampaignAsync(Caller caller, string slug)
     {
@@ -120,6 +114,7 @@ internal sealed class CampaignService(
     public Task<CampaignInfo> RotateKeyAsync(Caller caller, string slug) =>
         actions.RunAsync(
             caller,
+            TallyAudit.RotateKey,
             slug,
             Needs.Admin | Needs.Open,
             async _ =>
@@ -141,7 +136,7 @@ internal sealed class CampaignService(
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var page = await GetCampaignGrain(slug).ReadEventsAsync(Math.Max(LogCursors.Start, after), limit)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.ReadEvents);
         return page;
     }
 
@@ -168,7 +163,7 @@ internal sealed class CampaignService(
             page = stored with { Conflicts = [.. stored.Conflicts.Where(IsSelected)] };
         }
 
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.ReadConflicts);
         return page;
 
         bool IsSelected(ConflictInfo conflict) => isResolved is null || isResolved == conflict.ResolvedAt.HasValue;
@@ -176,7 +171,7 @@ internal sealed class CampaignService(
 
     /// <summary>Marks a conflict as resolved for all readers.</summary>
     public Task<ConflictInfo> ResolveConflictAsync(Caller caller, string slug, string eventId) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.Open, eventId, async _ =>
+        actions.RunAsync(caller, TallyAudit.ResolveConflict, slug, Needs.Write | Needs.Open, eventId, async _ =>
         {
             var conflict = await GetCampaignGrain(slug)
                 .ResolveConflictAsync(RouteValues.ParseUuid(eventId, TallyProblems.ConflictUnknown));

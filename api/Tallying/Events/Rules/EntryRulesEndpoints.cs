@@ -31,6 +31,7 @@ internal static class EntryRulesEndpoints
             .MapPut("zones/{zone}", SaveZoneAsync)
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("saveZone")
+            .WithAuditAction(TallyAudit.SaveZone)
             .WithSummary("Creates or replaces a zone.")
             .WithDescription("A zone cannot be deleted, only closed.")
             .WithExample(ZoneExample)
@@ -39,12 +40,14 @@ internal static class EntryRulesEndpoints
             .MapPost("zones/{zone}/close", CloseZoneAsync)
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("closeZone")
+            .WithAuditAction(TallyAudit.CloseZone)
             .WithSummary("Refuses every entry into a zone. Attendees can still check out.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapPost("zones/{zone}/reopen", ReopenZoneAsync)
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("reopenZone")
+            .WithAuditAction(TallyAudit.ReopenZone)
             .WithSummary("Gives a closed zone the opening times that it had before.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
@@ -61,6 +64,7 @@ internal static class EntryRulesEndpoints
             .MapPut("ticket-types/{type}", SaveTicketTypeAsync)
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("saveTicketType")
+            .WithAuditAction(TallyAudit.SaveTicketType)
             .WithSummary("Creates or replaces a ticket type.")
             .WithExample(TicketTypeExample)
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -68,6 +72,7 @@ internal static class EntryRulesEndpoints
             .MapDelete("ticket-types/{type}", DeleteTicketTypeAsync)
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("deleteTicketType")
+            .WithAuditAction(TallyAudit.DeleteTicketType)
             .WithSummary("Deletes a ticket type that no zone lists.")
             .WithDescription("A type with `windows` or a `policy` is refused while an unrevoked certificate has it.")
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -80,6 +85,7 @@ internal static class EntryRulesEndpoints
             .MapPost("presets/{presetId}", ApplyPresetAsync)
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("applyRulePreset")
+            .WithAuditAction(TallyAudit.ApplyPreset)
             .WithSummary("Applies a preset atomically, and returns all zones and ticket types.")
             .WithDescription(
                 "`entries` is the number of entries for the preset `multi-entry`. Default: 10. "

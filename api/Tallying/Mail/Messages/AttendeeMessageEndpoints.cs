@@ -23,17 +23,20 @@ internal static class AttendeeMessageEndpoints
                 samples.PreviewMessageAsync(caller, slug, body)
             )
             .WithName("previewAttendeeMessage")
+            .WithAuditAction(TallyAudit.PreviewAttendeeMessage)
             .WithSummary("Renders a message for a made-up attendee. Nothing is saved or sent.");
         campaign
             .MapPost("messages/test", (Caller caller, SampleMailService samples, string slug, SendTestTicket body) =>
                 samples.TestAttendeeMessageAsync(caller, slug, body)
             )
             .WithName("testAttendeeMessage")
+            .WithAuditAction(TallyAudit.SendTestTicket)
             .WithSummary("Emails a message for a made-up attendee to one address.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapPut("messages/{id}", SendAsync)
             .WithName("sendAttendeeMessage")
+            .WithAuditAction(TallyAudit.WriteToAttendees)
             .WithSummary("Emails a message to all or some attendees, once for each address.")
             .WithDescription("Choose a new UUID for each message. The request is then safe to retry.")
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -44,18 +47,21 @@ internal static class AttendeeMessageEndpoints
         campaign
             .MapGet("messages/{id}/failures", ListFailuresAsync)
             .WithName("listAttendeeMessageFailures")
+            .WithAuditAction(TallyAudit.ListMessageFailures)
             .WithSummary("Lists the addresses that a message did not reach, with the reasons.");
         campaign
             .MapPost("messages/{id}/stop", (Caller caller, AttendeeMessageService messages, string slug, string id) =>
                 messages.StopAttendeeMessageAsync(caller, slug, ParseId(id))
             )
             .WithName("stopAttendeeMessage")
+            .WithAuditAction(TallyAudit.StopAttendeeMessage)
             .WithSummary("Holds the emails of a message that have not been sent yet.");
         campaign
             .MapPost("messages/{id}/resume", (Caller caller, AttendeeMessageService messages, string slug, string id) =>
                 messages.ResumeAttendeeMessageAsync(caller, slug, ParseId(id))
             )
             .WithName("resumeAttendeeMessage")
+            .WithAuditAction(TallyAudit.ResumeAttendeeMessage)
             .WithSummary("Sends the remaining emails of a stopped message.")
             .ProducesProblem(StatusCodes.Status409Conflict);
     }

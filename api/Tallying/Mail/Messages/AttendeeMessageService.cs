@@ -23,6 +23,7 @@ internal sealed class AttendeeMessageService(
     ) =>
         actions.RunAsync(
             caller,
+            TallyAudit.WriteToAttendees,
             slug,
             Needs.Write | Needs.LateCheck,
             async access =>
@@ -42,11 +43,11 @@ internal sealed class AttendeeMessageService(
 
                 return await GetAsync(caller, slug, id, CancellationToken.None);
             },
-            message => $"{message.Counts.Total} mails"
+            message => TallyAuditWords.Emails(message.Counts.Total)
         );
 
     public Task<AttendeeMessage> StopAttendeeMessageAsync(Caller caller, string slug, Guid id) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.AnyState, async _ =>
+        actions.RunAsync(caller, TallyAudit.StopAttendeeMessage, slug, Needs.Write | Needs.AnyState, async _ =>
         {
             var message = await GetAsync(caller, slug, id, CancellationToken.None);
             await store.StopAsync(id, CancellationToken.None);
@@ -54,7 +55,7 @@ internal sealed class AttendeeMessageService(
         });
 
     public Task<AttendeeMessage> ResumeAttendeeMessageAsync(Caller caller, string slug, Guid id) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, async access =>
+        actions.RunAsync(caller, TallyAudit.ResumeAttendeeMessage, slug, Needs.Write | Needs.LateCheck, async access =>
         {
             var message = await GetAsync(caller, slug, id, CancellationToken.None);
             await EnsureCanSendAsync(access);
@@ -100,7 +101,7 @@ internal sealed class AttendeeMessageService(
     {
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Write);
         await GetAsync(caller, slug, id, cancellationToken);
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.ListMessageFailures);
         return await store.ListFailuresAsync(id, query, cancellationToken);
     }
 

@@ -25,12 +25,12 @@ internal sealed class SampleMailService(
         PreviewAsync(caller, slug, message, eventMail.CreateMessage);
 
     public Task<MailCountResponse> SendTestTicketAsync(Caller caller, string slug, SendTestTicket request) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.AnyState, _ =>
+        actions.RunAsync(caller, TallyAudit.SendTestTicket, slug, Needs.Write | Needs.AnyState, _ =>
             SendTestAsync(caller, slug, request, ticketMail.Create)
         );
 
     public Task<MailCountResponse> TestAttendeeMessageAsync(Caller caller, string slug, SendTestTicket request) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.AnyState, _ =>
+        actions.RunAsync(caller, TallyAudit.TestAttendeeMessage, slug, Needs.Write | Needs.AnyState, _ =>
             SendTestAsync(caller, slug, request, eventMail.CreateMessage)
         );
 

@@ -21,6 +21,7 @@ internal static class TicketMailEndpoints
         campaign
             .MapPost("mailing", SendAsync)
             .WithName("sendCodes")
+            .WithAuditAction(TallyAudit.SendCodes)
             .WithSummary("Emails each ticket to its `email` metadata or else to its buyer, in one email per address.")
             .WithDescription(
                 "Tickets that were already sent to the same address are skipped, so the request is safe to retry."
@@ -37,6 +38,7 @@ internal static class TicketMailEndpoints
         campaign
             .MapPost("mailing/outdated", SendOutdatedAsync)
             .WithName("sendOutdatedTickets")
+            .WithAuditAction(TallyAudit.SendOutdated)
             .WithSummary("Emails the tickets whose time or place has changed since they were sent, with a notice.")
             .WithDescription("The request is safe to retry.")
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -47,6 +49,7 @@ internal static class TicketMailEndpoints
                     ticketMails.SaveTicketMessageAsync(caller, slug, body)
             )
             .WithName("saveTicketMessage")
+            .WithAuditAction(TallyAudit.SaveTicketMessage)
             .WithSummary("Saves the subject, text and language of the ticket email without sending it.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
@@ -54,24 +57,28 @@ internal static class TicketMailEndpoints
                 samples.PreviewTicketAsync(caller, slug, body)
             )
             .WithName("previewTicketMail")
+            .WithAuditAction(TallyAudit.PreviewTicketMessage)
             .WithSummary("Renders the ticket email with a sample ticket. Nothing is saved or sent.");
         campaign
             .MapPost("mailing/test", (Caller caller, SampleMailService samples, string slug, SendTestTicket body) =>
                 samples.SendTestTicketAsync(caller, slug, body)
             )
             .WithName("sendTestTicket")
+            .WithAuditAction(TallyAudit.SendTestTicket)
             .WithSummary("Emails a sample ticket, which no reader accepts, to one address.")
             .WithDescription("A token or user can send ten tests in ten minutes.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapPost("mailing/resend", ResendManyAsync)
             .WithName("resendCodes")
+            .WithAuditAction(TallyAudit.SendCodes)
             .WithSummary("Emails the tickets of some attendees with the saved message, even if they were sent before.")
             .WithDescription("Tickets that are unknown, revoked, blocked, still queued or have no address are skipped.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapDelete("mailing", StopAsync)
             .WithName("stopMailing")
+            .WithAuditAction(TallyAudit.StopMailing)
             .WithSummary("Cancels the ticket emails that have not been sent yet.")
             .WithDescription("Call `sendCodes` to queue them again.");
         campaign
@@ -96,6 +103,7 @@ internal static class TicketMailEndpoints
                     )
             )
             .WithName("listCodeMails")
+            .WithAuditAction(TallyAudit.ListMails)
             .WithSummary("Lists the most recent ticket email for each attendee, with its delivery state.")
             .WithDescription(
                 "With `failed=true`, lists only the emails that have an error. `state` selects `queued`, `sent` or "
@@ -104,6 +112,7 @@ internal static class TicketMailEndpoints
         campaign
             .MapPost("mails/{certificateId}", ResendAsync)
             .WithName("resendCode")
+            .WithAuditAction(TallyAudit.ResendCode)
             .WithSummary("Emails one attendee's ticket again, optionally to a corrected address.")
             .ProducesProblem(StatusCodes.Status409Conflict);
     }

@@ -42,7 +42,7 @@ internal sealed class TicketMailService(
 
     /// <summary>Saves the message for later emails, including those that are waiting and those to walk-ins.</summary>
     public Task<TicketMessage> SaveTicketMessageAsync(Caller caller, string slug, TicketMessage message) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, async access =>
+        actions.RunAsync(caller, TallyAudit.SaveTicketMessage, slug, Needs.Write | Needs.LateCheck, async access =>
         {
             var context = await GetContextAsync(slug);
             var template = message.ToTemplate(context, await sites.ChooseAsync(caller, slug));
@@ -75,7 +75,7 @@ internal sealed class TicketMailService(
     )
     {
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Stored);
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.ListMails);
         return state is { } only
             ? await mails.ListInStateAsync(slug, query, only, cancellationToken)
             : await mails.ListAsync(slug, query, failed, cancellationToken);
@@ -88,6 +88,7 @@ internal sealed class TicketMailService(
     public Task<MailCountResponse> SendCodesAsync(Caller caller, string slug, SendTickets request) =>
         actions.RunAsync(
             caller,
+            TallyAudit.SendCodes,
             slug,
             Needs.Write | Needs.LateCheck,
             async access =>
@@ -112,7 +113,7 @@ internal sealed class TicketMailService(
                     )
                 );
             },
-            ordered => $"{ordered.Emails} mails"
+            ordered => TallyAuditWords.Emails(ordered.Emails)
         );
 
     /// <summary>
@@ -120,7 +121,7 @@ internal sealed class TicketMailService(
     /// idempotent, and fails if there are such tickets but no mail server.
     /// </summary>
     public Task<MailCountResponse> SendOutdatedAsync(Caller caller, string slug) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, async access =>
+        actions.RunAsync(caller, TallyAudit.SendOutdated, slug, Needs.Write | Needs.LateCheck, async access =>
         {
             var context = await GetContextAsync(slug);
             var outdated = await counter.ListOutdatedAsync(slug, context.Rules, CancellationToken.None);
@@ -141,14 +142,14 @@ internal sealed class TicketMailService(
     /// again.
     /// </summary>
     public Task<int> StopMailingAsync(Caller caller, string slug) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.Stored | Needs.AnyState, async _ =>
+        actions.RunAsync(caller, TallyAudit.StopMailing, slug, Needs.Write | Needs.Stored | Needs.AnyState, async _ =>
         {
             return await mails.CancelPendingAsync(slug, CancellationToken.None);
         });
 
     /// <summary>Resends one attendee's ticket, unless an email to the same address is still pending.</summary>
     public Task<MailCountResponse> ResendCodeAsync(Caller caller, string slug, Guid uuid, ResendTicket request) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, $"{uuid}", async access =>
+        actions.RunAsync(caller, TallyAudit.ResendCode, slug, Needs.Write | Needs.LateCheck, $"{uuid}", async access =>
         {
             var context = await GetContextAsync(slug);
             ProblemException.ThrowIfInvalid(request);
@@ -190,36 +191,43 @@ internal sealed class TicketMailService(
     /// blocked, without an address or still pending.
     /// </summary>
     public Task<MailCountResponse> ResendCodesAsync(Caller caller, string slug, IReadOnlyCollection<Guid> uuids) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, $"{uuids.Count} tickets", async access =>
-        {
-            var context = await GetContextAsync(slug);
-            RequireMailServer();
-            await access.RequireAsync(Needs.Editable);
-            await EnsureSavedMessageIsValidAsync(context);
-            await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
-            var found = new List<CertificateInfo>();
-            foreach (var uuid in uuids.Distinct())
+        actions.RunAsync(
+            caller,
+            TallyAudit.ResendCodes,
+            slug,
+            Needs.Write | Needs.LateCheck,
+            TallyAuditWords.Tickets(uuids.Count),
+            async access =>
             {
-                if (await ticketStore.FindAsync(slug, uuid, CancellationToken.None) is { } ticket)
+                var context = await GetContextAsync(slug);
+                RequireMailServer();
+                await access.RequireAsync(Needs.Editable);
+                await EnsureSavedMessageIsValidAsync(context);
+                await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
+                var found = new List<CertificateInfo>();
+                foreach (var uuid in uuids.Distinct())
                 {
-                    found.Add(ticket);
+                    if (await ticketStore.FindAsync(slug, uuid, CancellationToken.None) is { } ticket)
+                    {
+                        found.Add(ticket);
+                    }
                 }
-            }
 
-            MailState[] finished = [MailState.Sent, MailState.Failed];
-            var addresses = found.Select(ticket => Recipients.GetKey(ticket.Recipient));
-            return MailCountResponse.From(
-                addresses.Distinct(StringComparer.Ordinal).Count() == 1
-                    ? await mails.RequestAwaitedAsync(
-                        slug,
-                        found,
-                        finished,
-                        attendeeLanguage: null,
-                        CancellationToken.None
-                    )
-                    : await mails.RequestEmailsAsync(slug, found, finished, CancellationToken.None)
-            );
-        });
+                MailState[] finished = [MailState.Sent, MailState.Failed];
+                var addresses = found.Select(ticket => Recipients.GetKey(ticket.Recipient));
+                return MailCountResponse.From(
+                    addresses.Distinct(StringComparer.Ordinal).Count() == 1
+                        ? await mails.RequestAwaitedAsync(
+                            slug,
+                            found,
+                            finished,
+                            attendeeLanguage: null,
+                            CancellationToken.None
+                        )
+                        : await mails.RequestEmailsAsync(slug, found, finished, CancellationToken.None)
+                );
+            }
+        );
 
     /// <summary>Checks that tickets can be emailed with the saved message, and counts the mailing.</summary>
     public async Task EnsureCanSendAsync(Caller caller, string slug)

@@ -16,6 +16,7 @@ internal static class AttendeeErasureEndpoints
             .MapPost("certificates/{certificateId}/erasure", EraseAsync)
             .Produces<AttendeeErasureStatus>(StatusCodes.Status202Accepted)
             .WithName("eraseAttendee")
+            .WithAuditAction(TallyAudit.EraseAttendee)
             .WithSummary("Erases an attendee's personal data and revokes the certificate.")
             .WithDescription(
                 "It also applies to the certificates that this one replaced, and to its replacements. Scans remain "
@@ -26,6 +27,7 @@ internal static class AttendeeErasureEndpoints
             .MapGet("certificates/{certificateId}/erasure", GetAsync)
             .WithExample(response: CompletedExample)
             .WithName("getAttendeeErasure")
+            .WithAuditAction(TallyAudit.ViewAttendee)
             .WithSummary("Returns the progress of an attendee's erasure.");
     }
 

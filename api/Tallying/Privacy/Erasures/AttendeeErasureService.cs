@@ -7,7 +7,7 @@ internal sealed class AttendeeErasureService(AttendeeErasures erasures, Campaign
 {
     /// <summary>Stores the request, which a silo carries out within seconds. It is idempotent.</summary>
     public Task<AttendeeErasureStatus> EraseAttendeeAsync(Caller caller, string slug, string uuid) =>
-        actions.RunAsync(caller, slug, Needs.Admin | Needs.AnyState, uuid, async _ =>
+        actions.RunAsync(caller, TallyAudit.EraseAttendee, slug, Needs.Admin | Needs.AnyState, uuid, async _ =>
         {
             var erasure = await erasures.RequestAsync(slug, ParseUuid(uuid), CancellationToken.None);
             return ToStatus(erasure ?? throw new ProblemException(TallyProblems.CertificateUnknown));

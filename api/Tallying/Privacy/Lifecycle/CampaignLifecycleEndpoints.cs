@@ -25,6 +25,7 @@ internal static class CampaignLifecycleEndpoints
             )
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("archiveCampaign")
+            .WithAuditAction(TallyAudit.ArchiveCampaign)
             .WithSummary("Archives a campaign, or takes it out of the archive.")
             .WithDescription("An archived campaign accepts no new tickets, readers or rules. Its readers keep working.")
             .WithExample("""{"isArchived":true}""");
@@ -36,6 +37,7 @@ internal static class CampaignLifecycleEndpoints
             )
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("postponeAnonymisation")
+            .WithAuditAction(TallyAudit.PostponeAnonymisation)
             .WithSummary("Keeps retention from anonymising a campaign or its tickets before a given day.")
             .WithExample("""{"until":"2028-06-01"}""")
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -43,6 +45,7 @@ internal static class CampaignLifecycleEndpoints
             .MapPost("anonymise", AnonymiseAsync)
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("anonymiseCampaign")
+            .WithAuditAction(TallyAudit.AnonymiseCampaign)
             .WithSummary("Removes all personal data from a campaign for good, and keeps its counts and rules.")
             .WithDescription("The work continues in the background. Poll the URL in `Location` for its stage.")
             .WithExample("""{"confirm":"spring-fair-2027"}""");
@@ -50,6 +53,7 @@ internal static class CampaignLifecycleEndpoints
             .MapDelete("", DeleteAsync)
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("deleteCampaign")
+            .WithAuditAction(TallyAudit.DeleteCampaign)
             .WithSummary("Deletes a campaign with its tickets, readers and scans for good. Its slug stays reserved.")
             .WithDescription(
                 "Repeat the slug in `confirm`. The work continues in the background. Poll the URL in `Location` for "
@@ -59,6 +63,7 @@ internal static class CampaignLifecycleEndpoints
             .MapPost("copy", CopyAsync)
             .RequireScope(TallyScopes.Admin)
             .WithName("copyCampaign")
+            .WithAuditAction(TallyAudit.CopyCampaign)
             .WithSummary("Creates a campaign with the settings and rules of another, but without attendees or scans.")
             .WithDescription("Repeating the same request returns the same copy.")
             .WithExample("""{"name":"Spring fair 2028","startDate":"2028-04-07","withReaders":true}""")

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Actors.Privacy;
 
 namespace Actors.Api.Tallying.Privacy;
@@ -44,39 +43,52 @@ internal sealed class CampaignLifecycleService(
     }
 
     public Task<CampaignLifecycleView> ArchiveCampaignAsync(Caller caller, string slug, bool isArchived) =>
-        ChangeAsync(caller, slug, Needs.AnyState, isArchived ? $"{slug} archived" : $"{slug} unarchived", grain =>
-            grain.SetArchivedAsync(isArchived)
+        ChangeAsync(
+            caller,
+            TallyAudit.ArchiveCampaign,
+            slug,
+            Needs.AnyState,
+            $"{slug} " + (isArchived ? TallyAuditWords.Archived : TallyAuditWords.Unarchived),
+            grain => grain.SetArchivedAsync(isArchived)
         );
 
     /// <param name="until">The day on which the anonymisation may happen at the earliest.</param>
     public Task<CampaignLifecycleView> PostponeAnonymisationAsync(Caller caller, string slug, DateOnly? until) =>
-        ChangeAsync(caller, slug, Needs.Open, $"{slug} until {until:yyyy-MM-dd}", async grain =>
-        {
-            var timeZone = await rules.GetTimeZoneAsync(slug);
-            var today = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time.GetUtcNow(), timeZone).DateTime);
-            if (until is not { } day || day <= today || day > today.AddYears(MaxPostponementYears))
+        ChangeAsync(
+            caller,
+            TallyAudit.PostponeAnonymisation,
+            slug,
+            Needs.Open,
+            $"{slug} " + AuditWords.Until + $" {until:yyyy-MM-dd}",
+            async grain =>
             {
-                throw ProblemException.ForField(
-                    "until",
-                    Translatable("Choose a day within the next {years} years.", MaxPostponementYears)
-                );
-            }
+                var timeZone = await rules.GetTimeZoneAsync(slug);
+                var today = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time.GetUtcNow(), timeZone).DateTime);
+                if (until is not { } day || day <= today || day > today.AddYears(MaxPostponementYears))
+                {
+                    throw ProblemException.ForField(
+                        "until",
+                        Translatable("Choose a day within the next {years} years.", MaxPostponementYears)
+                    );
+                }
 
-            return await grain.PostponeAsync(DayEnds.ToInstant(day, TimeOnly.MinValue, timeZone));
-        });
+                return await grain.PostponeAsync(DayEnds.ToInstant(day, TimeOnly.MinValue, timeZone));
+            }
+        );
 
     /// <param name="confirm">The slug, as typed by the user.</param>
     public Task<CampaignLifecycleView> AnonymiseCampaignAsync(Caller caller, string slug, string? confirm) =>
-        EraseAsync(caller, slug, confirm, CampaignErasure.Anonymisation);
+        EraseAsync(caller, TallyAudit.AnonymiseCampaign, slug, confirm, CampaignErasure.Anonymisation);
 
     /// <param name="confirm">The slug, as typed by the user.</param>
     public Task<CampaignLifecycleView> DeleteCampaignAsync(Caller caller, string slug, string? confirm) =>
-        EraseAsync(caller, slug, confirm, CampaignErasure.Deletion);
+        EraseAsync(caller, TallyAudit.DeleteCampaign, slug, confirm, CampaignErasure.Deletion);
 
     /// <summary>Creates a campaign with the settings of another. The caller must be allowed to create campaigns.</summary>
     public Task<CopiedCampaign> CopyCampaignAsync(Caller caller, string slug, CopyCampaignRequest request) =>
         actions.RunAsync(
             caller,
+            TallyAudit.CopyCampaign,
             slug,
             Needs.Admin | Needs.AllCampaigns | Needs.AnyState,
             async _ =>
@@ -98,45 +110,31 @@ internal sealed class CampaignLifecycleService(
 
     private Task<CampaignLifecycleView> EraseAsync(
         Caller caller,
+        AuditAction action,
         string slug,
         string? confirm,
-        CampaignErasure erasure,
-        [CallerMemberName] string action = ""
+        CampaignErasure erasure
     ) =>
-        ChangeAsync(
-            caller,
-            slug,
-            Needs.AnyState,
-            slug,
-            grain =>
-                confirm?.Trim() == slug
-                    ? grain.RequestErasureAsync(erasure)
-                    : throw ProblemException.ForField("confirm", Translatable("To confirm, enter “{slug}”.", slug)),
-            action
+        ChangeAsync(caller, action, slug, Needs.AnyState, slug, grain =>
+            confirm?.Trim() == slug
+                ? grain.RequestErasureAsync(erasure)
+                : throw ProblemException.ForField("confirm", Translatable("To confirm, enter “{slug}”.", slug))
         );
 
     private Task<CampaignLifecycleView> ChangeAsync(
         Caller caller,
+        AuditAction action,
         string slug,
         Needs state,
-        string about,
-        Func<ICampaignGrain, Task<CampaignLifecycle?>> change,
-        [CallerMemberName] string action = ""
-    ) =>
-        actions.RunAsync(
-            caller,
-            slug,
-            Needs.Admin | state,
-            about,
-            async _ =>
-            {
-                RouteValues.ThrowIfInvalidSlug(slug);
-                var lifecycle = await change(grains.GetCampaignGrain(slug))
-                    ?? throw new ProblemException(TallyProblems.CampaignUnknown);
-                return await ToViewAsync(slug, lifecycle);
-            },
-            action: action
-        );
+        AuditDetails about,
+        Func<ICampaignGrain, Task<CampaignLifecycle?>> change
+    ) => actions.RunAsync(caller, action, slug, Needs.Admin | state, about, async _ =>
+        {
+            RouteValues.ThrowIfInvalidSlug(slug);
+            var lifecycle = await change(grains.GetCampaignGrain(slug))
+                ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+            return await ToViewAsync(slug, lifecycle);
+        });
 
     private async Task<CampaignLifecycleView> ToViewAsync(string slug, CampaignLifecycle lifecycle)
     {

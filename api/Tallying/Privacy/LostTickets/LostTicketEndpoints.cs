@@ -12,12 +12,14 @@ internal static class LostTicketEndpoints
         api.MapGet("lost-tickets", ListAsync)
             .RequireScopeForAnyCampaign(TallyScopes.Read)
             .WithName("listLostTickets")
+            .WithAuditAction(TallyAudit.ViewLostTickets)
             .WithSummary("Lists the tickets that a restore has lost, and who holds them.")
             .WithDescription("`campaign` selects one campaign by its slug.");
         api.MapGet("lost-tickets.csv", ExportCsvAsync)
             .RequireScopeForAnyCampaign(TallyScopes.Read)
             .ProducesFile("text/csv")
             .WithName("exportLostTicketsCsv")
+            .WithAuditAction(TallyAudit.ViewLostTickets)
             .WithSummary("Exports the tickets that a restore has lost as CSV.")
             .WithDescription("`campaign` selects one campaign by its slug, and `language` the headers and delimiter.");
     }

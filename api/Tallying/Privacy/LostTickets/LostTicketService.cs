@@ -16,7 +16,7 @@ internal sealed class LostTicketService(LostTicketStore store, StaffActions staf
     {
         var access = Authorize(caller, campaign);
         var page = await store.ListAsync(SelectCampaigns(caller, campaign), query, cancellationToken);
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.ViewLostTickets);
         return page;
     }
 
@@ -29,7 +29,7 @@ internal sealed class LostTicketService(LostTicketStore store, StaffActions staf
     {
         var access = Authorize(caller, campaign);
         var tickets = await store.ListAllAsync(SelectCampaigns(caller, campaign), cancellationToken);
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.ViewLostTickets);
         return tickets;
     }
 
@@ -44,7 +44,7 @@ internal sealed class LostTicketService(LostTicketStore store, StaffActions staf
         var campaigns = tickets.Select(ticket => ticket.Campaign).Distinct(StringComparer.Ordinal);
         foreach (var slug in campaigns.Where(slug => caller.HasScope(TallyScopes.Write, slug)))
         {
-            await actions.RunAsync(caller, slug, Needs.Write | Needs.AnyState, async _ =>
+            await actions.RunAsync(caller, TallyAudit.ClearLostTickets, slug, Needs.Write | Needs.AnyState, async _ =>
             {
                 await store.ClearAsync(slug, cancellationToken);
                 return true;

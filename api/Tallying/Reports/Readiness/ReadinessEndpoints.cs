@@ -18,6 +18,7 @@ internal static class ReadinessEndpoints
             .MapPut("readiness/{findingId}/dismissal", DismissFindingAsync)
             .RequireCampaignScope(TallyScopes.Write)
             .WithName("dismissReadinessFinding")
+            .WithAuditAction(TallyAudit.DismissFinding)
             .WithSummary("Dismisses a finding until its facts change.")
             .WithDescription("The caller also needs `tally.read`, because the facts are checked again.")
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -25,6 +26,7 @@ internal static class ReadinessEndpoints
             .MapDelete("readiness/{findingId}/dismissal", RestoreFindingAsync)
             .RequireCampaignScope(TallyScopes.Write)
             .WithName("restoreReadinessFinding")
+            .WithAuditAction(TallyAudit.RestoreFinding)
             .WithSummary("Shows a dismissed finding again.");
     }
 

@@ -11,19 +11,23 @@ internal static class ScanLogEndpoints
         var read = campaign.MapGroup("").RequireCampaignScope(TallyScopes.Read);
         read.MapGet("events", ListEventsAsync)
             .WithName("listScanEvents")
+            .WithAuditAction(TallyAudit.ViewScans)
             .WithSummary("Lists scan events in the order received, from the beginning or after a cursor.");
         read.MapGet("latest-scans", ListLatestScansAsync)
             .WithName("listLatestScans")
+            .WithAuditAction(TallyAudit.ViewScans)
             .WithSummary("Lists the last eight scans with the attendees' names, newest first.")
             .WithDescription("With `refusedOnly=true`, it lists the last eight refusals.");
         read.MapGet("conflicts", ListConflictsAsync)
             .WithName("listConflicts")
+            .WithAuditAction(TallyAudit.ViewConflicts)
             .WithSummary("Lists conflicts (entries that should have been refused), in the order detected.")
             .WithDescription("`resolved=false` selects the open conflicts, and `resolved=true` the others.");
         campaign
             .MapPost("conflicts/{conflictId}/resolve", ResolveAsync)
             .RequireCampaignScope(TallyScopes.Write)
             .WithName("resolveConflict")
+            .WithAuditAction(TallyAudit.ResolveConflict)
             .WithSummary("Marks a conflict as resolved for all readers.")
             .ProducesProblem(StatusCodes.Status409Conflict);
     }

@@ -22,6 +22,7 @@ internal static class BatchEndpoint
             )
             .WithTags("Certificates")
             .WithName("createCertificates")
+            .WithAuditAction(TallyAudit.ImportPeople)
             .WithSummary("Creates up to 100,000 certificates from a JSON array, newline-delimited JSON or CSV.")
             .WithDescription(
                 "A row that includes an `id` creates or updates that certificate, so it is safe to send again. "

@@ -20,6 +20,7 @@ internal sealed class BatchService(
     ) =>
         actions.RunAsync(
             caller,
+            TallyAudit.ImportPeople,
             slug,
             Needs.Write | Needs.Stored | Needs.Editable,
             async access =>
@@ -36,7 +37,7 @@ internal sealed class BatchService(
                 var hint = import.HasSavedGuessableBarcodes ? BarcodeHints.GetHint(access.Campaign, language) : null;
                 return report with { BarcodeHint = hint };
             },
-            static report => $"{report.Saved} saved, {report.RefusedCount} refused"
+            static report => AuditWords.SavedAndRefused(report.Saved, report.RefusedCount)
         );
 
     /// <exception cref="ProblemException">An outage interrupted the batch. The problem says what was saved.</exception>

@@ -18,6 +18,7 @@ internal static class BookingEndpoints
             .MapGet("bookings/{bookingId}", GetAsync)
             .RequireCampaignScope(TallyScopes.Read)
             .WithName("getBooking")
+            .WithAuditAction(TallyAudit.ViewBooking)
             .WithSummary("Returns a booking with its tickets.");
         campaign
             .MapPost("bookings", SaveAsync)
@@ -26,6 +27,7 @@ internal static class BookingEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithExample(Example)
             .WithName("saveBooking")
+            .WithAuditAction(TallyAudit.SaveBooking)
             .WithSummary("Adds a booking, or changes the one with this reference.")
             .WithDescription("The request is safe to retry. It creates no second ticket, transfer or email.");
     }

@@ -35,7 +35,7 @@ internal sealed class BookingService(
     {
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var tickets = await store.ListTicketsAsync(slug, id, cancellationToken);
-        await access.RecordReadAsync($"{id}");
+        await access.RecordReadAsync(TallyAudit.FindBooking, $"{id}");
         return tickets is [{ Booking: { } booking }, ..] ? BookingView.From(booking, tickets) : null;
     }
 
@@ -58,6 +58,7 @@ internal sealed class BookingService(
     public Task<SaveBookingOutcome.Saved> SaveBookingAsync(Caller caller, string slug, BookingRequest request) =>
         actions.RunAsync(
             caller,
+            TallyAudit.SaveBooking,
             slug,
             Needs.Write | Needs.LateCheck,
             async access =>

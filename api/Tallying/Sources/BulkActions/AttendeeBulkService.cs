@@ -110,7 +110,7 @@ internal sealed class AttendeeBulkService(
     /// <summary>Queues ticket emails. An attendee whose email is still in the queue counts as unchanged.</summary>
     /// <remarks>This needs no grain, because the outbox is durable and shows its own progress.</remarks>
     public Task<BulkActionResult> ResendTicketsAsync(Caller caller, string slug, IReadOnlyCollection<Guid> uuids) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, async access =>
+        actions.RunAsync(caller, TallyAudit.ResendTickets, slug, Needs.Write | Needs.LateCheck, async access =>
         {
             AttendeeSelection.EnsureWithinLimit(uuids.Count);
             await access.RequireAsync(Needs.Exists | Needs.Open);
@@ -141,16 +141,16 @@ internal sealed class AttendeeBulkService(
         };
 
     /// <summary>Each ticket is audited like the same change to a single attendee.</summary>
-    private static (string Selection, string Ticket, string Detail) GetAuditNames(BulkActionKind kind) =>
+    private static (AuditAction Selection, AuditAction Ticket, string Detail) GetAuditActions(BulkActionKind kind) =>
         kind switch
         {
-            BulkActionKind.CheckIn => ("CheckInAttendees", "CheckIn", ""),
-            BulkActionKind.CheckOut => ("CheckOutAttendees", "CheckOut", ""),
-            BulkActionKind.ChangeType => ("ChangeTicketTypes", "ChangeTicket", " type"),
-            BulkActionKind.ChangeValidity => ("ChangeTicketValidities", "SaveCertificate", ""),
-            BulkActionKind.ChangeSession => ("ChangeTicketSessions", "ChangeTicket", " session"),
-            BulkActionKind.Block => ("BlockTickets", "ChangeTicket", " block"),
-            BulkActionKind.Unblock => ("UnblockTickets", "ChangeTicket", " unblock"),
+            BulkActionKind.CheckIn => (TallyAudit.CheckInAttendees, TallyAudit.CheckIn, ""),
+            BulkActionKind.CheckOut => (TallyAudit.CheckOutAttendees, TallyAudit.CheckOut, ""),
+            BulkActionKind.ChangeType => (TallyAudit.ChangeTicketTypes, TallyAudit.ChangeTicket, " type"),
+            BulkActionKind.ChangeValidity => (TallyAudit.ChangeTicketValidities, TallyAudit.SaveCertificate, ""),
+            BulkActionKind.ChangeSession => (TallyAudit.ChangeTicketSessions, TallyAudit.ChangeTicket, " session"),
+            BulkActionKind.Block => (TallyAudit.BlockTickets, TallyAudit.ChangeTicket, " block"),
+            BulkActionKind.Unblock => (TallyAudit.UnblockTickets, TallyAudit.ChangeTicket, " unblock"),
             _ => throw new ArgumentOutOfRangeException(nameof(kind)),
         };
 
@@ -162,10 +162,10 @@ internal sealed class AttendeeBulkService(
     ) =>
         actions.RunAsync(
             caller,
+            GetAuditActions(command.Kind).Selection,
             slug,
             Needs.Write | Needs.LateCheck,
-            async access => (access, await StartAsync(access, uuids, command)),
-            action: GetAuditNames(command.Kind).Selection
+            async access => (access, await StartAsync(access, uuids, command))
         );
 
     private async Task<BulkAction> StartAsync(
@@ -194,7 +194,7 @@ internal sealed class AttendeeBulkService(
             .Select(id => BulkRules.DecideChange(command, id, found.GetValueOrDefault(id), now))
             .ToList();
         var pending = items.FindAll(item => !item.IsSettled());
-        var names = GetAuditNames(command.Kind);
+        var audited = GetAuditActions(command.Kind);
         var confirmed = items.FindAll(item =>
             BulkRules.ConfirmsImport(command, item, found.GetValueOrDefault(item.Certificate))
         );
@@ -210,11 +210,11 @@ internal sealed class AttendeeBulkService(
         Task<bool> AuditAsync(BulkItem item) =>
             actions.RunAsync(
                 access.Caller,
+                audited.Ticket,
                 slug,
                 Needs.Write | Needs.AnyState,
-                $"{item.Certificate}{names.Detail}",
-                _ => Task.FromResult(true),
-                action: names.Ticket
+                $"{item.Certificate}{audited.Detail}",
+                _ => Task.FromResult(true)
             );
     }
 

@@ -23,23 +23,17 @@ internal sealed class GuessableBarcodeService(IGrainFactory grains, BarcodeStore
     }
 
     public Task<CampaignInfo> SetCheckedOfflineAsync(Caller caller, string slug, bool isOffline) =>
-        actions.RunAsync(
-            caller,
-            slug,
-            Needs.Admin | Needs.Open,
-            async _ =>
-            {
-                var change = new DoorSettings(
-                    Gates: null,
-                    ReadableMetadata: null,
-                    OfflineRoster: null,
-                    OfflineGuessableBarcodes: isOffline
-                );
-                return await GetCampaignGrain(slug).ConfigureAsync(change)
-                    ?? throw new ProblemException(TallyProblems.CampaignUnknown);
-            },
-            action: nameof(CampaignService.SaveCampaignAsync)
-        );
+        actions.RunAsync(caller, TallyAudit.SaveCampaign, slug, Needs.Admin | Needs.Open, async _ =>
+        {
+            var change = new DoorSettings(
+                Gates: null,
+                ReadableMetadata: null,
+                OfflineRoster: null,
+                OfflineGuessableBarcodes: isOffline
+            );
+            return await GetCampaignGrain(slug).ConfigureAsync(change)
+                ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        });
 
     private ICampaignGrain GetCampaignGrain(string slug) =>
         TextRules.IsSlug(slug)

@@ -47,11 +47,11 @@ internal sealed class ImportSupervisor(
     public Task RevokeAsync(Guid certificate) =>
         actions.RunAsync(
             access.Caller,
+            TallyAudit.RevokeCertificate,
             access.Slug,
             Needs.Write | Needs.AnyState,
             $"{certificate}",
-            _ => tickets.RevokeAsync(access.Slug, certificate),
-            action: "Revoke"
+            _ => tickets.RevokeAsync(access.Slug, certificate)
         );
 
     public ImportProblem? FindProblem(SaveCertificateOutcome outcome) =>

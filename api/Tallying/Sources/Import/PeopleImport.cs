@@ -48,7 +48,7 @@ internal sealed class PeopleImport(
             await access.RequireAsync(Needs.Admin);
         }
 
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.PreviewImport);
         return CreateResult(table, plan, isOffline);
     }
 
@@ -78,9 +78,10 @@ internal sealed class PeopleImport(
     ) =>
         actions.RunAsync(
             caller,
+            TallyAudit.ImportPeople,
             slug,
             Needs.Write | Needs.LateCheck,
-            $"{table.Rows.Count} rows",
+            TallyAuditWords.Rows(table.Rows.Count),
             async access =>
             {
                 using var lease = await limiter.AcquireAsync(

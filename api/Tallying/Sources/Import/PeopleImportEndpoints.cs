@@ -14,6 +14,7 @@ internal static class PeopleImportEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithTags("Certificates")
             .WithName("importPeople")
+            .WithAuditAction(TallyAudit.ImportPeople)
             .WithSummary("Imports attendees from the CSV, XLSX or XLS file in the body, and updates existing ones.")
             .WithDescription(
                 "With `preview=true`, nothing is stored. "
@@ -26,6 +27,7 @@ internal static class PeopleImportEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithTags("Certificates")
             .WithName("exportRefusedPeople")
+            .WithAuditAction(TallyAudit.PreviewImport)
             .WithSummary("Returns the rows that an import of the file would refuse, as a workbook. Nothing is stored.");
         app.MapGet("/api/campaigns/{slug}/import", GetProgressAsync)
             .RequireCampaignScope(TallyScopes.Write)

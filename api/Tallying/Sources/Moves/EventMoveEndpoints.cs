@@ -14,11 +14,13 @@ internal static class EventMoveEndpoints
             .MapPost("move/preview", PreviewAsync)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("previewCampaignMove")
+            .WithAuditAction(TallyAudit.PreviewMove)
             .WithSummary("Returns what a change of dates, times or time zone would move. Changes nothing.");
         campaign
             .MapPost("move", MoveAsync)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("moveCampaign")
+            .WithAuditAction(TallyAudit.MoveEvent)
             .WithSummary("Changes the dates, times or time zone, and moves what depends on them.")
             .WithDescription(
                 "The response is 202 if the work continues in the background. The request can be repeated."
@@ -33,6 +35,7 @@ internal static class EventMoveEndpoints
             .MapPost("move/notice", TellWaitingListAsync)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("sendCampaignMoveNotice")
+            .WithAuditAction(TallyAudit.TellWaitingList)
             .WithSummary("Emails the last change of dates or times to the waiting list, once for each address.");
     }
 

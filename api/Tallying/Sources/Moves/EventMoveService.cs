@@ -59,13 +59,19 @@ internal sealed class EventMoveService(
     /// <summary>Starts a move, and waits a few seconds for it to finish. It emails no attendee.</summary>
     public async Task<MoveProgress> MoveEventAsync(Caller caller, string slug, MoveEventRequest request)
     {
-        var grain = await actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Editable, async access =>
-        {
-            var (_, command) = await ParseAsync(access.Campaign, request);
-            var started = grains.GetEventMoveGrain(slug);
-            var problem = EntryRulesProblems.FromStatus(await started.StartAsync(command));
-            return problem is null ? started : throw new ProblemException(problem);
-        });
+        var grain = await actions.RunAsync(
+            caller,
+            TallyAudit.MoveEvent,
+            slug,
+            Needs.Admin | Needs.Exists | Needs.Editable,
+            async access =>
+            {
+                var (_, command) = await ParseAsync(access.Campaign, request);
+                var started = grains.GetEventMoveGrain(slug);
+                var problem = EntryRulesProblems.FromStatus(await started.StartAsync(command));
+                return problem is null ? started : throw new ProblemException(problem);
+            }
+        );
 
         await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);
         if (await signUpPages.FindEventAsync(slug, CancellationToken.None) is { IsPublic: true })
@@ -97,17 +103,23 @@ internal sealed class EventMoveService(
     /// <summary>Emails the last change of date or time to the waiting list, once for each address.</summary>
     /// <returns>False if there has been no such change.</returns>
     public Task<bool> TellWaitingListAsync(Caller caller, string slug) =>
-        actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Editable, async _ =>
-        {
-            if (MovedRules.FindLastMove(await grains.GetEntryRulesGrain(slug).GetAsync()) is not { } revision)
+        actions.RunAsync(
+            caller,
+            TallyAudit.TellWaitingList,
+            slug,
+            Needs.Admin | Needs.Exists | Needs.Editable,
+            async _ =>
             {
-                return false;
-            }
+                if (MovedRules.FindLastMove(await grains.GetEntryRulesGrain(slug).GetAsync()) is not { } revision)
+                {
+                    return false;
+                }
 
-            var notice = new ScheduleNotice(ScheduleNoticeKind.Moved, SessionId: null, revision, Site: "");
-            await notices.RequestAsync(slug, notice, CancellationToken.None);
-            return true;
-        });
+                var notice = new ScheduleNotice(ScheduleNoticeKind.Moved, SessionId: null, revision, Site: "");
+                await notices.RequestAsync(slug, notice, CancellationToken.None);
+                return true;
+            }
+        );
 
     private async Task<bool> MayShortenOffersAsync(string slug, EntryRules current, EntryRules moved) =>
         current.Event.GetSchedule() != moved.Event.GetSchedule()

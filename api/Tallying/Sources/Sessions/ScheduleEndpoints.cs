@@ -60,6 +60,7 @@ internal static class ScheduleEndpoints
             .MapPost("sessions", AddAsync)
             .WithExample(Example)
             .WithName("addEventSessions")
+            .WithAuditAction(TallyAudit.AddSessions)
             .WithSummary("Creates a session or a series of sessions.")
             .WithDescription("A session that has the same times is returned unchanged, so a retry is safe.");
         changes
@@ -70,6 +71,7 @@ internal static class ScheduleEndpoints
             )
             .WithExample("""{"lastDay":"2036-06-30"}""")
             .WithName("extendEventSeries")
+            .WithAuditAction(TallyAudit.ExtendSeries)
             .WithSummary("Adds the future sessions that a series would have with a later end.")
             .WithDescription("Sessions that were moved, deleted or called off stay so. A retry adds nothing.");
         changes
@@ -79,11 +81,13 @@ internal static class ScheduleEndpoints
                     schedule.ChangeSessionAsync(caller, slug, id, body)
             )
             .WithName("changeEventSession")
+            .WithAuditAction(TallyAudit.ChangeSession)
             .WithSummary("Moves a session, or changes its number of places.")
             .WithDescription("Its tickets follow a move, and their holders and the waiting list get an email.");
         changes
             .MapDelete("sessions/{id}", DeleteAsync)
             .WithName("deleteEventSession")
+            .WithAuditAction(TallyAudit.DeleteSessions)
             .WithSummary("Deletes a session that has neither tickets nor sign-ups.");
         changes
             .MapPost(
@@ -93,15 +97,18 @@ internal static class ScheduleEndpoints
             )
             .WithExample("""{"from":"2036-08-01","to":"2036-08-31"}""")
             .WithName("deleteUnusedEventSessions")
+            .WithAuditAction(TallyAudit.DeleteSessions)
             .WithSummary("Deletes the sessions of a period that have neither tickets nor sign-ups.");
         changes
             .MapPost("sessions/{id}/call-off", CallOffSessionAsync)
             .WithName("callOffEventSession")
+            .WithAuditAction(TallyAudit.CallOffSession)
             .WithSummary("Calls off a session.")
             .WithDescription(Final);
         changes
             .MapPost("call-off", CallOffEventAsync)
             .WithName("callOffCampaign")
+            .WithAuditAction(TallyAudit.CallOffEvent)
             .WithSummary("Calls off a campaign, except the sessions that have ended.")
             .WithDescription(Final);
     }

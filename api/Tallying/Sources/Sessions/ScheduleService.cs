@@ -22,7 +22,7 @@ internal sealed class ScheduleService(
     private static readonly TimeSpan s_maxWait = TimeSpan.FromSeconds(10);
 
     public Task<ListPage<EventSessionView>> AddSessionsAsync(Caller caller, string slug, AddSessionsRequest request) =>
-        actions.RunAsync(caller, slug, ToChange, async _ =>
+        actions.RunAsync(caller, TallyAudit.AddSessions, slug, ToChange, async _ =>
         {
             var (times, series) = request.ToSessions(await rules.GetTimeZoneAsync(slug));
             return series is null
@@ -36,7 +36,7 @@ internal sealed class ScheduleService(
         string slug,
         Guid id,
         ExtendSeriesRequest request
-    ) => actions.RunAsync(caller, slug, ToChange, $"{id}", async _ =>
+    ) => actions.RunAsync(caller, TallyAudit.ExtendSeries, slug, ToChange, $"{id}", async _ =>
         {
             var known = await ReadSeriesAsync(slug, CancellationToken.None);
             var (series, adopted) = known.Items.FirstOrDefault(item => item.Series.Id == id)
@@ -64,7 +64,7 @@ internal sealed class ScheduleService(
         string slug,
         Guid id,
         ChangeSessionRequest request
-    ) => actions.RunAsync(caller, slug, ToChange, $"{id}", async _ =>
+    ) => actions.RunAsync(caller, TallyAudit.ChangeSession, slug, ToChange, $"{id}", async _ =>
         {
             var change = request.ToChange(await GetSessionAsync(slug, id), await rules.GetTimeZoneAsync(slug));
             var site = await sites.ChooseAsync(caller, slug, TallyScopes.Admin);
@@ -76,13 +76,17 @@ internal sealed class ScheduleService(
         });
 
     public Task<WorkProgress> CallOffSessionAsync(Caller caller, string slug, Guid id, CallOffRequest request) =>
-        actions.RunAsync(caller, slug, ToChange, $"{id}", _ => CallOffAsync(caller, slug, id, request));
+        actions.RunAsync(caller, TallyAudit.CallOffSession, slug, ToChange, $"{id}", _ =>
+            CallOffAsync(caller, slug, id, request)
+        );
 
     public Task<WorkProgress> CallOffEventAsync(Caller caller, string slug, CallOffRequest request) =>
-        actions.RunAsync(caller, slug, ToChange, _ => CallOffAsync(caller, slug, id: null, request));
+        actions.RunAsync(caller, TallyAudit.CallOffEvent, slug, ToChange, _ =>
+            CallOffAsync(caller, slug, id: null, request)
+        );
 
     public Task<DeletedSessions> DeleteSessionAsync(Caller caller, string slug, Guid id) =>
-        actions.RunAsync(caller, slug, ToChange, $"{id}", async _ =>
+        actions.RunAsync(caller, TallyAudit.DeleteSessions, slug, ToChange, $"{id}", async _ =>
         {
             var session = await GetSessionAsync(slug, id);
             var count = await grains.GetEventSessionsGrain(slug).DeleteUnusedAsync(new(session.Start, session.End), id);
@@ -90,7 +94,7 @@ internal sealed class ScheduleService(
         });
 
     public Task<DeletedSessions> DeleteUnusedSessionsAsync(Caller caller, string slug, DeleteSessionsRequest request) =>
-        actions.RunAsync(caller, slug, ToChange, async _ =>
+        actions.RunAsync(caller, TallyAudit.DeleteSessions, slug, ToChange, async _ =>
         {
             ProblemException.ThrowIfInvalid(request);
             var period = await ParsePeriodAsync(slug, request.From, request.To);

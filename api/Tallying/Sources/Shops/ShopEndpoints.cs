@@ -19,6 +19,7 @@ internal static class ShopEndpoints
             .MapPost("shop/sync", SynchroniseAsync)
             .RequireCampaignScope(TallyScopes.Write)
             .WithName("synchroniseShop")
+            .WithAuditAction(TallyAudit.SynchroniseShop)
             .WithSummary("Starts a synchronisation now. With allOrders, it also retries the orders with a problem.");
     }
 
@@ -45,6 +46,7 @@ internal static class ShopEndpoints
         campaign
             .MapPut("shop/device", SetDeviceAsync)
             .WithName("setShopDevice")
+            .WithAuditAction(TallyAudit.SetShopDevice)
             .WithSummary("Redeems the set-up code of a pretix device, which replaces any earlier device.");
         campaign
             .MapGet("shop/events", ListEventsAsync)
@@ -57,14 +59,17 @@ internal static class ShopEndpoints
         campaign
             .MapPost("shop/preview", PreviewAsync)
             .WithName("previewShop")
+            .WithAuditAction(TallyAudit.PreviewShop)
             .WithSummary("Returns what connecting a check-in list would do. Changes nothing.");
         campaign
             .MapPut("shop", ConnectAsync)
             .WithName("connectShop")
+            .WithAuditAction(TallyAudit.ConnectShop)
             .WithSummary("Connects a check-in list, and loads its tickets in the background.");
         campaign
             .MapDelete("shop", DisconnectAsync)
             .WithName("disconnectShop")
+            .WithAuditAction(TallyAudit.DisconnectShop)
             .WithSummary("Stops the synchronisation. Scans that are still waiting are not sent.")
             .WithDescription(
                 "deleteTickets deletes the tickets that the connection added. "

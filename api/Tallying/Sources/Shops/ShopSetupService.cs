@@ -9,7 +9,7 @@ internal sealed class ShopSetupService(
 )
 {
     public Task SetShopDeviceAsync(Caller caller, string slug, ShopDeviceRequest request) =>
-        actions.RunAsync(caller, slug, Needs.Admin | Needs.LateCheck, access =>
+        actions.RunAsync(caller, TallyAudit.SetShopDevice, slug, Needs.Admin | Needs.LateCheck, access =>
         {
             ProblemException.ThrowIfInvalid(request);
             return ConnectAsync(access, shop => shop.ConnectAsync(request.Combine()));
@@ -35,12 +35,12 @@ internal sealed class ShopSetupService(
     }
 
     public Task ConnectShopAsync(Caller caller, string slug, ShopChoiceRequest request) =>
-        actions.RunAsync(caller, slug, Needs.Admin | Needs.LateCheck, access =>
+        actions.RunAsync(caller, TallyAudit.ConnectShop, slug, Needs.Admin | Needs.LateCheck, access =>
             ConnectAsync(access, shop => shop.StartAsync(request.Parse()))
         );
 
     public Task SynchroniseShopAsync(Caller caller, string slug, bool allOrders) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Editable, _ =>
+        actions.RunAsync(caller, TallyAudit.SynchroniseShop, slug, Needs.Write | Needs.Exists | Needs.Editable, _ =>
             ChangeAsync(slug, shop => shop.RefreshAsync(allOrders))
         );
 
@@ -48,6 +48,7 @@ internal sealed class ShopSetupService(
     public Task DisconnectShopAsync(Caller caller, string slug, bool deleteTickets, bool keepDevice) =>
         actions.RunAsync(
             caller,
+            TallyAudit.DisconnectShop,
             slug,
             Needs.Admin | Needs.Exists | (deleteTickets ? Needs.Editable : Needs.AnyState),
             deleteTickets ? $"{slug} deleteTickets" : slug,

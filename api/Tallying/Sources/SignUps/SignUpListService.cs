@@ -52,7 +52,7 @@ internal sealed class SignUpListService(
     {
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var page = await store.ListAsync(slug, sessionId, states, query, cancellationToken);
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.ListSignUps);
         return new([.. await ToLinesAsync(slug, page.Items, cancellationToken)], page.Total);
     }
 
@@ -89,14 +89,14 @@ internal sealed class SignUpListService(
 
     /// <summary>Deletes a sign-up that has no tickets, if it exists.</summary>
     public Task RemoveSignUpAsync(Caller caller, string slug, Guid id) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.AnyState, async _ =>
+        actions.RunAsync(caller, TallyAudit.RemoveSignUp, slug, Needs.Write | Needs.Exists | Needs.AnyState, async _ =>
         {
             return await grains.GetSignUpGrain(slug).WithdrawAsync(id) ? id : throw new ProblemException(s_booked);
         });
 
     /// <summary>Books a waiting party out of turn, even beyond the limit. A repeat changes nothing.</summary>
     public Task GivePlaceAsync(Caller caller, string slug, Guid id) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Open, async _ =>
+        actions.RunAsync(caller, TallyAudit.GivePlace, slug, Needs.Write | Needs.Exists | Needs.Open, async _ =>
             await grains.GetSignUpGrain(slug).GivePlaceAsync(id) switch
             {
                 ConfirmSignUpStatus.Booked => id,

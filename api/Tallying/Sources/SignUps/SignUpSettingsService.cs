@@ -65,18 +65,22 @@ internal sealed class SignUpSettingsService(
     ) => PreviewAsync(caller, slug, (saved, _) => saved with { IsPublished = false }, language, cancellationToken);
 
     public Task<SignUpOverview> SaveSignUpSettingsAsync(Caller caller, string slug, SignUpSettingsBody body) =>
-        actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Open, access =>
+        actions.RunAsync(caller, TallyAudit.SaveSignUpSettings, slug, Needs.Admin | Needs.Exists | Needs.Open, access =>
             SaveAsync(access, body.Parse)
         );
 
     public Task<SignUpOverview> UnpublishSignUpAsync(Caller caller, string slug) =>
-        actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Open, access =>
+        actions.RunAsync(caller, TallyAudit.UnpublishSignUp, slug, Needs.Admin | Needs.Exists | Needs.Open, access =>
             SaveAsync(access, (saved, _) => saved with { IsPublished = false })
         );
 
     public Task<SignUpOverview> AllowAttendanceCertificatesAsync(Caller caller, string slug, bool isAllowed) =>
-        actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Open, access =>
-            SaveAsync(access, (saved, _) => saved with { AllowsCertificates = isAllowed })
+        actions.RunAsync(
+            caller,
+            TallyAudit.AllowAttendanceCertificates,
+            slug,
+            Needs.Admin | Needs.Exists | Needs.Open,
+            access => SaveAsync(access, (saved, _) => saved with { AllowsCertificates = isAllowed })
         );
 
     private async Task<SignUpChangePreview> PreviewAsync(

@@ -20,6 +20,7 @@ internal static class SignUpStaffEndpoints
             )
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("saveSignUpSettings")
+            .WithAuditAction(TallyAudit.SaveSignUpSettings)
             .WithSummary("Replaces the sign-up settings, and so publishes or unpublishes the page.")
             .WithDescription("A higher limit sends offers to the waiting list at once. A lower one cancels no ticket.")
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -27,12 +28,14 @@ internal static class SignUpStaffEndpoints
             .MapPost("sign-up/preview", PreviewAsync)
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("previewSignUpSettings")
+            .WithAuditAction(TallyAudit.PreviewSignUpSettings)
             .WithSummary("Returns the consequences of new sign-up settings, without saving them.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapGet("sign-ups", ListAsync)
             .RequireCampaignScope(TallyScopes.Read)
             .WithName("listSignUps")
+            .WithAuditAction(TallyAudit.ListSignUps)
             .WithSummary(
                 "Lists the sign-ups with their answers. With `state=waiting`, it is the waiting list in order."
             );
@@ -40,12 +43,14 @@ internal static class SignUpStaffEndpoints
             .MapPost("sign-ups/{id}/give-place", GivePlaceAsync)
             .RequireCampaignScope(TallyScopes.Write)
             .WithName("givePlace")
+            .WithAuditAction(TallyAudit.GivePlace)
             .WithSummary("Books a waiting party out of turn, even beyond the limit, and emails its tickets.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapDelete("sign-ups/{id}", RemoveAsync)
             .RequireCampaignScope(TallyScopes.Write)
             .WithName("removeSignUp")
+            .WithAuditAction(TallyAudit.RemoveSignUp)
             .WithSummary("Deletes a sign-up that has no tickets, such as one on the waiting list.")
             .ProducesProblem(StatusCodes.Status409Conflict);
     }

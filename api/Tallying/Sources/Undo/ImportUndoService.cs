@@ -49,7 +49,7 @@ internal sealed class ImportUndoService(
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Write);
         var import = await GetUndoableAsync(access, id, cancellationToken);
         using var lease = await limiter.AcquireAsync(caller, rows: 0, cancellationToken);
-        await access.RecordReadAsync();
+        await access.RecordReadAsync(TallyAudit.PreviewUndo);
         var items = new List<BulkItem>();
         var leaving = new Dictionary<string, int>(StringComparer.Ordinal);
         var moves = new List<(Guid? Left, Guid? Joined)>();
@@ -85,6 +85,7 @@ internal sealed class ImportUndoService(
     {
         var (access, action) = await actions.RunAsync(
             caller,
+            TallyAudit.UndoImport,
             slug,
             Needs.Write | Needs.LateCheck,
             $"{id}",
@@ -116,12 +117,8 @@ internal sealed class ImportUndoService(
         );
 
         Task AuditSettingAsync() =>
-            actions.RunAsync(
-                access.Caller,
-                slug,
-                Needs.Admin | Needs.AnyState,
-                _ => Task.FromResult(true),
-                action: nameof(CampaignService.SaveCampaignAsync)
+            actions.RunAsync(access.Caller, TallyAudit.SaveCampaign, slug, Needs.Admin | Needs.AnyState, _ =>
+                Task.FromResult(true)
             );
     }
 

@@ -22,6 +22,7 @@ internal static class UndoEndpoints
             .MapPost("imports/{importId}/undo", UndoAsync)
             .RequireCampaignScope(TallyScopes.Write)
             .WithName("undoImport")
+            .WithAuditAction(TallyAudit.UndoImport)
             .WithSummary("Undoes the latest import, except for tickets that were scanned, mailed or edited since.")
             .WithDescription(Description);
         actions
@@ -29,6 +30,7 @@ internal static class UndoEndpoints
             .RequireCampaignScope(TallyScopes.Write)
             .WithExample(Example)
             .WithName("revokeCertificates")
+            .WithAuditAction(TallyAudit.RevokeTickets)
             .WithSummary("Revokes many certificates permanently.")
             .WithDescription(Description);
         actions
@@ -36,6 +38,7 @@ internal static class UndoEndpoints
             .RequireCampaignScope(TallyScopes.Admin)
             .WithExample(Example)
             .WithName("deleteCertificates")
+            .WithAuditAction(TallyAudit.DeleteTickets)
             .WithSummary("Revokes many certificates and removes their attendees, who can be imported again.")
             .WithDescription(Description);
     }

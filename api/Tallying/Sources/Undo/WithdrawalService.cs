@@ -128,16 +128,16 @@ internal sealed class WithdrawalService(
     ) =>
         actions.RunAsync(
             caller,
+            action is Withdrawal.Delete ? TallyAudit.DeleteTickets : TallyAudit.RevokeTickets,
             slug,
             GetNeeds(action) | Needs.Exists | Needs.Open,
-            $"{ids.Count} tickets",
+            TallyAuditWords.Tickets(ids.Count),
             async access =>
             {
                 EnsureWithinLimit(ids.Count);
                 using var lease = await limiter.AcquireAsync(caller, rows: 0, CancellationToken.None);
                 var selection = await SelectAsync(ids);
                 return (access, await client.StartAsync(slug, new(GetKind(action)), selection));
-            },
-            action: action is Withdrawal.Delete ? "DeleteTickets" : "RevokeTickets"
+            }
         );
 }

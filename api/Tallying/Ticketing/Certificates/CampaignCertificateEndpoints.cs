@@ -17,6 +17,7 @@ internal static class CampaignCertificateEndpoints
             .MapGet("certificates/{certificateId}", GetAsync)
             .RequireCampaignScope(TallyScopes.Read)
             .WithName("viewCertificate")
+            .WithAuditAction(TallyAudit.ViewAttendee)
             .WithSummary("Returns a certificate.");
 
         var write = certificates
@@ -28,12 +29,14 @@ internal static class CampaignCertificateEndpoints
             .MapPost("certificates", CreateAsync)
             .WithExample(Example)
             .WithName("addCertificate")
+            .WithAuditAction(TallyAudit.SaveCertificate)
             .WithSummary("Creates a certificate.")
             .WithDescription("Each request creates another certificate. To retry safely, use PUT with a random UUID.");
         write
             .MapPut("certificates/{certificateId}", SaveAsync)
             .WithExample(Example)
             .WithName("addOrUpdateCertificate")
+            .WithAuditAction(TallyAudit.SaveCertificate)
             .WithSummary("Creates the certificate with this UUID, or replaces its content.")
             .WithDescription(
                 "`data`, `metadata` and the validity are removed if omitted. `type`, `note`, `blocked` and `barcodes` "
@@ -42,17 +45,20 @@ internal static class CampaignCertificateEndpoints
         write
             .MapPost("certificates/{certificateId}/revoke", RevokeAsync)
             .WithName("revokeCertificate")
+            .WithAuditAction(TallyAudit.RevokeCertificate)
             .WithSummary("Revokes a certificate permanently.")
             .WithDescription("If it was replaced as lost, the replacement is revoked too.");
         write
             .MapPost("certificates/{certificateId}/replace", ReplaceAsync)
             .WithName("replaceCertificate")
+            .WithAuditAction(TallyAudit.ReplaceCertificate)
             .WithSummary("Revokes a lost certificate and creates a replacement with the same content.")
             .WithDescription("A retry returns the same replacement.");
         write
             .MapPost("certificates/{certificateId}/transfer", TransferAsync)
             .WithExample("""{"data":{"name":"Bo Kern"},"metadata":{"email":"bo@example.org"}}""")
             .WithName("transferCertificate")
+            .WithAuditAction(TallyAudit.TransferCertificate)
             .WithSummary("Revokes a certificate and creates a replacement for another person.")
             .WithDescription(
                 "The replacement keeps the used entries, the validity, the type and the block. Of the fields, "

@@ -27,6 +27,7 @@ internal static class CertificateEndpoints
                     string campaign
                 ) => SaveAsync(http, caller, certificates, grains, rules, campaign, Guid.NewGuid().ToString())
             )
+            .WithAuditAction(TallyAudit.SaveCertificate)
             .Produces<Enveloped<PasserelleSavedCertificate>>()
             .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
@@ -36,6 +37,7 @@ internal static class CertificateEndpoints
             .WithDescription("Each request creates another certificate. To retry safely, put a UUID in the path.");
         staff
             .MapPost("save-certificate/{uuid}", SaveAsync)
+            .WithAuditAction(TallyAudit.SaveCertificate)
             .Produces<Enveloped<PasserelleSavedCertificate>>()
             .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
@@ -51,6 +53,7 @@ internal static class CertificateEndpoints
             );
         staff
             .MapGet("get-certificate/{uuid}", GetAsync)
+            .WithAuditAction(TallyAudit.ViewAttendee)
             .Produces<Enveloped<PasserelleCertificate>>()
             .WithExample(response: Examples.CertificateResponse)
             .AllowSignedUrls()
@@ -58,6 +61,7 @@ internal static class CertificateEndpoints
             .WithSummary("Returns a certificate.");
         passerelle
             .MapGet("get-qrcode/{uuid}", QrCodeAsync)
+            .WithAuditAction(TallyAudit.ViewAttendee)
             .ProducesProblem(StatusCodes.Status401Unauthorized)
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status429TooManyRequests)
@@ -143,7 +147,7 @@ internal static class CertificateEndpoints
         if (!hasKey)
         {
             var access = await actions.AuthorizeAsync(caller, campaign, Needs.Write);
-            await access.RecordReadAsync($"{id}");
+            await access.RecordReadAsync(TallyAudit.ViewAttendee, $"{id}");
         }
 
         var hasLabel = label is "1" || TemplateJson.ParseBoolean(label) is true;

@@ -20,19 +20,27 @@ internal sealed class CertificateService(
         string uuid,
         CertificateBody certificate,
         CertificateContent? expected = null
-    ) => actions.RunCountedAsync(caller, campaign, Needs.Write | Needs.LateCheck, uuid, async access =>
-        {
-            RouteValues.ThrowIfInvalidSlug(campaign);
-            ProblemException.ThrowIfInvalid(certificate);
-            var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
-            await access.RequireAsync(Needs.Editable);
-            var edit = await certificate.ToEditAsync(campaign, secrets, expected);
-            var outcome = expected is null
-                ? await tickets.IssueAsync(campaign, new NewTicket(id, edit))
-                : await tickets.ChangeAsync(campaign, id, edit);
-            TallyProblems.ThrowIfRejected(outcome);
-            return (outcome.Certificate!, await links.CreateAsync(caller, campaign, id));
-        });
+    ) =>
+        actions.RunCountedAsync(
+            caller,
+            TallyAudit.SaveCertificate,
+            campaign,
+            Needs.Write | Needs.LateCheck,
+            uuid,
+            async access =>
+            {
+                RouteValues.ThrowIfInvalidSlug(campaign);
+                ProblemException.ThrowIfInvalid(certificate);
+                var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
+                await access.RequireAsync(Needs.Editable);
+                var edit = await certificate.ToEditAsync(campaign, secrets, expected);
+                var outcome = expected is null
+                    ? await tickets.IssueAsync(campaign, new NewTicket(id, edit))
+                    : await tickets.ChangeAsync(campaign, id, edit);
+                TallyProblems.ThrowIfRejected(outcome);
+                return (outcome.Certificate!, await links.CreateAsync(caller, campaign, id));
+            }
+        );
 
     /// <summary>
     /// Returns a certificate. Its QR code URL and short code are included only if the caller has the write scope.
@@ -51,7 +59,7 @@ internal sealed class CertificateService(
             throw new ProblemException(TallyProblems.CertificateUnknown);
         }
 
-        await access.RecordReadAsync($"{id}");
+        await access.RecordReadAsync(TallyAudit.GetCertificate, $"{id}");
         return (certificate, mayWrite ? await links.CreateAsync(caller, campaign, id) : null);
     }
 
@@ -67,24 +75,32 @@ internal sealed class CertificateService(
         Caller caller,
         string campaign,
         string uuid
-    ) => actions.RunAsync(caller, campaign, Needs.Write | Needs.LateCheck, uuid, async access =>
-        {
-            var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
-            await access.RequireAsync(Needs.Open);
-            var status = await tickets.RevokeAsync(campaign, id, RevokeUnless.Transferred);
-            if (status is RevokeStatus.Transferred)
+    ) =>
+        actions.RunAsync(
+            caller,
+            TallyAudit.RevokeCertificate,
+            campaign,
+            Needs.Write | Needs.LateCheck,
+            uuid,
+            async access =>
             {
-                throw new ProblemException(TallyProblems.CertificateTransferred);
-            }
+                var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
+                await access.RequireAsync(Needs.Open);
+                var status = await tickets.RevokeAsync(campaign, id, RevokeUnless.Transferred);
+                if (status is RevokeStatus.Transferred)
+                {
+                    throw new ProblemException(TallyProblems.CertificateTransferred);
+                }
 
-            if (
-                status is RevokeStatus.Unknown
-                || await grains.GetCertificateGrain(id).GetAsync() is not { } certificate
-            )
-            {
-                throw new ProblemException(TallyProblems.CertificateUnknown);
-            }
+                if (
+                    status is RevokeStatus.Unknown
+                    || await grains.GetCertificateGrain(id).GetAsync() is not { } certificate
+                )
+                {
+                    throw new ProblemException(TallyProblems.CertificateUnknown);
+                }
 
-            return (certificate, (CertificateLink?)await links.CreateAsync(caller, campaign, id));
-        });
+                return (certificate, (CertificateLink?)await links.CreateAsync(caller, campaign, id));
+            }
+        );
 }

@@ -13,26 +13,35 @@ internal sealed class ReplacementService(
 {
     /// <summary>Revokes a certificate, and returns the UUID of a replacement with the same content.</summary>
     public Task<Guid> ReplaceCertificateAsync(Caller caller, string slug, string uuid) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Open, uuid, async _ =>
-        {
-            var lost = await GetTicketAsync(slug, uuid);
-            var id = lost.Id;
-            if (await tickets.ReplaceAsync(slug, id) is not { } replacement)
+        actions.RunAsync(
+            caller,
+            TallyAudit.ReplaceCertificate,
+            slug,
+            Needs.Write | Needs.Exists | Needs.Open,
+            uuid,
+            async _ =>
             {
+                var lost = await GetTicketAsync(slug, uuid);
+                var id = lost.Id;
+                if (await tickets.ReplaceAsync(slug, id) is not { } replacement)
+                {
+                    await ticketStore.EnsureNotTransferredAsync(id);
+                    var isErased = (await GetTicketAsync(slug, uuid)).Erased;
+                    throw new ProblemException(
+                        isErased ? TallyProblems.CertificateErased : TallyProblems.SessionCalledOff
+                    );
+                }
+
+                // Checking afterwards also covers a transfer that was still in progress.
                 await ticketStore.EnsureNotTransferredAsync(id);
-                var isErased = (await GetTicketAsync(slug, uuid)).Erased;
-                throw new ProblemException(isErased ? TallyProblems.CertificateErased : TallyProblems.SessionCalledOff);
-            }
+                if (lost.Booking is not null)
+                {
+                    await grains.GetSignUpGrain(slug).SendNewLinkAsync(replacement);
+                }
 
-            // Checking afterwards also covers a transfer that was still in progress.
-            await ticketStore.EnsureNotTransferredAsync(id);
-            if (lost.Booking is not null)
-            {
-                await grains.GetSignUpGrain(slug).SendNewLinkAsync(replacement);
+                return replacement;
             }
-
-            return replacement;
-        });
+        );
 
     /// <summary>Transfers a ticket to the person whom the fields describe, and returns the new UUID.</summary>
     public async Task<Guid> TransferAsync(
@@ -57,12 +66,19 @@ internal sealed class ReplacementService(
 
     /// <summary>Transfers a ticket, and returns the new UUID. The edit must have been validated.</summary>
     public Task<Guid> TransferCertificateAsync(Caller caller, string slug, Guid certificate, TicketEdit newHolder) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.Editable, $"{certificate}", async _ =>
-        {
-            var outcome = await tickets.TransferAsync(slug, certificate, newHolder);
-            TallyProblems.ThrowIfRejected(outcome);
-            return outcome.Certificate!.Id;
-        });
+        actions.RunAsync(
+            caller,
+            TallyAudit.TransferCertificate,
+            slug,
+            Needs.Write | Needs.Editable,
+            $"{certificate}",
+            async _ =>
+            {
+                var outcome = await tickets.TransferAsync(slug, certificate, newHolder);
+                TallyProblems.ThrowIfRejected(outcome);
+                return outcome.Certificate!.Id;
+            }
+        );
 
     private async Task<CertificateInfo> GetTicketAsync(string slug, string uuid)
     {

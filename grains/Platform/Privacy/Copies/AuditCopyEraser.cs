@@ -1,36 +1,32 @@
 namespace Actors.Privacy;
 
-/// <summary>Replaces a record's personal values in the audit log. The events themselves remain.</summary>
+/// <summary>Replaces a record's personal values in the audit events that concern it. The events remain.</summary>
 internal sealed class AuditCopyEraser(AuditStore audit) : ICopyEraser
 {
     private const int PageSize = 1_000;
-
-    /// <summary>The route and the console action whose audit events have an email address as their target.</summary>
-    private static readonly string[] s_mailActions = ["/tests/mail", "TestMail"];
 
     public async Task EraseAsync(IReadOnlyList<RecordTraces> records, CancellationToken cancellationToken)
     {
         var recipients = records
             .SelectMany(record => record.MailRecipients)
-            .Select(address => new AuditTrace(address, s_mailActions));
-        var redactor = new AuditRedactor(records.SelectMany(record => record.Audit).Concat(recipients));
-        if (redactor.IsEmpty)
-        {
-            return;
-        }
+            .Select(address => new AuditTrace(AuditSubject.Email(address)));
 
-        var page = await audit.ReadAsync(after: 0, PageSize, cancellationToken);
-        while (!page.IsEmpty)
+        // Replace longer values first, so that a name does not break up an address that contains it.
+        var traces = records
+            .SelectMany(record => record.Audit)
+            .Concat(recipients)
+            .Where(trace => !string.IsNullOrWhiteSpace(trace.Subject.Id))
+            .Distinct()
+            .OrderByDescending(trace => trace.Subject.Id.Length);
+        foreach (var trace in traces)
         {
-            var changed = page.Select(entry => (entry.Position, Event: redactor.Redact(entry.Event)))
-                .Except(page)
-                .ToList();
-            if (changed.Count > 0)
+            var page = await audit.ListAboutAsync(trace.Subject, after: 0, PageSize, cancellationToken);
+            while (!page.IsEmpty)
             {
-                await audit.RedactAsync(changed, cancellationToken);
+                var redacted = page.Select(entry => (entry.Position, AuditRedactor.Redact(entry.Event, trace)));
+                await audit.RedactAsync([.. redacted], cancellationToken);
+                page = await audit.ListAboutAsync(trace.Subject, page[^1].Position, PageSize, cancellationToken);
             }
-
-            page = await audit.ReadAsync(page[^1].Position, PageSize, cancellationToken);
         }
     }
 }

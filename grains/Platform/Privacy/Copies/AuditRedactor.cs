@@ -1,58 +1,60 @@
-using System.Buffers;
-
 namespace Actors.Privacy;
 
-/// <summary>Replaces personal values in audit events. Case is ignored, and URL-encoded values are found too.</summary>
-internal sealed class AuditRedactor
+/// <summary>Removes a subject from an audit event. Case is ignored, and URL-encoded values are found too.</summary>
+internal static class AuditRedactor
 {
     private const string Placeholder = "[erased]";
 
-    private readonly AuditTrace[] _traces;
-    private readonly SearchValues<string> _values;
-
-    public AuditRedactor(IEnumerable<AuditTrace> traces)
+    /// <param name="original">An event that concerns the trace's subject.</param>
+    public static AuditEvent Redact(AuditEvent original, AuditTrace trace)
     {
-        // Replace longer values first, so that a name does not break up an address that contains it.
-        _traces =
-        [
-            .. traces
-                .Where(trace => !string.IsNullOrWhiteSpace(trace.Value))
-                .SelectMany(trace => GetSpellings(trace.Value).Select(value => trace with { Value = value }))
-                .OrderByDescending(trace => trace.Value.Length),
-        ];
-        var values = Array.ConvertAll(_traces, trace => trace.Value);
-        _values = SearchValues.Create(values, StringComparison.OrdinalIgnoreCase);
-    }
-
-    public bool IsEmpty => _traces.Length == 0;
-
-    public AuditEvent Redact(AuditEvent original)
-    {
-        if (!ContainsAnyValue(original.Who) && !ContainsAnyValue(original.What) && !ContainsAnyValue(original.About))
+        if (trace.Subject.IsActor())
         {
-            return original;
+            return WithoutActor(original);
         }
 
-        // The first word of the action is the HTTP method or the name of a console action, which is never personal.
-        var targetStart = original.What.AsSpan().IndexOf(' ');
-        var who = original.Who;
-        var target = targetStart < 0 ? "" : original.What[targetStart..];
-        var about = original.About;
-        var verb = original.What[..^target.Length];
-        foreach (var trace in _traces.Where(trace => AppliesTo(trace, original)))
-        {
-            target = Replace(target, trace.Value);
-            about = Replace(about, trace.Value);
-            if (trace.Actions.Count == 0 || IsCaller(who, trace.Value))
-            {
-                who = Replace(who, trace.Value);
-            }
-        }
-
-        // The IP address belongs to the caller, so it goes when the caller is the erased person.
-        var address = who == original.Who ? original.Address : "";
-        return new(who, address, verb + target, about, original.Outcome);
+        var named = original.Subjects.Where(subject => subject.Name.Length > 0 && IsSame(subject, trace.Subject));
+        var redacted = named.Aggregate(original, RemoveName);
+        return trace.KeepsId ? redacted : GetSpellings(trace.Subject.Id).Aggregate(redacted, Remove);
     }
+
+    /// <summary>The texts have a name only after its ID. The console can show it alone.</summary>
+    private static AuditEvent RemoveName(AuditEvent original, AuditSubject subject)
+    {
+        var redacted = Remove(original, subject.ToString());
+        return redacted with { Details = Replace(redacted.Details, subject.Name) };
+    }
+
+    private static AuditEvent Remove(AuditEvent original, string value)
+    {
+        // The HTTP method or the name of a console action comes before the path, and is never personal.
+        var pathStart = original.What.AsSpan().IndexOf('/');
+        var redacted = original with
+        {
+            What =
+                pathStart < 0 ? original.What : original.What[..pathStart] + Replace(original.What[pathStart..], value),
+            About = Replace(original.About, value),
+            Details = Replace(original.Details, value),
+            Subjects = [.. original.Subjects.Where(subject => !IsSpelled(subject, value))],
+        };
+        return IsCaller(original, value) ? WithoutActor(redacted) : redacted;
+    }
+
+    /// <summary>The IP address belongs to the caller, so it goes with the name.</summary>
+    private static AuditEvent WithoutActor(AuditEvent original) =>
+        original with
+        {
+            Who = Placeholder,
+            ActorId = "",
+            Address = "",
+        };
+
+    private static bool IsSame(AuditSubject first, AuditSubject second) =>
+        first.Kind == second.Kind && first.Id.Equals(second.Id, StringComparison.OrdinalIgnoreCase);
+
+    private static bool IsSpelled(AuditSubject subject, string value) =>
+        subject.ToString().Equals(value, StringComparison.OrdinalIgnoreCase)
+        || subject.Id.Equals(ColumnText.Truncate(value), StringComparison.OrdinalIgnoreCase);
 
     private static IEnumerable<string> GetSpellings(string value)
     {
@@ -61,18 +63,16 @@ internal sealed class AuditRedactor
         return spellings.Distinct(StringComparer.Ordinal);
     }
 
-    private static bool AppliesTo(AuditTrace trace, AuditEvent auditEvent) =>
-        trace.Actions.Count == 0
-        || trace.Actions.Any(action => auditEvent.What.Contains(action, StringComparison.OrdinalIgnoreCase));
-
     /// <summary>
-    /// Returns whether a value is the whole name or ID in "name (ID)". An employee who merely shares a surname with the
+    /// Returns whether a value is the caller's whole name or ID. An employee who merely shares a surname with the
     /// erased person stays accountable.
     /// </summary>
-    private static bool IsCaller(string who, string value) =>
-        who.Equals(value, StringComparison.OrdinalIgnoreCase)
-        || who.StartsWith($"{value} (", StringComparison.OrdinalIgnoreCase)
-        || who.EndsWith($"({value})", StringComparison.OrdinalIgnoreCase);
+    private static bool IsCaller(AuditEvent auditEvent, string value) =>
+        auditEvent.ActorId.Equals(value, StringComparison.OrdinalIgnoreCase)
+        || auditEvent.Who.Equals($"{value} ({auditEvent.ActorId})", StringComparison.OrdinalIgnoreCase);
+
+    private static List<AuditPart>? Replace(IReadOnlyList<AuditPart>? parts, string value) =>
+        parts?.Select(part => part.IsValue() ? part with { Text = Replace(part.Text, value) } : part).ToList();
 
     /// <summary>Replaces the occurrences that are whole words. Earlier placeholders are left alone.</summary>
     private static string Replace(string text, string value) =>
@@ -101,6 +101,4 @@ internal sealed class AuditRedactor
 
     private static bool IsWordCharacter(string text, int index) =>
         index >= 0 && index < text.Length && char.IsLetterOrDigit(text[index]);
-
-    private bool ContainsAnyValue(string text) => text.AsSpan().ContainsAny(_values);
 }

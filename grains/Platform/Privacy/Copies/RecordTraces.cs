@@ -19,7 +19,7 @@ public sealed record RecordTraces
 
     public IReadOnlyList<WebhookTrace> Webhooks { get; init; } = [];
 
-    /// <summary>Personal values that audit events can contain, such as a surname or a user ID.</summary>
+    /// <summary>The subjects under which audit events can have personal values, such as a user ID.</summary>
     public IReadOnlyList<AuditTrace> Audit { get; init; } = [];
 }
 
@@ -28,6 +28,6 @@ public sealed record RecordTraces
 /// <param name="Value">A string, or the digits of a number.</param>
 public sealed record WebhookTrace(string TypePrefix, string Property, string Value);
 
-/// <summary>Matches a value in the audit log, where it is a whole word or path segment.</summary>
-/// <param name="Actions">Only events whose action contains one of these texts are changed. Empty means all events.</param>
-public sealed record AuditTrace(string Value, IReadOnlyList<string> Actions);
+/// <summary>Matches the audit events that concern a subject. They lose its ID and its name.</summary>
+/// <param name="KeepsId">Whether the ID is not personal, so that events without the name stay as they are.</param>
+public sealed record AuditTrace(AuditSubject Subject, bool KeepsId = false);

@@ -59,7 +59,7 @@ internal sealed partial class ErasureProcessor(
             MailIdPrefixes = [.. first.MailIdPrefixes.Union(second.MailIdPrefixes)],
             MailRecipients = [.. first.MailRecipients.Union(second.MailRecipients)],
             Webhooks = [.. first.Webhooks.Union(second.Webhooks)],
-            Audit = [.. first.Audit.UnionBy(second.Audit, trace => (trace.Value, string.Join('\n', trace.Actions)))],
+            Audit = [.. first.Audit.Union(second.Audit)],
         };
 
     private IPersonalDataHandler GetHandler(string kind) =>

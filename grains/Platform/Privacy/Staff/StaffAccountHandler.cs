@@ -64,12 +64,11 @@ public sealed class StaffAccountHandler(
             return RecordTraces.None;
         }
 
-        // The audit log names an account as "Name (ID)". The name alone would also match other people.
         return new RecordTraces
         {
             MailIdPrefixes = [StaffLink.GetMailIdPrefix(account.Id), StaffAccount.GetNoticeMailIdPrefix(account.Id)],
             MailRecipients = [account.Email],
-            Audit = [new AuditTrace($"{account.Name} ({account.Id})", Actions: [])],
+            Audit = [new AuditTrace(AuditSubject.Actor(account.Id))],
         };
     }
 

@@ -22,15 +22,15 @@ internal sealed class CampaignErasureHandler(CampaignErasure erasure, CampaignEr
     public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
     {
         var readers = await campaigns.ListReadersAsync(id, cancellationToken);
-
-        // The audit log names a reader by its public ID and its name. The name alone could match unrelated words.
-        var names = readers
-            .Where(reader => reader.Name != AnonymousReaders.Name)
-            .Select(reader => $"{ReaderRules.GetPublicId(reader.Id)} {reader.Name}");
+        var ids = readers.Select(reader => ReaderRules.GetPublicId(reader.Id)).ToList();
         return new RecordTraces
         {
             Webhooks = [new WebhookTrace("tally.", "campaign", id)],
-            Audit = [.. names.Select(name => new AuditTrace(name, [$"/campaigns/{id}/readers"]))],
+            Audit =
+            [
+                .. ids.Select(reader => new AuditTrace(TallyAuditSubjects.Reader(reader), KeepsId: true)),
+                .. ids.Select(reader => new AuditTrace(AuditSubject.Actor(TallyAuditSubjects.GetActorId(reader)))),
+            ],
         };
     }
 

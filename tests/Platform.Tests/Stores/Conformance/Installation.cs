@@ -69,6 +69,9 @@ public sealed record Installation(string Folder, string? Database)
             """
             DELETE FROM main.schemaversions;
             DROP INDEX print_import_change_confirmed;
+            DROP TABLE audit_subject;
+            DROP INDEX audit_event_actor;
+            CREATE INDEX audit_event_member ON audit_event (id) WHERE substr(about, 1, 7) = 'member ';
             DROP TABLE push_series;
             DROP TABLE tally_series;
             DROP INDEX tally_session_series;

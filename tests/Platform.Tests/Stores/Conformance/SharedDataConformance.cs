@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Platform.Tests.Stores;
 
-/// <summary>Tests the erasure and retention of emails, webhook deliveries, audit events and tokens.</summary>
+/// <summary>Tests the erasure and retention of emails, webhook deliveries and tokens.</summary>
 public abstract class SharedDataConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
@@ -136,33 +136,6 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
 
         Assert.Equal(1, await Queue.DeleteExpiredAsync(Now.AddDays(-1), limit: 1, Cancellation));
         Assert.Equal(0, await Queue.DeleteExpiredAsync(Now.AddDays(-1), limit: 1, Cancellation));
-    }
-
-    [Fact]
-    public async Task EraseAudit_MatchingValues_AreReplacedAndTheActsRemain()
-    {
-        var audit = Storage.GetService<AuditStore>();
-        await audit.AddAsync(new("Lin Zoé (a1)", "192.0.2.1", "DELETE /users/zo%C3%A9", "ZOÉ, not Zoéline", "200"));
-        await audit.AddAsync(new("Lin (a1)", "192.0.2.1", "PUT /campaigns/zoé", "", "200"));
-        await audit.AddAsync(new("Ada (b2)", "192.0.2.2", "POST /tokens", "", "201"));
-        RecordTraces[] traces =
-        [
-            new() { Audit = [new("Zoé", ["/users/"]), new("Ada (b2)", []), new("post", []), new("erased", [])] },
-        ];
-
-        await new AuditCopyEraser(audit).EraseAsync(traces, Cancellation);
-        await new AuditCopyEraser(audit).EraseAsync(traces, Cancellation);
-
-        AuditEvent[] expected =
-        [
-            new("Lin Zoé (a1)", "192.0.2.1", "DELETE /users/[erased]", "[erased], not Zoéline", "200"),
-            new("Lin (a1)", "192.0.2.1", "PUT /campaigns/zoé", "", "200"),
-            new("[erased]", "", "POST /tokens", "", "201"),
-        ];
-        Assert.Equal(
-            expected,
-            (await audit.ReadAsync(0, 9, Cancellation)).Select(entry => entry.Event with { WrittenAt = default })
-        );
     }
 
     [Fact]

@@ -116,26 +116,13 @@ public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Search_FindsWholeSurnames_AndTheSurnamesInTheAuditLog()
+    public async Task Search_BySurnameKeys_FindsWholeSurnames()
     {
         await Members.AddOrReplaceAsync([new("LE FÈVRE", "1", null), new("LEFEVRES", "2", null)], Cancellation);
-        await Storage
-            .GetService<Tables>()
-            .WriteAsync(
-                """
-                INSERT INTO audit_event (id, who, address, what, about, outcome) VALUES
-                  (1, '', '', '', 'member 7 VAN DIJK: +5 sheets', ''), (2, '', '', '', 'member 7 VAN DIJK', ''),
-                  (3, '', '', '', 'member 8, member 9', ''), (4, '', '', '', 'member [erased]: +5 sheets', '')
-                """,
-                parameters: null,
-                Cancellation
-            );
 
         var found = await Members.FindBySurnameKeysAsync(["MARIE", "LEFEVRE"], 10, Cancellation);
-        var named = await Storage.GetService<MemberAuditNames>().ListAsync(Cancellation);
 
         Assert.Equal("LE FÈVRE", Assert.Single(found).Surname);
-        Assert.Equal(new PrintOwner(7, "VAN DIJK", null, null), Assert.Single(named));
     }
 
     [Fact]

@@ -28,11 +28,13 @@ public sealed class CampaignActionsTests(TallyApi api) : IClassFixture<TallyApi>
         var slug = await CreateCampaignAsync(state);
         var hasRun = false;
 
-        var code = await FindRefusalAsync(() => Actions.RunAsync(s_admin, slug, Needs.Write | needs, _ =>
+        var code = await FindRefusalAsync(() =>
+            Actions.RunAsync(s_admin, TallyAudit.SaveZone, slug, Needs.Write | needs, _ =>
             {
                 hasRun = true;
                 return Task.FromResult(true);
-            }));
+            })
+        );
 
         Assert.Equal(refusal, code);
         Assert.Equal(refusal is null, hasRun);
@@ -61,7 +63,7 @@ public sealed class CampaignActionsTests(TallyApi api) : IClassFixture<TallyApi>
     {
         var caller = new Caller("2", "Bob", ["tally.write@gala"]);
 
-        var inner = await Actions.RunAsync(caller, "gala", Needs.Write | Needs.AnyState, access =>
+        var inner = await Actions.RunAsync(caller, TallyAudit.SaveZone, "gala", Needs.Write | Needs.AnyState, access =>
             Task.FromResult(access.Caller)
         );
 
@@ -73,7 +75,9 @@ public sealed class CampaignActionsTests(TallyApi api) : IClassFixture<TallyApi>
     [InlineData(Needs.Open)]
     [InlineData(Needs.Read | Needs.Write | Needs.Open)]
     public Task Run_WithoutOneScopeAndAState_Throws(Needs needs) =>
-        Assert.ThrowsAsync<ArgumentException>(() => Actions.RunAsync(s_admin, "gala", needs, Task.FromResult));
+        Assert.ThrowsAsync<ArgumentException>(() =>
+            Actions.RunAsync(s_admin, TallyAudit.SaveZone, "gala", needs, Task.FromResult)
+        );
 
     [Fact]
     public async Task Run_ThatFailsInTheConsole_IsAuditedAndClearsTheCache()
@@ -82,7 +86,7 @@ public sealed class CampaignActionsTests(TallyApi api) : IClassFixture<TallyApi>
         await ReadAsync("old");
 
         await FindRefusalAsync(() =>
-            Actions.RunAsync<bool>(s_admin, "half-done", Needs.Write | Needs.AnyState, _ =>
+            Actions.RunAsync<bool>(s_admin, TallyAudit.SaveZone, "half-done", Needs.Write | Needs.AnyState, _ =>
                 throw new ProblemException(Problem.Conflict)
             )
         );
@@ -90,7 +94,7 @@ public sealed class CampaignActionsTests(TallyApi api) : IClassFixture<TallyApi>
         Assert.Equal("new", await ReadAsync("new"));
         using var admin = api.CreateClientWithToken();
         var row = (await admin.WaitForAuditRecordAsync("half-done"))["items"]![0]!;
-        Assert.Equal(nameof(Run_ThatFailsInTheConsole_IsAuditedAndClearsTheCache), (string?)row["what"]);
+        Assert.Equal(("tally.save_zone", "SaveZone"), ((string?)row["action"], (string?)row["what"]));
         Assert.Equal("409", (string?)row["outcome"]);
 
         Task<string> ReadAsync(string value) =>

@@ -50,7 +50,7 @@ public abstract class EventSessionConformance<THarness> : StorageConformance<THa
             Cancellation
         );
         await Store.AddSeriesAsync(Campaign, series, [], [], Cancellation);
-        await Schedule.ChangeAsync(member with { Places = 3 }, Cancellation);
+        await Writer.ChangeAsync(member with { Places = 3 }, Cancellation);
 
         var stored = Assert.Single(await store.ListAsync(Campaign, Cancellation));
         Assert.Equal((start.AddDays(1), 5), (stored.LastOriginal, stored.Places));

@@ -1,0 +1,26 @@
+namespace Actors.Api.Tallying.Common;
+
+/// <summary>The words that the module writes into the details of audit events.</summary>
+public static class TallyAuditWords
+{
+    public static readonly AuditDetails Reader = AuditDetails.Words(
+        "reader",
+        TranslatableIn("audit subject", "scanner")
+    );
+    public static readonly AuditDetails Archived = AuditDetails.Words(TranslatableIn("audit subject", "archived"));
+    public static readonly AuditDetails Unarchived = AuditDetails.Words(TranslatableIn("audit subject", "unarchived"));
+
+    public static AuditDetails Since(DateTimeOffset? time) =>
+        time is null
+            ? AuditDetails.Words(TranslatableIn("audit subject", "since the beginning"))
+            : AuditDetails.Words(TranslatableIn("audit subject", "since")) + $" {Times.Format(time)}";
+
+    public static AuditDetails Tickets(long count) =>
+        AuditDetails.Words($"{count} tickets", TranslatablePlural("{count} ticket", "{count} tickets", count));
+
+    public static AuditDetails Rows(long count) =>
+        AuditDetails.Words($"{count} rows", TranslatablePlural("{count} row", "{count} rows", count));
+
+    public static AuditDetails Emails(long count) =>
+        AuditDetails.Words($"{count} mails", TranslatablePlural("{count} email", "{count} emails", count));
+}
