@@ -144,7 +144,7 @@ internal sealed partial class CampaignGrain(
 
     public Task<ConflictInfo?> ResolveConflictAsync(Guid eventId) => records.ResolveConflictAsync(Slug, eventId);
 
-    public async Task<CertificateChanges?> ReadChangesAsync(
+    public async Task<ReaderCertificatePage?> ReadChangesAsync(
         long after,
         int limit,
         ImmutableArray<string>? detailKeys = null

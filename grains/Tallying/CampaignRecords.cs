@@ -39,7 +39,7 @@ internal sealed class CampaignRecords(
         return response is null ? null : conflict with { ResolvedAt = now };
     }
 
-    public Task<CertificateChanges> ReadChangesAsync(string slug, long after, int limit, ShownDetails details) =>
+    public Task<ReaderCertificatePage> ReadChangesAsync(string slug, long after, int limit, ShownDetails details) =>
         certificates.ReadChangesAsync(slug, after, limit, details, CancellationToken.None);
 
     public Task<ImmutableArray<Guid>> FindByCodeAsync(string slug, string code) =>

@@ -77,7 +77,7 @@ public sealed record CertificateInfo(
     public DateTimeOffset GetTermsChangedAt() => PastTerms is [.., var last] ? last.Until : DateTimeOffset.UnixEpoch;
 
     /// <summary>Returns what every reader of the campaign may know about the certificate.</summary>
-    public CertificateChange ToChangeWithoutData() =>
+    public ReaderCertificate ToChangeWithoutData() =>
         new(
             Id,
             Version,

@@ -9,7 +9,7 @@ internal static class ReaderCertificates
 
     /// <summary>Builds a page of changed certificates, with the content that a reader may hold.</summary>
     public static CertificateChangePage ToChangesPage(
-        CertificateChanges changes,
+        ReaderCertificatePage changes,
         SnapshotContent content,
         CertificateSecret secret
     )
@@ -66,7 +66,7 @@ internal static class ReaderCertificates
         };
 
     /// <summary>Writes a certificate's state, in the form of the certificates feed.</summary>
-    public static void WriteTicket(Utf8JsonWriter json, CertificateChange certificate)
+    public static void WriteTicket(Utf8JsonWriter json, ReaderCertificate certificate)
     {
         json.WriteStartObject("ticket");
         json.WriteString("type", certificate.Type);
@@ -88,7 +88,7 @@ internal static class ReaderCertificates
     }
 
     /// <summary>Writes a certificate's state in the compact form of a snapshot.</summary>
-    public static void WriteSnapshotFields(Utf8JsonWriter json, CertificateChange certificate)
+    public static void WriteSnapshotFields(Utf8JsonWriter json, ReaderCertificate certificate)
     {
         json.WriteNumber("version"u8, certificate.Version);
         json.WriteNumber("revision"u8, certificate.Revision);

@@ -34,7 +34,7 @@ internal sealed record SnapshotContent(bool HasNames, bool HasGuessableBarcodes,
     }
 
     /// <summary>Returns the hashes of a certificate's barcodes that the reader may hold.</summary>
-    public string[] GetBarcodes(CertificateChange certificate)
+    public string[] GetBarcodes(ReaderCertificate certificate)
     {
         if (certificate.Barcodes is not { } barcodes)
         {

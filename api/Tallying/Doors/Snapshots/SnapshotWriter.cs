@@ -34,7 +34,7 @@ internal sealed class SnapshotWriter : IDisposable
     }
 
     /// <summary>Adds a ticket, or replaces its earlier copy.</summary>
-    public void Add(CertificateChange certificate)
+    public void Add(ReaderCertificate certificate)
     {
         _buffer.ResetWrittenCount();
         WriteTicketLine(certificate);
@@ -112,7 +112,7 @@ internal sealed class SnapshotWriter : IDisposable
         _buffer.Write("\f"u8);
     }
 
-    private void WriteTicketLine(CertificateChange certificate)
+    private void WriteTicketLine(ReaderCertificate certificate)
     {
         certificate.Id.TryFormat(_buffer.GetSpan(UuidLength), out _);
         _buffer.Advance(UuidLength);
@@ -157,7 +157,7 @@ internal sealed class SnapshotWriter : IDisposable
         _json.WriteEndObject();
     }
 
-    private void WriteKeysLine(CertificateChange certificate)
+    private void WriteKeysLine(ReaderCertificate certificate)
     {
         if (_key.Content.HasNames)
         {

@@ -18,6 +18,6 @@ public sealed record ScanResponse(
     long? Place,
     bool Returning = false,
     Scan? Stored = null,
-    CertificateChange? Certificate = null,
+    ReaderCertificate? Certificate = null,
     EntryConflict[]? Opened = null
 );

@@ -24,7 +24,7 @@ public sealed record ScanResult(
     FirstScan? First,
     bool Returning = false,
     Scan? Stored = null,
-    CertificateChange? Certificate = null,
+    ReaderCertificate? Certificate = null,
     Guid? BarcodeOwner = null,
     bool IsQrText = false,
     bool CanRetry = false

@@ -87,7 +87,7 @@ public interface ICampaignGrain : IGrainWithStringKey
     /// <param name="limit">The page size, 1 to 1,000.</param>
     /// <param name="detailKeys">The metadata keys to include, or null for none.</param>
     [Alias("changes"), Idempotent, AlwaysInterleave]
-    Task<CertificateChanges?> ReadChangesAsync(long after, int limit, ImmutableArray<string>? detailKeys = null);
+    Task<ReaderCertificatePage?> ReadChangesAsync(long after, int limit, ImmutableArray<string>? detailKeys = null);
 
     /// <summary>
     /// Returns the certificates whose short code (printed for manual entry) equals <paramref name="code"/>. The code is

@@ -26,7 +26,7 @@ public enum TallyEventType
 
     /// <summary>
     /// The certificate was revoked or blocked. Lists of scan events omit this type, because readers get both
-    /// from <see cref="CertificateChanges"/>.
+    /// from <see cref="ReaderCertificatePage"/>.
     /// </summary>
     Revoked = 6,
 

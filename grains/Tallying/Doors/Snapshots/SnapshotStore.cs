@@ -110,14 +110,14 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates, 
         );
 
     /// <summary>Returns the certificates that remain after pruning, without reading the others.</summary>
-    public async Task<IReadOnlyDictionary<Guid, CertificateChange>> ReadKeptCertificatesAsync(
+    public async Task<IReadOnlyDictionary<Guid, ReaderCertificate>> ReadKeptCertificatesAsync(
         string campaign,
         DateTimeOffset prunedBefore,
         ShownDetails details,
         CancellationToken cancellationToken
     )
     {
-        var kept = new Dictionary<Guid, CertificateChange>();
+        var kept = new Dictionary<Guid, ReaderCertificate>();
         var pages = certificates.ReadSignedAsync(campaign, prunedBefore, RowsPerRead, details, cancellationToken);
         await foreach (var page in pages)
         {
@@ -136,13 +136,13 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates, 
     /// Returns all of a campaign's certificates, in pages. A certificate that changes meanwhile can be returned again,
     /// and the later copy is the newer one.
     /// </summary>
-    public async IAsyncEnumerable<ImmutableArray<CertificateChange>> ReadCertificatesAsync(
+    public async IAsyncEnumerable<ImmutableArray<ReaderCertificate>> ReadCertificatesAsync(
         string campaign,
         ShownDetails details,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var page = new CertificateChanges(Cursor: 0, More: true, []);
+        var page = new ReaderCertificatePage(Cursor: 0, More: true, []);
         while (page.More)
         {
             page = await certificates.ReadChangesAsync(campaign, page.Cursor, RowsPerRead, details, cancellationToken);

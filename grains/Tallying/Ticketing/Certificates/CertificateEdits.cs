@@ -150,7 +150,7 @@ internal static class CertificateEdits
     {
         return GetDoorState(next) != GetDoorState(previous) || !Barcodes.AreSame(next.Barcodes, previous.Barcodes);
 
-        static CertificateChange GetDoorState(CertificateInfo certificate) =>
+        static ReaderCertificate GetDoorState(CertificateInfo certificate) =>
             certificate.ToChangeWithoutData() with
             {
                 Version = 0,

@@ -98,7 +98,7 @@ public class CertificateStore : IDisposable
         );
 
     /// <summary>Returns the certificates that changed after a cursor, in order of change. Pass 0 to get all.</summary>
-    internal async Task<CertificateChanges> ReadChangesAsync(
+    internal async Task<ReaderCertificatePage> ReadChangesAsync(
         string campaign,
         long after,
         int limit,
@@ -121,7 +121,7 @@ public class CertificateStore : IDisposable
         );
         var more = rows.Length > limit;
         rows = more ? rows[..limit] : rows;
-        return new CertificateChanges(
+        return new ReaderCertificatePage(
             rows is [.., var last] ? last.Change : after,
             more,
             [.. rows.Select(row => row.ToChange(details))]
@@ -130,7 +130,7 @@ public class CertificateStore : IDisposable
 
     /// <summary>Returns the certificates that have a QR code that is valid at a given time or later, in pages.</summary>
     /// <remarks>A change only moves a row forward in this order, so a row can be repeated but not missed.</remarks>
-    internal async IAsyncEnumerable<ImmutableArray<CertificateChange>> ReadSignedAsync(
+    internal async IAsyncEnumerable<ImmutableArray<ReaderCertificate>> ReadSignedAsync(
         string campaign,
         DateTimeOffset from,
         int limit,
@@ -282,7 +282,7 @@ public class CertificateStore : IDisposable
             return $"change, signed_until, first_signed_until, {ReaderColumns}, {metadata} AS metadata";
         }
 
-        public CertificateChange ToChange(ShownDetails details)
+        public ReaderCertificate ToChange(ShownDetails details)
         {
             var shown = details.IsEmpty ? [] : details.SelectFrom(TextPairColumn.Parse(Metadata));
             return ToChange() with

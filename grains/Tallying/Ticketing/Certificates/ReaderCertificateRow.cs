@@ -37,7 +37,7 @@ public abstract record ReaderCertificateRow
 
     public required int ExtraEntries { get; init; }
 
-    public CertificateChange ToChange() =>
+    public ReaderCertificate ToChange() =>
         new(
             Certificate,
             Version,

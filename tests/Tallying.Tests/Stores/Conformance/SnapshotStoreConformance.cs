@@ -69,7 +69,7 @@ public abstract class SnapshotStoreConformance<THarness> : StorageConformance<TH
         await Task.WhenAll(Enumerable.Range(0, SnapshotStore.RowsPerRead).Select(_ => SaveAsync(Guid.NewGuid())));
         await SaveAsync(_ticket);
 
-        var read = new List<CertificateChange>();
+        var read = new List<ReaderCertificate>();
         await foreach (var page in Store.ReadCertificatesAsync(Campaign, ShownDetails.None, Cancellation))
         {
             read.AddRange(page);

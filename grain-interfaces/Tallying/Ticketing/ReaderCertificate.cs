@@ -15,7 +15,7 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="FirstSignedUntil">What that time was at first, if it has risen since. Otherwise null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
-public sealed record CertificateChange(
+public sealed record ReaderCertificate(
     Guid Id,
     long Version,
     bool Revoked,

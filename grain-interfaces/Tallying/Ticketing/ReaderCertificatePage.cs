@@ -4,4 +4,4 @@ namespace Actors.Tallying;
 /// <param name="Cursor">The cursor with which to request the next page.</param>
 /// <param name="More">Whether another page is available.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-changes")]
-public sealed record CertificateChanges(long Cursor, bool More, ImmutableArray<CertificateChange> Certificates);
+public sealed record ReaderCertificatePage(long Cursor, bool More, ImmutableArray<ReaderCertificate> Certificates);
