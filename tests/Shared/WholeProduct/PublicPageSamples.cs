@@ -118,7 +118,7 @@ internal sealed class PublicPageSamples(string text, Language language)
             [nameof(EventAdvicePage)] = EventAdvicePage.Create(Visit, text, text),
             [nameof(EventFrontPage)] = EventFrontPage.Create(Visit, new(Places, CanSendMail: true), Input, 400, errors),
             [nameof(EventFrontPage) + "Slots"] = EventFrontPage.Create(Visit, slots, Input, 400, errors),
-            [nameof(LostTicketPage)] = LostTicketPage.Create(Visit, text, 400, errors),
+            [nameof(ResendPage)] = ResendPage.Create(Visit, text, 400, errors),
             [nameof(TicketNamePage)] = TicketNamePage.Create(Visit, text, 400, errors),
             [nameof(SignUpSentPage)] = SignUpSentPage.Create(Visit, text, [Session], mayWait: true),
             [nameof(OwnPlacesPage)] = OwnPlacesPage.Create(Visit, Guid.Empty, OwnPlaces),

@@ -301,7 +301,7 @@ internal sealed record Cancel(Person Person, bool WithOldLink) : PersonalStep(Pe
 
 /// <summary>A person asks for a lost ticket on the event's page.</summary>
 [Step("emails", "POST /events/{slug}/lost-ticket", IsIdempotent = false)]
-internal sealed record AskForLostTicket(Person Person) : PersonalStep(Person)
+internal sealed record AskForResend(Person Person) : PersonalStep(Person)
 {
     protected override bool IsPossibleIn(FairWorld world) =>
         world.Views.IsPublished && world.Views.Tickets.Exists(ticket => ticket.Owner == Person);

@@ -60,5 +60,5 @@ internal sealed class SignUpFollowUps(SignUpTickets tickets, SignUpMailer mailer
         string email,
         string? language,
         CancellationToken cancellationToken
-    ) => mailer.SendLostTicketsAsync(campaign, email, language ?? "", cancellationToken);
+    ) => mailer.ResendTicketsAsync(campaign, email, language ?? "", cancellationToken);
 }

@@ -147,7 +147,7 @@ public sealed class EventPageAttackTests(ConsoleHost host) : IDisposable
 
         var answers = await Task.WhenAll(
             Enumerable
-                .Range(0, LostTicketHandler.MaxRequests + 10)
+                .Range(0, ResendHandler.MaxRequests + 10)
                 .Select(number => form.PressAsync("Email me", ("email", $"{number}@example.org")))
         );
 

@@ -9,7 +9,7 @@ internal static class EventPageEndpoints
         services.AddSingleton<OwnSignUpReader>().AddSingleton<SessionMenuReader>().AddSingleton<TicketCancellations>();
         services.AddSingleton<SignUpFormHandler>();
         services.AddSingleton<SignUpLinkHandler>();
-        services.AddSingleton<LostTicketHandler>();
+        services.AddSingleton<ResendHandler>();
         services.AddSingleton<CancellationHandler>();
         services.AddSingleton<TicketNameHandler>();
         services.AddSingleton<IStartPageSection, ListedEventsSection>();
@@ -25,10 +25,10 @@ internal static class EventPageEndpoints
         embeddable.MapPost("{slug}", (HttpContext http, SignUpFormHandler form, string slug) =>
             form.SubmitAsync(http, slug)
         );
-        embeddable.MapGet("{slug}/lost-ticket", (HttpContext http, LostTicketHandler form, string slug) =>
+        embeddable.MapGet("{slug}/lost-ticket", (HttpContext http, ResendHandler form, string slug) =>
             form.ShowAsync(http, slug)
         );
-        embeddable.MapPost("{slug}/lost-ticket", (HttpContext http, LostTicketHandler form, string slug) =>
+        embeddable.MapPost("{slug}/lost-ticket", (HttpContext http, ResendHandler form, string slug) =>
             form.SubmitAsync(http, slug)
         );
 

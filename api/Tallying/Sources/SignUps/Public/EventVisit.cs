@@ -17,7 +17,7 @@ public sealed record EventVisit(
 
     public string EventPath => SignUpPageRules.GetPagePath(Event.Slug);
 
-    public string LostTicketPath => $"{EventPath}/lost-ticket";
+    public string ResendPath => $"{EventPath}/lost-ticket";
 
     public EventDetails Details => Context.Rules.Event;
 

@@ -19,7 +19,7 @@ internal sealed class SignUpMailer(
 )
 {
     /// <summary>Normally longer than the writes for a lost ticket, whose duration would reveal who has one.</summary>
-    private static readonly TimeSpan s_lostTicketDuration = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_resendDuration = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Normally longer than queueing a notice, which a full quota skips sooner for a new address.</summary>
     private static readonly TimeSpan s_noticeDuration = TimeSpan.FromMilliseconds(100);
@@ -82,7 +82,7 @@ internal sealed class SignUpMailer(
     }
 
     /// <summary>Sends an address its valid tickets again, whatever their origin, or nothing if it has none.</summary>
-    public async Task SendLostTicketsAsync(
+    public async Task ResendTicketsAsync(
         string campaign,
         string address,
         string language,
@@ -90,7 +90,7 @@ internal sealed class SignUpMailer(
     )
     {
         var found = await ticketStore.ListByRecipientAsync(campaign, address, cancellationToken);
-        var padding = Task.Delay(s_lostTicketDuration, TimeProvider.System, cancellationToken);
+        var padding = Task.Delay(s_resendDuration, TimeProvider.System, cancellationToken);
         if (!found.IsEmpty && await quota.TryCountTicketsAsync(campaign, address, cancellationToken))
         {
             await ticketMails.RequestAwaitedAsync(

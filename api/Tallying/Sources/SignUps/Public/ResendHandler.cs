@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>The page on which an attendee asks for a ticket again. It answers every address alike.</summary>
-internal sealed class LostTicketHandler(
+internal sealed class ResendHandler(
     EventVisitLoader visits,
     IGrainFactory grains,
     MailServerProvider mailServer,
@@ -47,7 +47,7 @@ internal sealed class LostTicketHandler(
     private async Task<EventVisit> LoadAsync(HttpContext http, string slug)
     {
         var visit = await visits.LoadPublishedAsync(http, slug);
-        return visit with { Path = visit.LostTicketPath };
+        return visit with { Path = visit.ResendPath };
     }
 
     private async Task<bool> TryCountAsync(HttpContext http, string slug)
@@ -73,6 +73,6 @@ internal sealed class LostTicketHandler(
             return EventAdvicePage.Create(visit, language.L("Lost your ticket?"), advice, status);
         }
 
-        return LostTicketPage.Create(visit, email, status, errors);
+        return ResendPage.Create(visit, email, status, errors);
     }
 }
