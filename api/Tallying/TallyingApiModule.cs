@@ -56,7 +56,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AttestationPdf>();
         services.AddSingleton<TicketFileLimiter>();
         services.AddSingleton<TicketFileService>();
-        services.AddSingleton<WalletPass>();
+        services.AddSingleton<WalletFile>();
         services.AddHostedService<OutboxSender>();
         services.AddSingleton<EntryRulesLookup>();
         services.AddSingleton<BarcodeResolver>();

@@ -28,14 +28,14 @@ import {
   maxScanTextLength,
   parseSharedScan,
   toPeerRecord,
-  type PeerPass,
+  type PeerCredential,
   type SharedScan,
 } from './shared-scans';
 import { createKeyPair, importPublicKey, signMessage, verifyMessage } from './signatures';
 
 /** The local copy of one phone's signed scans, which are numbered from 1. */
 export interface PhoneLog {
-  pass: PeerPass;
+  pass: PeerCredential;
   signedPass: Signed;
   /** The zones of an earlier pass, if the phone's reader has lost one. */
   formerZone?: FormerZone | undefined;
@@ -122,7 +122,7 @@ export class Ledger {
       'campaign',
       ledger.campaignSlug,
     )) {
-      const pass = JSON.parse(signedPass.text) as PeerPass;
+      const pass = JSON.parse(signedPass.text) as PeerCredential;
       ledger.logs.set(pass.phone, {
         pass,
         signedPass,
@@ -162,7 +162,7 @@ export class Ledger {
     signMessage(this.identity.privateKey, kind, fields);
 
   async acceptPollResponse({ pass, passKey, revocations }: PeersResponse): Promise<void> {
-    const newPass = JSON.parse(pass.text) as PeerPass;
+    const newPass = JSON.parse(pass.text) as PeerCredential;
     if (this.identity.phone !== newPass.phone || this.identity.passKey !== passKey) {
       await this.saveIdentity({ phone: newPass.phone, passKey });
       this.passKey = await importPublicKey(passKey);
@@ -190,7 +190,7 @@ export class Ledger {
     return this.enqueue(async () => {
       const verified = this.passKey && (await verifyMessage(this.passKey, 'pass', value));
       if (!verified) return null;
-      const pass = verified.payload as JsonObject & PeerPass;
+      const pass = verified.payload as JsonObject & PeerCredential;
       const known = this.logs.get(pass.phone);
       if (known && known.pass.issued >= pass.issued) return known;
       if (pass.expires < this.context.now - keptSeconds || (!known && !this.isWithinPhoneLimits(pass)))
@@ -360,7 +360,7 @@ export class Ledger {
     return this.context.reader.campaign.slug;
   }
 
-  private isWithinPhoneLimits({ phone, reader }: PeerPass): boolean {
+  private isWithinPhoneLimits({ phone, reader }: PeerCredential): boolean {
     const readerPhoneCount = [...this.logs.values()].filter(({ pass }) => pass.reader === reader).length;
     return (
       phone === this.identity.phone || (this.logs.size < maxPhones && readerPhoneCount < maxPhonesPerReader)

@@ -6,10 +6,10 @@ import type { JsonObject } from '../shared/json';
 import { isScan } from '../shared/tally/records';
 
 /**
- * A peer pass: a credential, signed by the API, which states that a phone acts as one of this campaign's
- * readers. Times are Unix seconds (API clock).
+ * A peer credential (`pass` on the wire): the API's signed statement that a phone acts as one of this
+ * campaign's readers. Times are Unix seconds (API clock).
  */
-export interface PeerPass {
+export interface PeerCredential {
   readonly phone: string;
   /** The reader's public ID. */
   readonly reader: string;
@@ -27,7 +27,7 @@ export interface PeerPass {
   readonly notBefore?: number | null;
 }
 
-export const listZones = ({ zone, zones }: Pick<PeerPass, 'zone' | 'zones'>): readonly string[] =>
+export const listZones = ({ zone, zones }: Pick<PeerCredential, 'zone' | 'zones'>): readonly string[] =>
   zones ?? [zone];
 
 /** The place of a scan in the sequence of its phone. */
@@ -93,7 +93,7 @@ export function parseSharedScan(payload: JsonObject): SharedScan | null {
 }
 
 interface Sender {
-  readonly pass: PeerPass;
+  readonly pass: PeerCredential;
   readonly formerZone?: FormerZone | undefined;
 }
 
@@ -154,7 +154,7 @@ function findAllowedZone(scan: SharedScan, { pass, formerZone }: Sender, time: n
   return zones.find((zone) => zone === scan.zone);
 }
 
-const allowsDirection = ({ direction }: PeerPass, type: string): boolean =>
+const allowsDirection = ({ direction }: PeerCredential, type: string): boolean =>
   type === 'exit' ? direction !== 'entry' : direction !== 'exit';
 
 /** Computes terms from this phone's rules. Any objection to the ticket arrives later, with the API's row. */

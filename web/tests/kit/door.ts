@@ -1,4 +1,4 @@
-import type { PeerPass } from '../../src/peers/shared-scans';
+import type { PeerCredential } from '../../src/peers/shared-scans';
 import { decide } from '../../src/shared/admission/decide';
 import { fold, getVisit, type AdmissionEvent } from '../../src/shared/admission/fold';
 import { parseAnswer, parseOverride, parseTerms } from '../../src/shared/admission/parsing';
@@ -99,7 +99,7 @@ export class Door {
    * ID. A phone discards a relayed scan that gets no outcome.
    */
   relay(signedPasses: readonly Signed[], signedScans: readonly Signed[]): Record<string, string> {
-    const passes = signedPasses.map(({ text }) => JSON.parse(text) as PeerPass);
+    const passes = signedPasses.map(({ text }) => JSON.parse(text) as PeerCredential);
     const outcomes: Record<string, string> = {};
     for (const { text } of signedScans) {
       const scan = JSON.parse(text) as UploadedEvent & { phone: string };

@@ -87,7 +87,7 @@ describe('Admission on phones', { timeout: 300_000 }, () => {
       action: fc.constantFrom('entry', 'entry', 'entry', 'exit', 'exit', 'undo', 'link', 'sync', 'push'),
       phone: fc.nat(3),
       pick: fc.nat(99),
-      // Long enough to pass midnight, and short enough for the peer passes to stay usable.
+      // Long enough to pass midnight, and short enough for the peer credentials to stay usable.
       wait: fc.constantFrom(0, 1, 3600),
     });
     const steps = fc.array(step, { minLength: 10, maxLength: 25 });

@@ -119,7 +119,7 @@ internal static class TicketEndpoints
 
     private static async Task<IResult> GetPassAsync(
         HttpContext http,
-        WalletPass wallet,
+        WalletFile wallet,
         TicketFileLimiter limiter,
         string campaign,
         string uuid
@@ -139,7 +139,7 @@ internal static class TicketEndpoints
         );
         return content is null
             ? RedirectToPage(ticket)
-            : Results.File(content, WalletPass.ContentType, ticket.GetFileName("pkpass"));
+            : Results.File(content, WalletFile.ContentType, ticket.GetFileName("pkpass"));
     }
 
     /// <summary>Relative links do not work in a downloaded file.</summary>
@@ -156,7 +156,7 @@ internal static class TicketEndpoints
     private static PageResult CreatePage(HttpContext http, IssuedTicket ticket, Language language)
     {
         http.Response.Headers.Append(HeaderNames.Vary, RequestLanguage.VaryHeaders);
-        var offersWallet = http.RequestServices.GetRequiredService<WalletPass>().IsOffered;
+        var offersWallet = http.RequestServices.GetRequiredService<WalletFile>().IsOffered;
         var now = http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow();
         var status = ticket.Status is TicketStatus.Valid ? StatusCodes.Status200OK : StatusCodes.Status410Gone;
         return TicketPage.Create(language, ticket, offersWallet, now) with { Status = status };

@@ -1,8 +1,8 @@
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>
-/// Supports direct connections between phones (ADR 36). It issues peer passes, forwards WebRTC signalling messages, and
-/// accepts scans that one phone uploads on behalf of another.
+/// Supports direct connections between phones (ADR 36). It issues peer credentials, forwards WebRTC signalling
+/// messages, and accepts scans that one phone uploads on behalf of another.
 /// </summary>
 internal sealed class PeerService(
     IGrainFactory grains,
@@ -27,7 +27,7 @@ internal sealed class PeerService(
         return reader is { Tally: false } ? (null, TallyProblems.ReaderNotTallying) : (reader, problem);
     }
 
-    /// <summary>Adds a phone to the campaign's list of online phones, and issues its peer pass.</summary>
+    /// <summary>Adds a phone to the campaign's list of online phones, and issues its peer credential.</summary>
     /// <exception cref="ProblemException">The public key or a signalling message is not valid.</exception>
     public async Task<RegisterPhoneResponse> RegisterPhoneAsync(
         ReaderInfo reader,
@@ -57,9 +57,9 @@ internal sealed class PeerService(
             expires = validityEnd;
         }
 
-        using var key = await GetPeerPassSigningKeyAsync(reader);
-        var pass = new PeerPass(
-            PeerPass.PassKind,
+        using var key = await GetPeerCredentialSigningKeyAsync(reader);
+        var pass = new PeerCredential(
+            PeerCredential.PassKind,
             phone,
             readerId,
             reader.Name,
@@ -92,14 +92,14 @@ internal sealed class PeerService(
         CancellationToken cancellationToken
     )
     {
-        using var key = await GetPeerPassSigningKeyAsync(uploader);
+        using var key = await GetPeerCredentialSigningKeyAsync(uploader);
         var passes = body
-            .Passes.Select(pass => PeerPass.VerifyAndParse(pass, key))
-            .OfType<PeerPass>()
+            .Passes.Select(pass => PeerCredential.VerifyAndParse(pass, key))
+            .OfType<PeerCredential>()
             .OrderByDescending(pass => pass.Expires)
             .DistinctBy(pass => pass.Phone)
             .ToList();
-        var verified = PeerPass.VerifyScans(passes, body.Scans);
+        var verified = PeerCredential.VerifyScans(passes, body.Scans);
         var readers = (await store.ListReadersAsync(uploader.Campaign, cancellationToken)).ToDictionary(
             reader => ReaderRules.GetPublicId(reader.Id),
             reader => reader.Id
@@ -189,6 +189,6 @@ internal sealed class PeerService(
         return assigned.GroupBy(item => item.Batch, item => item.Scan).OrderBy(batch => batch.Key.Round);
     }
 
-    private async Task<ECDsa> GetPeerPassSigningKeyAsync(ReaderInfo reader) =>
-        (await secrets.FindAsync(reader.Campaign))!.CreatePeerPassSigningKey();
+    private async Task<ECDsa> GetPeerCredentialSigningKeyAsync(ReaderInfo reader) =>
+        (await secrets.FindAsync(reader.Campaign))!.CreatePeerCredentialSigningKey();
 }

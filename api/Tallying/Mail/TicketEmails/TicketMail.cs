@@ -5,7 +5,7 @@ internal sealed class TicketMail(
     EventMail eventMail,
     OrganisationProvider organisations,
     TicketPdf pdf,
-    WalletPass wallet
+    WalletFile wallet
 )
 {
     /// <summary>More tickets are only listed, because mail clients cut long emails. The PDF has all codes.</summary>

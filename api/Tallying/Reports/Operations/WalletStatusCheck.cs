@@ -4,7 +4,7 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Tallying.Reports;
 
 /// <summary>Warns before the certificate that signs Wallet passes expires.</summary>
-internal sealed class WalletStatusCheck(WalletPass wallet) : StatusCheck(order: 1010, TallyingProduct.Module)
+internal sealed class WalletStatusCheck(WalletFile wallet) : StatusCheck(order: 1010, TallyingProduct.Module)
 {
     public override StatusReport ReadLocal(StatusReport status) =>
         status.With(new WalletStatus(wallet.CertificateExpiresAt));

@@ -66,10 +66,10 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
     }
 
     /// <summary>
-    /// Derives the key that signs peer passes, the credentials with which phones authenticate to each other. It is
+    /// Derives the key that signs the peer credentials with which phones authenticate to each other. It is
     /// separate from the keys that sign certificates, and does not change when those are rotated.
     /// </summary>
-    public ECDsa CreatePeerPassSigningKey()
+    public ECDsa CreatePeerCredentialSigningKey()
     {
         var scalar = Hash("pass", Guid.Empty);
         // Clear the top bit to keep the scalar below the order of the curve.

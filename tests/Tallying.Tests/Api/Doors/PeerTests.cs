@@ -7,7 +7,7 @@ public sealed class PeerTests(SharedApiFactory api)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task PeerPass_IsSigned_LastsTwelveHours_AndOmitsTheReaderSecret()
+    public async Task PeerCredential_IsSigned_LastsTwelveHours_AndOmitsTheReaderSecret()
     {
         using var campaign = await api.NewCampaignAsync();
         using var phone = await SimulatedPhone.CreateAsync(campaign, "Nord");
@@ -33,7 +33,7 @@ public sealed class PeerTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task PeerPass_RequestedWithAnotherPhonesKey_GetsANewPhoneId_AndExpiresWithItsReader()
+    public async Task PeerCredential_RequestedWithAnotherPhonesKey_GetsANewPhoneId_AndExpiresWithItsReader()
     {
         using var campaign = await api.NewCampaignAsync();
         using var phone = await SimulatedPhone.CreateAsync(campaign, "Nord");
@@ -153,12 +153,12 @@ public sealed class PeerTests(SharedApiFactory api)
         var now = TallyCampaign.UnixSecondsNow;
         JsonNode[] scans = [north.Sign(ada, now - 10), south.Sign(ada, now - 20, "exit"), north.Sign(ada, now - 30)];
 
-        var outcomes = await carrier.RelayAsync([south.PeerPass, north.PeerPass], scans);
+        var outcomes = await carrier.RelayAsync([south.PeerCredential, north.PeerCredential], scans);
 
         Assert.Equal(["first", "left", "first"], scans.Select(scan => (string?)outcomes[GetEventId(scan)]));
         Assert.Equal(
             outcomes.ToJsonString(),
-            (await south.RelayAsync([south.PeerPass, north.PeerPass], scans)).ToJsonString()
+            (await south.RelayAsync([south.PeerCredential, north.PeerCredential], scans)).ToJsonString()
         );
         var log = (
             await campaign.SyncAsync(
@@ -220,10 +220,10 @@ public sealed class PeerTests(SharedApiFactory api)
         var now = TallyCampaign.UnixSecondsNow;
         JsonNode[] scans = [north.Sign(ada, now), north.Sign(ada, now + 1, "exit")];
 
-        var outcomes = await carrier.RelayAsync([north.PeerPass], scans);
+        var outcomes = await carrier.RelayAsync([north.PeerCredential], scans);
 
         Assert.Equal(["first", "absent"], scans.Select(scan => (string?)outcomes[GetEventId(scan)]));
-        Assert.Equal("entry", (string?)ParsePayload(north.PeerPass)["direction"]);
+        Assert.Equal("entry", (string?)ParsePayload(north.PeerCredential)["direction"]);
     }
 
     [Fact]
@@ -238,7 +238,7 @@ public sealed class PeerTests(SharedApiFactory api)
         var now = TallyCampaign.UnixSecondsNow;
         var genuine = north.Sign(ada, now - 5);
         var changed = north.Sign(ada, now - 9);
-        var ownPass = ParsePayload(north.PeerPass);
+        var ownPass = ParsePayload(north.PeerCredential);
         changed["text"] = ((string)changed["text"]!).Replace("seen", "exit", StringComparison.Ordinal);
         ownPass["key"] = forger.PublicKey;
         ownPass["expires"] = now + 1e6;
@@ -246,9 +246,9 @@ public sealed class PeerTests(SharedApiFactory api)
         var outcomes = await forger.RelayAsync(
             [
                 forger.Sign(ownPass),
-                north.PeerPass,
-                forger.PeerPass,
-                stranger.PeerPass,
+                north.PeerCredential,
+                forger.PeerCredential,
+                stranger.PeerCredential,
                 (await forger.SendHeartbeatAsync())["revocations"],
                 null,
             ],
@@ -276,15 +276,15 @@ public sealed class PeerTests(SharedApiFactory api)
         var before = TallyCampaign.UnixSecondsNow;
         using var north = await SimulatedPhone.CreateAsync(campaign, "Nord");
 
-        await north.RelayAsync([north.PeerPass], [north.Sign(await campaign.NewCertificateAsync(), 1e9)]);
+        await north.RelayAsync([north.PeerCredential], [north.Sign(await campaign.NewCertificateAsync(), 1e9)]);
 
         var logged = Assert.Single((await campaign.SyncAsync(north.Reader, new { }))["events"]!.AsArray())!;
         Assert.InRange((double)logged["timestamp"]!, before, TallyCampaign.UnixSecondsNow);
-        Assert.Equal((decimal)logged["timestamp"]!, (decimal?)ParsePayload(north.PeerPass)["notBefore"]);
+        Assert.Equal((decimal)logged["timestamp"]!, (decimal?)ParsePayload(north.PeerCredential)["notBefore"]);
     }
 
     [Fact]
-    public async Task EndedReader_GetsNoPeerPass_AndItsRelayedScansAreRefusedUntilItIsReopened()
+    public async Task EndedReader_GetsNoPeerCredential_AndItsRelayedScansAreRefusedUntilItIsReopened()
     {
         using var campaign = await api.NewCampaignAsync();
         using var lost = await SimulatedPhone.CreateAsync(campaign, "Perdu");
@@ -304,7 +304,10 @@ public sealed class PeerTests(SharedApiFactory api)
             HttpStatusCode.Forbidden,
             "reader_expired"
         );
-        Assert.Equal("reader_ended", (string?)(await carrier.RelayAsync([lost.PeerPass], [scan]))[GetEventId(scan)]);
+        Assert.Equal(
+            "reader_ended",
+            (string?)(await carrier.RelayAsync([lost.PeerCredential], [scan]))[GetEventId(scan)]
+        );
         Assert.Equal(
             $"[\"{id}\"]",
             await WaitForTextAsync(
@@ -320,7 +323,7 @@ public sealed class PeerTests(SharedApiFactory api)
             Cancellation
         );
         reopened.EnsureSuccessStatusCode();
-        Assert.Equal("first", (string?)(await carrier.RelayAsync([lost.PeerPass], [scan]))[GetEventId(scan)]);
+        Assert.Equal("first", (string?)(await carrier.RelayAsync([lost.PeerCredential], [scan]))[GetEventId(scan)]);
     }
 
     [Theory]
@@ -364,7 +367,7 @@ public sealed class PeerTests(SharedApiFactory api)
     ) => campaign.AnonymousClient.PostAsJsonAsync($"/pointage/{route}?uuid={reader}".ToUri(), body, Cancellation);
 
     /// <summary>
-    /// A simulated phone with its own reader, a signing key and a peer pass (the credential that phones show each
+    /// A simulated phone with its own reader, a signing key and a peer credential (what phones show each
     /// other).
     /// </summary>
     private sealed class SimulatedPhone(TallyCampaign campaign, string reader) : IDisposable
@@ -375,9 +378,9 @@ public sealed class PeerTests(SharedApiFactory api)
 
         public string PublicKey => Convert.ToBase64String(_key.ExportSubjectPublicKeyInfo());
 
-        public JsonNode PeerPass { get; private set; } = null!;
+        public JsonNode PeerCredential { get; private set; } = null!;
 
-        public string Id => (string)ParsePayload(PeerPass)["phone"]!;
+        public string Id => (string)ParsePayload(PeerCredential)["phone"]!;
 
         public static async Task<SimulatedPhone> CreateAsync(
             TallyCampaign campaign,
@@ -394,7 +397,7 @@ public sealed class PeerTests(SharedApiFactory api)
                 }
             );
             var peer = new SimulatedPhone(campaign, reader);
-            peer.PeerPass = (await peer.SendHeartbeatAsync())["pass"]!;
+            peer.PeerCredential = (await peer.SendHeartbeatAsync())["pass"]!;
             return peer;
         }
 
@@ -406,7 +409,7 @@ public sealed class PeerTests(SharedApiFactory api)
         )
         {
             var peer = new SimulatedPhone(campaign, await campaign.NewOldReaderAsync(name, direction));
-            peer.PeerPass = (await peer.SendHeartbeatAsync())["pass"]!;
+            peer.PeerCredential = (await peer.SendHeartbeatAsync())["pass"]!;
             return peer;
         }
 

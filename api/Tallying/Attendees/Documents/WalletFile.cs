@@ -6,7 +6,7 @@ namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>Writes a ticket as a pass for Apple Wallet: a ZIP file with a signed manifest.</summary>
 /// <remarks>The format is described at https://developer.apple.com/documentation/walletpasses.</remarks>
-internal sealed class WalletPass(
+internal sealed class WalletFile(
     WalletOptions options,
     OrganisationProvider organisations,
     BrandImages images,

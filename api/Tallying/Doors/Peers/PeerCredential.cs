@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>
-/// A peer pass: a credential, signed by the API, with which a phone proves to other phones that it acts as one of the
+/// A statement, signed by the API, with which a phone proves to other phones that it acts as one of the
 /// campaign's readers.
 /// </summary>
 /// <param name="Kind">Always "pass". It distinguishes a pass from other payloads signed with the same key.</param>
@@ -17,7 +17,7 @@ namespace Actors.Api.Tallying.Doors;
 /// <param name="Zone">The ID of the reader's default zone.</param>
 /// <param name="Supervisor">Whether the reader may override refusals.</param>
 /// <param name="Zones">The zones in which other phones accept its scans. Null in a pass of version 2.0.</param>
-internal sealed record PeerPass(
+internal sealed record PeerCredential(
     string Kind,
     Guid Phone,
     Guid Reader,
@@ -35,17 +35,17 @@ internal sealed record PeerPass(
     public const string PassKind = "pass";
 
     /// <summary>
-    /// Verifies and parses a peer pass. Returns null if the signature is invalid or the payload is not a pass. An
+    /// Verifies and parses a peer credential. Returns null if the signature is invalid or the payload is not one. An
     /// expired pass is accepted, because it is still needed to verify the scans made before it expired.
     /// </summary>
-    public static PeerPass? VerifyAndParse(SignedPayload? signed, ECDsa key)
+    public static PeerCredential? VerifyAndParse(SignedPayload? signed, ECDsa key)
     {
         if (signed is null || !signed.IsSignedBy(key))
         {
             return null;
         }
 
-        var pass = JsonSerializer.Deserialize<PeerPass>(signed.Text, JsonSerializerOptions.Web);
+        var pass = JsonSerializer.Deserialize<PeerCredential>(signed.Text, JsonSerializerOptions.Web);
         return pass is { Kind: PassKind } ? pass : null;
     }
 
@@ -54,7 +54,7 @@ internal sealed record PeerPass(
     /// signature matches the public key in its phone's pass, and it was made before that pass expired.
     /// </summary>
     public static List<(Guid Reader, ScanReport Scan)> VerifyScans(
-        IEnumerable<PeerPass> passes,
+        IEnumerable<PeerCredential> passes,
         IEnumerable<SignedPayload?> scans
     )
     {
