@@ -70,7 +70,7 @@ internal sealed partial class CertificateGrain(
                 // Otherwise a reused ID could admit a second ticket.
                 if (stored.Certificate != Id)
                 {
-                    return new ScanResponse(new ScanDecision(ScanEffect.Rejected), Place: null);
+                    return new ScanResponse(new ScanDecision(ScanEffect.Rejected), Position: null);
                 }
 
                 // The first attempt may have ended with a crash before it started the follow-ups.

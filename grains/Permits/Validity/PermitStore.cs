@@ -72,7 +72,7 @@ public sealed class PermitStore(Tables tables)
     ) =>
         tables.ListAsync(
             $"""
-            SELECT place, at, number, valid, client FROM permit_lookup
+            SELECT place AS position, at, number, valid, client FROM permit_lookup
             WHERE place < @before {(number is null ? "" : "AND number = @number")} ORDER BY place DESC LIMIT @limit
             """,
             new
@@ -82,7 +82,7 @@ public sealed class PermitStore(Tables tables)
                 limit,
             },
             (LookupRow row) =>
-                new PermitLookupRow(row.Place, new PermitLookup(row.At, row.Number, row.Valid, row.Client)),
+                new PermitLookupRow(row.Position, new PermitLookup(row.At, row.Number, row.Valid, row.Client)),
             cancellationToken
         );
 
@@ -116,5 +116,5 @@ public sealed class PermitStore(Tables tables)
             cancellationToken
         );
 
-    private sealed record LookupRow(long Place, DateTimeOffset At, long Number, bool Valid, string Client);
+    private sealed record LookupRow(long Position, DateTimeOffset At, long Number, bool Valid, string Client);
 }

@@ -22,13 +22,13 @@ internal sealed class WebhookCopyEraser(WebhookQueue queue) : ICopyEraser
         var page = await queue.ReadBodiesAsync(after: 0, PageSize, cancellationToken);
         while (!page.IsEmpty)
         {
-            var places = page.Where(IsMatch).Select(delivery => delivery.Place).ToList();
-            if (places.Count > 0)
+            var positions = page.Where(IsMatch).Select(delivery => delivery.Position).ToList();
+            if (positions.Count > 0)
             {
-                await queue.DeleteAsync(places, cancellationToken);
+                await queue.DeleteAsync(positions, cancellationToken);
             }
 
-            page = await queue.ReadBodiesAsync(page[^1].Place, PageSize, cancellationToken);
+            page = await queue.ReadBodiesAsync(page[^1].Position, PageSize, cancellationToken);
         }
 
         bool IsMatch(WebhookQueue.StoredBody delivery) =>

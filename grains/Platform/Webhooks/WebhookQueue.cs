@@ -154,14 +154,17 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
         }
     }
 
-    /// <summary>Returns the deliveries of all webhooks in insertion order, starting after a place.</summary>
+    /// <summary>Returns the deliveries of all webhooks in insertion order, starting after a position.</summary>
     internal ValueTask<ImmutableArray<StoredBody>> ReadBodiesAsync(
         long after,
         int limit,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<StoredBody>(
-            "SELECT place, type, body FROM webhook_delivery WHERE place > @after ORDER BY place LIMIT @limit",
+            """
+            SELECT place AS position, type, body FROM webhook_delivery
+            WHERE place > @after ORDER BY place LIMIT @limit
+            """,
             new { after, limit },
             cancellationToken
         );
@@ -169,7 +172,7 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
     /// <summary>
     /// Deletes deliveries. If a webhook is waiting to retry one of them, it continues with the next one at once.
     /// </summary>
-    internal async Task DeleteAsync(IEnumerable<long> places, CancellationToken cancellationToken)
+    internal async Task DeleteAsync(IEnumerable<long> positions, CancellationToken cancellationToken)
     {
         var selected = $"place IN (SELECT item.place FROM {tables.JsonRowsSql("@rows", "place bigint")})";
         await tables.WriteAndSignalAsync(
@@ -180,7 +183,7 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
               AND state = {(int)WebhookDeliveryState.Waiting} AND attempts > 0);
             DELETE FROM webhook_delivery WHERE {selected}
             """,
-            new { rows = ColumnTypes.ToJson(places.Select(place => new { place })) },
+            new { rows = ColumnTypes.ToJson(positions.Select(place => new { place })) },
             cancellationToken
         );
     }
@@ -205,5 +208,5 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
             cancellationToken
         );
 
-    internal sealed record StoredBody(long Place, string Type, string Body);
+    internal sealed record StoredBody(long Position, string Type, string Body);
 }

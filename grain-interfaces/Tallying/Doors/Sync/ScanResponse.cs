@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>The certificate grain's response to a scan.</summary>
-/// <param name="Place">
+/// <param name="Position">
 /// The scan's position in the scan log, or null if an earlier call had already stored the scan.
 /// </param>
 /// <param name="Returning">Whether the scan admits an attendee who had entered the zone before.</param>
@@ -15,7 +15,7 @@ namespace Actors.Tallying;
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-answer")]
 public sealed record ScanResponse(
     ScanDecision Decision,
-    long? Place,
+    long? Position,
     bool Returning = false,
     Scan? Stored = null,
     ReaderCertificate? Certificate = null,

@@ -78,7 +78,7 @@ internal sealed partial class ReaderGossip(
         var news = ImmutableArray.CreateBuilder<TallyEvent>(responses.Count);
         foreach (var (key, response) in responses)
         {
-            if (response is { Place: { } position, Stored: { } scan })
+            if (response is { Position: { } position, Stored: { } scan })
             {
                 var row = new TallyRow(
                     key.Certificate,

@@ -26,7 +26,7 @@ internal sealed class ConflictNotifier(IGrainFactory grains, TallyingInstruments
         }
 
         var conflictsByReader = responses
-            .Where(response => response.Value is { Place: not null, Opened: not null })
+            .Where(response => response.Value is { Position: not null, Opened: not null })
             .SelectMany(response => GetConflictNotices(response.Key.Certificate, response.Value.Opened!))
             .Where(notice => notice.Reader != Guid.Empty && !ShopReaders.IsShop(notice.Reader))
             .GroupBy(notice => notice.Reader, notice => notice.Conflict);

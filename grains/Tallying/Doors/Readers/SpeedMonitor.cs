@@ -48,7 +48,10 @@ internal sealed partial class SpeedMonitor(
         {
             var scan = received.Scan;
             hasOldScans |= now.UtcTicks - (scan.ReaderTime.UtcTicks + scan.Offset.Ticks) > TimeSpan.TicksPerMinute;
-            if (responses.GetValueOrDefault(received.Key) is { Place: not null } response && ChangesPresence(response))
+            if (
+                responses.GetValueOrDefault(received.Key) is { Position: not null } response
+                && ChangesPresence(response)
+            )
             {
                 // Do not use the corrected time. The correction can move a whole backlog to the same instant.
                 var scannedAt = scan.Answer == ScanAnswer.Ask ? now : scan.ReaderTime;
