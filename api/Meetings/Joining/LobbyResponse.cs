@@ -103,7 +103,7 @@ public sealed record LobbyResponse(
             content.Name,
             plan.Start,
             plan.DurationMinutes,
-            plan.Place,
+            plan.Venue,
             plan.ItemsToPrepare,
             GetOpeningTime(content, plan.Start, link?.Content),
             closes,

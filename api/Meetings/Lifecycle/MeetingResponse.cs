@@ -55,7 +55,7 @@ internal sealed record MeetingResponse(
             content.Name,
             plan.Start,
             plan.DurationMinutes is { } minutes ? (int)Math.Ceiling(minutes) : null,
-            plan.Place,
+            plan.Venue,
             plan.ItemsToPrepare,
             content.NotBefore,
             content.NotAfter,

@@ -2,7 +2,7 @@ namespace Actors.Meetings;
 
 /// <summary>A request to move a meeting.</summary>
 /// <param name="DurationMinutes">The new duration, or null to keep the current one.</param>
-/// <param name="Place">The new place, an empty string to remove it, or null to keep the current one.</param>
+/// <param name="Venue">The new venue, an empty string to remove it, or null to keep the current one.</param>
 /// <param name="NotBefore">The new opening time, or null to shift the current one along with the start.</param>
 /// <param name="NotAfter">The new closing time, or null to shift the current one along with the start.</param>
 /// <param name="Name">The new subject, or null to keep the current one.</param>
@@ -11,7 +11,7 @@ namespace Actors.Meetings;
 public sealed record RescheduleMeeting(
     DateTimeOffset Start,
     int? DurationMinutes = null,
-    string? Place = null,
+    string? Venue = null,
     DateTimeOffset? NotBefore = null,
     DateTimeOffset? NotAfter = null,
     string? Name = null,

@@ -36,7 +36,7 @@ internal static class CalendarAttachment
         };
         if (!invitation.IsCancelled)
         {
-            appointment.Location = MeetingPlan.Parse(invitation.Content.Metadata, texts.Zone).Place
+            appointment.Location = MeetingPlan.Parse(invitation.Content.Metadata, texts.Zone).Venue
                 ?? texts.DefaultLocation;
             appointment.Url = new Uri(invitation.Url);
             appointment.Description = texts.GetCalendarDescription(invitation);

@@ -93,9 +93,9 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
             yield return language.L("With: {names}", invitation.OtherNames);
         }
 
-        if (plan.Place is not null)
+        if (plan.Venue is not null)
         {
-            yield return language.L("Where: {place}", plan.Place);
+            yield return language.L("Where: {place}", plan.Venue);
         }
 
         if (!plan.ItemsToPrepare.IsEmpty)

@@ -37,7 +37,7 @@ internal sealed class MeetingMove
             ChangesStart
             || ChangesRecording
             || next.DurationMinutes != plan.DurationMinutes
-            || next.Place != plan.Place
+            || next.Venue != plan.Venue
             || Content.Name != current.Name
             || !next.ItemsToPrepare.SequenceEqual(plan.ItemsToPrepare, StringComparer.Ordinal);
         ChangesAnything =
@@ -121,13 +121,13 @@ internal sealed class MeetingMove
             metadata["duration"] = minutes;
         }
 
-        if (command.Place is "")
+        if (command.Venue is "")
         {
             metadata.Remove("place");
         }
-        else if (command.Place is not null)
+        else if (command.Venue is not null)
         {
-            metadata["place"] = command.Place;
+            metadata["place"] = command.Venue;
         }
 
         if (command.ItemsToPrepare is { } items)

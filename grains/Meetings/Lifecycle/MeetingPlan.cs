@@ -9,7 +9,7 @@ namespace Actors.Meetings;
 public sealed record MeetingPlan(
     DateTimeOffset? Start,
     double? DurationMinutes,
-    string? Place,
+    string? Venue,
     ImmutableArray<string> ItemsToPrepare
 )
 {

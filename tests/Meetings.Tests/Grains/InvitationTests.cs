@@ -50,7 +50,7 @@ public sealed class InvitationTests
         world.Advance(TimeSpan.FromMinutes(2));
 
         var start = new DateTimeOffset(2026, 1, 7, 9, 0, 0, TimeSpan.Zero);
-        Assert.Equal(RescheduleStatus.Done, await world.Meeting.RescheduleAsync(new(start, Place: "Shelter")));
+        Assert.Equal(RescheduleStatus.Done, await world.Meeting.RescheduleAsync(new(start, Venue: "Shelter")));
 
         Assert.Empty(await world.DequeueInvitationMailsAsync());
     }

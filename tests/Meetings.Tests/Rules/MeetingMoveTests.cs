@@ -38,7 +38,7 @@ public sealed class MeetingMoveTests
     [Fact]
     public void Move_WithOnlyAClosingTime_KeepsTheLinksValidUntilTheEnd()
     {
-        var move = Move("""{"place":"Mairie","form":7}""", new(s_nextDay, 45, Place: ""), notAfter: s_start);
+        var move = Move("""{"place":"Mairie","form":7}""", new(s_nextDay, 45, Venue: ""), notAfter: s_start);
 
         Assert.Equal("""{"form":7,"start":"2026-11-24T10:00:00Z","duration":45}""", move.Content.Metadata);
         Assert.Equal(s_nextDay.AddMinutes(45), move.Content.NotAfter);

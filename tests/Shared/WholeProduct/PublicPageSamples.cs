@@ -14,7 +14,7 @@ internal sealed class PublicPageSamples(string text, Language language)
     public EntryRules Rules =>
         EntryRules.CreateDefault("UTC") with
         {
-            Event = new("UTC", new DateOnly(2030, 3, 16), new DateOnly(2030, 3, 17), Place: text, Description: text),
+            Event = new("UTC", new DateOnly(2030, 3, 16), new DateOnly(2030, 3, 17), Venue: text, Description: text),
             Types = [new("adult", text), new("child", text)],
         };
 

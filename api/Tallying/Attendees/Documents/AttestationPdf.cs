@@ -59,7 +59,7 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
                 MaxHeight: 18,
                 Gap: 2
             ),
-            new Block(ticket.Place, soft, MaxHeight: 34, Gap: 0)
+            new Block(ticket.Venue, soft, MaxHeight: 34, Gap: 0)
         );
         var issuedOn = EventDateTexts.FormatDays(language, attestation.IssuedOn, attestation.IssuedOn);
         sheet.DrawFooter(language.L("Issued on {date}, from the check-ins recorded at the entrance.", issuedOn));

@@ -47,7 +47,7 @@ public sealed record IssuedTicket(
     /// <summary>Whether this is the made-up ticket of previews and tests, which no scanner accepts.</summary>
     public bool IsSample => Links.Certificate == Guid.Empty;
 
-    public string Place => Event.Place ?? "";
+    public string Venue => Event.Venue ?? "";
 
     public TicketTimes Times => new(Validity);
 
@@ -91,7 +91,7 @@ public sealed record IssuedTicket(
             (GetNameLabel(language), Name.Full),
             (language.L("Ticket type"), TypeName),
             (language.P("on a ticket", "When"), FormatDates(language)),
-            (language.P("on a ticket", "Where"), Place),
+            (language.P("on a ticket", "Where"), Venue),
         ];
         return [.. facts.Where(fact => fact.Value.Length > 0)];
     }

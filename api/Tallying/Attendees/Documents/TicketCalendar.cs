@@ -36,9 +36,9 @@ internal static class TicketCalendar
             entry.Sequence = sequence;
             entry.Summary = title;
             entry.Description = description;
-            if (ticket.Place.Length > 0)
+            if (ticket.Venue.Length > 0)
             {
-                entry.Location = ticket.Place;
+                entry.Location = ticket.Venue;
             }
 
             if (isCancelled)

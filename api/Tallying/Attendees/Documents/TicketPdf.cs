@@ -113,7 +113,7 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
             foreach (var (label, value) in ticket.ListFacts(language))
             {
                 y = DrawLines(label, labelStyle, FactsLeft, y, FactsWidth, maxLines: 1);
-                var writtenIn = value == ticket.Place || value == ticket.TypeName ? organisation.DefaultLanguage : null;
+                var writtenIn = value == ticket.Venue || value == ticket.TypeName ? organisation.DefaultLanguage : null;
                 var maxLines = label == whenLabel ? 6 : 3;
                 y = DrawLines(value, valueStyle, FactsLeft, y, FactsWidth, maxLines, writtenIn) + 14;
             }

@@ -135,7 +135,7 @@ internal sealed class WalletFile(
                 ),
                 auxiliaryFields = CreateFields(
                     ("dates", language.P("on a ticket", "When"), ticket.FormatDates(language)),
-                    ("place", language.P("on a ticket", "Where"), ticket.Place)
+                    ("place", language.P("on a ticket", "Where"), ticket.Venue)
                 ),
                 backFields = CreateFields([
                     ("validity", language.L("Your ticket"), ticket.DescribeValidity(language)),

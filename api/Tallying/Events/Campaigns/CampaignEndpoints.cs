@@ -120,7 +120,7 @@ internal static class CampaignEndpoints
             rules.Event.TimeZone,
             rules.Event.StartDate,
             rules.Event.EndDate,
-            rules.Event.Place,
+            rules.Event.Venue,
             campaign.Doors?.OfflineGuessableBarcodes is true,
             EntryRulesParser.FormatTimeOfDay(rules.Event.StartTime),
             rules.Event.EndTime == TimeOnly.MinValue

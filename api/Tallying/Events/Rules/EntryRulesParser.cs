@@ -95,7 +95,7 @@ internal static class EntryRulesParser
             throw ProblemException.ForField("endDate", Translatable("The last day must not be before the first day."));
         }
 
-        var place = body.Place is null ? current.Place : ParseText("place", body.Place);
+        var place = body.Place is null ? current.Venue : ParseText("place", body.Place);
         var description = body.Description is null ? current.Description : ParseDescription(body.Description);
         var (startTime, endTime) = ParseHours(body, current);
         return new EventDetails(timeZone, start, end, place, startTime, endTime, description);

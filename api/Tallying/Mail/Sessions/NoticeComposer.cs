@@ -158,7 +158,7 @@ internal sealed class NoticeComposer(
     private MailBuilder Begin(ScheduleNoticeKind kind, string headline, TicketBundle bundle, Language language)
     {
         var summary = bundle.Summarise(time.GetUtcNow());
-        string[] facts = [summary.EventName, summary.FormatDates(language), summary.Place];
+        string[] facts = [summary.EventName, summary.FormatDates(language), summary.Venue];
         var body = eventMail
             .CreateBuilder(ScheduleNotice.GetTitle(kind, language), bundle, language)
             .AddNotice(headline)

@@ -72,7 +72,7 @@ internal sealed class EventMail(
     {
         var ticket = bundle.Summarise(time.GetUtcNow());
         var body = new MailBuilder(organisations.Current, language);
-        return body.SetBanner(label, ticket.EventName, ticket.FormatDates(language), ticket.Place);
+        return body.SetBanner(label, ticket.EventName, ticket.FormatDates(language), ticket.Venue);
     }
 
     public OutgoingMail Frame(OutgoingMail mail, TicketBundle bundle) =>

@@ -107,7 +107,7 @@ internal sealed class TicketMail(
             items.Insert(0, new(language.L("Add to calendar"), first.Links.Calendar));
         }
 
-        string[] facts = [first.EventName, first.FormatDates(language), first.Place];
+        string[] facts = [first.EventName, first.FormatDates(language), first.Venue];
         body.AddList(BidiText.Join(" · ", facts), items);
     }
 

@@ -75,7 +75,7 @@ internal static partial class TicketPlaceholders
             return Translatable("This event has no dates. Add them in its settings, or remove {placeholder}.", Date);
         }
 
-        if (template.Contains(Place, StringComparison.Ordinal) && string.IsNullOrEmpty(details.Place))
+        if (template.Contains(Place, StringComparison.Ordinal) && string.IsNullOrEmpty(details.Venue))
         {
             return Translatable("This event has no place. Add it in its settings, or remove {placeholder}.", Place);
         }
@@ -118,7 +118,7 @@ internal static partial class TicketPlaceholders
                 Type => ticket.TypeName,
                 Event => ticket.EventName,
                 Date => ticket.FormatDates(language),
-                Place => ticket.Place,
+                Place => ticket.Venue,
                 Organisation => organisation,
                 Link => links,
                 _ => throw new FormatException("The template has an unknown placeholder."),

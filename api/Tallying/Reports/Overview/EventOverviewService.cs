@@ -71,7 +71,7 @@ internal sealed class EventOverviewService(
             .Where(schedule => phase is null ? !schedule.IsArchived : schedule.GetPhase(now) == phase)
             .Page(
                 query,
-                schedule => $"{schedule.Name} {schedule.Slug} {schedule.Details.Place}",
+                schedule => $"{schedule.Name} {schedule.Slug} {schedule.Details.Venue}",
                 ("name", schedule => schedule.Name),
                 ("date", schedule => schedule.Details.StartDate ?? schedule.Details.EndDate)
             );

@@ -1,9 +1,12 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Tallying;
 
 /// <summary>When and where an event takes place. The dates define its days, but do not restrict entry.</summary>
 /// <param name="TimeZone">An IANA time zone ID, such as <c>Europe/Paris</c>.</param>
 /// <param name="StartDate">The first day, or null if it has not been set.</param>
 /// <param name="EndDate">The last day, or null if it has not been set.</param>
+/// <param name="Venue">Where it takes place, or null. It is stored and published as its place.</param>
 /// <param name="StartTime">When the event starts, in its time zone, or null if it lasts all day.</param>
 /// <param name="EndTime">When it ends, or null if that is not known. Midnight is the end of the last day.</param>
 /// <param name="Description">Plain text for attendees, or null.</param>
@@ -14,7 +17,7 @@ public sealed record EventDetails(
     string TimeZone,
     DateOnly? StartDate = null,
     DateOnly? EndDate = null,
-    string? Place = null,
+    [property: JsonPropertyName("Place")] string? Venue = null,
     TimeOnly? StartTime = null,
     TimeOnly? EndTime = null,
     string? Description = null,
@@ -23,5 +26,5 @@ public sealed record EventDetails(
 )
 {
     /// <summary>Returns only the dates, the times and the time zone.</summary>
-    public EventDetails GetSchedule() => new(TimeZone, StartDate, EndDate, Place: null, StartTime, EndTime);
+    public EventDetails GetSchedule() => new(TimeZone, StartDate, EndDate, Venue: null, StartTime, EndTime);
 }

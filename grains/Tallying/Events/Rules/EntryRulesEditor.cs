@@ -97,7 +97,7 @@ internal static class EntryRulesEditor
         };
         return schedule with
         {
-            Place = stated.Place,
+            Venue = stated.Venue,
             Description = stated.Description,
             IsCalledOff = current.IsCalledOff || change.CallOff,
         };

@@ -66,9 +66,9 @@ public static class EventDateTexts
     }
 
     /// <summary>Returns the dates and the place, or null if the event has neither.</summary>
-    public static string? FormatRangeAndPlace(Language language, EventDetails details)
+    public static string? FormatRangeAndVenue(Language language, EventDetails details)
     {
-        var text = BidiText.Join(" · ", FormatRange(language, details), details.Place);
+        var text = BidiText.Join(" · ", FormatRange(language, details), details.Venue);
         return text.Length == 0 ? null : text;
     }
 

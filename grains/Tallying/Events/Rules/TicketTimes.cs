@@ -40,7 +40,7 @@ public sealed class TicketTimes
                     $"{period.FirstDay:O},{period.LastDay:O},{period.Start?.UtcTicks},{period.End?.UtcTicks}"
                 )
             );
-            var text = string.Join(';', bounds) + _rules.Event.Place;
+            var text = string.Join(';', bounds) + _rules.Event.Venue;
             return TextHash.ToHex(text, bytes: 8);
         }
     }

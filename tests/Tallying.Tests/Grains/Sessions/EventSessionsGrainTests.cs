@@ -163,7 +163,7 @@ public sealed class EventSessionsGrainTests(SharedCluster shared) : IClassFixtur
 
         await Schedule.CallOffAsync(id: null, Site, text: null);
         await FinishAsync();
-        await Grains.GetEntryRulesGrain(Slug).ChangeAsync(new(Event: new("Europe/Paris", Place: "Hall")));
+        await Grains.GetEntryRulesGrain(Slug).ChangeAsync(new(Event: new("Europe/Paris", Venue: "Hall")));
 
         Assert.True((await ReadEventAsync()).IsCalledOff);
         Assert.All(await Task.WhenAll(kept.Select(ReadAsync)), ticket => Assert.False(ticket.Revoked));

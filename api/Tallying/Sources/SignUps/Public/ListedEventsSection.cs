@@ -38,7 +38,7 @@ internal sealed class ListedEventsSection(SignUpPageStore signUpPages, TimeProvi
 
     private static StartPageLink ToLink(SignUpEvent listed, Language language)
     {
-        var detail = listed.Details is { } details ? EventDateTexts.FormatRangeAndPlace(language, details) : null;
+        var detail = listed.Details is { } details ? EventDateTexts.FormatRangeAndVenue(language, details) : null;
         return new(SignUpPageRules.GetPagePath(listed.Slug), listed.Name, detail ?? "");
     }
 

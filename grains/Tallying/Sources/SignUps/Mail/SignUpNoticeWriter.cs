@@ -18,7 +18,7 @@ internal sealed class SignUpNoticeWriter(
             ? [TicketTimes.For(rules, notice.Type, start: null, end: null).Describe(language)]
             : [.. notice.Sessions.Select(session => SessionTexts.FormatName(language, session, rules.Event))];
         var body = new MailBuilder(organisation, language);
-        body.SetBanner(wording.Title, eventName, [.. dates, rules.Event.Place]);
+        body.SetBanner(wording.Title, eventName, [.. dates, rules.Event.Venue]);
         if (dates is not [""])
         {
             body.AddToPlainText(string.Join('\n', dates));

@@ -114,7 +114,7 @@ public abstract partial class OutboxConformance<THarness>
         Assert.Equal(1, (await CountAsync()).Outdated);
         Assert.Equal(["ada@example.org"], await QueueMessageAsync());
         Assert.Equal(0, (await CountAsync()).Outdated);
-        var elsewhere = _june with { Event = _june.Event with { Place = "The annex" } };
+        var elsewhere = _june with { Event = _june.Event with { Venue = "The annex" } };
         Assert.Equal(1, (await CountAsync(elsewhere)).Outdated);
         Storage.Clock.SetUtcNow(session.GetValidity().Until);
         Assert.Equal(0, (await CountAsync(elsewhere)).Outdated);
