@@ -18,8 +18,6 @@ public sealed class TableOwnerTests
         ("grains/Permits/Schema/PermitsRestoreKinds.cs", "It edits the unpacked backup."),
         ("grains/Tallying/Privacy/Restore/TallyingRestoreKinds.cs", "It edits the unpacked backup."),
         ("grains/Tallying/Privacy/Restore/TicketWithdrawals.cs", "It edits the unpacked backup."),
-        ("grains/Tallying/Attendees/Lists/AttendanceStore.cs", "Until ticket IDs replace tally_replacement."),
-        ("grains/Tallying/Sources/Undo/ImportJournalStore.cs", "Until ticket IDs replace tally_replacement."),
     ];
 
     private static readonly Dictionary<string, string?> s_owners = TableOwners.Read();
