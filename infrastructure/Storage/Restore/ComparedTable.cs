@@ -6,7 +6,7 @@ namespace Actors.Storage;
 /// </summary>
 /// <remarks>
 /// An unreadable row has the backup's values in the extract, so a missing row has really been deleted. A column that
-/// an older version lacks is NULL.
+/// an older version lacks has its default value.
 /// </remarks>
 /// <param name="Key">The columns of a unique index, separated by commas.</param>
 /// <param name="Columns">The other columns to extract.</param>

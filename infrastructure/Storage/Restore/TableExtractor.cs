@@ -33,6 +33,7 @@ internal sealed class TableExtractor(
         insert.CommandText = $"INSERT OR IGNORE INTO replaced.{table.Name} ({_columnList}) VALUES ({placeholders})";
 
         // Select all columns, because an older version may lack some of the wanted ones.
+        var defaults = ReadDefaults();
         return replaced.TryRead(table.Source, $"SELECT * {_fromSql}", _parameters, Insert)
             || ExtractByKey(Insert, cancellationToken);
 
@@ -41,13 +42,27 @@ internal sealed class TableExtractor(
             cancellationToken.ThrowIfCancellationRequested();
             for (var i = 0; i < values.Length; i++)
             {
-                row.TryGetValue(_columns[i], out var value);
+                var value = row.TryGetValue(_columns[i], out var stored)
+                    ? stored
+                    : defaults.GetValueOrDefault(_columns[i]);
                 values[i].Value = value is Guid uuid ? uuid.ToByteArray(bigEndian: true) : value ?? DBNull.Value;
             }
 
             insert.ExecuteNonQuery();
         }
     }
+
+    /// <summary>Returns the value that each column gets in the existing rows when an upgrade adds it.</summary>
+    private Dictionary<string, object?> ReadDefaults() =>
+        copy.Query<(string Name, string? Expression)>(
+                "SELECT name, dflt_value FROM pragma_table_info(@Source, 'main')",
+                new { table.Source }
+            )
+            .ToDictionary(
+                column => column.Name,
+                column => copy.ExecuteScalar($"SELECT {column.Expression ?? "NULL"}"),
+                StringComparer.Ordinal
+            );
 
     /// <summary>
     /// A scan ends at the first damaged page, whereas a lookup fails only for the rows on that page. The keys come from
