@@ -95,8 +95,14 @@ internal static class StoredFormats
             select (assembly, name);
         foreach (var (assembly, name) in scripts)
         {
-            using var script = assembly.GetManifestResourceStream(name)!;
-            lines.Add($"script {name}", Convert.ToHexStringLower(SHA256.HashData(script))[..16]);
+            // The comments of a released script may change, but not its statements.
+            using var script = new StreamReader(assembly.GetManifestResourceStream(name)!);
+            var statements = script
+                .ReadToEnd()
+                .Split('\n')
+                .Where(line => !line.StartsWith("--", StringComparison.Ordinal));
+            var hash = SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', statements)));
+            lines.Add($"script {name}", Convert.ToHexStringLower(hash)[..16]);
         }
 
         return lines;
