@@ -64,6 +64,7 @@ internal static class AttendanceEndpoints
         read.MapGet("stays.csv", ExportStaysAsync)
             .ProducesFile("text/csv")
             .WithName("exportStaysCsv")
+            .WithAuditAction(TallyAudit.ExportAttendance)
             .WithSummary("Exports each check-in with its check-out and the time between them, as CSV.")
             .WithDescription(
                 "A missing scan leaves its cell and the duration empty. `language` is as for `attendance.csv`."
