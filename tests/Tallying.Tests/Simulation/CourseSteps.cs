@@ -134,19 +134,9 @@ internal sealed record CopyCourse : Step<FairWorld>
     {
         var course = world.Course!;
         var first = (await course.ListAsync(world)).First(session => !session.Flag("calledOff")).Time("start")!.Value;
-        var slug = world.NextCourseSlug();
         var startDate = DateOnly.FromDateTime(World.Zone.ToLocalTime(first)).AddDays(Days);
-        (
-            await world.Staff.PostAsync(
-                $"{course.Url}/copy",
-                new
-                {
-                    slug,
-                    name = "Course",
-                    startDate,
-                }
-            )
-        ).Required();
+        var copy = await world.Staff.PostAsync($"{course.Url}/copy", new { name = world.NextCourseSlug(), startDate });
+        var slug = copy.Required().Json.Text("slug");
         world.Course = course with { Url = $"/api/campaigns/{slug}", Shift = course.Shift + Days };
         return Outcome.Done;
     }

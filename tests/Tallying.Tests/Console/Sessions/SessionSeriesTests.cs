@@ -76,16 +76,8 @@ public sealed class SessionSeriesTests(ConsoleHost host) : IAsyncLifetime
     public async Task Extend_InACopy_ContinuesTheMovedSeries()
     {
         await AddAsync("2037-02-28T22:00", "2037-03-01T02:00", "FREQ=MONTHLY;BYDAY=-1SA;COUNT=2");
-        await host.PostAsync(
-            $"{Route}/copy",
-            new
-            {
-                slug = $"{_slug}-2",
-                name = "Copy",
-                startDate = "2037-03-01",
-            }
-        );
-        _slug += "-2";
+        var copy = await host.PostAsync($"{Route}/copy", new { name = $"Copy of {_slug}", startDate = "2037-03-01" });
+        _slug = (string)copy["slug"]!;
 
         await ExtendAsync("2037-05-31");
 
