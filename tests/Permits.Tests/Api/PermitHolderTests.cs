@@ -9,12 +9,12 @@ public sealed class PermitHolderTests(PermitApi api)
     [Fact]
     public async Task Correct_AnotherPersonWithTheSameBirthDate_GivesThemACodeAndNothingOfTheFormerHolder()
     {
-        var path = await EnterAsync(760_001, "Irma", "Tollund");
+        var path = await EnterAsync(761_001, "Irma", "Tollund");
 
         var successor = await SendAsync(HttpMethod.Put, path, Describe("Pavel", "Yardley", Born));
         var repeated = await SendAsync(HttpMethod.Put, path, Describe("Pavel", "Yardley", Born, isNewHolder: true));
 
-        Assert.False(await IsValidAsync($"760001/{Born}"));
+        Assert.False(await IsValidAsync($"761001/{Born}"));
         Assert.True(await IsValidAsync(successor["checkUrl"]!.ToString().Split('#')[1]));
         Assert.Null(successor["email"]);
         Assert.Equal((string?)successor["checkUrl"], (string?)repeated["checkUrl"]);
@@ -23,41 +23,41 @@ public sealed class PermitHolderTests(PermitApi api)
     [Fact]
     public async Task Correct_LaterToAFormerHoldersBirthDate_KeepsTheFormerLinkInvalid()
     {
-        var path = await EnterAsync(760_002, "Odile", "Ferrant");
+        var path = await EnterAsync(761_002, "Odile", "Ferrant");
         await SendAsync(HttpMethod.Put, path, Describe("Bruno", "Ashdown", "1970-01-02"));
-        Assert.True(await IsValidAsync("760002/1970-01-02"));
+        Assert.True(await IsValidAsync("761002/1970-01-02"));
 
         await SendAsync(HttpMethod.Put, path, Describe("Bruno", "Ashdown", Born));
 
-        Assert.False(await IsValidAsync($"760002/{Born}"));
+        Assert.False(await IsValidAsync($"761002/{Born}"));
     }
 
     [Fact]
     public async Task Correct_AnotherNameOfTheSamePerson_KeepsTheLinkAndTheAddress()
     {
-        var path = await EnterAsync(760_003, "Wanda", "Pellow");
+        var path = await EnterAsync(761_003, "Wanda", "Pellow");
 
         var corrected = await SendAsync(HttpMethod.Put, path, Describe("Sam", "Iveson", Born, isNewHolder: false));
 
-        Assert.True(await IsValidAsync($"760003/{Born}"));
+        Assert.True(await IsValidAsync($"761003/{Born}"));
         Assert.Equal("holder@example.org", (string?)corrected["email"]);
     }
 
     [Fact]
     public async Task Import_AnotherPersonWithTheSameBirthDate_NeedsAnAnswer_AndIsNotUndone()
     {
-        const string Second = $"{Header}760004,Hugo,Stanier,{Born},2020-01-01,2098-01-01";
-        var first = await ImportAsync($"{Header}760004,Nell,Garside,{Born},2020-01-01,2098-01-01");
+        const string Second = $"{Header}761004,Hugo,Stanier,{Born},2020-01-01,2098-01-01";
+        var first = await ImportAsync($"{Header}761004,Nell,Garside,{Born},2020-01-01,2098-01-01");
         Assert.Equal("permit_number_taken", (string?)(await ImportAsync(Second))["refused"]![0]!["code"]);
 
         var transfer = await ImportAsync(Second, "&answers=corrections:transfer");
         await SendAsync(HttpMethod.Post, $"/api/permits/imports/{transfer["id"]}/undo", body: null);
         await SendAsync(HttpMethod.Post, $"/api/permits/imports/{first["id"]}/undo", body: null);
 
-        var permit = await api.GetJsonAsync("/api/permits/manual_760004");
+        var permit = await api.GetJsonAsync("/api/permits/manual_761004");
         Assert.Equal("Stanier", (string?)permit["lastName"]);
-        Assert.False(await IsValidAsync($"760004/{Born}"));
-        Assert.True(await IsValidAsync($"760004/{permit["checkCode"]}"));
+        Assert.False(await IsValidAsync($"761004/{Born}"));
+        Assert.True(await IsValidAsync($"761004/{permit["checkCode"]}"));
     }
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class PermitHolderTests(PermitApi api)
     {
         var grains = api.Services.GetRequiredService<IGrainFactory>();
         await grains.GetCampaignGrain("holders").ApplyAsync(new CampaignChange("Holders"));
-        var sample = new SampleDossier().WithNumber(760_005).WithDates(api.Today, api.Today.AddDays(30));
+        var sample = new SampleDossier().WithNumber(761_005).WithDates(api.Today, api.Today.AddDays(30));
         await api.PutDossierAsync(sample);
         var dossier = grains.GetDossierGrain(sample.Key);
         var code = grains.GetCertificateGrain((await dossier.IssueCertificateAsync("holders")).Certificate!.Id);
@@ -84,7 +84,7 @@ public sealed class PermitHolderTests(PermitApi api)
         );
 
         Assert.True((await code.GetAsync())!.Revoked);
-        Assert.True(await IsValidAsync("760005/1970-01-02"));
+        Assert.True(await IsValidAsync("761005/1970-01-02"));
     }
 
     private static JsonObject Describe(string firstName, string lastName, string birthDate, bool? isNewHolder = null) =>

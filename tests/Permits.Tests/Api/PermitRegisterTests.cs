@@ -89,16 +89,16 @@ public sealed class PermitRegisterTests(PermitApi api)
     [Fact]
     public async Task UndoImport_PermitThatALaterFileListsToo_WaitsForTheUndoOfThatFile()
     {
-        const string First = Header + "720111,Oake,1965-02-03,2020-01-31,2098-01-31";
+        const string First = Header + "723811,Oake,1965-02-03,2020-01-31,2098-01-31";
         var first = await ImportAsync(First);
-        var second = await ImportAsync(First + "\n720112,Oake,1970-02-03,2020-01-31,2098-01-31");
+        var second = await ImportAsync(First + "\n723812,Oake,1970-02-03,2020-01-31,2098-01-31");
 
         Assert.Equal(0, await UndoAsync(first));
         var register = api.Services.GetRequiredService<PermitRegister>();
         var kept = await register.ListKeptAsync((Guid)first["id"]!, TestContext.Current.CancellationToken);
-        Assert.Equal(720_111, Assert.Single(kept).Number);
+        Assert.Equal(723_811, Assert.Single(kept).Number);
         Assert.Equal(1, await UndoAsync(second));
-        Assert.True(await IsValidAsync(720_111));
+        Assert.True(await IsValidAsync(723_811));
         Assert.Equal(1, await UndoAsync(first));
 
         async Task<int> UndoAsync(JsonNode import) =>

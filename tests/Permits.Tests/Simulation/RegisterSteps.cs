@@ -116,7 +116,7 @@ internal sealed record Correct(Applicant Applicant, Term Term, Variation Variati
 }
 
 /// <summary>A clerk types or imports the name of the person who has taken a permit over.</summary>
-[Step("correction", "PUT /api/permits/{id}", Weight = 8)]
+[Step("correction", "PUT /api/permits/{id}", "POST /api/permits/import", Weight = 8)]
 internal sealed record NameSuccessor(Applicant Applicant, bool InFile) : PermitStep(Applicant)
 {
     protected override bool IsPossibleIn(OfficeWorld world) =>
