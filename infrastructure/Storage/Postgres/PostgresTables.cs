@@ -88,8 +88,8 @@ internal sealed class PostgresTables : Tables, IDisposable
         var sql = $"""
             WITH head AS ({advanceSql} RETURNING place, previous),
             stored AS (
-              INSERT INTO {rows.Table} ({rows.ColumnNames}) SELECT {names}, head.place - @count + ordinal
-              FROM head CROSS JOIN unnest({arrayList}) WITH ORDINALITY AS item ({names}, ordinal)
+              INSERT INTO {rows.Table} ({rows.ColumnNames}) SELECT {names}, head.place - @count + batch_ordinal
+              FROM head CROSS JOIN unnest({arrayList}) WITH ORDINALITY AS item ({names}, batch_ordinal)
               {rows.OnConflict} RETURNING {rows.PositionColumn} AS place)
             SELECT place, previous FROM head UNION ALL SELECT place, NULL FROM stored;
             {followUpSql}
