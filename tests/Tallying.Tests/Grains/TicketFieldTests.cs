@@ -47,6 +47,20 @@ public sealed class TicketFieldTests(SharedCluster shared) : IClassFixture<Share
 
     public ValueTask DisposeAsync() => _world.DisposeAsync();
 
+    /// <remarks>The test of an undo relies on this edit to remove a value first.</remarks>
+    [Fact]
+    public Task From_BlankTicket_RemovesEachField() =>
+        AssertEachAsync(
+            "TicketEdit.From, for a blank ticket,",
+            async (field, value) =>
+            {
+                var ticket = await IssueAsync(CreateEdit(field, value));
+                var blanked = TicketEdit.From(CreateBlank()).ApplyTo(ticket);
+                return blanked.Pass is { ExtraEntries: 0 } ? blanked with { Pass = null } : blanked;
+            },
+            isRemoved: _ => true
+        );
+
     [Fact]
     public Task Save_InBulk_StoresEachField() => AssertEachAsync("A bulk save", async (field, value) =>
         {
