@@ -20,6 +20,9 @@ public sealed record ComparedTable(string Name, string Key, string Columns = "")
     /// </summary>
     public string Filter { get; init; } = "1 = 1";
 
+    /// <summary>Whether only the last release has the table. Its extract is empty for a newer database.</summary>
+    public bool IsDropped { get; init; }
+
     /// <summary>The name of the grain state, or null for a table.</summary>
     public string? StateName { get; private init; }
 

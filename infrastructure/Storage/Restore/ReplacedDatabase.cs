@@ -41,6 +41,16 @@ internal sealed class ReplacedDatabase : IDisposable
             && TryEnumerate(connection.Query<object>(sql, parameters, buffered: false), handle);
     }
 
+    public bool HasTable(string table)
+    {
+        var sql = _postgres is null
+            ? "SELECT 1 AS found FROM sqlite_schema WHERE name = @table"
+            : "SELECT 1 AS found WHERE to_regclass(@table) IS NOT NULL";
+        var isFound = false;
+        TryRead(table, sql, new { table }, _ => isFound = true);
+        return isFound;
+    }
+
     /// <summary>
     /// Returns whether a module has records in it. The token, account and settings of a new installation do not count.
     /// </summary>
@@ -50,7 +60,7 @@ internal sealed class ReplacedDatabase : IDisposable
         var tables = modules
             .SelectMany(module => module.Losses.Concat(module.Withdrawals))
             .SelectMany(kind => kind.Tables);
-        foreach (var table in tables.Distinct().TakeWhile(_ => !hasRow))
+        foreach (var table in tables.Where(table => !table.IsDropped).Distinct().TakeWhile(_ => !hasRow))
         {
             var sql = $"SELECT 1 AS found FROM {table.Source} WHERE {table.Filter} LIMIT 1";
             TryRead(table.Source, sql, new { backupPosition = 0L }, _ => hasRow = true);

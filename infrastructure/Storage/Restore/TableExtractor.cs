@@ -21,12 +21,18 @@ internal sealed class TableExtractor(
     /// <returns>Whether every row was readable.</returns>
     public bool Extract(CancellationToken cancellationToken)
     {
+        var shape = table.IsDropped ? $"({_columnList})" : $"AS SELECT {_columnList} FROM {table.Source} WHERE FALSE";
         copy.Execute(
             $"""
-            CREATE TABLE replaced.{table.Name} AS SELECT {_columnList} FROM {table.Source} WHERE FALSE;
+            CREATE TABLE replaced.{table.Name} {shape};
             CREATE UNIQUE INDEX replaced.{table.Name}_key ON {table.Name} ({table.Key})
             """
         );
+        if (table.IsDropped && !replaced.HasTable(table.Source))
+        {
+            return true;
+        }
+
         using var insert = copy.CreateCommand();
         var values = Array.ConvertAll(_columns, name => insert.Parameters.AddWithValue($"@{name}", DBNull.Value));
         var placeholders = string.Join(", ", values.Select(value => value.ParameterName));
@@ -35,7 +41,7 @@ internal sealed class TableExtractor(
         // Select all columns, because an older version may lack some of the wanted ones.
         var defaults = ReadDefaults();
         return replaced.TryRead(table.Source, $"SELECT * {_fromSql}", _parameters, Insert)
-            || ExtractByKey(Insert, cancellationToken);
+            || (!table.IsDropped && ExtractByKey(Insert, cancellationToken));
 
         void Insert(IDictionary<string, object?> row)
         {

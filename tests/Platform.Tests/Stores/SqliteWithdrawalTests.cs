@@ -127,6 +127,10 @@ public sealed class SqliteWithdrawalTests : WithdrawalConformance
         await AssertWithdrawnAsync(installation);
     }
 
+    [Fact]
+    public Task Restore_OverATransferInTheLastRelease_KeepsTheTicketTransferred() =>
+        AssertTransferIsKeptAsync(replacementsBefore: 2, installation => installation.WriteOlderJournal());
+
     protected override Task<Installation> CreateInstallationAsync() => Task.FromResult(CreateSqliteInstallation());
 
     /// <summary>Overwrites the first page with a table's rows, and returns how many it had.</summary>

@@ -12,6 +12,14 @@ internal static class TallyingRestoreKinds
     public static readonly ComparedTable Campaigns = ComparedTable.ForState("campaign");
     public static readonly ComparedTable Rules = ComparedTable.ForState("entry-rules");
 
+    private static readonly ComparedTable s_replacements = new(
+        "tally_replacement",
+        "certificate",
+        "replacement, last_held"
+    )
+    {
+        IsDropped = true,
+    };
     private static readonly ComparedTable s_shops = ComparedTable.ForState(ShopState.Name);
     private static readonly ComparedTable s_sessions = new("tally_session", "id", "is_called_off, revision");
     private static readonly ComparedTable s_campaignList = new("tally_campaign_list", "slug");
@@ -38,7 +46,7 @@ internal static class TallyingRestoreKinds
         new(
             "revoked-tickets",
             Translatable("revoked, replaced or deleted tickets"),
-            [Certificates],
+            [Certificates, s_replacements],
             TicketWithdrawals.KeepRevocationsAsync
         ),
         new("blocked-tickets", Translatable("blocked tickets"), [Certificates], TicketWithdrawals.KeepBlocksAsync),

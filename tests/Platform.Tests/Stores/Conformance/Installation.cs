@@ -76,7 +76,15 @@ public sealed record Installation(string Folder, string? Database)
             DROP TABLE tally_series;
             DROP INDEX tally_session_series;
             DROP INDEX tally_certificate_ticket;
-            CREATE TABLE tally_replacement (certificate blob NOT NULL PRIMARY KEY, replacement blob, last_held blob)
+            CREATE TABLE tally_replacement (certificate blob NOT NULL PRIMARY KEY, replacement blob, last_held blob);
+            WITH chain AS (
+              SELECT certificate, ordinal, coalesce(ticket_id, certificate) AS ticket,
+                coalesce(holder_id, certificate) AS holder FROM tally_certificate),
+            link AS (
+              SELECT certificate, first_value(certificate) OVER (PARTITION BY ticket ORDER BY ordinal DESC) AS newest,
+                first_value(certificate) OVER (PARTITION BY holder ORDER BY ordinal DESC) AS last_held FROM chain)
+            INSERT INTO tally_replacement
+            SELECT certificate, newest, nullif(last_held, newest) FROM link WHERE certificate <> newest
             """
         );
         DropAddedColumns(connection);

@@ -48,7 +48,10 @@ public abstract class WithdrawalConformance : IDisposable
     [Theory]
     [InlineData(0)]
     [InlineData(2)]
-    public async Task Restore_OfABackupFromBeforeATransfer_KeepsTheTicketTransferred(int replacementsBefore)
+    public Task Restore_OfABackupFromBeforeATransfer_KeepsTheTicketTransferred(int replacementsBefore) =>
+        AssertTransferIsKeptAsync(replacementsBefore, beforeRestore: _ => { });
+
+    protected async Task AssertTransferIsKeptAsync(int replacementsBefore, Action<Installation> beforeRestore)
     {
         var installation = await CreateInstallationAsync();
         await ChangeAsync(installation, sample => sample.GrantAsync());
@@ -59,13 +62,20 @@ public abstract class WithdrawalConformance : IDisposable
             await sample.SaveAsync(last);
             for (var count = 0; count < replacementsBefore; count++)
             {
-                last = last with { Id = Guid.NewGuid(), Lineage = TicketLineage.After(last, last.HolderId) };
+                last = last with
+                {
+                    Id = Guid.NewGuid(),
+                    Version = last.Version + 1,
+                    Lineage = TicketLineage.After(last, last.HolderId),
+                };
                 await sample.SaveAsync(last);
             }
 
             var lineage = TicketLineage.After(last, holderId: Replacement);
             await sample.SaveAsync(CreateTicket(Replacement, "Bo Kern") with { Lineage = lineage });
         });
+
+        beforeRestore(installation);
 
         // The second restore replaces a database that no longer has the new holder's certificate.
         await installation.RestoreAsync(backup, replace: true);
