@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Tallying;
 
 /// <summary>
@@ -6,7 +8,7 @@ namespace Actors.Tallying;
 /// </summary>
 /// <param name="Max">The number of entries for <see cref="EntryPolicy.Limited"/>. Otherwise null.</param>
 /// <param name="DayEnd">When the day of the entry ends.</param>
-/// <param name="Until">When the attendee is checked out automatically, or null for never.</param>
+/// <param name="Until">When the stay ends even without an exit, or null for never.</param>
 /// <param name="Objection">
 /// The first reason to refuse that does not depend on other scans and was not overridden, or null.
 /// </param>
@@ -14,6 +16,7 @@ namespace Actors.Tallying;
 /// For a weekly or monthly policy, when the entry's week or month began. Any entry since then has used it up, even one
 /// that was made under another policy.
 /// </param>
+/// <param name="IsCleared">Whether staff have closed the stay, which had ended without an exit.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.entry-terms")]
 public sealed record EntryTerms(
     EntryPolicy Policy,
@@ -21,5 +24,6 @@ public sealed record EntryTerms(
     DateTimeOffset DayEnd,
     DateTimeOffset? Until,
     ScanAnswer? Objection,
-    DateTimeOffset? PeriodStart = null
+    DateTimeOffset? PeriodStart = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsCleared = false
 );

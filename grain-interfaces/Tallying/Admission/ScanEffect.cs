@@ -17,7 +17,7 @@ public enum ScanEffect
     /// <summary>An admitted entry should have been refused, or showed that a later entry should have been.</summary>
     Conflict = 2,
 
-    /// <summary>The exit checked out an attendee who was inside.</summary>
+    /// <summary>The exit checked out an attendee who was present or not checked out.</summary>
     CheckedOut = 3,
 
     /// <summary>After an undo, the attendee is no longer inside.</summary>

@@ -31,7 +31,7 @@ public static class AdmissionRules
         var time = visit.Last is { } last && last.Time + s_timeStep > now ? last.Time + s_timeStep : now;
         if (scan.Type == TallyEventType.Exit)
         {
-            return scan with { Time = time, Answer = visit.IsInsideAt(time) ? ScanAnswer.Left : ScanAnswer.Absent };
+            return scan with { Time = time, Answer = visit.AwaitsExitAt(time) ? ScanAnswer.Left : ScanAnswer.Absent };
         }
 
         var version = rules.GetAt(time);

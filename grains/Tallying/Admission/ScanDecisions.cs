@@ -36,7 +36,7 @@ internal static class ScanDecisions
     public static ScanDecision ForExit(Scan exit, AdmissionState before, AdmissionChange change)
     {
         var visit = change.Preceding ?? before.GetVisit(exit.ZoneId);
-        return visit.IsInsideAt(exit.Time) ? new ScanDecision(ScanEffect.CheckedOut, visit.GetFirstScan()) : None;
+        return visit.AwaitsExitAt(exit.Time) ? new ScanDecision(ScanEffect.CheckedOut, visit.GetFirstScan()) : None;
     }
 
     /// <param name="before">The state before the undo was applied.</param>

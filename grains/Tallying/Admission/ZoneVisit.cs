@@ -28,6 +28,23 @@ public sealed record ZoneVisit(
 
     public bool IsInsideAt(DateTimeOffset time) => EndsWithEntry && !(time >= LastEntry!.Until);
 
+    /// <summary>Returns whether the attendee is present or not checked out, so that an exit is answered "left".</summary>
+    public bool AwaitsExitAt(DateTimeOffset time) => EndsWithEntry && LastEntry!.AwaitsExitAt(time);
+
+    /// <summary>Returns whether the stay is over, but its exit can still be recorded.</summary>
+    public bool IsNotCheckedOutAt(DateTimeOffset time) => AwaitsExitAt(time) && !IsInsideAt(time);
+
+    /// <summary>Returns one of <see cref="PresenceStates"/>, or null if the attendee has not entered.</summary>
+    public string? GetPresenceAt(DateTimeOffset time) =>
+        this switch
+        {
+            { LastEntry: null } => null,
+            { EndsWithEntry: false } => PresenceStates.CheckedOut,
+            _ when IsInsideAt(time) => PresenceStates.Present,
+            _ when AwaitsExitAt(time) => PresenceStates.NotCheckedOut,
+            _ => PresenceStates.NoExitRecorded,
+        };
+
     /// <summary>Returns the entry to name when a scan is refused as a duplicate, or null if there is none.</summary>
     public FirstScan? GetFirstScan(EntryPolicy policy = EntryPolicy.AfterExit)
     {

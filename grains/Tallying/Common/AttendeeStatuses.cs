@@ -12,7 +12,7 @@ public static class AttendeeStatuses
     /// <summary>It precedes every other status, because a roll call must list all who are inside.</summary>
     public const string Inside = "inside";
 
-    /// <summary>The attendee has checked out, or was checked out automatically.</summary>
+    /// <summary>The stay is over. <see cref="PresenceStates"/> tells whether an exit was seen.</summary>
     public const string Left = "left";
 
     /// <summary>As a filter, it also matches the revoked tickets of attendees who are still inside.</summary>

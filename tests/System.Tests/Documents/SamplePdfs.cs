@@ -38,7 +38,7 @@ internal sealed class SamplePdfs(Language language)
 
     public byte[] WriteRoll(int count)
     {
-        var filter = new RollFilter(s_rules, s_rules.Zones[0], DateTimeOffset.UnixEpoch, Session: null);
+        var filter = new RollFilter(s_rules, s_rules.Zones[0], DateTimeOffset.UnixEpoch, Sessions: []);
         var lines = RepeatNames(count).Select(CreateLine).ToList();
         using var pdf = new RollPdf(s_fonts, new PrintedRoll(EventName, filter, ["seat"], lines, language));
         return pdf.Write(CancellationToken.None);

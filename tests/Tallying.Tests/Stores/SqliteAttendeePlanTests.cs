@@ -51,7 +51,7 @@ public sealed class SqliteAttendeePlanTests : StorageConformance<SqliteHarness>
     {
         var rules = EntryRules.CreateDefault("UTC");
         rules = rules with { Event = rules.Event with { HasSessions = true } };
-        var roll = new RollSql(Tables, "expo", new(rules, rules.Zones[0], Storage.Clock.GetUtcNow(), Session: null));
+        var roll = new RollSql(Tables, "expo", new(rules, rules.Zones[0], Storage.Clock.GetUtcNow(), Sessions: []));
 
         var plan = await Tables.ListAsync<SqlitePlanRow>(
             $"EXPLAIN QUERY PLAN SELECT a.name FROM tally_attendee a WHERE {roll.Where} ORDER BY a.surname_key",

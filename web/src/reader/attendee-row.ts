@@ -54,8 +54,8 @@ export const formatDetail = ([label, value]: [string, string]): string =>
   /\p{L}{4}/u.test(value) || ['company', 'category'].includes(label) ? value : `${label} ${value}`;
 
 /** Returns what a scan would do, or null if it would be refused. */
-function getActionLabel({ answer, isInside }: FoundAttendee, direction: Direction | null): string | null {
-  if (direction === 'exit') return isInside ? L('Check out') : null;
+function getActionLabel({ answer, awaitsExit }: FoundAttendee, direction: Direction | null): string | null {
+  if (direction === 'exit') return awaitsExit ? L('Check out') : null;
   if (isRefusal(answer)) return null;
   return direction === 'entry' ? L('Check in') : L('Check ticket');
 }
@@ -74,11 +74,13 @@ function createActionButton(label: string | null, name: string, onClick: () => v
 }
 
 function describeAttendee(
-  { answer, isInside, lastEntryAt, lastExitAt }: FoundAttendee,
+  { answer, isInside, awaitsExit, lastEntryAt, lastExitAt }: FoundAttendee,
   direction: Direction | null,
   context: RefusalContext,
 ): RowStatus {
-  const isLeaving = direction === 'exit' && isInside;
+  const isLeaving = direction === 'exit' && awaitsExit;
+  if (awaitsExit && !isInside && (isLeaving || !isRefusal(answer) || answer === 'expired'))
+    return { tone: 'warning', icon: null, text: P('attendee status', 'Not checked out') };
   if (isRefusal(answer) && answer !== 'duplicate' && !isLeaving)
     return { tone: 'error', icon: 'refused', text: explainRefusal(answer, context) };
   if (direction === null) return { tone: 'success', icon: 'valid', text: L('Valid ticket') };
@@ -95,9 +97,8 @@ function describeAttendee(
     const text = context.rules.zones.size > 1 ? L('Not seen here') : L('Not arrived');
     return { tone: 'neutral', icon: null, text };
   }
-  // A zone can check everyone out at the end of the day, without an exit.
   if (lastExitAt === null || lastExitAt < lastEntryAt)
-    return { tone: 'neutral', icon: 'left', text: P('scan result', 'Checked out') };
+    return { tone: 'neutral', icon: null, text: P('attendee status', 'No exit recorded') };
   const time = formatShortTime(lastExitAt, context);
   return { tone: 'neutral', icon: 'left', text: L('Checked out at {time}', { time }) };
 }

@@ -113,7 +113,9 @@ describe.each([
       session.reader = { ...session.reader, rules: door.rules, zone };
       const present = await listNames({ state: 'present' }, Date.parse(at) / 1000);
       const missing = await listNames({ state: 'missing' }, Date.parse(at) / 1000);
-      expect({ at, zone, present, missing }).toEqual(expected);
+      const notCheckedOut = await listNames({ state: 'not-checked-out' }, Date.parse(at) / 1000);
+      const actual = { at, zone, present, missing, 'not-checked-out': notCheckedOut };
+      expect(actual).toEqual({ 'not-checked-out': [], ...expected });
     }
   });
 });
@@ -159,7 +161,7 @@ describe('the roll without a network', () => {
     await until(async () => (await here.heard()).length === 1);
 
     const roll = await loadRoll(here.db, here.reader, here.now, allMissing, loading.signal);
-    expect(roll.countsByType.get('')).toEqual({ present: 1, missing: 0 });
+    expect(roll.countsByType.get('')).toEqual({ present: 1, 'not-checked-out': 0, missing: 0 });
   });
 });
 
@@ -214,7 +216,7 @@ describe('a large roll', () => {
     const query = { type: 'odd', limit: 3 };
 
     expect(await listNames(query)).toEqual(['Guest 1251', 'Guest 1253', 'Guest 1255']);
-    const counts = { present: 125, missing: 175 };
+    const counts = { present: 125, 'not-checked-out': 0, missing: 175 };
     expect(Object.fromEntries((await load(query)).countsByType)).toEqual({ even: counts, odd: counts });
   });
 

@@ -35,7 +35,9 @@ internal static class AttendanceLabels
         {
             AttendeeStatuses.Expected => language.P("attendee status", "Not arrived"),
             AttendeeStatuses.Inside => language.P("attendee status", "Checked in"),
-            AttendeeStatuses.Left => language.P("attendee status", "Checked out"),
+            AttendeeStatuses.Left or PresenceStates.CheckedOut => language.P("attendee status", "Checked out"),
+            PresenceStates.NotCheckedOut => language.P("attendee status", "Not checked out"),
+            PresenceStates.NoExitRecorded => language.P("attendee status", "No exit recorded"),
             AttendeeStatuses.Blocked => language.P("attendee status", "Blocked"),
             _ => language.P("attendee status", "Ticket revoked"),
         };

@@ -23,6 +23,9 @@ internal sealed record AttendeeQuery(
         AttendeeStatuses.Blocked,
         AttendeeStatuses.Revoked,
         AttendeeStatuses.NoShow,
+        PresenceStates.NotCheckedOut,
+        PresenceStates.NoExitRecorded,
+        PresenceStates.CheckedOut,
     ];
 
     /// <summary>The ID of a readiness finding. <see cref="AttendeeListReader"/> looks up its tickets.</summary>

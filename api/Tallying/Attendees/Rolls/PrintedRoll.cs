@@ -63,7 +63,8 @@ internal sealed record PrintedRoll(
 
     /// <summary>A full list has no status column until an attendee is present, or if it is printed ahead.</summary>
     private bool ShowsStatus =>
-        Filter.State is not null || (Filter.ChosenPeriod is null && Lines.Any(line => line.IsPresent));
+        Filter.State is not null
+        || (Filter.ChosenPeriod is null && Lines.Any(line => line.State != RollStates.Missing));
 
     public List<RollColumn> ListColumns()
     {
@@ -94,20 +95,24 @@ internal sealed record PrintedRoll(
     private string? DescribePeriod() =>
         Filter switch
         {
-            { Session: { } session } => SessionTexts.FormatName(Language, session, Filter.Rules.Event),
+            { Sessions: [var session] } => SessionTexts.FormatName(Language, session, Filter.Rules.Event),
             { ChosenPeriod: { } day } => Language.FormatLongDate(ZoneDays.GetDay(Filter.Rules, Filter.Zone, day.From)),
             _ => null,
         };
 
     private string Count(IReadOnlyList<PrintedRollLine> lines)
     {
-        var present = RollTexts.FormatPresent(Language, lines.Count(line => line.IsPresent));
-        var missing = RollTexts.FormatMissing(Language, lines.Count(line => !line.IsPresent));
+        var byState = lines.ToLookup(line => line.State);
+        var present = RollTexts.FormatPresent(Language, byState[RollStates.Present].Count());
+        var notCheckedOut = RollTexts.FormatNotCheckedOut(Language, byState[RollStates.NotCheckedOut].Count());
+        var missing = RollTexts.FormatMissing(Language, byState[RollStates.Missing].Count());
+        var withoutExit = byState.Contains(RollStates.NotCheckedOut) ? $"{present}, {notCheckedOut}" : present;
         return Filter.State switch
         {
-            RollStates.Present => present,
+            RollStates.Present => withoutExit,
+            RollStates.NotCheckedOut => notCheckedOut,
             RollStates.Missing => missing,
-            _ when ShowsStatus => $"{present}, {missing}",
+            _ when ShowsStatus => $"{withoutExit}, {missing}",
             _ => Language.N("{count} attendee", "{count} attendees", lines.Count),
         };
     }
@@ -133,7 +138,7 @@ internal sealed record PrintedRoll(
             { Status: not AttendeeStatuses.Inside } => RollTexts.GetStatusLabel(
                 Language,
                 Filter.Rules,
-                attendee.Status
+                attendee.GetShownStatus()
             ),
             { Revoked: true } => Join(present, AttendanceLabels.GetStatusLabel(AttendeeStatuses.Revoked, Language)),
             { Blocked: true } => Join(present, AttendanceLabels.GetStatusLabel(AttendeeStatuses.Blocked, Language)),

@@ -6,8 +6,9 @@ namespace Actors.Api.Tallying.Attendees;
 internal static class RollEndpoints
 {
     private const string FiltersDescription =
-        "`state` is `present` (inside the zone now, with any ticket) or `missing` (not inside, with a ticket that is "
-        + "valid for the zone now or later today, and is for the current session or for none). Omit it for both. "
+        "`state` is `present` (inside the zone now, with any ticket), `not-checked-out` (the stay ended less than 24 "
+        + "hours ago without an exit) or `missing` (neither, with a ticket that is valid for the zone now or later "
+        + "today, and is for a current session or for none). Omit it for all three. "
         + "`type` is the ID of a ticket type, or `(none)`. For a list in advance, `sessionId` or, without sessions, "
         + "`day` (such as `2026-06-12`) selects the tickets that are valid then.";
 
@@ -20,7 +21,7 @@ internal static class RollEndpoints
             .WithName("listRoll")
             .WithAuditAction(TallyAudit.ListRoll)
             .WithSummary("Lists the attendees who are present in a zone or missing from it, by surname.")
-            .WithDescription("Those who are present have the `status` `inside`. " + FiltersDescription);
+            .WithDescription("Each item's `presence` tells its state. " + FiltersDescription);
         zone.MapGet("roll.pdf", ExportAsync)
             .ProducesFile("application/pdf")
             .WithName("exportRollPdf")
@@ -28,6 +29,7 @@ internal static class RollEndpoints
             .WithSummary("Exports a zone's roll of at most 5,000 attendees as a PDF, with a column for signatures.")
             .WithDescription(
                 "Repeat `details` for up to four keys of the metadata or data, which each get a column. "
+                    + "The list of those present ends with those who are not checked out. "
                     + "`language` is any available language, such as `en` (the default) or `fr`. "
                     + FiltersDescription
             );

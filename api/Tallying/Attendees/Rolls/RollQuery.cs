@@ -18,8 +18,11 @@ public sealed record RollQuery(
         State switch
         {
             null or "" => null,
-            RollStates.Present or RollStates.Missing => State,
-            _ => throw ProblemException.ForField("state", Translatable("'state' must be present or missing.")),
+            RollStates.Present or RollStates.NotCheckedOut or RollStates.Missing => State,
+            _ => throw ProblemException.ForField(
+                "state",
+                Translatable("'state' must be present, not-checked-out or missing.")
+            ),
         };
 
     /// <exception cref="ProblemException">The type is invalid.</exception>

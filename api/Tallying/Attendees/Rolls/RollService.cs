@@ -95,6 +95,17 @@ internal sealed class RollService(
             cancellationToken
         );
 
+    /// <summary>Returns the sessions whose attendees are expected now.</summary>
+    public async Task<IReadOnlyList<EventSession>> ListDueSessionsAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        return (await CreateFilterAsync(slug, new RollQuery(Zone.MainId), cancellationToken)).Sessions;
+    }
+
     /// <summary>Returns the sessions of a page's tickets. Attendees of any session can be present.</summary>
     public async Task<IReadOnlyDictionary<Guid, EventSession>> FindSessionsAsync(
         Caller caller,
@@ -132,6 +143,7 @@ internal sealed class RollService(
                 await actionLimiter.CountExportAsync(caller, cancellationToken);
                 using var lease = await exportLimiter.AcquireAsync(caller, cancellationToken);
                 var filter = await CreateFilterAsync(slug, roll, cancellationToken);
+                filter = filter with { IsForEvacuation = true };
                 await lists.WaitUntilCurrentAsync(slug, cancellationToken);
                 var lines = await store.ReadForPrintingAsync(
                     slug,
@@ -158,7 +170,7 @@ internal sealed class RollService(
         {
             var session = await sessions.FindAsync(slug, roll.SessionId, cancellationToken)
                 ?? throw new ProblemException(TallyProblems.SessionUnknown);
-            return filter with { Session = session, ChosenPeriod = new TimeWindow(session.Start, session.End) };
+            return filter with { Sessions = [session], ChosenPeriod = new TimeWindow(session.Start, session.End) };
         }
 
         if (AttendeeQuery.ParseDay(roll.Day, "day") is not { } day)

@@ -6,6 +6,9 @@ internal static class RollTexts
     public static string FormatPresent(Language language, long count) =>
         language.N("{count} present", "{count} present", count);
 
+    public static string FormatNotCheckedOut(Language language, long count) =>
+        language.N("{count} not checked out", "{count} not checked out", count);
+
     public static string FormatMissing(Language language, long count) =>
         language.N("{count} missing", "{count} missing", count);
 

@@ -22,7 +22,7 @@ public sealed record AttendeeStay(string Zone, DateTimeOffset? Entry, DateTimeOf
             {
                 stays.Add(new(scan.ZoneId, scan.Time, Exit: null));
             }
-            else if (previous is { Type: TallyEventType.Seen } && !(scan.Time >= previous.Terms?.Until))
+            else if (previous is { Type: TallyEventType.Seen } && IsExitOf(previous, scan))
             {
                 stays[^1] = stays[^1] with { Exit = scan.Time };
             }
@@ -36,4 +36,13 @@ public sealed record AttendeeStay(string Zone, DateTimeOffset? Entry, DateTimeOf
 
         return stays;
     }
+
+    /// <remarks>A door can have seen the exit before staff cleared the stay, and have uploaded it afterwards.</remarks>
+    private static bool IsExitOf(Scan entry, Scan exit) =>
+        (
+            Passage.From(entry) with
+            {
+                IsCleared = entry.Terms is { IsCleared: true } && exit.Answer != ScanAnswer.Left,
+            }
+        ).AwaitsExitAt(exit.Time);
 }

@@ -191,8 +191,9 @@ internal sealed class AttendanceWriter(Tables tables)
     private static IEnumerable<ZoneVisit> GetStays(AttendeeChange change) =>
         change.State.Zones.Where(visit => visit.EndsWithEntry);
 
+    /// <remarks>A cleared stay is stored as one that ended long ago, because both read "no exit recorded".</remarks>
     private static long GetInsideUntil(ZoneVisit stay) =>
-        ColumnTypes.ToTicks(stay.LastEntry!.Until ?? Entitlements.Always.Until);
+        stay.LastEntry!.IsCleared ? 1 : ColumnTypes.ToTicks(stay.LastEntry.Until ?? Entitlements.Always.Until);
 
     private static long GetLatestInsideUntil(AttendeeChange change) =>
         GetStays(change).Select(GetInsideUntil).DefaultIfEmpty().Max();

@@ -180,7 +180,7 @@ public sealed class AttendanceStore(Tables tables)
             {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate, a.ticket_type AS type, a.blocked,
             {TicketOriginStore.WalkInReaderNameSql} AS walk_in_reader_name,
             EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = a.certificate AND c.erased) AS erased,
-            a.revoked, {sql.SessionId} AS session_id
+            a.revoked, {sql.SessionId} AS session_id, {sql.Presence} AS presence
             """;
 
         // The order by surname must match its index, which has no name_key.
@@ -246,13 +246,15 @@ public sealed class AttendanceStore(Tables tables)
             $"""
             SELECT count(*) AS total, count(*) FILTER (WHERE has_entered) AS came,
               count(*) FILTER (WHERE is_inside) AS inside,
-              count(*) FILTER (WHERE has_entered AND NOT (is_inside OR is_revoked)) AS checked_out,
+              count(*) FILTER (WHERE presence = '{PresenceStates.CheckedOut}' AND NOT is_revoked) AS checked_out,
               count(*) FILTER (WHERE NOT (has_entered OR is_inside OR is_revoked OR is_blocked)) AS expected,
               count(*) FILTER (WHERE is_blocked AND NOT (has_entered OR is_inside OR is_revoked)) AS blocked,
-              count(*) FILTER (WHERE is_revoked) AS revoked
+              count(*) FILTER (WHERE is_revoked) AS revoked,
+              count(*) FILTER (WHERE presence = '{PresenceStates.NotCheckedOut}') AS not_checked_out,
+              count(*) FILTER (WHERE presence = '{PresenceStates.NoExitRecorded}' AND NOT is_revoked) AS no_exit_recorded
             FROM (
               SELECT a.revoked AS is_revoked, a.blocked AS is_blocked, {sql.HasEntered} AS has_entered,
-                {sql.IsInside} AS is_inside
+                {sql.IsInside} AS is_inside, {sql.Presence} AS presence
               FROM tally_attendee a WHERE {sql.Where} LIMIT {int.MaxValue}) AS attendees
             """,
             sql.Parameters,

@@ -37,6 +37,7 @@ internal sealed class AttendeeFilterSql
         {
             ["campaign"] = campaign,
             ["now"] = ColumnTypes.ToTicks(filter.Now),
+            ["lapsed"] = ColumnTypes.ToTicks(filter.Now - Passage.LateExitPeriod),
             ["zone"] = filter.ZoneId ?? "",
             ["type"] = filter.Type ?? "",
         };
@@ -78,6 +79,15 @@ internal sealed class AttendeeFilterSql
             CASE WHEN {IsInside} THEN '{AttendeeStatuses.Inside}' WHEN a.revoked THEN '{AttendeeStatuses.Revoked}'
               WHEN {HasEntered} THEN '{AttendeeStatuses.Left}' WHEN a.blocked THEN '{AttendeeStatuses.Blocked}'
               ELSE '{AttendeeStatuses.Expected}' END
+            """;
+
+    /// <summary>One of <see cref="PresenceStates"/>, or null if the attendee has not entered.</summary>
+    public string Presence =>
+        $"""
+            CASE WHEN NOT {HasEntered} THEN NULL WHEN {IsInside} THEN '{PresenceStates.Present}'
+              WHEN {HasStayEndingAfter("@lapsed")} THEN '{PresenceStates.NotCheckedOut}'
+              WHEN {HasStayEndingAfter("0")} THEN '{PresenceStates.NoExitRecorded}'
+              ELSE '{PresenceStates.CheckedOut}' END
             """;
 
     public string FirstEntry => HasZoneOrDay ? SelectFromFirstEntry("time") : "a.first_entry";
@@ -125,21 +135,12 @@ internal sealed class AttendeeFilterSql
     private string FromEntries => $"FROM tally_entry e WHERE e.certificate = a.certificate AND ({_entryCondition})";
 
     /// <summary>The condition that the attendee is inside the zone now, even if the ticket is revoked.</summary>
-    public string IsInside
-    {
-        get
-        {
-            var condition = "a.inside_until > @now";
-            if (_filter.ZoneId is not null)
-            {
-                condition +=
-                    " AND EXISTS (SELECT 1 FROM tally_stay s"
-                    + " WHERE s.certificate = a.certificate AND s.zone = @zone AND s.inside_until > @now)";
-            }
+    public string IsInside => HasStayEndingAfter("@now");
 
-            return _filter.Day is null ? $"({condition})" : $"({condition} AND {HasEntered})";
-        }
-    }
+    /// <summary>The condition that the attendee is present or not checked out.</summary>
+    public string AwaitsExit => HasStayEndingAfter("@lapsed");
+
+    public string IsNotCheckedOut => $"({AwaitsExit} AND NOT {IsInside})";
 
     /// <remarks>
     /// The conditions with <c>CASE</c> keep the query planner from using an index on <c>first_entry</c>. Only the
@@ -155,6 +156,9 @@ internal sealed class AttendeeFilterSql
             (AttendeeStatuses.Came, _) => $"CASE WHEN {HasEntered} THEN 1 ELSE 0 END = 1",
             (AttendeeStatuses.Inside, _) => IsInside,
             (AttendeeStatuses.Left, _) => $"{Status} = '{AttendeeStatuses.Left}'",
+            (PresenceStates.NotCheckedOut, _) => IsNotCheckedOut,
+            (PresenceStates.NoExitRecorded or PresenceStates.CheckedOut, _) =>
+                $"NOT a.revoked AND {Presence} = '{_filter.Status}'",
             (AttendeeStatuses.Revoked, false) => "a.revoked",
             (AttendeeStatuses.Revoked, true) => $"a.revoked AND {HasEntered}",
             (AttendeeStatuses.Expected, false) => $"{Status} = '{AttendeeStatuses.Expected}'",
@@ -162,6 +166,20 @@ internal sealed class AttendeeFilterSql
             (AttendeeStatuses.NoShow, _) => IsNoShow,
             _ => throw new InvalidOperationException($"The status filter {_filter.Status} does not exist."),
         };
+
+    /// <summary>Returns the condition that the last passage is an entry whose stay ends after a time.</summary>
+    private string HasStayEndingAfter(string time)
+    {
+        var condition = $"a.inside_until > {time}";
+        if (_filter.ZoneId is not null)
+        {
+            condition +=
+                " AND EXISTS (SELECT 1 FROM tally_stay s"
+                + $" WHERE s.certificate = a.certificate AND s.zone = @zone AND s.inside_until > {time})";
+        }
+
+        return _filter.Day is null ? $"({condition})" : $"({condition} AND {HasEntered})";
+    }
 
     private string GetTypeCondition(string row) => _filter.Type is null ? "" : $"AND {row}.ticket_type = @type";
 

@@ -16,6 +16,10 @@ namespace Actors.Tallying.Attendees;
 /// <param name="Erased">Whether the attendee's personal data has been erased.</param>
 /// <param name="Revoked">Whether the certificate is revoked. Its attendee can still be inside.</param>
 /// <param name="SessionId">The session that the ticket is for, or null.</param>
+/// <param name="Presence">
+/// <c>present</c>, <c>not-checked-out</c> (the stay ended less than 24 hours ago without an exit),
+/// <c>no-exit-recorded</c> (it ended earlier, or staff cleared it) or <c>checked-out</c>. Null before the first entry.
+/// </param>
 public sealed record AttendeeLine(
     Guid Id,
     string Name,
@@ -29,5 +33,10 @@ public sealed record AttendeeLine(
     string? WalkInReaderName,
     bool Erased,
     bool Revoked,
-    Guid? SessionId = null
-);
+    Guid? SessionId = null,
+    string? Presence = null
+)
+{
+    /// <inheritdoc cref="PresenceStates.Refine"/>
+    public string GetShownStatus() => PresenceStates.Refine(Status, Presence);
+}

@@ -9,5 +9,7 @@ public sealed record AttendeeStatusCounts(
     long CheckedOut,
     long Expected,
     long Blocked,
-    long Revoked
+    long Revoked,
+    long NotCheckedOut = 0,
+    long NoExitRecorded = 0
 );

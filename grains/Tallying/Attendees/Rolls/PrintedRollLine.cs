@@ -4,5 +4,7 @@ namespace Actors.Tallying.Attendees;
 /// <param name="Details">The value of each chosen key, or an empty string where the ticket has none.</param>
 public sealed record PrintedRollLine(AttendeeLine Attendee, PersonName Name, IReadOnlyList<string> Details)
 {
-    public bool IsPresent => Attendee.Status == AttendeeStatuses.Inside;
+    /// <summary>One of <see cref="RollStates"/>.</summary>
+    public string State =>
+        Attendee.Presence is RollStates.Present or RollStates.NotCheckedOut ? Attendee.Presence : RollStates.Missing;
 }

@@ -1,14 +1,17 @@
 namespace Actors.Tallying.Attendees;
 
-/// <summary>Selects the roll of one zone: the attendees who are present, and those who are missing (ADR 128).</summary>
-/// <param name="Session">The session whose tickets are due, in addition to the tickets without a session.</param>
-public sealed record RollFilter(EntryRules Rules, Zone Zone, DateTimeOffset Now, EventSession? Session)
+/// <summary>Selects the roll of one zone: who is present, not checked out or missing (ADR 128).</summary>
+/// <param name="Sessions">The sessions whose tickets are due, in addition to the tickets without a session.</param>
+public sealed record RollFilter(EntryRules Rules, Zone Zone, DateTimeOffset Now, IReadOnlyList<EventSession> Sessions)
 {
     /// <summary>As a <see cref="Type"/>, selects the tickets without one. It is not a valid ID.</summary>
     public const string NoType = "(none)";
 
-    /// <summary>One of <see cref="RollStates"/>, or null for both.</summary>
+    /// <summary>One of <see cref="RollStates"/>, or null for all.</summary>
     public string? State { get; init; }
+
+    /// <summary>Whether the state "present" also selects those not checked out, who may still be there.</summary>
+    public bool IsForEvacuation { get; init; }
 
     /// <summary>The ID of a ticket type, or null for all tickets.</summary>
     public string? Type { get; init; }

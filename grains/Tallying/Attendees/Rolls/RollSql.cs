@@ -14,7 +14,7 @@ internal sealed class RollSql
           UNION ALL SELECT certificate FROM tally_entry WHERE campaign = @campaign AND zone = @zone AND time > @recently)
         """;
 
-    /// <summary>An entry with an expired session ticket is checked out that night. A day can have 25 hours.</summary>
+    /// <summary>The stay of an expired session ticket ends that night. A day can have 25 hours.</summary>
     private static readonly TimeSpan s_longestLateStay = TimeSpan.FromHours(25);
 
     public RollSql(Tables tables, string campaign, RollFilter roll)
@@ -28,18 +28,21 @@ internal sealed class RollSql
         var isCandidate = "a.campaign = @campaign";
         if (roll.Rules.Event.HasSessions)
         {
-            Attendees.Parameters["dueSession"] = roll.Session?.Id ?? Guid.Empty;
-            Attendees.Parameters["since"] = ColumnTypes.ToTicks(roll.Period.From);
-            Attendees.Parameters["recently"] = ColumnTypes.ToTicks(roll.Now - s_longestLateStay);
-            isDue += " AND (a.session_id IS NULL OR a.session_id = @dueSession)";
+            var lapsed = roll.Now - Passage.LateExitPeriod;
+            Attendees.Parameters["due"] = ColumnTypes.ToJson(roll.Sessions.Select(due => new { wanted = due.Id }));
+            Attendees.Parameters["since"] = ColumnTypes.ToTicks(roll.ChosenPeriod?.From ?? lapsed);
+            Attendees.Parameters["recently"] = ColumnTypes.ToTicks(lapsed - s_longestLateStay);
+            var dueSessions = $"SELECT wanted FROM {tables.JsonRowsSql("@due", "wanted uuid")}";
+            isDue += $" AND (a.session_id IS NULL OR a.session_id IN ({dueSessions}))";
             isCandidate = IsCandidateInSeries;
         }
 
-        var isListed = roll.ChosenPeriod is null ? $"(({isDue}) OR {Attendees.IsInside})" : isDue;
+        var isListed = roll.ChosenPeriod is null ? $"(({isDue}) OR {Attendees.AwaitsExit})" : isDue;
         var hasState = roll.State switch
         {
-            RollStates.Present => Attendees.IsInside,
-            RollStates.Missing => $"NOT {Attendees.IsInside}",
+            RollStates.Present => roll.IsForEvacuation ? Attendees.AwaitsExit : Attendees.IsInside,
+            RollStates.NotCheckedOut => Attendees.IsNotCheckedOut,
+            RollStates.Missing => $"NOT {Attendees.AwaitsExit}",
             _ => "1 = 1",
         };
         var hasType = roll.Type switch

@@ -1,10 +1,13 @@
 namespace Actors.Tallying.Attendees;
 
-/// <summary>The two parts of a roll, as they appear in the API.</summary>
+/// <summary>The three parts of a roll, as they appear in the API.</summary>
 public static class RollStates
 {
     /// <summary>The attendee is inside the zone now, even if the ticket is no longer valid.</summary>
-    public const string Present = "present";
+    public const string Present = PresenceStates.Present;
+
+    /// <summary>The stay is over, but no exit was seen. Such an attendee is not also missing.</summary>
+    public const string NotCheckedOut = PresenceStates.NotCheckedOut;
 
     /// <summary>The attendee is due in the zone, but has not arrived or has left again.</summary>
     public const string Missing = "missing";

@@ -18,10 +18,8 @@ public sealed class RollStore(Tables tables, EventSessionStore sessions)
         CancellationToken cancellationToken
     )
     {
-        var session = rules.Event.HasSessions
-            ? await sessions.FindCurrentAsync(campaign, now, cancellationToken)
-            : null;
-        return new RollFilter(rules, zone, now, session);
+        var due = rules.Event.HasSessions ? await sessions.ListDueAsync(campaign, now, cancellationToken) : [];
+        return new RollFilter(rules, zone, now, due);
     }
 
     public async Task<RollCounts> CountAsync(string campaign, RollFilter roll, CancellationToken cancellationToken)
@@ -29,17 +27,25 @@ public sealed class RollStore(Tables tables, EventSessionStore sessions)
         var sql = new RollSql(tables, campaign, roll);
         var types = await tables.ListAsync(
             $"""
-            SELECT a.ticket_type, count(*) AS total, count(*) FILTER (WHERE {sql.Attendees.IsInside}) AS present
+            SELECT a.ticket_type, count(*) AS total, count(*) FILTER (WHERE {sql.Attendees.IsInside}) AS present,
+              count(*) FILTER (WHERE {sql.Attendees.AwaitsExit}) AS without_exit
             FROM tally_attendee a WHERE {sql.Where} GROUP BY a.ticket_type ORDER BY 2 DESC, 1 NULLS LAST
             """,
             sql.Attendees.Parameters,
-            (CountRow row) => new RollTypeCount(row.TicketType, row.Present, row.Total - row.Present),
+            (CountRow row) =>
+                new RollTypeCount(
+                    row.TicketType,
+                    row.Present,
+                    row.Total - row.WithoutExit,
+                    row.WithoutExit - row.Present
+                ),
             cancellationToken
         );
         return new RollCounts(
             types.Sum(type => type.Present),
             types.Sum(type => type.Missing),
-            [.. types.Take(MaxTypeCounts)]
+            [.. types.Take(MaxTypeCounts)],
+            types.Sum(type => type.NotCheckedOut)
         );
     }
 
@@ -83,6 +89,7 @@ public sealed class RollStore(Tables tables, EventSessionStore sessions)
     }
 
     /// <summary>Returns a whole roll by surname, or null if it has more lines than the limit.</summary>
+    /// <remarks>In the current roll, those who are not checked out come last.</remarks>
     /// <param name="detailKeys">The keys of the metadata or data to include.</param>
     public async Task<IReadOnlyList<PrintedRollLine>?> ReadForPrintingAsync(
         string campaign,
@@ -121,7 +128,7 @@ public sealed class RollStore(Tables tables, EventSessionStore sessions)
             lines.AddRange(page.Join(rows, attendee => attendee.Id, row => row.Certificate, CreateLine));
         }
 
-        return lines;
+        return roll.ChosenPeriod is null ? [.. lines.OrderBy(line => line.State == RollStates.NotCheckedOut)] : lines;
 
         PrintedRollLine CreateLine(AttendeeLine attendee, FieldsRow row)
         {
@@ -134,7 +141,7 @@ public sealed class RollStore(Tables tables, EventSessionStore sessions)
         }
     }
 
-    private sealed record CountRow(string? TicketType, long Total, long Present);
+    private sealed record CountRow(string? TicketType, long Total, long Present, long WithoutExit);
 
     private sealed record FieldsRow(Guid Certificate, string Data, string Metadata);
 }

@@ -70,10 +70,17 @@ public sealed class EventSessionStore(Tables tables)
         string campaign,
         DateTimeOffset now,
         CancellationToken cancellationToken
+    ) => SessionRules.FindCurrent(await ListDueAsync(campaign, now, cancellationToken), now);
+
+    /// <inheritdoc cref="SessionRules.ListDue"/>
+    public async Task<List<EventSession>> ListDueAsync(
+        string campaign,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
     )
     {
         var soon = new TimeWindow(now, now.AddMinutes(EventSession.MaxMarginMinutes + 1));
-        return SessionRules.FindCurrent(await ListAsync(campaign, soon, MaxSimultaneous, cancellationToken), now);
+        return SessionRules.ListDue(await ListAsync(campaign, soon, MaxSimultaneous, cancellationToken), now);
     }
 
     /// <summary>Returns the time from the first start to the last end, or null if the event has no sessions.</summary>

@@ -58,12 +58,22 @@ public static class SessionRules
     /// </summary>
     public static EventSession? FindCurrent(IEnumerable<EventSession> sessions, DateTimeOffset now)
     {
+        var due = ListDue(sessions, now);
+        return due.FindLast(session => session.Start <= now) ?? due.FirstOrDefault();
+    }
+
+    /// <summary>
+    /// Returns the sessions whose attendees are expected now: all that are running, or else the next to start among
+    /// those whose doors are open.
+    /// </summary>
+    public static List<EventSession> ListDue(IEnumerable<EventSession> sessions, DateTimeOffset now)
+    {
         var open = sessions
             .Where(session => !session.IsCalledOff && session.GetValidity().From <= now && now < session.End)
             .OrderBy(session => session.Start)
             .ThenBy(session => session.End)
             .ToList();
-        return open.FindLast(session => session.Start <= now) ?? open.FirstOrDefault();
+        return open.FindAll(session => session.Start <= now || session.Start == open[0].Start);
     }
 
     /// <remarks>QR codes have whole seconds, and a ticket's validity must equal its session's exactly.</remarks>

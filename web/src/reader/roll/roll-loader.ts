@@ -2,7 +2,7 @@
  * Computes the roll from everything on this device: the snapshot, and the tickets and scans stored since,
  * including those of linked phones. It works in short steps, and takes none while a scan is being answered.
  */
-import { fold, getInsideUntil } from '../../shared/admission/fold';
+import { fold, getExitDeadline, getInsideUntil } from '../../shared/admission/fold';
 import { createExpectation, getSurnameKey, type RollState } from '../../shared/admission/roll';
 import type { Ticket } from '../../shared/admission/rules';
 import type {
@@ -33,6 +33,8 @@ export interface RollQuery {
 
 export type RollCounts = Record<RollState, number>;
 
+export const createCounts = (): RollCounts => ({ present: 0, 'not-checked-out': 0, missing: 0 });
+
 export interface Roll {
   /** The key for the tickets without a type is an empty string. */
   readonly countsByType: ReadonlyMap<string, RollCounts>;
@@ -40,8 +42,8 @@ export interface Roll {
   readonly certificates: readonly string[];
 }
 
-/** When the attendee stops being inside each zone. */
-type Stays = readonly { readonly zone: string; readonly until: number }[];
+/** When the attendee stops being present in each zone, and when "not checked out" ends. */
+type Stays = readonly { readonly zone: string; readonly until: number; readonly exitDeadline: number }[];
 
 /** What the roll needs of a ticket. It depends neither on the rules nor on the time, so it can be cached. */
 interface RollEntry extends Ticket {
@@ -89,8 +91,10 @@ export async function loadRoll(
   return builder.build();
 
   function add(entry: RollEntry): void {
-    const isInside = getStays(entry)?.some(({ zone, until }) => zone === reader.zone && now < until);
-    if (isInside && !isReplaced(entry)) builder.add(entry, 'present');
+    const stay = getStays(entry)?.find(
+      ({ zone, exitDeadline }) => zone === reader.zone && now < exitDeadline,
+    );
+    if (stay && !isReplaced(entry)) builder.add(entry, now < stay.until ? 'present' : 'not-checked-out');
     else if (isExpected(entry)) builder.add(entry, 'missing');
   }
 
@@ -175,7 +179,11 @@ async function readRecords(
 function computeStays(reader: StoredReader, records: readonly TallyRecord[]): Stays | null {
   if (records.length === 0) return null;
   const { visits } = fold(toAdmissionEvents(reader, records));
-  return [...visits].map(([zone, visit]) => ({ zone, until: getInsideUntil(visit) }));
+  return [...visits].map(([zone, visit]) => ({
+    zone,
+    until: getInsideUntil(visit),
+    exitDeadline: getExitDeadline(visit),
+  }));
 }
 
 function createEntry(
@@ -236,7 +244,7 @@ class RollBuilder {
   add(entry: RollEntry, state: RollState): void {
     const { query, cutOff } = this;
     const type = entry.type ?? '';
-    const counts = this.countsByType.get(type) ?? { present: 0, missing: 0 };
+    const counts = this.countsByType.get(type) ?? createCounts();
     counts[state]++;
     this.countsByType.set(type, counts);
 

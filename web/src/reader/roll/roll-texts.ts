@@ -1,6 +1,6 @@
 import { joinFacts, L } from '../../i18n';
 import type { Door } from '../../peers/doors';
-import { findCurrentSession } from '../../shared/admission/rules';
+import { listDueSessions } from '../../shared/admission/rules';
 import type { StoredReader } from '../../shared/database';
 import { describeSessionStart, getZoneName } from '../refusal-texts';
 import { formatAgo } from '../time-format';
@@ -41,8 +41,8 @@ function describeCutOffDoors(doors: readonly Door[], now: number): string {
 /** Names the zone and the session, if the event has several. */
 export function describePlace({ rules, zone }: StoredReader, now: number): string {
   const parts = rules.zones.size > 1 ? [getZoneName(rules, zone)] : [];
-  const session = findCurrentSession(rules, now);
-  if (session) parts.push(describeSessionStart(session.start, { rules, zone, now }));
-  else if (rules.hasSessions) parts.push(L('No session is running'));
+  const starts = new Set(listDueSessions(rules, now).map(({ start }) => start));
+  for (const start of starts) parts.push(describeSessionStart(start, { rules, zone, now }));
+  if (starts.size === 0 && rules.hasSessions) parts.push(L('No session is running'));
   return joinFacts(...parts);
 }

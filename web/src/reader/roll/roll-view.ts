@@ -1,5 +1,5 @@
 import { formatNumber, getLanguage, L } from '../../i18n';
-import type { RollState } from '../../shared/admission/roll';
+import { rollStates, type RollState } from '../../shared/admission/roll';
 import { openDatabase, type Direction, type StoredCertificate } from '../../shared/database';
 import { processInSteps, yieldToScans } from '../../shared/scan-priority';
 import { loadSnapshot } from '../../shared/snapshot/storage';
@@ -14,7 +14,7 @@ import type { Screens } from '../screens';
 import type { Sheets } from '../sheets';
 import { updateRows } from '../ticket-rows';
 import { createTicketTypeLabel } from '../ticket-type-label';
-import { loadRoll, type Roll, type RollCounts, type RollQuery } from './roll-loader';
+import { createCounts, loadRoll, type Roll, type RollCounts, type RollQuery } from './roll-loader';
 import { describeAge, describePlace, type RollKnowledge } from './roll-texts';
 import './roll.css';
 
@@ -55,7 +55,7 @@ export class RollView {
       screens.open('roll', byId('open-roll'));
       byId('roll-title').focus();
     });
-    for (const state of ['missing', 'present'] as const) {
+    for (const state of rollStates) {
       byId(`roll-${state}`).addEventListener('click', () => this.select({ state }));
     }
     byId('roll-more').addEventListener('click', () => {
@@ -149,15 +149,14 @@ export class RollView {
 
   private renderCounts(): void {
     const { roll, query } = this;
-    for (const state of ['missing', 'present'] as const) {
+    for (const state of rollStates) {
       const count = roll ? formatNumber(sumCounts(roll, query.type)[state]) : '…';
       const toggle = byId(`roll-${state}`);
-      setText(
-        toggle,
-        state === 'missing' ? L('Missing ({count})', { count }) : L('Present ({count})', { count }),
-      );
+      setText(toggle, labelState(state, count));
       toggle.setAttribute('aria-pressed', String(state === query.state));
     }
+    const hasNotCheckedOut = roll !== null && sumCounts(roll, null)['not-checked-out'] > 0;
+    byId('roll-not-checked-out').hidden = !hasNotCheckedOut && query.state !== 'not-checked-out';
     const getName = (type: string) => getTypeName(this.session.reader.rules, type);
     const types = [...(roll?.countsByType ?? [])].sort(([a], [b]) => getName(a).localeCompare(getName(b)));
     const hasChoice = types.length > 1 || query.type !== null;
@@ -200,7 +199,10 @@ export class RollView {
 
   private createRow(attendee: EntryPreview, state: RollState): HTMLElement {
     const { reader, now } = this.session;
-    const direction = state === 'missing' ? 'entry' : 'exit';
+    // On the next day of an event, an attendee who was not checked out is more likely to arrive than to leave.
+    const mayReturn =
+      state === 'not-checked-out' && attendee.answer === 'admitted' && reader.direction !== 'exit';
+    const direction = state === 'missing' || mayReturn ? 'entry' : 'exit';
     const context = { rules: reader.rules, zone: reader.zone, now };
     const onChosen = () =>
       void this.handleTap(attendee.certificate.certificate, direction).catch(showDatabaseErrorNotice);
@@ -222,12 +224,22 @@ export class RollView {
   }
 }
 
+function labelState(state: RollState, count: string): string {
+  switch (state) {
+    case 'missing':
+      return L('Missing ({count})', { count });
+    case 'present':
+      return L('Present ({count})', { count });
+    case 'not-checked-out':
+      return L('Not checked out ({count})', { count });
+  }
+}
+
 function sumCounts({ countsByType }: Roll, selectedType: string | null): RollCounts {
-  const sum = { present: 0, missing: 0 };
-  for (const [type, { present, missing }] of countsByType) {
+  const sum = createCounts();
+  for (const [type, counts] of countsByType) {
     if (selectedType !== null && type !== selectedType) continue;
-    sum.present += present;
-    sum.missing += missing;
+    for (const state of rollStates) sum[state] += counts[state];
   }
   return sum;
 }
@@ -235,6 +247,9 @@ function sumCounts({ countsByType }: Roll, selectedType: string | null): RollCou
 function describeEmptyList(counts: RollCounts, { state, type }: RollQuery): string {
   // With a filter, "No one is missing" could be taken for the whole group.
   if (counts[state] > 0 || type !== null) return '';
+  if (state === 'not-checked-out') return L('No one is waiting to be checked out.');
+  if (counts['not-checked-out'] > 0)
+    return L('No one is on this list, but some attendees have not been checked out.');
   if (counts.present + counts.missing === 0) return L('No one is expected here right now.');
   return state === 'missing' ? L('No one is missing.') : L('No one is present.');
 }

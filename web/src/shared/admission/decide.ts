@@ -1,5 +1,5 @@
 import type { Answer } from './answers';
-import { findFault, isInside, type AdmissionEvent, type Visit } from './fold';
+import { answerExit, findFault, isInside, type AdmissionEvent, type Visit } from './fold';
 import { getZone, type Rules, type Ticket } from './rules';
 import { computeTerms } from './terms';
 
@@ -18,7 +18,7 @@ export function decide(
   occupancy = 0,
 ): DecidedEvent {
   const time = getTimeAfterLastPassage(visit, scan.time);
-  if (scan.type === 'exit') return { ...scan, time, answer: isInside(visit, time) ? 'left' : 'absent' };
+  if (scan.type === 'exit') return { ...scan, time, answer: answerExit(visit, time) };
 
   const entry = { ...scan, time, terms: computeTerms(rules, ticket, { ...scan, time }) };
   const fault = findFault(visit, entry);

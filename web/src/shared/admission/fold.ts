@@ -71,6 +71,16 @@ export const getInsideUntil = ({ last }: Visit): number =>
 
 export const isInside = (visit: Visit, time: number): boolean => time < getInsideUntil(visit);
 
+/** How long after the end of a stay an attendee without an exit counts as not checked out. */
+const lateExitSeconds = 24 * 3600;
+
+/** Returns the time from which the attendee is neither present nor "not checked out". */
+export const getExitDeadline = (visit: Visit): number =>
+  visit.last?.terms?.cleared ? -Infinity : getInsideUntil(visit) + lateExitSeconds;
+
+export const answerExit = (visit: Visit, time: number): 'left' | 'absent' =>
+  time < getExitDeadline(visit) ? 'left' : 'absent';
+
 /** Returns whether the policy of an entry forbids it after the passages in `visit`. */
 export function exceedsPolicy(visit: Visit, entry: AdmissionEvent): boolean {
   const { policy, max, periodStart = Infinity } = getTerms(entry);

@@ -93,6 +93,7 @@ export function parseTerms(value: unknown): Terms | undefined {
     until: parseUnixSeconds(value.until),
     objection: isOverridable(value.objection) ? value.objection : null,
     ...(typeof value.periodStart === 'number' && { periodStart: value.periodStart }),
+    ...(value.cleared === true && { cleared: true }),
   };
 }
 

@@ -1,10 +1,14 @@
 /** Who is on a zone's roll, and in which order. The API has the same rules: see tests/admission/roll-cases.json. */
 import { splitNameIntoWords } from '../names';
 import { getDayEndAfter } from './days';
-import { findCurrentSession, findTicketType, getZone, type Rules, type Ticket } from './rules';
+import { findTicketType, getZone, listDueSessions, type Rules, type Ticket } from './rules';
 
-/** An attendee is present while inside the zone, whatever has happened to the ticket since. */
-export type RollState = 'present' | 'missing';
+/**
+ * An attendee is present while inside the zone, whatever has happened to the ticket since. After a stay that ended
+ * without an exit, the attendee is "not checked out" for a day, and not missing.
+ */
+export const rollStates = ['missing', 'present', 'not-checked-out'] as const;
+export type RollState = (typeof rollStates)[number];
 
 /**
  * Returns a test of whether a ticket's holder is expected in a zone, and so is missing unless present. The zone's
@@ -13,10 +17,10 @@ export type RollState = 'present' | 'missing';
 export function createExpectation(rules: Rules, zone: string, now: number): (ticket: Ticket) => boolean {
   const { types, dayEnds } = getZone(rules, zone);
   const dayEnd = getDayEndAfter(now, rules.timeZone, dayEnds);
-  const session = findCurrentSession(rules, now);
+  const sessionIds = new Set(listDueSessions(rules, now).map(({ id }) => id));
   return (ticket) => {
     if (ticket.revoked || ticket.blocked) return false;
-    if (ticket.sessionId && ticket.sessionId !== session?.id) return false;
+    if (ticket.sessionId && !sessionIds.has(ticket.sessionId)) return false;
     if (types && !types.includes(ticket.type ?? '')) return false;
     const from = Math.max(now, ticket.validityStart ?? now);
     const until = Math.min(dayEnd, ticket.validityEnd ?? dayEnd);

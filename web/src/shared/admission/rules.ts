@@ -128,10 +128,16 @@ export function getHighestLimit(rules: Rules, zone: string): number {
 export const isWithin = (windows: readonly TimeWindow[] | null, time: number): boolean =>
   windows === null || windows.some(([from, until]) => from <= time && time < until);
 
-/** Returns the running session that started last, or else the next one whose doors are open. */
-export function findCurrentSession({ sessions = [] }: Rules, now: number): EventSession | undefined {
+/** Returns all running sessions, or else the next to start among those whose doors are open. */
+export function listDueSessions({ sessions = [] }: Rules, now: number): EventSession[] {
   const open = sessions.filter(
     ({ calledOff, validityStart, end }) => !calledOff && validityStart <= now && now < end,
   );
-  return open.filter(({ start }) => start <= now).pop() ?? open[0];
+  return open.filter(({ start }) => start <= now || start === open[0]?.start);
+}
+
+/** Returns the running session that started last, or else the next one whose doors are open. */
+export function findCurrentSession(rules: Rules, now: number): EventSession | undefined {
+  const due = listDueSessions(rules, now);
+  return due.filter(({ start }) => start <= now).pop() ?? due[0];
 }

@@ -20,12 +20,14 @@ export interface Terms {
   readonly max: number | null;
   /** The end of the entry's day. */
   readonly dayEnd: number;
-  /** When the attendee is checked out automatically, or null for never. */
+  /** When the stay ends even without an exit, or null for never. */
   readonly until: number | null;
   /** A reason to refuse the entry that does not depend on other scans and was not overridden. */
   readonly objection: OverridableRefusal | null;
   /** For a weekly or monthly policy, when the entry's week or month began. */
   readonly periodStart?: number;
+  /** Whether staff have closed the stay, which had ended without an exit. */
+  readonly cleared?: true;
 }
 
 /** Where and when a ticket is presented, and which refusals a supervisor has waived. */

@@ -6,7 +6,7 @@
  * expires, and every sync withdraws expired questions before it uploads anything.
  */
 import { isRefusal } from '../admission/answers';
-import { isInside } from '../admission/fold';
+import { answerExit } from '../admission/fold';
 import { mainZone } from '../admission/rules';
 import { estimateApiTime } from '../clock';
 import type { ActorsDb, Store, StoredReader, TallyRecord } from '../database';
@@ -143,7 +143,7 @@ async function giveUp(
   const exit: TallyRecord = {
     ...withTime(createRecord(reader, 'exit', certificate), time),
     zone,
-    decision: isInside(computeVisit(reader, known, zone), time) ? 'left' : 'absent',
+    decision: answerExit(computeVisit(reader, known, zone), time),
     offline: true,
     unshared: reader.uuid,
   };

@@ -1,6 +1,6 @@
 import type { Answer, OverridableRefusal } from '../admission/answers';
 import { decide, type DecidedEvent } from '../admission/decide';
-import { exceedsPolicy, isInside, isPassage, type Visit } from '../admission/fold';
+import { answerExit, exceedsPolicy, isInside, isPassage, type Visit } from '../admission/fold';
 import { getZone, mainZone } from '../admission/rules';
 import { estimateApiTime } from '../clock';
 import type { ActorsDb, Direction, Store, StoredCertificate, StoredReader, TallyRecord } from '../database';
@@ -79,6 +79,8 @@ export interface EntryPreview {
   /** The answer that this device would give to an entry now, if the zone is not full. */
   readonly answer: Answer;
   readonly isInside: boolean;
+  /** Whether the attendee is present or not checked out. */
+  readonly awaitsExit: boolean;
   readonly lastEntryAt: number | null;
   /** Set only if the last passage is an exit. */
   readonly lastExitAt: number | null;
@@ -100,6 +102,7 @@ export async function previewEntries(
       certificate,
       answer,
       isInside: isInside(visit, time),
+      awaitsExit: answerExit(visit, time) === 'left',
       lastEntryAt: visit.lastEntry?.time ?? null,
       lastExitAt: visit.last?.type === 'exit' ? visit.last.time : null,
     };

@@ -27,17 +27,22 @@ public abstract partial class AttendanceConformance<THarness>
                     (DateTimeOffset)expected["at"]!,
                     Cancellation
                 );
-                var present = expected["present"]!.AsArray().GetValues<string>().ToList();
-                var missing = expected["missing"]!.AsArray().GetValues<string>().ToList();
-
                 var counts = await Rolls.CountAsync(campaign, roll, Cancellation);
                 var printed = await Rolls.ReadForPrintingAsync(campaign, roll, [], limit: 50, Cancellation);
 
-                Assert.Equal(present, await ListRollAsync(campaign, roll with { State = RollStates.Present }));
-                Assert.Equal(missing, await ListRollAsync(campaign, roll with { State = RollStates.Missing }));
-                Assert.Equal((present.Count, missing.Count), ((int)counts.Present, (int)counts.Missing));
-                Assert.Equal(present, printed!.Where(line => line.IsPresent).Select(line => line.Name.Full));
-                Assert.Equal(missing, printed!.Where(line => !line.IsPresent).Select(line => line.Name.Full));
+                (string State, long Count)[] parts =
+                [
+                    (RollStates.Present, counts.Present),
+                    (RollStates.NotCheckedOut, counts.NotCheckedOut),
+                    (RollStates.Missing, counts.Missing),
+                ];
+                foreach (var (state, count) in parts)
+                {
+                    var names = expected[state]?.AsArray().GetValues<string>().ToList() ?? [];
+                    Assert.Equal(names, await ListRollAsync(campaign, roll with { State = state }));
+                    Assert.Equal(names.Count, count);
+                    Assert.Equal(names, printed!.Where(line => line.State == state).Select(line => line.Name.Full));
+                }
             }
         }
     }
@@ -76,7 +81,7 @@ public abstract partial class AttendanceConformance<THarness>
         await Scans.EnterAsync(await AddTicketAsync(lastWeek));
         await UpdateIndexAsync(Index);
 
-        var roll = new RollFilter(Scans.Rules, Scans.Rules.Zones[0], Scans.Time, Session: null);
+        var roll = new RollFilter(Scans.Rules, Scans.Rules.Zones[0], Scans.Time, Sessions: []);
         var counts = await Rolls.CountAsync("expo", roll, Cancellation);
 
         Assert.Equal((1, 0), (counts.Present, counts.Missing));
@@ -109,7 +114,7 @@ public abstract partial class AttendanceConformance<THarness>
     {
         await CreateConferenceAsync();
         await UpdateIndexAsync(Index);
-        return new RollFilter(Scans.Rules, Scans.Rules.Zones[0], AtParis(Friday, 19), Session: null);
+        return new RollFilter(Scans.Rules, Scans.Rules.Zones[0], AtParis(Friday, 19), Sessions: []);
     }
 
     private async Task<List<string>> ListRollAsync(string campaign, RollFilter roll) =>
