@@ -57,6 +57,10 @@ public static class TallyingGrainKeys
     public static IBulkScanGrain GetCheckOutGrain(this IGrainFactory grains, string slug, string? zone) =>
         grains.GetGrain<IBulkScanGrain>(GrainId.Create("bulkscan", $"check-out:{slug}:{zone}"));
 
+    /// <summary>Gets the grain that applies a new nightly check-out to the attendees who are inside.</summary>
+    public static IBulkScanGrain GetOpenStaysGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrain<IBulkScanGrain>(GrainId.Create("bulkscan", $"open-stays:{slug}:"));
+
     public static IBulkActionGrain GetBulkActionGrain(this IGrainFactory grains, string slug, Guid id) =>
         grains.GetGrain<IBulkActionGrain>(GrainId.Create("bulkaction", $"bulk:{slug}:{id:N}"));
 

@@ -125,6 +125,12 @@ internal sealed partial class BulkScanGrain(
 
     private async Task<NextStep> EndAttemptAsync(BulkScanIntent intent)
     {
+        if (intent is { RetryCursor: null, Command.EndsOpenStays: true })
+        {
+            // This command has no page that shows its result, so the intent is not kept.
+            return NextStep.None;
+        }
+
         if (intent.RetryCursor is not { } retryCursor)
         {
             var done = intent.Progress with { Status = WorkStatus.Done, Failed = 0 };
@@ -192,7 +198,11 @@ internal sealed partial class BulkScanGrain(
                     break;
                 }
 
-                if (CreateEvent(intent, row.Scan) is { } staffEvent)
+                if (intent.Command.EndsOpenStays)
+                {
+                    await EndOpenStayAsync(row);
+                }
+                else if (CreateEvent(intent, row.Scan) is { } staffEvent)
                 {
                     await WriteAsync(row.Certificate, staffEvent);
                     written++;
@@ -206,6 +216,15 @@ internal sealed partial class BulkScanGrain(
         }
 
         return (written, 0);
+    }
+
+    private async Task EndOpenStayAsync(TallyRow entry)
+    {
+        if (entry.Scan.Terms is { Until: null })
+        {
+            CampaignHint.Set(entry.Certificate, entry.Scan.Campaign);
+            await GrainFactory.GetCertificateGrain(entry.Certificate).UpdateStaysAsync(entry.Scan.Campaign);
+        }
     }
 
     /// <summary>Voiding the scans from before a season must not refill its cards.</summary>

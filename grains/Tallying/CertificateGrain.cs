@@ -19,6 +19,7 @@ internal sealed partial class CertificateGrain(
     ITallyLog tallyLog,
     EntryRulesCache entryRules,
     ScanDecider decider,
+    StayAmender stays,
     CertificateWriter writer,
     WalkInIssuer walkIns,
     ActivationLimiter activations,
@@ -61,6 +62,12 @@ internal sealed partial class CertificateGrain(
                 _passages.Apply(row);
                 LogDecided(new MaskedUuid(row.Certificate), scan.EventId, row.Scan.Answer, row.Decision.Effect);
                 decider.StartFollowUps(row, _state.Content);
+                if (row is { Scan.Type: TallyEventType.Undo, Counts: { } undone })
+                {
+                    // The undo can have reopened an earlier stay, which was passed over when its session changed.
+                    await UpdateStayAsync(rules, undone.Zone);
+                }
+
                 return CreateResponse(row, position);
             }
 
@@ -82,6 +89,28 @@ internal sealed partial class CertificateGrain(
         }
 
         throw CreateWriteConflictException();
+    }
+
+    public async Task UpdateStaysAsync(string campaign)
+    {
+        await ReloadAsync();
+        if (FindIn(campaign) is null || await entryRules.GetAsync(campaign) is not { IsClosed: false } rules)
+        {
+            return;
+        }
+
+        foreach (var visit in _state.State.Zones)
+        {
+            await UpdateStayAsync(rules, visit.Zone);
+        }
+    }
+
+    public async Task<bool> ClearStayAsync(string campaign, string zone)
+    {
+        await ReloadAsync();
+        return FindIn(campaign) is not null
+            && !await IsClosedAsync(campaign)
+            && await AmendAsync(() => stays.BuildClearanceAsync(_state, zone, GetNow()));
     }
 
     /// <remarks>This call interleaves with writes, so it must not change the state.</remarks>
@@ -405,6 +434,30 @@ internal sealed partial class CertificateGrain(
 
         await ReloadAsync();
         return await decider.DecideAsync(Id, _state, _passages, scan, rules);
+    }
+
+    private Task<bool> UpdateStayAsync(EntryRulesHistory rules, string zone) =>
+        AmendAsync(() => stays.BuildUpdateAsync(_state, rules.GetCurrent(), zone, GetNow()));
+
+    /// <returns>False if there was nothing to amend.</returns>
+    private async Task<bool> AmendAsync(Func<Task<TallyRow?>> buildRow)
+    {
+        for (var attempt = 0; attempt < MaxAttempts; attempt++)
+        {
+            if (await buildRow() is not { } row)
+            {
+                return false;
+            }
+
+            if (await AppendAsync(row) is not null)
+            {
+                return true;
+            }
+
+            await ReloadAsync();
+        }
+
+        throw CreateWriteConflictException();
     }
 
     private async Task<long?> AppendAsync(TallyRow row)

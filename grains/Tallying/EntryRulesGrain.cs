@@ -8,6 +8,7 @@ internal sealed partial class EntryRulesGrain(
     CampaignLifecycleStore lifecycles,
     CampaignStore campaigns,
     TicketCountStore ticketCounts,
+    ITallyLog tallyLog,
     IOptions<PublicOptions> organisation,
     TimeProvider time,
     ILogger<EntryRulesGrain> logger
@@ -97,6 +98,7 @@ internal sealed partial class EntryRulesGrain(
         await NotifyAllAsync();
         GrainFactory.GetReaderDirectoryGrain(Slug).NotifyConfigurationAsync().Ignore();
         await CopyDetailsAsync(change);
+        await EndOpenStaysAsync(current, changed);
         return new(status, next.GetCurrent());
     }
 
@@ -135,6 +137,18 @@ internal sealed partial class EntryRulesGrain(
 
         var counts = await ticketCounts.CountByTypeAsync(Slug, CancellationToken.None);
         return Array.Exists(limited, counts.ContainsKey);
+    }
+
+    /// <summary>Without this, an attendee who entered before a zone got its check-out would never get in again.</summary>
+    private async Task EndOpenStaysAsync(EntryRules before, EntryRules after)
+    {
+        var hasGainedCheckOut = after.Zones.Any(zone =>
+            zone.CheckOut && before.FindZone(zone.Id) is { CheckOut: false }
+        );
+        if (hasGainedCheckOut && await tallyLog.GetLastPositionAsync(Slug, CancellationToken.None) > 0)
+        {
+            await GrainFactory.GetOpenStaysGrain(Slug).StartAsync(BulkScanCommand.CreateEndOfOpenStays(Slug));
+        }
     }
 
     /// <summary>Updates the copy of the dates and the place from which lists of campaigns are read.</summary>

@@ -28,6 +28,10 @@ internal sealed class EventSessionsGrain(
     /// <summary>The pass that is under way, or null. After a crash, a new one finds the remaining tickets.</summary>
     private ScheduleFollowUp? _pass;
     private Queue<Guid[]> _batches = [];
+
+    /// <summary>The tickets of the pass that must follow the session, and those whose stays may have to.</summary>
+    private HashSet<Guid> _outdated = [];
+    private HashSet<Guid> _entered = [];
     private WorkProgress _progress = new(WorkStatus.Running);
 
     /// <summary>Whether only the precautionary repeats are left, which users need not wait for.</summary>
@@ -296,9 +300,15 @@ internal sealed class EventSessionsGrain(
             next = next with { IsNoticeDue = true };
         }
 
+        var entered = next is { IsCallOff: false, Session: { } session }
+            ? await store.ListEnteredTicketsAsync(Slug, session, time.GetUtcNow(), cancellationToken)
+            : [];
+        var affected = entered.Union(outdated).ToList();
         _pass = next;
-        _batches = new(outdated.Chunk(TicketsPerStep));
-        _progress = new(WorkStatus.Running, Total: outdated.Length);
+        _outdated = [.. outdated];
+        _entered = [.. entered];
+        _batches = new(affected.Chunk(TicketsPerStep));
+        _progress = new(WorkStatus.Running, Total: affected.Count);
         return NextStep.Now;
     }
 
@@ -306,8 +316,7 @@ internal sealed class EventSessionsGrain(
     {
         if (!pass.IsCallOff)
         {
-            // Every save takes the validity from the session.
-            await tickets.ChangeAsync(Slug, id, new TicketEdit(Origin: EditOrigin.Derived));
+            await FollowMoveAsync(id);
             return;
         }
 
@@ -318,6 +327,21 @@ internal sealed class EventSessionsGrain(
         )
         {
             await tickets.RevokeAsync(Slug, id);
+        }
+    }
+
+    private async Task FollowMoveAsync(Guid id)
+    {
+        if (_outdated.Contains(id))
+        {
+            // Every save takes the validity from the session.
+            await tickets.ChangeAsync(Slug, id, new TicketEdit(Origin: EditOrigin.Derived));
+        }
+
+        if (_entered.Contains(id))
+        {
+            CampaignHint.Set(id, Slug);
+            await GrainFactory.GetCertificateGrain(id).UpdateStaysAsync(Slug);
         }
     }
 

@@ -46,6 +46,7 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddSingleton<LocalScanGateway>();
         services.AddSingleton<EntryRulesCache>();
         services.AddSingleton<ScanDecider>();
+        services.AddSingleton<StayAmender>();
         services.AddSingleton<CertificateWriter>();
         services.AddSingleton<SyncProcessor>();
         services.AddSingleton<ConflictNotifier>();

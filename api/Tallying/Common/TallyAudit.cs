@@ -218,6 +218,14 @@ internal static class TallyAudit
     public static readonly AuditAction PrintCodes = new("tally.print_codes", Translatable("Downloaded badges"));
     public static readonly AuditAction CheckIn = new("tally.check_in", Translatable("Checked in an attendee"));
     public static readonly AuditAction CheckOut = new("tally.check_out", Translatable("Checked out an attendee"));
+    public static readonly AuditAction ClearStay = new(
+        "tally.clear_stay",
+        Translatable("Cleared a stay without an exit")
+    );
+    public static readonly AuditAction ClearStays = new(
+        "tally.clear_stays",
+        Translatable("Cleared stays without an exit")
+    );
     public static readonly AuditAction CheckInAttendees = new(
         "tally.check_in_attendees",
         Translatable("Checked in attendees")

@@ -38,7 +38,18 @@ internal static class WireNames
         "weekly",
         "monthly",
     ];
-    private static readonly string[] s_types = ["", "seen", "reorder", "exit", "undo", "refused", "revoked", "resolve"];
+    private static readonly string[] s_types =
+    [
+        "",
+        "seen",
+        "reorder",
+        "exit",
+        "undo",
+        "refused",
+        "revoked",
+        "resolve",
+        "amend",
+    ];
     private static readonly string[] s_directions = ["entry", "exit", "both"];
 
     public static string Format(TallyEventType type) => s_types[(int)type];

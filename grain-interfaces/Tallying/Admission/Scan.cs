@@ -8,7 +8,8 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="RelatedEventId">
 /// For an undo, the ID of the scan to cancel. For a conflict resolution, the ID of the conflicting scan. For an entry
-/// or exit that is copied to a replacement certificate, the ID of the original. Otherwise null.
+/// or exit that is copied to a replacement certificate, the ID of the original. For an amendment, the ID of the
+/// entry. Otherwise null.
 /// </param>
 /// <param name="ReaderTime">The time of the scan by the reader's clock.</param>
 /// <param name="Offset">The silo's clock minus the reader's clock, or zero if the reader sent no current time.</param>

@@ -7,13 +7,16 @@ namespace Actors.Tallying;
 /// <param name="Types">The IDs of the ticket types that may enter, or null to admit every certificate.</param>
 /// <param name="Windows">The opening times, or null if the zone is always open. An empty list closes it.</param>
 /// <param name="DayEnds">The time at which a day ends, in the event's time zone.</param>
-/// <param name="CheckOut">Whether attendees are checked out automatically at the end of the day.</param>
+/// <param name="CheckOut">Whether stays end with the day, even without an exit.</param>
 /// <param name="Capacity">The number of places, or null for no limit.</param>
 /// <param name="RefuseWhenFull">Whether the capacity is enforced. If false, it is only displayed.</param>
 /// <param name="WeekStarts">The first day of the week for <see cref="EntryPolicy.Weekly"/>. Otherwise null.</param>
 /// <param name="CheckOutDuringSessions">
 /// Whether <paramref name="CheckOut"/> includes the attendees of a session that is still running. They would be missing
 /// from an evacuation list, so only the organiser sets this, and no default or preset does.
+/// </param>
+/// <param name="IsCheckOutChosen">
+/// Whether the organiser chose <paramref name="CheckOut"/> against the default, which then no longer applies.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.zone")]
 public sealed record Zone(
@@ -28,7 +31,8 @@ public sealed record Zone(
     int? Capacity = null,
     bool RefuseWhenFull = false,
     DayOfWeek? WeekStarts = null,
-    bool CheckOutDuringSessions = false
+    bool CheckOutDuringSessions = false,
+    bool IsCheckOutChosen = false
 )
 {
     /// <summary>The ID of the zone that every campaign has.</summary>

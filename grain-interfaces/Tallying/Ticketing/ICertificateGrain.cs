@@ -15,6 +15,15 @@ public interface ICertificateGrain : IGrainWithStringKey
     [Alias("scan"), Idempotent]
     Task<ScanResponse?> ScanAsync(Scan scan);
 
+    /// <summary>Logs a new end for each stay without an exit that a changed session or zone has made wrong.</summary>
+    [Alias("update-stays"), Idempotent]
+    Task UpdateStaysAsync(string campaign);
+
+    /// <summary>Takes an attendee who is not checked out off a zone's roll, without recording an exit.</summary>
+    /// <returns>False if the attendee was in another state. Nothing is stored then.</returns>
+    [Alias("clear-stay"), Idempotent]
+    Task<bool> ClearStayAsync(string campaign, string zone);
+
     /// <summary>Returns the certificate, or null if it does not exist.</summary>
     [Alias("get"), Idempotent, AlwaysInterleave]
     Task<CertificateInfo?> GetAsync();

@@ -32,14 +32,28 @@ public sealed record AdmissionFold(AdmissionState State, IReadOnlyDictionary<Gui
     }
 
     /// <summary>Returns the admitted entries and the exits that were not undone, ordered by time and ID.</summary>
+    /// <remarks>An entry has the terms of its latest amendment.</remarks>
     public static IEnumerable<Scan> GetPassages(IReadOnlyCollection<Scan> events)
     {
         var undos = events.Where(scan => scan.Type == TallyEventType.Undo).ToLookup(undo => undo.RelatedEventId);
+        var amendments = events
+            .Where(scan => scan.Type == TallyEventType.Amend)
+            .ToLookup(amendment => amendment.RelatedEventId);
         return events
             .Where(scan => scan.IsPassage && !undos[scan.EventId].Any(undo => undo.Undoes(scan)))
             .DistinctBy(passage => passage.EventId)
+            .Select(passage => Amend(passage, amendments[passage.EventId]))
             .OrderBy(passage => (passage.Time, passage.EventId));
     }
+
+    /// <summary>Returns an entry with the terms of the latest of its amendments.</summary>
+    internal static Scan Amend(Scan entry, IEnumerable<Scan> amendments) =>
+        amendments.MaxBy(amendment => (amendment.Time, amendment.EventId)) is { } latest
+            ? entry with
+            {
+                Terms = latest.Terms,
+            }
+            : entry;
 
     /// <summary>Returns the conflict of a passage that directly follows the given state, or null.</summary>
     internal static EntryConflict? FindConflict(ZoneVisit visit, Scan passage)

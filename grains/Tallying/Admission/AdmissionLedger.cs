@@ -46,12 +46,40 @@ internal sealed class AdmissionLedger(IPassageReader passages, Guid certificate,
         return change with { Counts = change.Counts! with { PassageTime = target.Time } };
     }
 
+    /// <summary>Applies an amendment of a zone's last entry. No entry follows it, so no conflict changes.</summary>
+    public static AdmissionChange Amend(AdmissionState state, Scan amendment)
+    {
+        var visit = state.GetVisit(amendment.ZoneId);
+        if (visit.LastEntry is not { } entry || entry.Id != amendment.RelatedEventId)
+        {
+            throw new ArgumentException("Only the last entry can be amended.", nameof(amendment));
+        }
+
+        var terms = amendment.Terms!;
+        var next = visit with { LastEntry = entry with { Until = terms.Until, IsCleared = terms.IsCleared } };
+        return new AdmissionChange(
+            state.WithVisit(next) with
+            {
+                HasAmendments = true,
+            },
+            CountChanges.Between(visit, next)
+        );
+    }
+
     /// <summary>Folds a passage's neighbours with and without it. The difference is the effect of the passage.</summary>
     private async Task<AdmissionChange> RefoldAsync(AdmissionState state, Scan passage, bool isRemoval)
     {
         var zone = passage.ZoneId;
         var limit = Math.Max(highestLimit, passage.Terms?.Max ?? 1);
         var neighbours = await passages.ReadAroundAsync(certificate, passage, limit);
+        if (state.HasAmendments)
+        {
+            var ids = neighbours.Append(passage).Select(scan => scan.EventId);
+            var amendments = (await passages.ReadAmendmentsAsync(ids)).ToLookup(scan => scan.RelatedEventId);
+            neighbours = [.. neighbours.Select(other => AdmissionFold.Amend(other, amendments[other.EventId]))];
+            passage = AdmissionFold.Amend(passage, amendments[passage.EventId]);
+        }
+
         var without = AdmissionFold.Create(neighbours);
         var with = AdmissionFold.Create([.. neighbours, passage]);
         var from = isRemoval ? with : without;

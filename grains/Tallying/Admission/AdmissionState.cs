@@ -17,11 +17,13 @@ namespace Actors.Tallying.Admission;
 /// admit the certificate, its write conflicts with that row.
 /// </param>
 /// <param name="EntryReaderUndos">When entry-only readers last undid scans of the certificate, or null.</param>
+/// <param name="HasAmendments">Whether an entry was ever amended. Only then must amendments be read.</param>
 public sealed record AdmissionState(
     ImmutableArray<ZoneVisit> Zones,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool HasEarlyUndo = false,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Revoked = false,
-    DateTimeOffset[]? EntryReaderUndos = null
+    DateTimeOffset[]? EntryReaderUndos = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool HasAmendments = false
 )
 {
     public static AdmissionState Empty { get; } = new([]);

@@ -14,4 +14,7 @@ internal interface IPassageReader
     /// entries, the last entry, the last exit, and the first entry after the last exit.
     /// </returns>
     Task<IReadOnlyList<Scan>> ReadAroundAsync(Guid certificate, Scan passage, int limit);
+
+    /// <summary>Returns the amendments of entries, in any order.</summary>
+    Task<IReadOnlyList<Scan>> ReadAmendmentsAsync(IEnumerable<Guid> entries);
 }

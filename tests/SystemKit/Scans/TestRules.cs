@@ -54,7 +54,8 @@ internal sealed record TestRules(DateTimeOffset DayEnd)
     {
         if (!scan.IsEntry)
         {
-            return IsInside(earlier, scan.Time) ? Answers.Left : Answers.Absent;
+            // An exit counts for a day after the nightly check-out, which is longer than any run.
+            return earlier is [.., { IsEntry: true }] ? Answers.Left : Answers.Absent;
         }
 
         var zone = GetZone(scan.Sent.Zone);

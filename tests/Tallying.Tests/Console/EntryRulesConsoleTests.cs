@@ -14,8 +14,8 @@ public sealed class EntryRulesConsoleTests(ConsoleHost host)
         await page.SubmitAsync("Save");
 
         await page.ClickAsync("Entry rules");
-        await page.ClickAsync("Preview", within: "Several days");
         page.ShouldShow("Everybody is checked out at 04:00.");
+        await page.ClickAsync("Preview", within: "Several days");
         Assert.Empty(await host.ListItemsAsync("/api/campaigns/two-days/ticket-types"));
         await page.SubmitAsync();
 

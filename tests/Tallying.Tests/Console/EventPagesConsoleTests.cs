@@ -161,9 +161,11 @@ public sealed class EventPagesConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task SettingsPage_SeveralDaysWithoutNightlyCheckOut_Warns()
+    public async Task SettingsPage_SeveralDaysWithTheNightlyCheckOutTurnedOff_Warns()
     {
         await host.PutAsync("/api/campaigns/extended", new { name = "Extended", startDate = "2037-03-16" });
+        await host.PutAsync("/api/campaigns/extended/zones/main", new { checkOut = true });
+        await host.PutAsync("/api/campaigns/extended/zones/main", new { checkOut = false });
         await using var page = await host.OpenPageAsync("/console/campaigns/extended/settings");
         Assert.False(page.ShowsText("refused the next day"));
 

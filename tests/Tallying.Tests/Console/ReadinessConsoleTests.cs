@@ -79,6 +79,7 @@ public sealed class ReadinessConsoleTests(ConsoleHost host)
                 endDate = "2037-01-06",
             }
         );
+        await host.PutAsync($"{Campaign}/zones/main", new { checkOut = false });
         await host.PutAsync(
             $"{Campaign}/certificates/{Guid.NewGuid()}",
             new { data = new { name = "Bob" }, type = "mardi" }

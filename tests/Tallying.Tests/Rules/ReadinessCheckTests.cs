@@ -141,6 +141,24 @@ public sealed class ReadinessCheckTests
         Assert.Equal(warns, Run().Any(finding => finding.Id == "check_out_during_night.main"));
     }
 
+    [Theory]
+    [InlineData(9, 18)]
+    [InlineData(3, 11)]
+    [InlineData(22, 6)]
+    [InlineData(18, 16)]
+    public void Run_DefaultsOrPresetForSeveralDays_DoesNotWarnAboutTheCheckOut(int start, int end)
+    {
+        _event = s_dates with { StartTime = new(start, 0), EndTime = new(end, 0) };
+        var defaults = EntryRulesEditor.Apply(EntryRules.CreateDefault("UTC"), new(Event: _event));
+        var preset = new RulePresets(defaults, entries: null, Language.English).CreateChange(RulePresets.SeveralDays);
+
+        foreach (var main in new[] { defaults.Zones[0], EntryRulesEditor.Apply(defaults, preset).Zones[0] })
+        {
+            _main = main;
+            Assert.DoesNotContain(Run(), finding => finding.Zone == Zone.MainId);
+        }
+    }
+
     [Fact]
     public void Run_MainZoneThatDoesNotSuitTheTickets_CountsThoseConcerned()
     {

@@ -121,7 +121,8 @@ internal sealed record CheckOut(Person Person, bool AtDesk) : TicketStep(Person)
             answer is "left" || !ticket.IsInside,
             $"{answer}: {ticket}"
         );
-        var isRecent = world.Now - world.Doors.FindLast(ticket)!.At < TimeSpan.FromDays(1);
+        var entry = world.Doors.FindLast(ticket)!;
+        var isRecent = !entry.IsCleared && world.Now - entry.At < TimeSpan.FromDays(1);
         world.CheckSeparately(() =>
             Invariant.Holds(
                 "check-in: an exit within a day of an entry is an exit",
@@ -129,12 +130,25 @@ internal sealed record CheckOut(Person Person, bool AtDesk) : TicketStep(Person)
                 $"{answer}: {ticket}"
             )
         );
-        if (answer is "left")
-        {
-            world.Doors.Passages.Add(passage);
-        }
+        // An exit that is answered "absent" was seen all the same.
+        world.Doors.Passages.Add(passage);
+        return Outcome.Done;
+    }
+}
 
-        return answer is "left" ? Outcome.Done : Outcome.Failed;
+/// <summary>Staff take a person who is not checked out off the roll.</summary>
+[Step("doors", "POST /api/campaigns/{slug}/certificates/{certificateId}/clear-stay", Weight = 25)]
+internal sealed record ClearStay(Person Person) : TicketStep(Person)
+{
+    protected override TicketView? Find(FairWorld world) =>
+        world.Views.LiveTickets.LastOrDefault(ticket => ticket.Owner == Person && ticket.Presence is "not-checked-out");
+
+    protected override async Task<Outcome> ActAsync(FairWorld world, TicketView ticket, string url)
+    {
+        var passages = world.Doors.Passages;
+        var entry = world.Doors.FindLast(ticket)!;
+        passages[passages.IndexOf(entry)] = entry with { IsCleared = true };
+        return (await world.Staff.PostAsync($"{url}/clear-stay")).Required().Outcome;
     }
 }
 

@@ -10,6 +10,11 @@ internal sealed record Passage(Guid Event, string Certificate, int Chain, DateTi
 
     /// <summary>The end of the ticket's validity at that time.</summary>
     public DateTimeOffset? ValidUntil { get; init; }
+
+    /// <summary>Whether the ticket was for a session more than a day later.</summary>
+    public bool IsDaysEarly { get; init; }
+
+    public bool IsCleared { get; init; }
 }
 
 /// <summary>The two scanners and what they saw, with the invariants of presence.</summary>
@@ -57,7 +62,11 @@ internal sealed class Doors(FairWorld world)
     }
 
     public Passage Create(TicketView ticket, bool isExit) =>
-        new(Guid.NewGuid(), ticket.Id, ticket.Chain, world.Now, isExit) { ValidUntil = ticket.ValidUntil };
+        new(Guid.NewGuid(), ticket.Id, ticket.Chain, world.Now, isExit)
+        {
+            ValidUntil = ticket.ValidUntil,
+            IsDaysEarly = ticket.SessionId.Length > 0 && ticket.Page.Time("validityStart") > world.Now.AddHours(25),
+        };
 
     public Passage? FindLast(TicketView ticket) =>
         Passages.Where(passage => passage.Chain == ticket.Chain).MaxBy(passage => passage.At);
@@ -148,6 +157,41 @@ internal sealed class Doors(FairWorld world)
             ("the figures", attendance.Number("notArrived"))
         );
         CheckMissing(roll);
+        foreach (var chain in tickets.GroupBy(ticket => ticket.Chain).Where(_ => !HasUploadedRevoked))
+        {
+            CheckEndOfStay(chain.Last(), roll);
+        }
+    }
+
+    private void CheckEndOfStay(TicketView ticket, List<JsonNode> roll)
+    {
+        var last = FindLast(ticket);
+        Invariant.Holds(
+            "check-in: exactly those who were seen leaving are checked out",
+            (ticket.Presence is "checked-out") == (last is { IsExit: true } && ticket.Line["firstEntry"] is not null),
+            $"{ticket} after {last}"
+        );
+        if (last is not { IsExit: false })
+        {
+            return;
+        }
+
+        var listed = roll.Find(line => line.Text("id") == ticket.Id)?.Text("presence");
+        Invariant.Holds(
+            "check-in: a person who has not left stays on the roll for a day, unless staff clear it",
+            last.IsCleared
+                ? ticket.Presence is "no-exit-recorded"
+                : listed is "present" or "not-checked-out" || world.Now - last.At >= TimeSpan.FromDays(1),
+            $"{ticket} after {last}"
+        );
+        Invariant.Holds(
+            "check-in: the stay of a person who was let in days early is over that night",
+            !last.IsDaysEarly
+                || !ticket.IsInside
+                || world.Now - last.At < TimeSpan.FromHours(25)
+                || ticket.ValidUntil != last.ValidUntil,
+            $"{ticket} after {last}"
+        );
     }
 
     private void CheckPresence(TicketView ticket, bool isInside)
@@ -166,6 +210,12 @@ internal sealed class Doors(FairWorld world)
                     == FairWorld.FormatLocal(world.Now.AddHours(-4), "d")
                     && ticket.Covers(world.Now)
                     && ticket.Covers(entry.At);
+        isSameStay |=
+            ticket.SessionId.Length == 0
+            && world.Setup.HasSessions
+            && world.Views.Sessions.Exists(session =>
+                !session.IsCalledOff && session.Times.Contains(entry.At) && session.Times.Contains(world.Now)
+            );
         var occasion =
             ticket.ValidUntil > entry.ValidUntil && world.Now >= entry.ValidUntil
                 ? "when the session is lengthened"
@@ -174,7 +224,7 @@ internal sealed class Doors(FairWorld world)
         {
             Invariant.Holds(
                 $"check-in: a person stays present {occasion}",
-                isInside || !isSameStay,
+                isInside || !isSameStay || entry.IsCleared,
                 $"{ticket} entered at {entry.At}."
             );
             Invariant.Holds(
@@ -195,18 +245,13 @@ internal sealed class Doors(FairWorld world)
             var isListed = roll.Exists(line => line.Text("id") == ticket.Id);
             Invariant.Holds("check-in: a withdrawn ticket is not missing", ticket.IsUsable || !isListed, $"{ticket}");
 
-            // The guide says that, of overlapping sessions, only the one that started last has missing people.
             var isDue =
                 ticket.IsUsable
-                && running is [var session]
-                && session.Id == ticket.SessionId
+                && running.Exists(session => ticket.SessionId.Length == 0 || session.Id == ticket.SessionId)
                 && ticket.Covers(world.Now);
-            var hasNextOpened = world.Views.Sessions.Exists(next =>
-                next.Times.From > world.Now && next.Times.From.AddHours(-1) <= world.Now
-            );
             Invariant.Holds(
                 "check-in: a person who is expected now is present or missing",
-                isListed || !isDue || hasNextOpened,
+                isListed || !isDue,
                 $"{ticket}"
             );
         }

@@ -305,4 +305,107 @@ public sealed class FairSimulationTests : SimulationTests
             Cancel(Ada)
             """
         );
+
+    [Fact]
+    public Task Lengthen_WhileAPersonIsInside_KeepsThePersonPresent() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, OneBooked)
+            CheckIn(Ada, Scanner)
+            Lengthen(First)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            """
+        );
+
+    [Fact]
+    public Task Upload_AfterTheSessionWasLengthened_KeepsThePersonPresent() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, OneBooked)
+            CheckInOffline(Ada)
+            Wait(TenMinutes)
+            Lengthen(First)
+            Upload
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            """
+        );
+
+    [Fact]
+    public Task UndoScan_OfAnExitBeforeTheSessionWasLengthened_KeepsThePersonPresent() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, OneBooked)
+            CheckIn(Ada, Scanner)
+            Wait(TenMinutes)
+            CheckOut(Ada)
+            Lengthen(First)
+            Wait(TenMinutes)
+            UndoScan(Ada)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            """
+        );
+
+    [Fact]
+    public Task CheckOut_AfterTheStayIsOver_IsAnExit() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, OneBooked)
+            CheckIn(Ada, Scanner)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            CheckOut(Ada)
+            """
+        );
+
+    [Fact]
+    public Task ClearStay_BeforeAReplacement_StaysCleared() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, OneBooked)
+            CheckIn(Ada, Scanner)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            ClearStay(Ada)
+            Replace(Ada)
+            CheckOut(Ada)
+            """
+        );
+
+    [Fact]
+    public Task CheckIn_ForAllDatesOnTheNextDate_IsAdmitted() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, Empty)
+            AddAttendee(Ada, First, ForAllDates: true)
+            CheckIn(Ada, Scanner)
+            Wait(ADay)
+            CheckIn(Ada, Scanner)
+            """
+        );
+
+    [Fact]
+    public Task Lengthen_OfASleepover_KeepsATicketForAllDatesPresent() =>
+        ReplayAsync(
+            """
+            Fair(Overnight, DoorsOpen, Empty)
+            AddAttendee(Ada, First, ForAllDates: true)
+            Wait(AnHour)
+            CheckIn(Ada, Scanner)
+            Lengthen(First)
+            WaitUntil(JustAfter, SecondBoundary)
+            WaitUntil(JustAfter, NextBoundary)
+            WaitUntil(JustAfter, NextBoundary)
+            """
+        );
 }

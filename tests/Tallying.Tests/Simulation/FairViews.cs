@@ -24,6 +24,8 @@ internal sealed record TicketView(string Id, int Chain, Person? Owner, JsonNode 
 
     public bool IsInside => Line.Text("status") is "inside";
 
+    public string Presence => Line.Text("presence");
+
     public DateTimeOffset? ValidUntil => Page.Time("validityEnd");
 
     public bool Covers(DateTimeOffset time) => !(time < Page.Time("validityStart")) && !(time >= ValidUntil);

@@ -46,6 +46,24 @@ internal sealed class AdmissionCase
                 zone => (IsTrue(zone.Json["inside"]) ? 1L : 0L, (int)zone.Json["entries"]!, (int)zone.Json["exits"]!)
             );
 
+    /// <summary>Whether the attendee is "not checked out", in the zones for which the case says so.</summary>
+    public IEnumerable<(string Zone, bool Expected)> NotCheckedOut =>
+        GetMembers(_json["state"])
+            .Where(zone => zone.Json["notCheckedOut"] is not null)
+            .Select(zone => (zone.Id, IsTrue(zone.Json["notCheckedOut"])));
+
+    public List<EventSession> Sessions =>
+        [
+            .. GetItems(_json["rules"])
+                .SelectMany(version => GetItems(version["sessions"]))
+                .Select(item => new EventSession(
+                    Guid.NewGuid(),
+                    ReadTime(item["start"])!.Value,
+                    ReadTime(item["end"])!.Value,
+                    IsCalledOff: IsTrue(item["calledOff"])
+                )),
+        ];
+
     public TicketTerms GetTicketAt(DateTimeOffset time)
     {
         var versions = GetItems(_json["ticket"]).ToList();
@@ -87,7 +105,10 @@ internal sealed class AdmissionCase
             Offline: IsTrue(json["offline"]) || IsTrue(json["numericCursor"]),
             Zone: (string?)json["zone"],
             Answer: json["answer"] is { } answer ? ReadEnum<ScanAnswer>(answer) : null,
-            Override: ReadArray(json["override"], ReadEnum<ScanAnswer>)
+            Override: ReadArray(json["override"], ReadEnum<ScanAnswer>),
+            Terms: ReadTime(json["until"]) is { } until
+                ? new(default, Max: null, DayEnd: default, until, Objection: null, IsCleared: IsTrue(json["cleared"]))
+                : null
         );
     }
 

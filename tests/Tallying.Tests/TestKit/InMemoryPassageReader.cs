@@ -20,7 +20,7 @@ internal sealed class InMemoryPassageReader : IPassageReader
     public Task<IReadOnlyList<Scan>> ReadAroundAsync(Guid certificate, Scan passage, int limit)
     {
         var others = AdmissionFold
-            .GetPassages(Events.Values)
+            .GetPassages([.. Events.Values.Where(scan => scan.Type != TallyEventType.Amend)])
             .Where(other => other.ZoneId == passage.ZoneId && other.EventId != passage.EventId)
             .ToList();
         var entries = others.FindAll(other => other.Type == TallyEventType.Seen);
@@ -41,6 +41,15 @@ internal sealed class InMemoryPassageReader : IPassageReader
         ReadCount++;
         ReturnedCount += found.Count;
         return Task.FromResult<IReadOnlyList<Scan>>(found);
+    }
+
+    public Task<IReadOnlyList<Scan>> ReadAmendmentsAsync(IEnumerable<Guid> entries)
+    {
+        ReadCount++;
+        var amendments = Events.Values.Where(scan => scan.Type == TallyEventType.Amend);
+        return Task.FromResult<IReadOnlyList<Scan>>([
+            .. amendments.Where(scan => entries.Contains(scan.RelatedEventId!.Value)),
+        ]);
     }
 
     private static bool IsBefore(Scan first, Scan second) => Passage.From(first).IsBefore(Passage.From(second));

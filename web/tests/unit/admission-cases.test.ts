@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Answer } from '../../src/shared/admission/answers';
 import { decide } from '../../src/shared/admission/decide';
-import { fold, getVisit, isInside, type AdmissionEvent } from '../../src/shared/admission/fold';
+import { answerExit, fold, getVisit, isInside, type AdmissionEvent } from '../../src/shared/admission/fold';
 import { parseRules } from '../../src/shared/admission/parsing';
 import { mainZone, type Ticket } from '../../src/shared/admission/rules';
 import { computeTerms } from '../../src/shared/admission/terms';
@@ -31,6 +31,8 @@ interface CaseEvent extends Pick<AdmissionEvent, 'id' | 'type' | 'answer' | 'ove
   readonly occupancy?: number;
   readonly offline?: boolean;
   readonly numericCursor?: boolean;
+  readonly until?: string;
+  readonly cleared?: true;
 }
 
 interface Case {
@@ -40,7 +42,10 @@ interface Case {
   readonly events: readonly CaseEvent[];
   readonly answers: Record<string, Answer>;
   readonly at: string;
-  readonly state: Record<string, { inside: boolean; entries: number; exits: number }>;
+  readonly state: Record<
+    string,
+    { inside: boolean; notCheckedOut?: boolean; entries: number; exits: number }
+  >;
   readonly conflicts: Record<string, string>;
 }
 
@@ -75,11 +80,19 @@ function receive(testCase: Case, stored: readonly AdmissionEvent[], report: Case
   const time = Math.min(toSeconds(report.time), received);
   const event = { reader: 'a', zone: mainZone, ...report, time };
   if (event.type === 'undo') return event;
+  const stated = {
+    ...(report.until && { until: toSeconds(report.until) }),
+    ...(report.cleared && { cleared: report.cleared }),
+  };
+  if (event.type === 'amend')
+    return { ...event, terms: { ...stored.find(({ id }) => id === event.related)!.terms!, ...stated } };
 
   const answer = report.answer ?? inferAnswer(report, received - time);
   const getRules = (at: number) => parseRules(findVersion(testCase.rules, at));
-  if (answer !== 'ask')
-    return { ...event, answer, terms: computeTerms(getRules(time), getTicket(testCase, time), event) };
+  if (answer !== 'ask') {
+    const terms = computeTerms(getRules(time), getTicket(testCase, time), event);
+    return { ...event, answer, terms: { ...terms, ...stated } };
+  }
 
   const visit = getVisit(fold(stored), event.zone);
   const question = { ...event, time: received };
@@ -95,7 +108,7 @@ describe('Admission cases', () => {
     for (const report of testCase.events) {
       if (!stored.some(({ id }) => id === report.id)) stored.push(receive(testCase, stored, report));
     }
-    const scans = stored.filter(({ type }) => type !== 'undo');
+    const scans = stored.filter(({ type }) => type !== 'undo' && type !== 'amend');
     expect(Object.fromEntries(scans.map(({ id, answer }) => [id, answer]))).toEqual(testCase.answers);
 
     for (const state of [fold(stored), fold(stored.toReversed())]) {
@@ -105,7 +118,8 @@ describe('Admission cases', () => {
       for (const [zone, expected] of Object.entries(testCase.state)) {
         const visit = getVisit(state, zone);
         const inside = isInside(visit, toSeconds(testCase.at));
-        expect({ inside, entries: visit.entries, exits: visit.exits }).toEqual(expected);
+        const notCheckedOut = !inside && answerExit(visit, toSeconds(testCase.at)) === 'left';
+        expect({ inside, notCheckedOut, entries: visit.entries, exits: visit.exits }).toMatchObject(expected);
       }
     }
   });

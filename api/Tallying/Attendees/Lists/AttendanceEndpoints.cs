@@ -161,6 +161,7 @@ internal static class AttendanceEndpoints
 
     private static async Task<IResult> ExportStaysAsync(
         Caller caller,
+        TimeProvider time,
         AttendanceExportService people,
         string slug,
         string? language,
@@ -171,7 +172,7 @@ internal static class AttendanceEndpoints
         var file = await people.ExportAttendanceAsync(caller, slug, new(), ParseLanguage(language), cancellationToken);
         response.RegisterForDispose(file);
         return Results.Stream(
-            output => file.WriteStaysCsvAsync(output, slug, cancellationToken),
+            output => file.WriteStaysCsvAsync(output, slug, time.GetUtcNow(), cancellationToken),
             "text/csv; charset=utf-8",
             $"{slug}-stays.csv"
         );

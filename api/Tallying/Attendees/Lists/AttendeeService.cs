@@ -110,14 +110,23 @@ internal sealed class AttendeeService(
         });
 
     /// <summary>
-    /// Returns whether a row only records a block, or removes a passage that was moved to a replacement.
+    /// Returns whether a row only records a block or a stay's new end, or removes a passage that was moved to a replacement.
     /// </summary>
     private static bool IsBookkeeping(TallyRow row, AttendeeHistory history) =>
         row.Scan switch
         {
             { Type: TallyEventType.Undo, RelatedEventId: { } target } => history.IsMoved(target),
             { Type: TallyEventType.Revoked } => !row.IsRevocation,
+            { Type: TallyEventType.Amend, Terms.IsCleared: false } => true,
             _ => false,
+        };
+
+    private static string GetListedType(Scan scan) =>
+        scan switch
+        {
+            { Type: TallyEventType.Amend } => "cleared",
+            _ when AttendeeHistory.IsCopy(scan) => "moved",
+            _ => WireNames.Format(scan.Type),
         };
 
     private ScanLine ToScanLine(
@@ -134,7 +143,7 @@ internal sealed class AttendeeService(
             row.Certificate,
             scan.Time,
             scan.ReceivedAt,
-            isCopy ? "moved" : WireNames.Format(scan.Type),
+            GetListedType(scan),
             row.Decision.Effect,
             isCopy ? "" : scan.ReaderName,
             scan.Gate,

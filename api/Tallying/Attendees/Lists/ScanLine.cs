@@ -3,8 +3,9 @@ namespace Actors.Api.Tallying.Attendees;
 /// <summary>One event in an attendee's scan history.</summary>
 /// <param name="CertificateId">The attendee's current certificate, or an earlier one that it replaced.</param>
 /// <param name="Type">
-/// <c>seen</c> (an entry scan), <c>exit</c>, <c>undo</c>, <c>resolve</c>, <c>refused</c>, <c>revoked</c> or
-/// <c>moved</c> (an entry or exit transferred to a replacement certificate).
+/// <c>seen</c> (an entry scan), <c>exit</c>, <c>undo</c>, <c>resolve</c>, <c>refused</c>, <c>revoked</c>,
+/// <c>moved</c> (an entry or exit transferred to a replacement certificate) or <c>cleared</c> (staff closed a stay
+/// without an exit).
 /// </param>
 /// <param name="Effect">What the event changed when it was received.</param>
 /// <param name="ReaderName">The name of the reader, or an empty string for a staff action.</param>

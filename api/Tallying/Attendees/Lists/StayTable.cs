@@ -7,7 +7,8 @@ internal sealed class StayTable(
     AttendanceStore store,
     EntryRules rules,
     IReadOnlyDictionary<Guid, EventSession> sessions,
-    Language language
+    Language language,
+    DateTimeOffset now
 )
 {
     private const int AttendeesPerRead = 200;
@@ -32,12 +33,13 @@ internal sealed class StayTable(
             language.L("Time inside"),
             "uuid",
             .. SelectSessionColumns(language.L("Session")),
+            language.Translate(AttendanceHeaders.Status),
         ];
         foreach (var ids in certificates.Chunk(AttendeesPerRead))
         {
             var found = await store.FindAsync(slug, ids, cancellationToken);
             var ordered = found.OrderBy(attendee => Array.IndexOf(ids, attendee.Certificate.Id));
-            foreach (var row in ordered.SelectMany(AttendeeStay.List, CreateRow))
+            foreach (var row in ordered.SelectMany(attendee => AttendeeStay.List(attendee, now), CreateRow))
             {
                 yield return row;
             }
@@ -56,6 +58,7 @@ internal sealed class StayTable(
             stay.Exit - stay.Entry is { } time ? $"{(int)time.TotalHours}:{time.Minutes:00}:{time.Seconds:00}" : null,
             attendee.Certificate.Id,
             .. SelectSessionColumns(FormatSession(attendee.Certificate)),
+            AttendanceLabels.GetStatusLabel(stay.Presence, language),
         ];
 
     private string?[] SelectSessionColumns(string? column) => rules.Event.HasSessions ? [column] : [];

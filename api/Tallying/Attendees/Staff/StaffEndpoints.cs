@@ -27,6 +27,16 @@ internal static class StaffEndpoints
             .WithAuditAction(TallyAudit.ChangeTicket)
             .WithSummary("Blocks or unblocks a certificate, or sets its ticket type or note.")
             .WithDescription("The QR code stays the same. For a lost certificate, the replacement is changed.");
+        campaign
+            .MapPost("certificates/{certificateId}/clear-stay", ClearStayAsync)
+            .ProducesProblem(StatusCodes.Status400BadRequest)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("clearStay")
+            .WithAuditAction(TallyAudit.ClearStay)
+            .WithSummary("Takes an attendee who is not checked out off a zone's roll, without recording an exit.")
+            .WithDescription(
+                "The attendee's `presence` becomes `no-exit-recorded`. In any other state, nothing changes."
+            );
     }
 
     private static void MapSingleScans(RouteGroupBuilder campaign)
@@ -60,6 +70,14 @@ internal static class StaffEndpoints
             .WithSummary("Checks an attendee out of a zone.");
     }
 
+    private static async Task<ClearStayResult> ClearStayAsync(
+        Caller caller,
+        TicketService tickets,
+        string slug,
+        string certificateId,
+        ClearStayRequest? body
+    ) => new(await tickets.ClearStayAsync(caller, slug, certificateId, body?.Zone));
+
     private static async Task<CertificateView> ChangeTicketAsync(
         Caller caller,
         TicketService tickets,
@@ -73,3 +91,11 @@ internal static class StaffEndpoints
         return CertificateView.From(await certificates.GetCertificateAsync(caller, slug, id.ToString()));
     }
 }
+
+/// <summary>The optional body of a request to clear a stay.</summary>
+/// <param name="Zone">The ID of the zone. The default is <c>main</c>.</param>
+public sealed record ClearStayRequest(string? Zone = null);
+
+/// <summary>The result of a request to clear a stay.</summary>
+/// <param name="Cleared">False if the attendee was not in the state <c>not-checked-out</c>.</param>
+public sealed record ClearStayResult(bool Cleared);

@@ -31,6 +31,19 @@ internal sealed class TicketService(
             access => ScanAsync(access, uuid, TallyEventType.Exit, request)
         );
 
+    /// <summary>Takes an attendee who is not checked out off a zone's roll, without recording an exit.</summary>
+    /// <returns>False if the attendee was in another state.</returns>
+    public Task<bool> ClearStayAsync(Caller caller, string slug, string uuid, string? zoneId) =>
+        actions.RunAsync(caller, TallyAudit.ClearStay, slug, Needs.Write | Needs.LateCheck, uuid, async access =>
+        {
+            var zone = zoneId ?? Zone.MainId;
+            await access.RequireAsync(Needs.Exists);
+            await zones.EnsureExistsAsync(slug, zone);
+            await access.RequireAsync(Needs.Open);
+            var certificate = await GetCurrentCertificateAsync(slug, uuid);
+            return await grains.GetCertificateGrain(certificate.Id).ClearStayAsync(slug, zone);
+        });
+
     /// <summary>Changes the type, block, note or session, and returns the changed certificate's UUID.</summary>
     public Task<Guid> ChangeTicketAsync(Caller caller, string slug, string uuid, ChangeTicketRequest request) =>
         actions.RunAsync(

@@ -15,6 +15,14 @@ public sealed record AttendeeBulkReport(BulkActionResult Result, string Summary)
                 language.N("{count} attendee checked out.", "{count} attendees checked out.", result.Done),
                 language.N("{count} was not checked in.", "{count} were not checked in.", result.Unchanged)
             ),
+            BulkActionKind.ClearStay => (
+                language.N("{count} stay cleared.", "{count} stays cleared.", result.Done),
+                language.N(
+                    "{count} attendee had nothing to clear.",
+                    "{count} attendees had nothing to clear.",
+                    result.Unchanged
+                )
+            ),
             BulkActionKind.ChangeType => (
                 language.N("{count} ticket changed.", "{count} tickets changed.", result.Done),
                 language.N("{count} already had this type.", "{count} already had this type.", result.Unchanged)

@@ -43,6 +43,9 @@ public sealed record DeskAttendee(
     /// <summary>The fields that the organiser has chosen to show, such as the company.</summary>
     public IReadOnlyDictionary<string, string> Details { get; init; } = ImmutableDictionary<string, string>.Empty;
 
+    /// <summary>As in the list of attendees. It tells whether the status <c>left</c> follows an exit.</summary>
+    public string? Presence { get; init; }
+
     /// <summary>The session that the ticket is for, or null.</summary>
     public DeskSession? Session { get; init; }
 
@@ -61,7 +64,10 @@ public sealed record DeskAttendee(
             Replaced: false,
             IsReplacement: attendee.Rows.Any(row => row.Certificate != ticket.Id),
             ticket.Revoked
-        );
+        )
+        {
+            Presence = attendee.GetPresence(now),
+        };
     }
 
     internal static DeskAttendee From(AttendeeLine line, List<Attendee> found)
@@ -80,7 +86,10 @@ public sealed record DeskAttendee(
             Replaced: current is null,
             IsReplacement: current?.Rows.Any(row => row.Certificate != line.Id) is true,
             line.Revoked
-        );
+        )
+        {
+            Presence = line.Presence,
+        };
     }
 
     internal static DeskAttendee ForNewMember(Guid id, string name, string email, string type) =>

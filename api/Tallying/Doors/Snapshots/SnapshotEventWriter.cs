@@ -61,7 +61,7 @@ internal sealed class SnapshotEventWriter
         json.WriteStringValue(scan.ZoneId);
 
         // A missing member is written as null only if another member follows it.
-        var terms = scan.Answer == ScanAnswer.Admitted ? scan.Terms : null;
+        var terms = scan.Answer == ScanAnswer.Admitted || scan.Type == TallyEventType.Amend ? scan.Terms : null;
         var needsOverride = scan.Override is not null || scan.RelatedEventId is not null;
         var needsTerms = terms is not null || needsOverride;
         if (scan.Answer is { } answer)

@@ -22,7 +22,7 @@ internal readonly record struct SyncRecipient(Guid Reader, string? OnlyZone, boo
             return logged.Type;
         }
 
-        if (logged.ZoneId != OnlyZone)
+        if (logged.ZoneId != OnlyZone || logged.Type == TallyEventType.Amend)
         {
             return null;
         }

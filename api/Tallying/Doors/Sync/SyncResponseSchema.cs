@@ -74,7 +74,8 @@ internal sealed record SyncTerms(
     [property: JsonIgnore(Condition = WhenWritingNull)] int? Max = null,
     [property: JsonIgnore(Condition = WhenWritingNull)] double? Until = null,
     [property: JsonIgnore(Condition = WhenWritingNull)] string? Objection = null,
-    [property: JsonIgnore(Condition = WhenWritingNull)] double? PeriodStart = null
+    [property: JsonIgnore(Condition = WhenWritingNull)] double? PeriodStart = null,
+    [property: JsonIgnore(Condition = WhenWritingNull)] bool? Cleared = null
 );
 
 /// <summary>The current state of the scanned certificate. Its validity is in ISO 8601.</summary>

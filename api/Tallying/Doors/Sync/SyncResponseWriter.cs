@@ -216,7 +216,8 @@ internal static class SyncResponseWriter
 
         if (recipient.SupportsZones)
         {
-            WriteTerms(json, logged.Answer == ScanAnswer.Admitted ? logged.Terms : null);
+            var hasTerms = logged.Answer == ScanAnswer.Admitted || logged.Type == TallyEventType.Amend;
+            WriteTerms(json, hasTerms ? logged.Terms : null);
             WriteOverride(json, logged.Override);
             if (logged.ReaderId == Guid.Empty)
             {
@@ -262,6 +263,11 @@ internal static class SyncResponseWriter
         if (terms.PeriodStart is { } periodStart)
         {
             json.WriteNumber("periodStart", Times.ToUnixSeconds(periodStart));
+        }
+
+        if (terms.IsCleared)
+        {
+            json.WriteBoolean("cleared", true);
         }
 
         if (terms.Objection is { } objection)

@@ -28,11 +28,11 @@ internal sealed class CampaignService(
     }
 
     /// <summary>Creates a campaign with a slug derived from its name. Fails if the slug is in use.</summary>
-    /// <param name="checksOutNightly">Whether the main zone checks everybody out every night.</param>
+    /// <param name="checksOutNightly">The choice for the main zone if it is not the default, or else null.</param>
     public Task<CampaignInfo> CreateCampaignAsync(
         Caller caller,
         SaveCampaign campaign,
-        bool checksOutNightly = false
+        bool? checksOutNightly = null
     ) =>
         actions.RunAsync(
             caller,
@@ -47,8 +47,16 @@ internal sealed class CampaignService(
                 var details = await ParseEventDetailsAsync(slug, campaign);
                 var created = await grains.GetCampaignGrain(slug).CreateAsync(Guid.NewGuid(), change)
                     ?? throw new ProblemException(TallyProblems.CampaignExists);
-                Zone[]? zones = checksOutNightly
-                    ? [new(Zone.MainId, DayEnds: EventHours.SuggestDayEnd(details), CheckOut: true)]
+                Zone[]? zones = checksOutNightly is { } checkOut
+                    ?
+                    [
+                        new(
+                            Zone.MainId,
+                            DayEnds: checkOut ? EventHours.SuggestDayEnd(details) : default,
+                            CheckOut: checkOut,
+                            IsCheckOutChosen: true
+                        ),
+                    ]
                     : null;
                 await UpdateEntryRulesAsync(slug, details, campaign.Capacity, zones);
                 return created;

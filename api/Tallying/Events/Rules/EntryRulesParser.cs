@@ -48,9 +48,19 @@ internal static class EntryRulesParser
             capacity,
             body.RefuseWhenFull ?? false,
             policy == EntryPolicy.Weekly ? ParseWeekStart(body.WeekStarts) : null,
-            checkOut && (body.CheckOutDuringSessions ?? isChosen)
+            checkOut && (body.CheckOutDuringSessions ?? isChosen),
+            IsCheckOutChosen(body.CheckOut, rules.FindZone(id), rules)
         );
     }
+
+    /// <summary>A form that only sends back the "off" of a one-day event has chosen nothing.</summary>
+    private static bool IsCheckOutChosen(bool? checkOut, Zone? stored, EntryRules rules) =>
+        checkOut switch
+        {
+            true => stored is { CheckOut: true, IsCheckOutChosen: true },
+            false when stored is { CheckOut: true } || NightlyCheckOut.IsDefault(rules) => true,
+            _ => stored is { CheckOut: false, IsCheckOutChosen: true },
+        };
 
     public static TicketType ParseTicketType(string id, TicketTypeBody body, EntryRules rules)
     {

@@ -25,7 +25,7 @@ internal sealed class RulePresets(
 
     private const int WorkshopCapacity = 30;
 
-    private TimeOnly NightlyCheckOut => EventHours.SuggestDayEnd(rules.Event);
+    private TimeOnly DayEnd => EventHours.SuggestDayEnd(rules.Event);
 
     private Zone MainZone => rules.Zones[0];
 
@@ -139,8 +139,16 @@ internal sealed class RulePresets(
 
     private bool HasSeveralDays() => new TypeDays(rules).Days.Length > 1;
 
-    private Zone CreateSingleEntrance() =>
-        new(Zone.MainId, MainZone.Name, Capacity: MainZone.Capacity, RefuseWhenFull: MainZone.RefuseWhenFull);
+    private Zone CreateSingleEntrance()
+    {
+        var zone = new Zone(
+            Zone.MainId,
+            MainZone.Name,
+            Capacity: MainZone.Capacity,
+            RefuseWhenFull: MainZone.RefuseWhenFull
+        );
+        return NightlyCheckOut.IsDefault(rules) ? NightlyCheckOut.TurnOn(rules, zone) : zone;
+    }
 
     private Zone CreateMultiEntry() => MainZone with { Policy = EntryPolicy.Limited, Max = Entries };
 
@@ -151,8 +159,16 @@ internal sealed class RulePresets(
             throw new ProblemException(EntryRulesProblems.DatesNeeded);
         }
 
-        var zones = rules.Zones.Select(zone => zone with { DayEnds = NightlyCheckOut, CheckOut = true });
-        var types = days.Select(row => row.ToType(rules, NightlyCheckOut));
+        var isChosen = !NightlyCheckOut.IsDefault(rules);
+        var zones = rules.Zones.Select(zone =>
+            zone with
+            {
+                DayEnds = DayEnd,
+                CheckOut = true,
+                IsCheckOutChosen = isChosen,
+            }
+        );
+        var types = days.Select(row => row.ToType(rules, DayEnd));
         return new EntryRulesChange(Zones: [.. zones], Types: [.. types]);
     }
 
@@ -166,7 +182,14 @@ internal sealed class RulePresets(
         ];
         var zones = examples
             .Where(zone => rules.FindZone(zone.Id) is null)
-            .Select(zone => zone with { DayEnds = MainZone.DayEnds, CheckOut = MainZone.CheckOut });
+            .Select(zone =>
+                zone with
+                {
+                    DayEnds = MainZone.DayEnds,
+                    CheckOut = MainZone.CheckOut,
+                    IsCheckOutChosen = MainZone.IsCheckOutChosen,
+                }
+            );
         return new EntryRulesChange(Zones: [.. zones], Types: [vip]);
     }
 

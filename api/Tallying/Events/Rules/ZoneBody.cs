@@ -13,7 +13,10 @@ namespace Actors.Api.Tallying.Events;
 /// offset is in the campaign's time zone. An empty list closes the zone. Default: always open.
 /// </param>
 /// <param name="DayEnds">The local time at which a day ends, as <c>HH:mm</c>. Default: 00:00.</param>
-/// <param name="CheckOut">Whether attendees are checked out automatically at the end of the day.</param>
+/// <param name="CheckOut">
+/// Whether stays end with the day, even without an exit. It is on by default in an event of several days, and then
+/// <c>dayEnds</c> defaults to a time at night.
+/// </param>
 /// <param name="Capacity">
 /// The number of places, or 0 for no limit. The capacity of the zone <c>main</c> is the campaign's capacity, and is
 /// kept if omitted.

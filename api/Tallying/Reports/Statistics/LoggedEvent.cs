@@ -9,7 +9,8 @@ namespace Actors.Api.Tallying.Reports;
 /// <param name="ReaderTime">The scan time according to the reader's clock.</param>
 /// <param name="Type">
 /// <c>seen</c> (an entry scan), <c>exit</c>, <c>undo</c>, <c>resolve</c> (a conflict was resolved), <c>refused</c> (the
-/// door refused by itself) or <c>reorder</c> (an entry that was uploaded late turned a later one into a conflict).
+/// door refused by itself), <c>reorder</c> (an entry that was uploaded late turned a later one into a conflict) or
+/// <c>amend</c> (the stay of the related entry got another end, or was cleared).
 /// </param>
 /// <param name="Effect">
 /// What the event changed when it was received. For example, an entry that an offline door admitted is either

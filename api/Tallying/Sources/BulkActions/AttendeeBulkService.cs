@@ -146,6 +146,7 @@ internal sealed class AttendeeBulkService(
         {
             BulkActionKind.CheckIn => (TallyAudit.CheckInAttendees, TallyAudit.CheckIn, ""),
             BulkActionKind.CheckOut => (TallyAudit.CheckOutAttendees, TallyAudit.CheckOut, ""),
+            BulkActionKind.ClearStay => (TallyAudit.ClearStays, TallyAudit.ClearStay, ""),
             BulkActionKind.ChangeType => (TallyAudit.ChangeTicketTypes, TallyAudit.ChangeTicket, " type"),
             BulkActionKind.ChangeValidity => (TallyAudit.ChangeTicketValidities, TallyAudit.SaveCertificate, ""),
             BulkActionKind.ChangeSession => (TallyAudit.ChangeTicketSessions, TallyAudit.ChangeTicket, " session"),

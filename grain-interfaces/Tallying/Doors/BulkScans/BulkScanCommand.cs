@@ -9,6 +9,7 @@ namespace Actors.Tallying;
 /// <param name="Since">The earliest scan time to void, or null for all scans.</param>
 /// <param name="Zone">The zone from which to check everybody out, or null for all zones.</param>
 /// <param name="Before">The time before which to void the scans of all readers and staff, or null.</param>
+/// <param name="EndsOpenStays">Whether to give an end to the stays that have none, instead of recording exits.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.bulk-scan-command")]
 public sealed record BulkScanCommand(
     Guid Id,
@@ -16,7 +17,8 @@ public sealed record BulkScanCommand(
     Guid? Reader,
     DateTimeOffset? Since,
     string? Zone,
-    DateTimeOffset? Before = null
+    DateTimeOffset? Before = null,
+    bool EndsOpenStays = false
 )
 {
     /// <summary>Creates the command that undoes a reader's entries and exits, and revokes its walk-ins.</summary>
@@ -30,6 +32,10 @@ public sealed record BulkScanCommand(
     /// <summary>Creates the command that undoes all entries and exits before a time. Walk-ins stay valid.</summary>
     public static BulkScanCommand CreateEarlyVoid(string campaign, DateTimeOffset before) =>
         new(Guid.NewGuid(), campaign, Reader: null, Since: null, Zone: null, before);
+
+    /// <summary>Creates the command that applies a new nightly check-out to the attendees who are inside.</summary>
+    public static BulkScanCommand CreateEndOfOpenStays(string campaign) =>
+        new(Guid.NewGuid(), campaign, Reader: null, Since: null, Zone: null, EndsOpenStays: true);
 
     /// <summary>Returns whether the command undoes scans, rather than checking attendees out.</summary>
     public bool IsVoid() => Reader is not null || Before is not null;

@@ -34,4 +34,10 @@ public enum TallyEventType
     /// Marks a conflict (a certificate admitted twice) as resolved. It does not change the check-in state.
     /// </summary>
     Resolve = 7,
+
+    /// <summary>
+    /// Replaces the terms of an entry, to move the end of its stay or to clear it. It is no passage and uses no entry.
+    /// Only the certificate grain creates it, and only for the last entry in a zone.
+    /// </summary>
+    Amend = 8,
 }

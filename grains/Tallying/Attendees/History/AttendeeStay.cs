@@ -3,16 +3,19 @@ namespace Actors.Tallying.Attendees;
 /// <summary>The time from an entry to the next exit from the same zone. Either scan can be missing.</summary>
 public sealed record AttendeeStay(string Zone, DateTimeOffset? Entry, DateTimeOffset? Exit)
 {
-    /// <summary>Pairs an attendee's scans, in order of time. An automatic check-out is not an exit.</summary>
-    public static IEnumerable<AttendeeStay> List(Attendee attendee) =>
+    /// <summary>One of <see cref="PresenceStates"/>.</summary>
+    public string Presence { get; init; } = Exit is null ? PresenceStates.NoExitRecorded : PresenceStates.CheckedOut;
+
+    /// <summary>Pairs an attendee's scans, in order of time. The end of a stay is not an exit.</summary>
+    public static IEnumerable<AttendeeStay> List(Attendee attendee, DateTimeOffset now) =>
         attendee
             .History.GetPassages(attendee.Certificate.Id)
             .OrderBy(scan => (scan.Time, scan.EventId))
             .GroupBy(scan => scan.ZoneId, StringComparer.Ordinal)
-            .SelectMany(Pair)
+            .SelectMany(passages => Pair(passages, now))
             .OrderBy(stay => stay.Entry ?? stay.Exit);
 
-    private static List<AttendeeStay> Pair(IEnumerable<Scan> passages)
+    private static List<AttendeeStay> Pair(IEnumerable<Scan> passages, DateTimeOffset now)
     {
         List<AttendeeStay> stays = [];
         Scan? previous = null;
@@ -24,7 +27,7 @@ public sealed record AttendeeStay(string Zone, DateTimeOffset? Entry, DateTimeOf
             }
             else if (previous is { Type: TallyEventType.Seen } && IsExitOf(previous, scan))
             {
-                stays[^1] = stays[^1] with { Exit = scan.Time };
+                stays[^1] = stays[^1] with { Exit = scan.Time, Presence = PresenceStates.CheckedOut };
             }
             else
             {
@@ -34,15 +37,21 @@ public sealed record AttendeeStay(string Zone, DateTimeOffset? Entry, DateTimeOf
             previous = scan;
         }
 
+        if (previous is { Type: TallyEventType.Seen })
+        {
+            stays[^1] = stays[^1] with
+            {
+                Presence = new ZoneVisit(previous.ZoneId).Append(previous).GetPresenceAt(now)!,
+            };
+        }
+
         return stays;
     }
 
     /// <remarks>A door can have seen the exit before staff cleared the stay, and have uploaded it afterwards.</remarks>
-    private static bool IsExitOf(Scan entry, Scan exit) =>
-        (
-            Passage.From(entry) with
-            {
-                IsCleared = entry.Terms is { IsCleared: true } && exit.Answer != ScanAnswer.Left,
-            }
-        ).AwaitsExitAt(exit.Time);
+    private static bool IsExitOf(Scan entry, Scan exit)
+    {
+        var stay = Passage.From(entry);
+        return (exit.Answer == ScanAnswer.Left ? stay with { IsCleared = false } : stay).AwaitsExitAt(exit.Time);
+    }
 }

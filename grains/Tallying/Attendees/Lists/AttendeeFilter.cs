@@ -33,6 +33,8 @@ public sealed record AttendeeFilter(
     /// <summary>A session is over if the validity of its tickets ends by this time.</summary>
     internal DateTimeOffset EndedValidity => Now.AddMinutes(EventSession.MinMarginMinutes);
 
+    internal bool IsToday => Day is not null && Day == ZoneDays.GetDay(Rules, Rules.Zones[0], Now);
+
     internal IEnumerable<Zone> Zones => Rules.Zones.Where(zone => ZoneId is null || zone.Id == ZoneId);
 
     /// <summary>Returns the period that the filter covers in a zone.</summary>

@@ -30,6 +30,9 @@ internal sealed class AttendeeFilterSql
     /// <summary>The condition that a row <c>e</c> of <c>tally_entry</c> is in the zone and on the day.</summary>
     private readonly string _entryCondition;
 
+    /// <summary>The condition that a stay of an earlier day reaches into the day, or null if none can.</summary>
+    private readonly string? _staysOvernight;
+
     public AttendeeFilterSql(Tables tables, string campaign, AttendeeFilter filter)
     {
         _filter = filter;
@@ -50,6 +53,12 @@ internal sealed class AttendeeFilterSql
         }
 
         _entryCondition = CreateEntryCondition();
+        _staysOvernight = CreateOvernightCondition();
+        if (_staysOvernight is not null)
+        {
+            _wasEntitled += $" AND NOT {_staysOvernight}";
+        }
+
         _isCandidate = CreateCandidateCondition();
         _isSelected = filter.Selection is { } selection
             ? ReadinessStore.CreateCondition(tables, selection, Parameters)
@@ -107,10 +116,15 @@ internal sealed class AttendeeFilterSql
     public string IsNoShow => $"({IsValid} AND NOT {HasEntered} AND {_wasEntitled})";
 
     /// <summary>The condition that the attendee checked in to the zone on the day.</summary>
+    /// <remarks>Today's figures also count those who slept over. In reports, an entry belongs to its own day.</remarks>
     public string HasEntered =>
-        HasZoneOrDay
-            ? $"(a.first_entry IS NOT NULL AND EXISTS (SELECT 1 {FromEntries}))"
-            : "(a.first_entry IS NOT NULL)";
+        (HasZoneOrDay, _staysOvernight) switch
+        {
+            (false, _) => "(a.first_entry IS NOT NULL)",
+            (true, not null) when _filter.IsToday =>
+                $"(a.first_entry IS NOT NULL AND (EXISTS (SELECT 1 {FromEntries}) OR {_staysOvernight}))",
+            _ => $"(a.first_entry IS NOT NULL AND EXISTS (SELECT 1 {FromEntries}))",
+        };
 
     /// <summary>
     /// A query for the first entry (<c>arrival</c>) of each attendee who came. It ignores the status.
@@ -203,6 +217,34 @@ internal sealed class AttendeeFilterSql
               {SelectTicketsSince} AND coalesce(validity_start, 0) < @dayEnd
               UNION ALL SELECT certificate FROM tally_entry
               WHERE campaign = @campaign AND zone IN ({zones}) AND time >= @since AND time < @dayEnd)
+            """;
+    }
+
+    /// <summary>Such a stay is that of a session that goes on into the day, with its own ticket or one for all dates.</summary>
+    private string? CreateOvernightCondition()
+    {
+        if (_filter is not { Rules.Event.HasSessions: true, Day: not null })
+        {
+            return null;
+        }
+
+        var dayStart = _filter.Zones.Max(zone => _filter.GetPeriod(zone).From);
+        Parameters["dayStart"] = ColumnTypes.ToTicks(dayStart);
+        Parameters["overnight"] = ColumnTypes.ToTicks(dayStart.AddMinutes(EventSession.MinMarginMinutes));
+        Parameters["never"] = ColumnTypes.ToTicks(Entitlements.Always.Until);
+        var isInZone = _filter.ZoneId is null ? "" : "AND e.zone = @zone";
+        var goesOn = "(a.session_id IS NOT NULL AND e.time >= a.valid_from AND a.valid_until > @overnight)";
+        if (_filter.IsToday)
+        {
+            goesOn += """
+                 OR EXISTS (SELECT 1 FROM tally_stay s WHERE s.certificate = e.certificate AND s.zone = e.zone
+                  AND s.inside_until > @overnight AND s.inside_until < @never)
+                """;
+        }
+
+        return $"""
+            EXISTS (SELECT 1 FROM tally_entry e
+              WHERE e.certificate = a.certificate {isInZone} AND e.time < @dayStart AND ({goesOn}))
             """;
     }
 

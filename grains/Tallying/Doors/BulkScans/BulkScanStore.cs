@@ -55,7 +55,23 @@ internal sealed class BulkScanStore(Tables tables)
             cancellationToken
         );
         var nextCursor = rows is [.., var last] ? last.Position : rangeEnd;
-        return new PassagePage(rows.RemoveAll(row => intent.IsInGap(row.Scan.Time)), nextCursor);
+        rows = rows.RemoveAll(row => intent.IsInGap(row.Scan.Time));
+        return new PassagePage(command.IsVoid() ? rows : await AmendAsync(rows, cancellationToken), nextCursor);
+    }
+
+    private async Task<ImmutableArray<TallyRow>> AmendAsync(
+        ImmutableArray<TallyRow> entries,
+        CancellationToken cancellationToken
+    )
+    {
+        var ids = entries.Select(row => row.Scan.EventId);
+        var amendments = (await PassageStore.ReadAmendmentsAsync(tables, ids, cancellationToken)).ToLookup(scan =>
+            scan.RelatedEventId
+        );
+        return
+        [
+            .. entries.Select(row => row with { Scan = AdmissionFold.Amend(row.Scan, amendments[row.Scan.EventId]) }),
+        ];
     }
 
     private static string GetCondition(BulkScanCommand command)

@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Doors;
 
 /// <summary>The subset of a certificate's events that gives the same answers as its whole history.</summary>
-/// <param name="Events">The passages, oldest first, followed by the undos and resolutions.</param>
+/// <param name="Events">The passages, oldest first, followed by the amendments, undos and resolutions.</param>
 /// <param name="IsTruncated">Whether a passage that is not undone was left out.</param>
 public sealed record SnapshotEvents(IReadOnlyList<Scan> Events, bool IsTruncated)
 {
@@ -44,9 +44,20 @@ public sealed record SnapshotEvents(IReadOnlyList<Scan> Events, bool IsTruncated
             .OrderBy(passage => (passage.Time, passage.EventId))
             .ToList();
         var isTruncated = kept.Count < passages.Count;
+        kept.AddRange(SelectAmendments(history, kept));
         kept.AddRange(SelectCorrections(history));
         return new SnapshotEvents(kept, isTruncated);
     }
+
+    /// <summary>The entries have the latest terms already, but a phone may still hold an earlier amendment.</summary>
+    private static List<Scan> SelectAmendments(IReadOnlyList<Scan> history, List<Scan> passages) =>
+        [
+            .. history
+                .Where(scan => scan.Type == TallyEventType.Amend)
+                .Where(amendment => passages.Exists(entry => entry.EventId == amendment.RelatedEventId))
+                .OrderByDescending(amendment => (amendment.Time, amendment.EventId))
+                .DistinctBy(amendment => amendment.RelatedEventId),
+        ];
 
     /// <summary>Leaves out repetitions and limits invented targets, with which a reader could inflate the snapshot.</summary>
     private static IEnumerable<Scan> SelectCorrections(IReadOnlyList<Scan> history)

@@ -221,7 +221,8 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates, 
             WHERE {condition} AND number IS NOT NULL AND (
               (type = {PassageSql.Entry} AND answer = {(int)ScanAnswer.Admitted})
               OR type = {PassageSql.Exit}
-              OR (type IN ({PassageSql.Undo}, {(int)TallyEventType.Resolve}) AND related_event IS NOT NULL))
+              OR (type IN ({PassageSql.Undo}, {PassageSql.Amend}, {(int)TallyEventType.Resolve})
+                AND related_event IS NOT NULL))
             """,
             parameters,
             cancellationToken

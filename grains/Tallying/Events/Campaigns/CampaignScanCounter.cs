@@ -129,7 +129,7 @@ internal sealed class CampaignScanCounter
             case { Type: TallyEventType.Reorder }:
                 _reorderCount++;
                 break;
-            case { Type: TallyEventType.Resolve or TallyEventType.Revoked }:
+            case { Type: TallyEventType.Resolve or TallyEventType.Revoked or TallyEventType.Amend }:
                 break;
             case { Type: TallyEventType.Seen or TallyEventType.Exit, RelatedEventId: not null }:
                 // This passage was only copied from a lost certificate to its replacement. Nothing was scanned.

@@ -10,6 +10,7 @@ public static class PassageSql
     public const int Entry = (int)TallyEventType.Seen;
     public const int Exit = (int)TallyEventType.Exit;
     public const int Undo = (int)TallyEventType.Undo;
+    public const int Amend = (int)TallyEventType.Amend;
 
     /// <summary>
     /// Returns the condition that no undo cancels a row. The query needs the parameter <c>@staff</c>, which is

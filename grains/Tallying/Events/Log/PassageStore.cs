@@ -50,6 +50,26 @@ internal sealed class PassageStore : IPassageReader, IDisposable
             CancellationToken.None
         );
 
+    public async Task<IReadOnlyList<Scan>> ReadAmendmentsAsync(IEnumerable<Guid> entries) =>
+        await ReadAmendmentsAsync(_tables, entries, CancellationToken.None);
+
+    /// <inheritdoc cref="IPassageReader.ReadAmendmentsAsync"/>
+    public static ValueTask<ImmutableArray<Scan>> ReadAmendmentsAsync(
+        Tables tables,
+        IEnumerable<Guid> entries,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT {TallyLog.Columns}, id FROM tally_event
+            WHERE related_event IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
+              AND related_event IS NOT NULL AND type = {PassageSql.Amend}
+            """,
+            new { ids = ColumnTypes.ToJson(entries.Select(wanted => new { wanted })) },
+            (TallyEventRow row) => row.ToScan(),
+            cancellationToken
+        );
+
     /// <summary>Returns up to <paramref name="limit"/> of a certificate's passages in a zone, in any order.</summary>
     public ValueTask<ImmutableArray<Scan>> ReadPassagesAsync(Guid certificate, string zone, int limit) =>
         _tables.ListAsync(

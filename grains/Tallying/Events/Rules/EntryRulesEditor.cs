@@ -41,12 +41,8 @@ internal static class EntryRulesEditor
             types = Put(types, type, known => known.Id == type.Id);
         }
 
-        return rules with
-        {
-            Event = ApplyToEvent(rules.Event, change),
-            Zones = zones,
-            Types = types,
-        };
+        var changed = rules with { Event = ApplyToEvent(rules.Event, change), Zones = zones, Types = types };
+        return NightlyCheckOut.ApplyDefault(rules, changed);
     }
 
     public static ChangeEntryRulesStatus CheckLimits(EntryRules rules) =>

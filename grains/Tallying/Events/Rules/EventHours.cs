@@ -38,7 +38,18 @@ public sealed class EventHours(EventDetails details, TimeOnly dayEnds)
     /// <summary>Returns when days should end. After a long night, attendees get up to an hour to leave.</summary>
     public static TimeOnly SuggestDayEnd(EventDetails? schedule)
     {
-        if (schedule is not { StartTime: { } start, EndTime: { } end } || end > start || end > NightEnds)
+        if (schedule is not { StartTime: { } start, EndTime: { } end })
+        {
+            return UsualDayEnd;
+        }
+
+        if (start < UsualDayEnd && (end > UsualDayEnd || end <= start))
+        {
+            // The usual time is within the hours of an event that starts this early.
+            return end > start ? TimeOnly.MinValue : start;
+        }
+
+        if (end > start || end > NightEnds)
         {
             return UsualDayEnd;
         }

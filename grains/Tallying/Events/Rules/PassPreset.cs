@@ -53,7 +53,13 @@ public sealed partial class PassPreset(EntryRules rules, int entries, Language l
         // With the nightly check-out, the default policy would let a single ticket in again every day.
         var main = rules.Zones[0];
         var policy = main.Policy == EntryPolicy.AfterExit ? EntryPolicy.Once : main.Policy;
-        main = main with { Policy = policy, CheckOut = true, DayEnds = EventHours.SuggestDayEnd(rules.Event) };
+        main = main with
+        {
+            Policy = policy,
+            CheckOut = true,
+            IsCheckOutChosen = new EventHours(rules).IsContinuous,
+            DayEnds = EventHours.SuggestDayEnd(rules.Event),
+        };
         return new EntryRulesChange(Zones: [main], Types: [.. types.Select(MarkIfPass)]);
 
         void AddIfUnused(TicketType type)

@@ -83,6 +83,19 @@ public sealed class EventSessionStore(Tables tables)
         return SessionRules.ListDue(await ListAsync(campaign, soon, MaxSimultaneous, cancellationToken), now);
     }
 
+    /// <summary>Returns the sessions that have started by a time, and whose tickets have not expired then.</summary>
+    internal ValueTask<ImmutableArray<EventSession>> ListValidAtAsync(
+        string campaign,
+        DateTimeOffset time,
+        CancellationToken cancellationToken
+    ) =>
+        ListAsync(
+            campaign,
+            new(time.AddMinutes(-EventSession.MinMarginMinutes), time),
+            MaxSimultaneous,
+            cancellationToken
+        );
+
     /// <summary>Returns the time from the first start to the last end, or null if the event has no sessions.</summary>
     public ValueTask<TimeWindow?> FindSpanAsync(string campaign, CancellationToken cancellationToken) =>
         QuerySpanAsync("campaign = @campaign", campaign, cancellationToken);

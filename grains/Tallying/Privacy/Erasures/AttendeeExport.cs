@@ -144,6 +144,7 @@ internal static class AttendeeExport
             TallyEventType.Exit => Translatable("Exit scan"),
             TallyEventType.Undo => Translatable("Scan undone"),
             TallyEventType.Refused => TranslatableIn("scan result", "Refused"),
+            TallyEventType.Amend => Translatable("End of stay changed"),
             TallyEventType.Resolve => Translatable("Conflict dealt with"),
             _ => Translatable("unknown"),
         };

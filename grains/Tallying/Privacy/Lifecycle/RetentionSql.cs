@@ -13,14 +13,14 @@ internal static class RetentionSql
     /// <item>the certificate's newest row, which holds its state;</item>
     /// <item>in each zone, the last entry and the last exit before the cutoff, and the first entries up to the limit;</item>
     /// <item>the entries of a card, because any later top-up is compared with all of them;</item>
-    /// <item>an undo or resolution whose target remains.</item>
+    /// <item>an undo, amendment or resolution whose target remains.</item>
     /// </list>
     /// </remarks>
     public static string CanDelete { get; } =
         $"""
             (number IS NULL OR (
               number < (SELECT max(number) FROM tally_event newer WHERE newer.certificate = expired.certificate)
-              AND (type NOT IN ({PassageSql.Undo}, {(int)TallyEventType.Resolve})
+              AND (type NOT IN ({PassageSql.Undo}, {PassageSql.Amend}, {(int)TallyEventType.Resolve})
                 OR NOT EXISTS (SELECT 1 FROM tally_event target WHERE target.event_id = expired.related_event))
               AND (passage IS NULL OR NOT {PassageSql.IsNotUndone("expired")} OR (
                 EXISTS (SELECT 1 {SameKind} AND other.time < @cutoff

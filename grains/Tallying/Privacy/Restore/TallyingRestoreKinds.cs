@@ -159,7 +159,12 @@ internal static class TallyingRestoreKinds
             $"state IN ({(int)SignUpState.Waiting}, {(int)SignUpState.Offered})"
         ),
         RestoreKind.FromAdditions("readers", Translatable("scanners"), s_readerList),
-        RestoreKind.FromAdditions("scans", Translatable("scans"), s_scans, $"type <> {(int)TallyEventType.Revoked}"),
+        RestoreKind.FromAdditions(
+            "scans",
+            Translatable("scans"),
+            s_scans,
+            $"type NOT IN ({(int)TallyEventType.Revoked}, {PassageSql.Amend})"
+        ),
     ];
 
     private static async Task<int> KeepCalledOffEventsAsync(RestoreComparison comparison)

@@ -35,7 +35,8 @@ internal sealed class ZoneReadiness(AdmissionForecast forecast, Zone zone, Langu
             : null;
 
     private ReadinessFinding? CheckOvernightStay() =>
-        zone.CheckOut && new EventHours(forecast.Rules.Event, zone.DayEnds).IsNightCutByDayEnd
+        zone is { CheckOut: true, IsCheckOutChosen: false }
+        && new EventHours(forecast.Rules.Event, zone.DayEnds).IsNightCutByDayEnd
             ? Create(
                 "check_out_during_night",
                 language.L(
@@ -113,7 +114,7 @@ internal sealed class ZoneReadiness(AdmissionForecast forecast, Zone zone, Langu
 
     private ReadinessFinding? CheckNextDay()
     {
-        if (zone.CheckOut || !_calendar.HasSeveralDays)
+        if (zone.CheckOut || !NightlyCheckOut.IsDefault(forecast.Rules))
         {
             return null;
         }

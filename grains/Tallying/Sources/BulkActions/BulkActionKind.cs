@@ -13,4 +13,5 @@ public enum BulkActionKind
     Delete = 7,
     UndoImport = 8,
     ChangeSession = 9,
+    ClearStay = 10,
 }

@@ -8,7 +8,10 @@ public static class BulkRules
     public static BulkItem DecideChange(BulkCommand command, Guid id, Attendee? attendee, DateTimeOffset now)
     {
         // The holder of a revoked ticket can still be inside.
-        if (attendee is null || (command.Kind is not BulkActionKind.CheckOut && !HasValidTicket(attendee)))
+        if (
+            attendee is null
+            || (command.Kind is not (BulkActionKind.CheckOut or BulkActionKind.ClearStay) && !HasValidTicket(attendee))
+        )
         {
             return BulkItem.Refuse(id, ScanAnswer.Revoked);
         }
@@ -22,7 +25,8 @@ public static class BulkRules
         var isUnchanged = command.Kind switch
         {
             BulkActionKind.CheckIn => attendee.State.GetVisit(command.Zone).IsInsideAt(now),
-            BulkActionKind.CheckOut => !attendee.State.GetVisit(command.Zone).IsInsideAt(now),
+            BulkActionKind.CheckOut => !attendee.State.GetVisit(command.Zone).AwaitsExitAt(now),
+            BulkActionKind.ClearStay => !attendee.State.GetVisit(command.Zone).IsNotCheckedOutAt(now),
             BulkActionKind.ChangeType => (ticket.Type ?? "") == command.Type,
             BulkActionKind.ChangeValidity => new OwnValidity(ticket.ValidityStart, ticket.ValidityEnd)
                 == command.Validity,
@@ -36,13 +40,12 @@ public static class BulkRules
             return new(id, BulkOutcome.Unchanged);
         }
 
-        var isScan = command.Kind is BulkActionKind.CheckIn or BulkActionKind.CheckOut;
-        return new(id) { Revision = isScan ? null : ticket.Revision };
+        return new(id) { Revision = ChangesPresence(command) ? null : ticket.Revision };
     }
 
     /// <summary>Returns whether staff ask for a value that an import has left, which its undo must then keep.</summary>
     public static bool ConfirmsImport(BulkCommand command, BulkItem item, Attendee? attendee) =>
-        command.Kind is not (BulkActionKind.CheckIn or BulkActionKind.CheckOut)
+        !ChangesPresence(command)
         && item.Outcome is BulkOutcome.Unchanged
         && attendee is { Certificate.IsAsImported: true };
 
@@ -57,4 +60,7 @@ public static class BulkRules
         new(usage.Ticket.Id, BulkOutcome.Done) { WasScanned = usage.Passages > 0, WasMailed = usage.WasSent };
 
     public static bool HasValidTicket(Attendee attendee) => attendee.Certificate is { Revoked: false, Erased: false };
+
+    private static bool ChangesPresence(BulkCommand command) =>
+        command.Kind is BulkActionKind.CheckIn or BulkActionKind.CheckOut or BulkActionKind.ClearStay;
 }

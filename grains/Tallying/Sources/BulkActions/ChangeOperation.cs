@@ -63,6 +63,7 @@ internal sealed class ChangeOperation(
         {
             BulkActionKind.CheckIn => ScanAsync(action, attendee, TallyEventType.Seen),
             BulkActionKind.CheckOut => ScanAsync(action, attendee, TallyEventType.Exit),
+            BulkActionKind.ClearStay => ClearStayAsync(action, id),
             BulkActionKind.Block => EditAsync(attendee.Certificate, new(Blocked: true)),
             BulkActionKind.Unblock => EditAsync(attendee.Certificate, new(Blocked: false)),
             _ => EditAsync(
@@ -71,6 +72,13 @@ internal sealed class ChangeOperation(
             ),
         };
         return await change;
+    }
+
+    private async Task<BulkItem> ClearStayAsync(BulkAction action, Guid id)
+    {
+        CampaignHint.Set(id, action.Campaign);
+        var isCleared = await grains.GetCertificateGrain(id).ClearStayAsync(action.Campaign, action.Command.Zone);
+        return new(id, isCleared ? BulkOutcome.Done : BulkOutcome.Unchanged);
     }
 
     private async Task<BulkItem> EditAsync(CertificateInfo ticket, TicketEdit edit)

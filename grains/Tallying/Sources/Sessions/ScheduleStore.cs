@@ -92,5 +92,38 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
         );
     }
 
+    /// <summary>Returns the tickets whose stay a session's new times can change: its own, and those for all dates.</summary>
+    internal async Task<ImmutableArray<Guid>> ListEnteredTicketsAsync(
+        string campaign,
+        EventSession session,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        var validity = session.GetValidity();
+        if (now - validity.Until >= Passage.LateExitPeriod)
+        {
+            return [];
+        }
+
+        // A stay that reaches into the session began at most a day, which can have 25 hours, before its doors open.
+        var since = LogPositionCounter.GetPositionAt(validity.From.AddHours(-25));
+        return await tables.ListAsync<Guid>(
+            $"""
+            SELECT DISTINCT e.certificate FROM tally_event e
+            WHERE e.campaign = @campaign AND e.id > @since AND e.passage = {PassageSql.Entry}
+              AND EXISTS (SELECT 1 FROM tally_certificate c
+                WHERE c.certificate = e.certificate AND coalesce(c.session_id, @Id) = @Id)
+            """,
+            new
+            {
+                campaign,
+                since,
+                session.Id,
+            },
+            cancellationToken
+        );
+    }
+
     private sealed record FollowUpRow(Guid Id, string? FollowUpText, DateTimeOffset? RepeatAt, bool IsNoticeDue);
 }

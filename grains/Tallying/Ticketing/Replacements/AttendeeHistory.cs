@@ -11,7 +11,9 @@ public sealed class AttendeeHistory
     private readonly Dictionary<Guid, TallyRow> _rowsById = [];
     private readonly Dictionary<Guid, TallyRow> _copiesByOriginal = [];
     private readonly Dictionary<Guid, Guid> _originalsByCopy = [];
-    private readonly HashSet<Guid> _passageIds;
+
+    /// <summary>The passages that were not undone, with their amended terms.</summary>
+    private readonly Dictionary<Guid, Scan> _passages;
 
     /// <param name="rows">The rows in log order.</param>
     public AttendeeHistory(IReadOnlyList<TallyRow> rows)
@@ -28,12 +30,9 @@ public sealed class AttendeeHistory
             _rowsById[row.Scan.EventId] = row;
         }
 
-        _passageIds =
-        [
-            .. rows.GroupBy(row => row.Certificate, row => row.Scan)
-                .SelectMany(scans => AdmissionFold.GetPassages([.. scans]))
-                .Select(passage => passage.EventId),
-        ];
+        _passages = rows.GroupBy(row => row.Certificate, row => row.Scan)
+            .SelectMany(scans => AdmissionFold.GetPassages([.. scans]))
+            .ToDictionary(passage => passage.EventId);
     }
 
     internal static AttendeeHistory Empty { get; } = new([]);
@@ -42,10 +41,10 @@ public sealed class AttendeeHistory
     public static bool IsCopy(Scan scan) => scan is { IsPassage: true, RelatedEventId: not null };
 
     /// <summary>Returns whether a scan is a passage that was neither undone nor moved to a replacement.</summary>
-    public bool IsLive(Scan scan) => _passageIds.Contains(scan.EventId) && !IsMoved(scan.EventId);
+    public bool IsLive(Scan scan) => _passages.ContainsKey(scan.EventId) && !IsMoved(scan.EventId);
 
     /// <summary>Returns whether a scan is a passage that was undone, other than to move it to a replacement.</summary>
-    public bool IsUndone(Scan scan) => scan.IsPassage && !_passageIds.Contains(scan.EventId) && !IsMoved(scan.EventId);
+    public bool IsUndone(Scan scan) => scan.IsPassage && !_passages.ContainsKey(scan.EventId) && !IsMoved(scan.EventId);
 
     /// <summary>Returns whether a scan has been copied to a replacement certificate.</summary>
     public bool IsMoved(Guid eventId) => _copiesByOriginal.ContainsKey(eventId);
@@ -79,7 +78,7 @@ public sealed class AttendeeHistory
         _rows
             .Where(row => IsLive(row.Scan))
             .Where(row => row.Certificate == current || row.Scan.Terms?.Objection != ScanAnswer.Revoked)
-            .Select(row => row.Scan);
+            .Select(row => _passages[row.Scan.EventId]);
 
     /// <summary>Returns the certificate that was shown for an entry, or an empty UUID if it is unknown.</summary>
     internal Guid GetScannedCertificate(AttendeeEntry entry)

@@ -28,7 +28,7 @@ internal static class PassageMoves
         var passages = SelectHoldersPassages(
             AdmissionFold
                 .GetPassages([.. replacedRows.Select(row => row.Scan)])
-                .Select(passage => rowsById[passage.EventId]),
+                .Select(passage => rowsById[passage.EventId] with { Scan = passage }),
             revocation
         );
 

@@ -30,7 +30,11 @@ internal sealed class PassageCache(PassageStore store) : IPassageReader
     public void Apply(TallyRow row)
     {
         _sequenceNumber = row.SequenceNumber!.Value;
-        if (row.Counts is null || _zones?.GetValueOrDefault(row.Counts.Zone) is not { } passages)
+        if (
+            row.Counts is null
+            || row.Scan.Type == TallyEventType.Amend
+            || _zones?.GetValueOrDefault(row.Counts.Zone) is not { } passages
+        )
         {
             return;
         }
@@ -50,6 +54,9 @@ internal sealed class PassageCache(PassageStore store) : IPassageReader
     }
 
     public Task<bool> IsUndoneAsync(Guid certificate, Scan passage) => store.IsUndoneAsync(certificate, passage);
+
+    public Task<IReadOnlyList<Scan>> ReadAmendmentsAsync(IEnumerable<Guid> entries) =>
+        store.ReadAmendmentsAsync(entries);
 
     public async Task<IReadOnlyList<Scan>> ReadAroundAsync(Guid certificate, Scan passage, int limit)
     {

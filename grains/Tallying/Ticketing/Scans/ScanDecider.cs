@@ -7,6 +7,7 @@ namespace Actors.Tallying.Ticketing;
 internal sealed class ScanDecider(
     ITallyLog tallyLog,
     PassageStore passages,
+    StayAmender stays,
     RetentionPeriods retention,
     IGrainFactory grains,
     TimeProvider time
@@ -35,7 +36,7 @@ internal sealed class ScanDecider(
     )
     {
         cache.Validate(stored);
-        return new ScanRowBuilder(id, stored, rules, cache, tallyLog, retention, grains).BuildAsync(
+        return new ScanRowBuilder(id, stored, rules, cache, stays, tallyLog, retention, grains).BuildAsync(
             scan,
             time.GetUtcNow()
         );

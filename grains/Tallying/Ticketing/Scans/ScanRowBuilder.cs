@@ -9,6 +9,7 @@ internal sealed class ScanRowBuilder(
     StoredCertificate stored,
     EntryRulesHistory rules,
     IPassageReader passages,
+    StayAmender stays,
     ITallyLog tallyLog,
     RetentionPeriods retention,
     IGrainFactory grains
@@ -49,6 +50,11 @@ internal sealed class ScanRowBuilder(
             reported == ScanAnswer.Ask
                 ? await DecideAsync(history, certificate, scan)
                 : Accept(history, certificate, scan, reported);
+        if (scan.Answer == ScanAnswer.Admitted)
+        {
+            scan = await stays.UpdateEndAsync(history.GetCurrent(), certificate, scan);
+        }
+
         var change = await Ledger.AddAsync(State, scan);
         var decision =
             scan.Type == TallyEventType.Exit

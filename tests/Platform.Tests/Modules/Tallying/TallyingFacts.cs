@@ -26,6 +26,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               PATCH  /api/campaigns/{slug}/certificates/{certificateId}
             tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{certificateId}/check-in
             tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{certificateId}/check-out
+            tally.write               POST   /api/campaigns/{slug}/certificates/{certificateId}/clear-stay
             tally.read tally.desk     GET    /api/campaigns/{slug}/certificates/{certificateId}/pass
             tally.write tally.desk    PUT    /api/campaigns/{slug}/certificates/{certificateId}/pass/extensions/{extensionId}
             tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{certificateId}/pass/extensions/{extensionId}/undo

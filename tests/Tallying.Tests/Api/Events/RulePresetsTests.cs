@@ -191,6 +191,19 @@ public sealed class RulePresetsTests
         Assert.Same(renamed, RuleIds.FindType(rules, "students"));
     }
 
+    [Theory]
+    [InlineData(RulePresets.SingleEntrance)]
+    [InlineData(RulePresets.SeveralDays)]
+    [InlineData(RulePresets.Zones)]
+    [InlineData(RulePresets.Passes)]
+    [InlineData(RulePresets.MultiEntry)]
+    public void Preset_InAnEventOfSeveralDays_KeepsTheNightlyCheckOutInEveryZone(string id)
+    {
+        var defaults = EntryRulesEditor.Apply(EntryRules.CreateDefault("Europe/Paris"), new(Event: s_weekend.Event));
+
+        Assert.All(Apply(defaults, id).Zones, zone => Assert.Equal((true, new(4, 0)), (zone.CheckOut, zone.DayEnds)));
+    }
+
     private static EntryRules Apply(EntryRules rules, string id) =>
         EntryRulesEditor.Apply(rules, new RulePresets(rules, entries: null, Language.English).CreateChange(id));
 

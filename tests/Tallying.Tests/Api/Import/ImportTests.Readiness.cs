@@ -24,7 +24,7 @@ public sealed partial class ImportTests
         if (importsFirst)
         {
             await ImportAsync(Csv);
-            Assert.Equal(["type_named_like_day 2", "no_nightly_check_out 3"], await ListFindingsAsync());
+            Assert.Equal(["type_named_like_day 2"], await ListFindingsAsync());
         }
 
         await PostToCampaignAsync("presets/several-days", new { });

@@ -25,15 +25,22 @@ public sealed class AdmissionCaseTests
     {
         TestContext.Current.TestOutputHelper?.WriteLine(name);
         var expected = new AdmissionCase(s_cases[index]!.DeepClone());
-        var certificate = new SimulatedCertificate(expected.Rules, expected.GetTicketAt);
+        var certificate = new SimulatedCertificate(expected.Rules, expected.GetTicketAt)
+        {
+            Sessions = expected.Sessions,
+        };
 
         foreach (var (report, occupancy) in expected.Uploads)
         {
-            await certificate.ReceiveAsync(report, report.ReceivedAt, occupancy);
+            var stored = await certificate.ReceiveAsync(report, report.ReceivedAt, occupancy);
+            if (report.Terms is { } stated)
+            {
+                Assert.Equal(stated.Until, stored.Terms!.Until);
+            }
         }
 
         var answers = certificate
-            .Events.Where(scan => scan.Type != TallyEventType.Undo)
+            .Events.Where(scan => scan.Type is not (TallyEventType.Undo or TallyEventType.Amend))
             .ToDictionary(scan => scan.EventId, scan => scan.Answer!.Value);
         Assert.Equal(expected.Answers, expected.ToNamed(answers));
         Assert.Equal(expected.Conflicts, expected.ToNamed(certificate.Totals.Conflicts));
@@ -44,6 +51,11 @@ public sealed class AdmissionCaseTests
             var visit = certificate.State.GetVisit(zone);
             Assert.Equal(counts, (visit.IsInsideAt(expected.At) ? 1L : 0L, visit.Entries, visit.Exits));
             Assert.Equal(counts, certificate.Totals.GetCounts(zone, expected.At));
+        }
+
+        foreach (var (zone, isNotCheckedOut) in expected.NotCheckedOut)
+        {
+            Assert.Equal(isNotCheckedOut, certificate.State.GetVisit(zone).IsNotCheckedOutAt(expected.At));
         }
     }
 

@@ -5,6 +5,9 @@ internal sealed class SimulatedCertificate(EntryRulesHistory rules, Func<DateTim
 {
     public InMemoryPassageReader Log { get; } = new();
 
+    /// <summary>The sessions that stays follow, or null for stays that keep the terms of their entries.</summary>
+    public List<EventSession>? Sessions { get; init; }
+
     public AdmissionTotals Totals { get; } = new();
 
     public AdmissionState State { get; private set; } = AdmissionState.Empty;
@@ -27,9 +30,28 @@ internal sealed class SimulatedCertificate(EntryRulesHistory rules, Func<DateTim
         {
             change = await ledger.UndoAsync(State, scan, Log.Events.GetValueOrDefault(scan.RelatedEventId!.Value));
         }
+        else if (scan.Type == TallyEventType.Amend)
+        {
+            var original = Log.Events[scan.RelatedEventId!.Value].Terms!;
+            scan = scan with
+            {
+                Terms = original with { Until = report.Terms!.Until, IsCleared = report.Terms.IsCleared },
+            };
+            change = AdmissionLedger.Amend(State, scan);
+        }
         else
         {
             scan = Answer(scan, inside);
+            if (Sessions is not null)
+            {
+                scan = StayRules.FollowSessions(
+                    rules.GetAt(now).GetZone(scan.ZoneId),
+                    getTicketAt(now),
+                    Sessions,
+                    scan
+                );
+            }
+
             change = await ledger.AddAsync(State, scan);
         }
 

@@ -50,7 +50,7 @@ public abstract partial class AttendanceConformance<THarness>
         await Scans.EnterAsync(ada);
         await Scans.UndoAsync(await Scans.ExitAsync(ada));
 
-        var stays = AttendeeStay.List(Assert.Single(await Store.FindAsync("expo", [ada], Cancellation)));
+        var stays = AttendeeStay.List(Assert.Single(await Store.FindAsync("expo", [ada], Cancellation)), Scans.Time);
 
         Assert.Equal(
             [(false, true), (true, true), (true, false)],

@@ -7,7 +7,7 @@ export const staffReader = 'staff';
 /** An event of one certificate, reduced to what admission depends on. */
 export interface AdmissionEvent {
   readonly id: string;
-  /** `seen` (an entry), `exit` or `undo`. Events of other types have no effect. */
+  /** `seen` (an entry), `exit`, `undo` or `amend`. Events of other types have no effect. */
   readonly type: string;
   readonly reader: string;
   readonly zone: string;
@@ -15,7 +15,7 @@ export interface AdmissionEvent {
   readonly time: number;
   readonly answer?: Answer | undefined;
   readonly override?: readonly OverridableRefusal[] | undefined;
-  /** The target of an undo. */
+  /** The target of an undo or an amendment. */
   readonly related?: string | undefined;
   readonly terms?: Terms | undefined;
 }
@@ -121,14 +121,20 @@ export function fold(events: readonly AdmissionEvent[]): AdmissionState {
   return { visits, conflicts };
 }
 
-/** Returns the passages that were not undone, ordered by time and then by ID. */
+/**
+ * Returns the passages that were not undone, ordered by time and then by ID. An entry has the terms of its latest
+ * amendment.
+ */
 function listPassages(events: readonly AdmissionEvent[]): AdmissionEvent[] {
-  const passages = new Map(events.filter(isPassage).map((passage) => [passage.id, passage]));
-  for (const event of events) {
+  const ordered = [...events].sort((a, b) => a.time - b.time || (a.id < b.id ? -1 : 1));
+  const passages = new Map(ordered.filter(isPassage).map((passage) => [passage.id, passage]));
+  for (const event of ordered) {
     const target = passages.get(event.related ?? '');
-    if (target && isUndoOf(event, target)) passages.delete(target.id);
+    if (!target) continue;
+    if (isUndoOf(event, target)) passages.delete(target.id);
+    else if (event.type === 'amend') passages.set(target.id, { ...target, terms: event.terms });
   }
-  return [...passages.values()].sort((a, b) => a.time - b.time || (a.id < b.id ? -1 : 1));
+  return [...passages.values()];
 }
 
 function addPassage(visit: Visit, passage: AdmissionEvent): Visit {

@@ -42,7 +42,9 @@ export function computeTerms(rules: Rules, ticket: Ticket, request: EntryRequest
   const { policy, max, dayEnds } = zone;
   const dayEnd = getDayEndAfter(request.time, rules.timeZone, dayEnds);
   const objection = findObjection(rules, ticket, request);
-  const until = getCheckOut(zone, ticket, request.time, dayEnd);
+  const until = ticket.sessionId
+    ? getEndOfSessionStay(zone, ticket, request.time, dayEnd)
+    : getEndOfOtherStay(rules, zone, dayEnd);
   const period = findEntryPeriod(request.time, rules.timeZone, zone);
   return { policy, max, dayEnd, until, objection, ...(period && { periodStart: period.start }) };
 }
@@ -54,16 +56,23 @@ const longestWaitSeconds = 4 * 3600;
  * An attendee of a session stays until the ticket ends, even on a later day. A stay that is no part of the session
  * ends that night.
  */
-function getCheckOut(
+function getEndOfSessionStay(
   zone: Zone,
-  { sessionId, validityStart, validityEnd }: Ticket,
+  { validityStart, validityEnd }: Ticket,
   time: number,
   dayEnd: number,
-): number | null {
-  if (!sessionId) return zone.checkOut ? dayEnd : null;
+): number {
   const isForAnotherDay = (validityStart ?? time) > Math.max(dayEnd, time + longestWaitSeconds);
   if (isForAnotherDay || validityEnd === null || time >= validityEnd) return dayEnd;
   return zone.checkOut && zone.checkOutDuringSessions ? Math.min(validityEnd, dayEnd) : validityEnd;
+}
+
+/** A ticket for all dates stays until the day ends, or until the end of a session that is running then. */
+function getEndOfOtherStay({ sessions = [] }: Rules, zone: Zone, dayEnd: number): number | null {
+  if (!zone.checkOut) return null;
+  if (zone.checkOutDuringSessions) return dayEnd;
+  const started = sessions.filter(({ calledOff, start }) => !calledOff && start < dayEnd);
+  return Math.max(dayEnd, ...started.map(({ validityEnd }) => validityEnd));
 }
 
 /** Returns the terms of an entry that was recorded before campaigns had rules. */

@@ -1,0 +1,206 @@
+using System.Net.Http.Json;
+
+namespace Actors.Tallying.Tests.Api;
+
+/// <summary>Follows attendees through their stays, with the default rules and a clock that moves.</summary>
+public sealed class PresenceTests(SettlingApi api) : IClassFixture<SettlingApi>, IAsyncLifetime
+{
+    private TallyCampaign _campaign = null!;
+    private DateTimeOffset _midnight;
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        _campaign = await api.NewCampaignAsync();
+        await _campaign.PutAsync("", new { name = "Club", timeZone = "UTC" });
+        _midnight = new DateTimeOffset(api.Clock.GetUtcNow().UtcDateTime.Date, TimeSpan.Zero).AddDays(1);
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        _campaign.Dispose();
+        return ValueTask.CompletedTask;
+    }
+
+    [Fact]
+    public async Task CheckOut_FortyMinutesLate_IsAnExitThatFreesNoSecondPlace()
+    {
+        await _campaign.PutAsync("/zones/main", new { capacity = 1, refuseWhenFull = true });
+        var (first, second) = (await AddSessionAsync(10, 11), await AddSessionAsync(11, 13));
+        var (ann, bob, cy) = (await IssueAsync(first), await IssueAsync(second), await IssueAsync(second));
+        await ScanAtAsync(10, ann);
+
+        Assert.Equal("admitted", await ScanAtAsync(11.5, bob));
+        Assert.Equal(("left", "not-checked-out"), await GetStateAsync(ann));
+        Assert.Equal([ann], await ListAsync("/zones/main/roll?state=not-checked-out"));
+        Assert.Equal("left", await ScanAtAsync(11 + (40 / 60d), ann, "check-out"));
+
+        Assert.Equal("full", await ScanAtAsync(12, cy));
+        Assert.Equal(("left", "checked-out"), await GetStateAsync(ann));
+        Assert.Matches($",1:40:00,{ann},.*,Checked out", await ReadStaysAsync());
+    }
+
+    [Fact]
+    public async Task Stay_ClearedOrADayOld_HasNoExitAndNoDuration()
+    {
+        var session = await AddSessionAsync(10, 11);
+        var (ann, bob) = (await IssueAsync(session), await IssueAsync(session));
+        await ScanAtAsync(10, ann);
+        await ScanAtAsync(10, bob);
+        Assert.False((bool)(await PostAsync($"/certificates/{ann}/clear-stay"))["cleared"]!);
+        await MoveToAsync(12);
+
+        Assert.True((bool)(await PostAsync($"/certificates/{ann}/clear-stay"))["cleared"]!);
+
+        Assert.Equal([bob], await ListAsync("/zones/main/roll"));
+        Assert.Equal([ann], await ListAsync("/certificates?status=no-exit-recorded"));
+        Assert.Empty(await ListAsync("/certificates?status=checked-out"));
+        Assert.Equal(0, (int)(await _campaign.GetAsync("/statistics"))["exits"]!);
+        Assert.Equal("absent", await ScanAtAsync(24 + 11.25, bob, "check-out"));
+        var stays = await ReadStaysAsync();
+        Assert.Matches($",,,{ann},.*,No exit recorded", stays);
+        Assert.Matches($",,,{bob},.*,No exit recorded", stays);
+    }
+
+    [Fact]
+    public async Task Session_LengthenedAndCorrected_MovesTheEndOfItsStaysForEveryReader()
+    {
+        var door = await TestDoor.CreateAsync(_campaign);
+        var session = await AddSessionAsync(10, 11);
+        var ann = await IssueAsync(session);
+        await ScanAtAsync(10, ann);
+
+        await SetEndAsync(session, 20);
+        await SetEndAsync(session, 14);
+
+        await MoveToAsync(14);
+        Assert.Equal(("inside", "present"), await GetStateAsync(ann));
+        var statistics = await _campaign.GetAsync("/statistics");
+        Assert.Equal((1, 1), ((int)statistics["inside"]!, (int)statistics["entries"]!));
+        var events = await door.ListAsync();
+        Assert.Equal(["seen", "amend", "amend"], events.Select(logged => (string?)logged["type"]));
+        Assert.Equal(At(14.25).ToUnixTimeSeconds(), (double)events[^1]["terms"]!["until"]!);
+        Assert.Single(await door.ListAsync(new { }));
+        var snapshot = await DownloadedSnapshot.GetAsync(_campaign, door.Reader);
+        Assert.Equal(["seen", "amend"], snapshot.GetEvents(ann).Select(logged => (string?)logged[1]));
+        await MoveToAsync(14.25);
+        Assert.Equal(("left", "not-checked-out"), await GetStateAsync(ann));
+    }
+
+    [Fact]
+    public async Task CheckEverybodyOut_InTheAddedTime_IncludesTheProlongedStays()
+    {
+        var session = await AddSessionAsync(10, 11);
+        var ann = await IssueAsync(session);
+        await ScanAtAsync(10, ann);
+        await SetEndAsync(session, 14);
+        await MoveToAsync(13);
+
+        await PostAsync("/check-out");
+        await api.Clock.SettleAsync();
+
+        Assert.Equal(("left", "checked-out"), await GetStateAsync(ann));
+    }
+
+    [Fact]
+    public async Task Sleepover_AfterMidnight_HasItsAttendeesPresentAndArrivedToday()
+    {
+        var session = await AddSessionAsync(20, 24 + 8);
+        var (ann, allDates, absent) = (await IssueAsync(session), await IssueAsync(null), await IssueAsync(session));
+        await ScanAtAsync(20, ann);
+        await ScanAtAsync(20, allDates);
+
+        Assert.Equal("duplicate", await ScanAtAsync(24 + 7, allDates));
+
+        var today = $"day={At(24):yyyy-MM-dd}";
+        Assert.Equal([absent], await ListAsync($"/certificates?status=expected&{today}"));
+        Assert.Equal(2, (await ListAsync($"/certificates?status=inside&{today}")).Count);
+        Assert.Equal(2, (int)(await _campaign.GetAsync($"/attendance?{today}"))["came"]!);
+    }
+
+    [Fact]
+    public async Task NightlyCheckOut_TurnedOnInWeekTwo_AdmitsATicketForAllDatesAtOnceAndInWeekThree()
+    {
+        const int Week = 7 * 24;
+        foreach (var week in Enumerable.Range(0, 3))
+        {
+            await AddSessionAsync((week * Week) + 10, (week * Week) + 12);
+        }
+
+        await _campaign.PutAsync("/zones/main", new { checkOut = false });
+        var ann = await IssueAsync(null);
+        await ScanAtAsync(10, ann);
+        Assert.Equal("duplicate", await ScanAtAsync(Week + 10, ann));
+
+        await _campaign.PutAsync("/zones/main", new { checkOut = true, dayEnds = "04:00" });
+        await api.Clock.SettleAsync();
+
+        Assert.Equal([ann], await ListAsync("/zones/main/roll?state=missing"));
+        Assert.Equal(0, (int)(await _campaign.GetAsync("/statistics"))["inside"]!);
+        Assert.Equal("admitted", await ScanAtAsync(Week + 10.5, ann));
+        Assert.Equal("admitted", await ScanAtAsync((2 * Week) + 10, ann));
+    }
+
+    private DateTimeOffset At(double hours) => _midnight.AddSeconds(Math.Round(hours * 3600));
+
+    private Task MoveToAsync(double hours)
+    {
+        api.Clock.JumpTo(At(hours));
+        return api.Clock.SettleAsync();
+    }
+
+    private async Task<string> AddSessionAsync(double start, double end) =>
+        (string)(await PostAsync("/sessions", new { start = At(start), end = At(end) }))["items"]![0]!["id"]!;
+
+    private async Task SetEndAsync(string session, double end)
+    {
+        using var response = await _campaign.StaffClient.PatchAsJsonAsync(
+            GetUrl($"/sessions/{session}"),
+            new { start = At(10), end = At(end) },
+            Cancellation
+        );
+        response.EnsureSuccessStatusCode();
+        await api.Clock.SettleAsync();
+    }
+
+    private async Task<string> IssueAsync(string? sessionId)
+    {
+        var id = $"{Guid.NewGuid()}";
+        await _campaign.PutAsync($"/certificates/{id}", new { data = new { name = "Ann" }, sessionId });
+        return id;
+    }
+
+    private async Task<string?> ScanAtAsync(double hours, string ticket, string action = "check-in")
+    {
+        await MoveToAsync(hours);
+        return (string?)(await PostAsync($"/certificates/{ticket}/{action}"))["answer"];
+    }
+
+    private async Task<(string?, string?)> GetStateAsync(string ticket)
+    {
+        var line = (await _campaign.GetAsync("/certificates"))["items"]!
+            .AsArray()
+            .Single(item => (string?)item!["id"] == ticket)!;
+        return ((string?)line["status"], (string?)line["presence"]);
+    }
+
+    private async Task<List<string>> ListAsync(string path) =>
+        [.. (await _campaign.GetAsync(path))["items"]!.AsArray().Select(line => (string)line!["id"]!)];
+
+    private async Task<string> ReadStaysAsync() =>
+        (await _campaign.StaffClient.GetStringAsync(GetUrl("/stays.csv"), Cancellation)).Replace(
+            "\"",
+            "",
+            StringComparison.Ordinal
+        );
+
+    private async Task<JsonNode> PostAsync(string path, object? body = null)
+    {
+        using var response = await _campaign.StaffClient.PostAsJsonAsync(GetUrl(path), body ?? new { }, Cancellation);
+        response.EnsureSuccessStatusCode();
+        return (await response.Content.ReadFromJsonAsync<JsonNode>(Cancellation))!;
+    }
+
+    private Uri GetUrl(string path) => $"/api/campaigns/{_campaign.Slug}{path}".ToUri();
+}
