@@ -114,6 +114,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<SignUpReadiness>();
         services.AddSingleton<SignUpMailHealth>();
         services.AddSingleton<SignUpSettingsService>();
+        services.AddSingleton<SignUpAnswerService>();
         services.AddSingleton<SignUpListService>();
         services.AddSingleton<LostTicketService>();
         services.AddSingleton<DeskAttendeeReader>();

@@ -8,6 +8,7 @@ internal sealed class CampaignRecords(
     ITallyLog tallyLog,
     ConflictStore conflicts,
     CertificateStore certificates,
+    ShownAnswerStore answers,
     IGrainFactory grains,
     TimeProvider time
 )
@@ -39,8 +40,14 @@ internal sealed class CampaignRecords(
         return response is null ? null : conflict with { ResolvedAt = now };
     }
 
-    public Task<ReaderCertificatePage> ReadChangesAsync(string slug, long after, int limit, ShownDetails details) =>
-        certificates.ReadChangesAsync(slug, after, limit, details, CancellationToken.None);
+    public async Task<ReaderCertificatePage> ReadChangesAsync(string slug, long after, int limit, ShownDetails details)
+    {
+        var page = await certificates.ReadChangesAsync(slug, after, limit, details, CancellationToken.None);
+        return page with
+        {
+            Certificates = await answers.AddToAsync(slug, page.Certificates, details, CancellationToken.None),
+        };
+    }
 
     public Task<ImmutableArray<Guid>> FindByCodeAsync(string slug, string code) =>
         certificates.FindByCodeAsync(slug, code, CancellationToken.None);

@@ -152,6 +152,16 @@ internal sealed partial class CertificateGrain(
             : CertificateEdits.Reject(SaveCertificateStatus.OtherCampaign);
     }
 
+    public async Task RepublishAsync(string campaign)
+    {
+        await ReloadAsync();
+        if (FindIn(campaign) is { Revoked: false, Erased: false } current && !await IsClosedAsync(campaign))
+        {
+            await StoreAsync(current with { Revision = current.Revision + 1 });
+            writer.NotifyReaders(campaign);
+        }
+    }
+
     public async Task<PassStatus> ChangePassAsync(string campaign, PassCommand command)
     {
         await ReloadAsync();

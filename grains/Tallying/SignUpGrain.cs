@@ -13,6 +13,8 @@ namespace Actors.Tallying;
 internal sealed partial class SignUpGrain(
     PlaceStore store,
     SignUpStore signUps,
+    SignUpAnswerStore answerStore,
+    SignUpAnswerPublisher answerPublisher,
     TicketStore ticketStore,
     SignUpFollowUps followUps,
     SignUpTickets tickets,
@@ -29,6 +31,7 @@ internal sealed partial class SignUpGrain(
 
     private PlaceTransactions _places = null!;
     private bool _hasReminder;
+    private int _runningAnswerWrites;
 
     private string Slug => this.GetId();
 
@@ -114,7 +117,7 @@ internal sealed partial class SignUpGrain(
     public Task<ImmutableArray<Guid>> ListWaitingOnlyAsync(Guid form) =>
         _places.DecideAsync(PlaceScope.ForSignUp(form), ledger => ledger.ListWaitingOnly(form).ToImmutableArray());
 
-    public async Task<bool> ChangeAnswersAsync(Guid id, ImmutableArray<string> answers)
+    public async Task<bool> ChangeAnswersAsync(Guid id, ImmutableArray<string> answers, ImmutableArray<int> disclosed)
     {
         var settings = await _places.DecideAsync(PlaceScope.None, ledger => ledger.Setup.Settings);
         var signUp = await signUps.FindAsync(Slug, id, CancellationToken.None);
@@ -123,9 +126,14 @@ internal sealed partial class SignUpGrain(
             return false;
         }
 
-        await signUps.SaveAnswersAsync(signUp, SignUpAnswers.ToPairs(settings, answers), CancellationToken.None);
+        var pairs = SignUpAnswers.ToPairs(settings, answers);
+        var changed = SignUpAnswers.Change(signUp, pairs, SignUpAnswers.ListQuestions(settings, disclosed));
+        await WriteAnswersAsync(() => answerStore.SaveAsync(changed, CancellationToken.None));
         return true;
     }
+
+    public Task DiscloseAnswersAsync(string question) =>
+        WriteAnswersAsync(() => answerStore.DiscloseAsync(Slug, question, CancellationToken.None));
 
     public Task<ConfirmSignUpStatus> ConfirmAsync(Guid id) => BookAsync(id, ledger => ledger.Confirm(id));
 
@@ -158,10 +166,43 @@ internal sealed partial class SignUpGrain(
     public Task SendNewLinkAsync(Guid replacement) =>
         followUps.SendNewLinkAsync(Slug, replacement, CancellationToken.None);
 
-    public Task ReceiveReminder(string reminderName, TickStatus status)
+    public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
         _hasReminder = true;
-        return CatchUpAsync(PlaceScope.Everything, FollowUpsPerTick);
+        await CatchUpAsync(PlaceScope.Everything, FollowUpsPerTick);
+        await PublishAnswersAsync(FollowUpsPerTick);
+    }
+
+    /// <summary>Runs a write once the reminder exists, which then publishes whatever this call leaves.</summary>
+    private async Task WriteAnswersAsync(Func<Task> write)
+    {
+        _runningAnswerWrites++;
+        try
+        {
+            await _places.ApplyAsync(PlaceScope.None, _ => { });
+            await write();
+        }
+        finally
+        {
+            _runningAnswerWrites--;
+        }
+
+        await PublishAnswersAsync(FollowUpsPerCall);
+    }
+
+    private async Task<bool> HasUnpublishedAnswersAsync() =>
+        await answerStore.ListUnpublishedAsync(Slug, limit: 1, CancellationToken.None) is not [];
+
+    private async Task PublishAnswersAsync(int limit)
+    {
+        try
+        {
+            await answerPublisher.PublishAsync(Slug, limit, CancellationToken.None);
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            LogAnswersUnpublished(exception, Slug);
+        }
     }
 
     /// <summary>Runs a command that can book a sign-up, and creates the tickets and emails of its form.</summary>
@@ -233,12 +274,13 @@ internal sealed partial class SignUpGrain(
     /// <summary>The reminder is registered before work is stored, and removed only after its end is stored.</summary>
     private async Task UpdateReminderAsync(PlaceLedger ledger)
     {
-        if (!_hasReminder && ledger.NeedsReminder)
+        var hasWork = ledger.NeedsReminder || _runningAnswerWrites > 0;
+        if (!_hasReminder && hasWork)
         {
             await this.RegisterOrUpdateReminder(Reminder, s_interval, s_interval);
             _hasReminder = true;
         }
-        else if (_hasReminder && ledger.Changes.IsEmpty && !ledger.NeedsReminder)
+        else if (_hasReminder && ledger.Changes.IsEmpty && !hasWork && !await HasUnpublishedAnswersAsync())
         {
             if (await this.GetReminder(Reminder) is { } reminder)
             {
@@ -254,4 +296,10 @@ internal sealed partial class SignUpGrain(
         Message = "Some sign-ups of campaign {Campaign} lack their tickets or email. They are retried within a minute."
     )]
     private partial void LogInterrupted(Exception exception, string campaign);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Some changed answers of campaign {Campaign} have not reached scanners. They are retried within a minute."
+    )]
+    private partial void LogAnswersUnpublished(Exception exception, string campaign);
 }

@@ -23,6 +23,10 @@ internal static class TallyAudit
         "tally.allow_attendance_certificates",
         Translatable("Switched certificates of attendance on or off")
     );
+    public static readonly AuditAction DiscloseAnswers = new(
+        "tally.disclose_answers",
+        Translatable("Showed earlier sign-up answers to the desk and scanners")
+    );
     public static readonly AuditAction ListSignUps = new("tally.list_sign_ups", Translatable("Viewed sign-ups"));
     public static readonly AuditAction ClearLostTickets = new(
         "tally.clear_lost_tickets",

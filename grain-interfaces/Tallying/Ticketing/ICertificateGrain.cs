@@ -48,6 +48,10 @@ public interface ICertificateGrain : IGrainWithStringKey
     [Alias("change"), Idempotent]
     Task<SaveCertificateOutcome> ChangeAsync(string campaign, TicketEdit edit);
 
+    /// <summary>Makes readers fetch the certificate again, after a change to the sign-up answers that it shows.</summary>
+    [Alias("republish"), Idempotent]
+    Task RepublishAsync(string campaign);
+
     /// <summary>Tops up or renews the certificate, or takes that back. Its existing QR codes stay valid.</summary>
     [Alias("change-pass"), Idempotent]
     Task<PassStatus> ChangePassAsync(string campaign, PassCommand command);

@@ -136,6 +136,10 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
     public async Task<RevokeStatus> RevokeAsync(string campaign, Guid id, RevokeUnless unless = RevokeUnless.None) =>
         await GetReplacementGrain(campaign, id).RevokeAsync(campaign, unless);
 
+    /// <inheritdoc cref="ICertificateGrain.RepublishAsync"/>
+    internal async Task RepublishAsync(string campaign, Guid id) =>
+        await GetCertificateGrain(campaign, id).RepublishAsync(campaign);
+
     /// <inheritdoc cref="ICertificateGrain.RestoreAsync"/>
     internal async Task<SaveCertificateStatus> RestoreAsync(CertificateInfo former) =>
         await GetCertificateGrain(former.Campaign, former.Id).RestoreAsync(former);

@@ -37,6 +37,7 @@ internal sealed class CertificateSaveOutage : IOutgoingGrainCallFilter
                 is nameof(ICertificateGrain.SaveAsync)
                     or nameof(ICertificateGrain.CreateReplacementAsync)
                     or nameof(ICertificateGrain.ChangeAsync)
+                    or nameof(ICertificateGrain.RepublishAsync)
                     or nameof(ICertificateGrain.RevokeAsync)
             : context.MethodName is nameof(ITicketReplacementGrain.TransferAsync);
 }

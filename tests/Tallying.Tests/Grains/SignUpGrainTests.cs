@@ -62,6 +62,35 @@ public sealed class SignUpGrainTests(SharedCluster shared) : IClassFixture<Share
     }
 
     [Fact]
+    public async Task ChangeAnswers_CrashBeforeTheTicketIsRepublished_IsCompletedByTheReminder()
+    {
+        await Grain.SaveSettingsAsync(new(IsPublished: true) { Questions = [new("Allergies")] }, site: "");
+        var form = SignUpForms.Create() with { Answers = ["Sesame"], Disclosed = [0] };
+        await Grain.SubmitAsync(form);
+        await Grain.ConfirmAsync(form.Id);
+        var campaign = _world.Cluster.Grains.GetCampaignGrain(Slug);
+        var cursor = (await campaign.ReadChangesAsync(after: 0, limit: 9, ["Allergies"]))!.Cursor;
+        shared.Outage.Start(Slug, afterSaves: 0);
+
+        Assert.True(await Grain.ChangeAnswersAsync(form.Id, ["Nuts"], disclosed: [0]));
+        Assert.Empty(await ReadFeedAsync());
+        await _world.Cluster.StopAsync(graceful: false);
+        shared.Outage.End(Slug);
+        await _world.Cluster.StartAgainAsync();
+
+        await _world.Cluster.AdvanceUntilAsync(
+            async () => await ReadFeedAsync() is [{ Details: [{ Value: "Nuts" }] }],
+            TimeSpan.FromSeconds(30),
+            Cancellation
+        );
+
+        async Task<ImmutableArray<ReaderCertificate>> ReadFeedAsync() =>
+            (
+                await _world.Cluster.Grains.GetCampaignGrain(Slug).ReadChangesAsync(cursor, limit: 9, ["Allergies"])
+            )!.Certificates;
+    }
+
+    [Fact]
     public async Task Confirm_SessionCalledOffBeforeTheTicketsExist_EndsTheSignUpAndSaysSo()
     {
         var start = new DateTimeOffset(2090, 3, 16, 12, 0, 0, TimeSpan.Zero);

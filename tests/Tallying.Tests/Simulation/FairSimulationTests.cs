@@ -74,6 +74,7 @@ public sealed class FairSimulationTests : SimulationTests
                 "DELETE /api/campaigns/{slug}/ticket-types/{type}",
                 "POST /api/campaigns/{slug}/ticket-types/{type}/apply-period",
                 "POST /events/{slug}/sign-ups/{token}/answers",
+                "SignUpAnswerService.DiscloseAnswersAsync",
             ],
             ["The world has no ticket shop."] =
             [

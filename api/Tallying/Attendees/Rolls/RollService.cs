@@ -5,6 +5,7 @@ namespace Actors.Api.Tallying.Attendees;
 /// <summary>Counts, lists and prints the attendees who are present in a zone, and those who are missing.</summary>
 internal sealed class RollService(
     RollStore store,
+    ShownAnswerStore shownAnswers,
     EventSessionStore sessions,
     AttendeeListReader lists,
     EntryRulesLookup rulesLookup,
@@ -152,6 +153,7 @@ internal sealed class RollService(
                     PrintedRoll.MaxLines,
                     cancellationToken
                 ) ?? throw new ProblemException(Problem.Invalid, PrintedRoll.TooManyLines);
+                lines = await AddAnswersAsync(access.Campaign, lines, detailKeys, cancellationToken);
                 using var pdf = new RollPdf(
                     fonts,
                     new PrintedRoll(access.Campaign.Name, filter, detailKeys, lines, language)
@@ -159,6 +161,25 @@ internal sealed class RollService(
                 return pdf.Write(cancellationToken);
             }
         );
+
+    /// <summary>Fills empty cells with sign-up answers. Choosing a column for printing discloses none.</summary>
+    internal async Task<IReadOnlyList<PrintedRollLine>> AddAnswersAsync(
+        CampaignInfo campaign,
+        IReadOnlyList<PrintedRollLine> lines,
+        IReadOnlyList<string> detailKeys,
+        CancellationToken cancellationToken
+    )
+    {
+        var shown = new ShownDetails(detailKeys.Where(ShownDetails.ForAnswers(campaign.Doors).IncludesQuestion));
+        var ids = lines.Select(line => line.Attendee.Id);
+        var answers = await shownAnswers.ReadAsync(campaign.Slug, ids, shown, cancellationToken);
+        return [.. lines.Select(line => line with { Details = [.. FillCells(line)] })];
+
+        IEnumerable<string> FillCells(PrintedRollLine line) =>
+            line.Details.Zip(detailKeys, (own, key) =>
+                string.IsNullOrWhiteSpace(own) ? answers.Find(line.Attendee.Id, key) : own
+            );
+    }
 
     private async Task<RollFilter> CreateFilterAsync(string slug, RollQuery roll, CancellationToken cancellationToken)
     {

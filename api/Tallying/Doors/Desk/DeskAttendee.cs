@@ -107,9 +107,11 @@ public sealed record DeskAttendee(
         );
 
     /// <param name="ticket">The attendee's certificate, or null if it has been replaced.</param>
-    internal DeskAttendee WithDetails(CertificateInfo? ticket, ShownDetails details)
+    internal DeskAttendee WithDetails(CertificateInfo? ticket, ShownDetails details, ShownAnswers answers)
     {
-        var pairs = details.SelectFrom(ticket is null ? [] : [.. ticket.Metadata, .. ticket.Data]);
+        var pairs = ticket is null
+            ? []
+            : answers.AddTo(ticket.Id, details.SelectFrom([.. ticket.Metadata, .. ticket.Data]));
         return this with { Details = CertificateResponses.ToDictionary([.. pairs.DistinctBy(pair => pair.Key)]) };
     }
 

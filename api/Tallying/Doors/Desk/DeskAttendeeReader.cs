@@ -5,6 +5,7 @@ internal sealed class DeskAttendeeReader(
     IGrainFactory grains,
     AttendanceStore attendees,
     BookingStore bookings,
+    ShownAnswerStore shownAnswers,
     EventSessionStore sessions,
     TimeProvider time
 )
@@ -21,6 +22,12 @@ internal sealed class DeskAttendeeReader(
     {
         var found = await attendees.FindAsync(slug, page.Items.Select(line => line.Id), cancellationToken);
         var sessionsByTicket = await FindSessionsAsync(slug, found, cancellationToken);
+        var answers = await shownAnswers.ReadAsync(
+            slug,
+            page.Items.Select(line => line.Id),
+            details,
+            cancellationToken
+        );
         var statusesByBooking = new Dictionary<Guid, Dictionary<Guid, string>>();
         var items = new List<DeskAttendee>();
         foreach (var line in page.Items)
@@ -29,7 +36,7 @@ internal sealed class DeskAttendeeReader(
             var ticket = found.Find(attendee => attendee.Certificate.Id == line.Id)?.Certificate;
             var booking = ticket is { Revoked: false } ? ticket.Booking?.Id : null;
             var others = booking is { } id ? await ReadOthersAsync(id, line.Id) : [];
-            var item = DeskAttendee.From(line, found).WithDetails(ticket, details) with
+            var item = DeskAttendee.From(line, found).WithDetails(ticket, details, answers) with
             {
                 Session = sessionsByTicket.GetValueOrDefault(line.Id),
             };
@@ -67,12 +74,13 @@ internal sealed class DeskAttendeeReader(
         var ids = await ListIdsAsync(slug, booking, cancellationToken);
         var found = await attendees.FindAsync(slug, ids, cancellationToken);
         var details = await GetShownDetailsAsync(slug);
+        var answers = await shownAnswers.ReadAsync(slug, ids, details, cancellationToken);
         var sessionsByTicket = await FindSessionsAsync(slug, found, cancellationToken);
         return
         [
             .. found
                 .Select(attendee =>
-                    DeskAttendee.From(attendee, time.GetUtcNow()).WithDetails(attendee.Certificate, details)
+                    DeskAttendee.From(attendee, time.GetUtcNow()).WithDetails(attendee.Certificate, details, answers)
                 )
                 .Select(item =>
                     item with

@@ -57,12 +57,14 @@ internal static class ReaderCertificates
             SessionId: certificate.SessionId
         );
 
-    public static FoundCertificate ForSearch(CertificateInfo certificate, ShownDetails details) =>
+    public static FoundCertificate ForSearch(CertificateInfo certificate, ShownDetails details, ShownAnswers answers) =>
         ForReader(certificate) with
         {
             Details = details.IsEmpty
                 ? null
-                : CertificateResponses.ToDictionary(details.SelectFrom(certificate.Metadata)),
+                : CertificateResponses.ToDictionary(
+                    answers.AddTo(certificate.Id, details.SelectFrom(certificate.Metadata))
+                ),
         };
 
     /// <summary>Writes a certificate's state, in the form of the certificates feed.</summary>

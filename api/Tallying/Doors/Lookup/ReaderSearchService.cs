@@ -9,6 +9,7 @@ internal sealed class ReaderSearchService(
     AttendanceIndex index,
     AttendanceStore attendees,
     BookingStore bookings,
+    ShownAnswerStore shownAnswers,
     EntryRulesLookup rules,
     ActionLimiter limiter,
     AuditTrail audit,
@@ -75,8 +76,9 @@ internal sealed class ReaderSearchService(
 
         var reads = ids.Take(MaxResults).Select(id => grains.GetCertificateGrain(id).GetAsync());
         var certificates = (await Task.WhenAll(reads)).OfType<CertificateInfo>().Where(found => !found.Erased);
+        var answers = await shownAnswers.ReadAsync(reader.Campaign, ids, details, cancellationToken);
         return new FoundCertificates(
-            [.. certificates.Select(found => ReaderCertificates.ForSearch(found, details))],
+            [.. certificates.Select(found => ReaderCertificates.ForSearch(found, details, answers))],
             ids.Count > MaxResults
         );
     }

@@ -287,6 +287,7 @@ internal static class PointageEndpoints
     private static Task<IResult> GetMetadataAsync(
         HttpContext http,
         IGrainFactory grains,
+        ShownAnswerStore shownAnswers,
         TimeProvider time,
         string campaign,
         string reader,
@@ -309,7 +310,8 @@ internal static class PointageEndpoints
                 return rejection;
             }
 
-            var restricted = await ApplyCampaignPermissionsAsync(grains, opened);
+            var doors = (await grains.GetCampaignGrain(campaign).GetAsync())?.Doors;
+            var restricted = ReaderRules.ApplyCampaignPermissions(opened, doors);
             var metadata = await grains
                 .GetCertificateGrain(id)
                 .ReadMetadataAsync(campaign, restricted.ReadableMetadata);
@@ -318,6 +320,9 @@ internal static class PointageEndpoints
                 return TallyProblems.CertificateUnknown.ToResult();
             }
 
+            var details = new ShownDetails(ShownDetails.ForAnswers(doors).Keys.Intersect(restricted.ReadableMetadata));
+            var answers = await shownAnswers.ReadAsync(campaign, [id], details, http.RequestAborted);
+            pairs = answers.AddTo(id, pairs);
             if (
                 !pairs.IsEmpty
                 && restricted.NameSearch is NameSearch.None
@@ -359,16 +364,6 @@ internal static class PointageEndpoints
             $"{certificate}"
         );
     }
-
-    /// <summary>
-    /// Returns the reader with its permissions adjusted to the campaign's settings: which metadata it may read, and
-    /// whether it may download the attendee list.
-    /// </summary>
-    private static async Task<ReaderInfo> ApplyCampaignPermissionsAsync(IGrainFactory grains, ReaderInfo reader) =>
-        ReaderRules.ApplyCampaignPermissions(
-            reader,
-            (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!.Doors
-        );
 
     private static async Task<IResult> WithValidReaderAsync(
         IGrainFactory grains,

@@ -58,8 +58,13 @@ public interface ISignUpGrain : IGrainWithStringKey
     Task<ImmutableArray<Guid>> ListWaitingOnlyAsync(Guid form);
 
     /// <summary>Replaces a form's answers to the current questions. Returns false if they are not valid.</summary>
+    /// <param name="disclosed">As in <see cref="SubmitSignUp.Disclosed"/>.</param>
     [Alias("change-answers"), Idempotent]
-    Task<bool> ChangeAnswersAsync(Guid id, ImmutableArray<string> answers);
+    Task<bool> ChangeAnswersAsync(Guid id, ImmutableArray<string> answers, ImmutableArray<int> disclosed);
+
+    /// <summary>Discloses the stored answers to a question, although their forms did not say who will see them.</summary>
+    [Alias("disclose-answers"), Idempotent]
+    Task DiscloseAnswersAsync(string question);
 
     /// <summary>Accepts a sign-up's offer, or else confirms all sessions of its form.</summary>
     /// <returns>Booked if any session is booked, or else Waiting if any waits, or else a refusal.</returns>

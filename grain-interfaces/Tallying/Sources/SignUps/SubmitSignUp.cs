@@ -29,4 +29,8 @@ public sealed record SubmitSignUp(
     /// <summary>Whether the form was sent from behind an emailed link, so that it needs no email.</summary>
     [Id(2)]
     public bool IsFromOwner { get; init; }
+
+    /// <summary>The indexes of the questions for which the form said that staff will see the answer.</summary>
+    [Id(3)]
+    public ImmutableArray<int> Disclosed { get; init; } = [];
 }

@@ -11,7 +11,12 @@ namespace Actors.Tallying.Doors;
 /// the pool after each page.
 /// </para>
 /// </remarks>
-public sealed class SnapshotStore(Tables tables, CertificateStore certificates, TimeProvider time)
+public sealed class SnapshotStore(
+    Tables tables,
+    CertificateStore certificates,
+    ShownAnswerStore answers,
+    TimeProvider time
+)
 {
     internal const int RowsPerRead = 1_000;
 
@@ -121,7 +126,7 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates, 
         var pages = certificates.ReadSignedAsync(campaign, prunedBefore, RowsPerRead, details, cancellationToken);
         await foreach (var page in pages)
         {
-            foreach (var certificate in page)
+            foreach (var certificate in await answers.AddToAsync(campaign, page, details, cancellationToken))
             {
                 kept[certificate.Id] = certificate;
             }
@@ -146,7 +151,7 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates, 
         while (page.More)
         {
             page = await certificates.ReadChangesAsync(campaign, page.Cursor, RowsPerRead, details, cancellationToken);
-            yield return page.Certificates;
+            yield return await answers.AddToAsync(campaign, page.Certificates, details, cancellationToken);
             await Task.Yield();
         }
     }

@@ -22,6 +22,8 @@ internal sealed record AddedSignUpRow(
     string? TicketType,
     int Places,
     string Answers,
+    string Disclosed,
+    int AnsweredFor,
     string? Language,
     Guid Booking,
     long CreatedAt,
@@ -43,3 +45,6 @@ internal sealed record ChangedSignUpRow(
     string? Name,
     string? NameKey
 );
+
+/// <summary>A sign-up's new column <c>disclosed</c>, with the answers that it was decided for.</summary>
+internal sealed record DisclosureRow(Guid Id, string Answers, string Disclosed);

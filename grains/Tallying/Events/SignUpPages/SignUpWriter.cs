@@ -12,8 +12,8 @@ public sealed class SignUpWriter(Tables tables)
         + "places integer, names text, name text, name_key text";
     private const string AddedColumns =
         "id uuid, name text, name_key text, email text, recipient text, mailbox text, ticket_type text, "
-        + "places integer, answers text, language text, booking uuid, created_at bigint, session_id uuid, "
-        + "form_id uuid";
+        + "places integer, answers text, disclosed text, answered_for integer, language text, booking uuid, "
+        + "created_at bigint, session_id uuid, form_id uuid";
     private static readonly string s_isOpenSql = $"""
         NOT EXISTS (SELECT 1 FROM tally_campaign_lifecycle f
         WHERE f.campaign = @campaign AND f.stage > {(int)CampaignStage.Open})
@@ -66,15 +66,49 @@ public sealed class SignUpWriter(Tables tables)
     internal async Task SaveAnswersAsync(
         SqlStatement signUps,
         ImmutableArray<TextPair> answers,
+        ImmutableArray<string> disclosed,
         CancellationToken cancellationToken
     )
     {
         var update = new SqlStatement(
-            "UPDATE tally_sign_up SET answers = @answers WHERE id IN @signUps",
-            new { signUps, answers = ColumnTypes.ToJson(answers) }
+            """
+            UPDATE tally_sign_up SET answers = @answers, disclosed = @disclosed, unpublished_change = @change
+            WHERE id IN @signUps AND (answers <> @answers OR disclosed <> @disclosed)
+            """,
+            new { signUps, answers = ColumnTypes.ToJson(answers), disclosed = ColumnTypes.ToJson(disclosed), change = Guid.NewGuid() }
         );
         await tables.WriteAsync([update], cancellationToken);
     }
+
+    /// <summary>Saves which answers are disclosed, except for sign-ups whose answers have changed meanwhile.</summary>
+    internal async Task SaveDisclosuresAsync(IEnumerable<DisclosureRow> rows, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"""
+            UPDATE tally_sign_up AS s SET disclosed = item.disclosed, unpublished_change = @change
+            FROM {tables.JsonRowsSql("@rows", "id uuid, answers text, disclosed text")}
+            WHERE s.id = item.id AND s.answers = item.answers
+            """,
+            new { rows = ColumnTypes.ToJson(rows), change = Guid.NewGuid() },
+            cancellationToken
+        );
+
+    /// <summary>Makes all answers of a sign-up private.</summary>
+    internal async Task ClearDisclosureAsync(Guid id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            UPDATE tally_sign_up SET disclosed = '[]', unpublished_change = @change WHERE id = @id AND disclosed <> '[]'
+            """,
+            new { id, change = Guid.NewGuid() },
+            cancellationToken
+        );
+
+    /// <summary>Records that a change of the answers is in the scanners' feed, unless another has followed.</summary>
+    internal async Task MarkPublishedAsync(Guid id, Guid change, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_sign_up SET unpublished_change = NULL WHERE id = @id AND unpublished_change = @change",
+            new { id, change },
+            cancellationToken
+        );
 
     /// <summary>Replaces the lost tickets of the sign-ups that a query selects.</summary>
     internal async Task SaveLostTicketsAsync(SqlStatement signUps, string lost, CancellationToken cancellationToken) =>

@@ -7,6 +7,7 @@ internal sealed class SignUpDataHandler(
     SignUpStore signUps,
     SignUpPageStore signUpPages,
     SignUpRecordStore records,
+    SignUpAnswerPublisher answers,
     CompanionDataHandler companions,
     EventSessionStore sessions,
     ErasureStore erasures,
@@ -57,12 +58,13 @@ internal sealed class SignUpDataHandler(
 
     public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
     {
-        if (
-            await ReadAsync(id, cancellationToken) is { } signUp
-            && !await records.TryDeleteAsync(signUp.Id, cancellationToken)
-        )
+        if (await ReadAsync(id, cancellationToken) is { } signUp)
         {
-            return false;
+            await answers.WithdrawAsync(signUp.Id, cancellationToken);
+            if (!await records.TryDeleteAsync(signUp.Id, cancellationToken))
+            {
+                return false;
+            }
         }
 
         // Last, because a message can be written to the sign-up for as long as it exists.

@@ -27,4 +27,7 @@ public sealed record SignUp(
 
     /// <summary>The names for its first places, until its tickets have them.</summary>
     public ImmutableArray<string> Names { get; init; } = [];
+
+    /// <summary>The questions whose answers may be among the <see cref="ShownDetails"/>.</summary>
+    public ImmutableArray<string> Disclosed { get; init; } = [];
 }

@@ -33,6 +33,23 @@ public static class SignUpAnswers
     internal static ImmutableArray<TextPair> ToPairs(SignUpSettings settings, ImmutableArray<string> answers) =>
         [.. settings.Questions.Zip(answers, (question, text) => new TextPair(question.Text, text.Trim()))];
 
+    /// <summary>Returns the wording of the questions at some indexes.</summary>
+    internal static ImmutableArray<string> ListQuestions(SignUpSettings settings, ImmutableArray<int> indexes) =>
+        [.. settings.Questions.Where((_, index) => indexes.Contains(index)).Select(question => question.Text)];
+
+    /// <summary>Applies the form for changes. Answers to questions that are no longer asked stay.</summary>
+    /// <remarks>An earlier disclosure covers only the answer that it was given for.</remarks>
+    internal static SignUp Change(SignUp signUp, ImmutableArray<TextPair> given, ImmutableArray<string> disclosed)
+    {
+        var answers = given.AddRange(signUp.Answers.Where(old => given.All(answer => answer.Key != old.Key)));
+        var unchanged = signUp.Answers.Intersect(answers).Select(answer => answer.Key);
+        return signUp with
+        {
+            Answers = answers,
+            Disclosed = [.. signUp.Disclosed.Intersect(unchanged).Union(disclosed)],
+        };
+    }
+
     internal static bool AreValid(SignUpSettings settings, ImmutableArray<string> answers) =>
         answers.Length == settings.Questions.Length && settings.Questions.Zip(answers, IsValid).All(isValid => isValid);
 }

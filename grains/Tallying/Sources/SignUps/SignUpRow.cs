@@ -16,12 +16,13 @@ internal sealed record SignUpRow(
     DateTimeOffset? DueAt,
     Guid? SessionId,
     Guid? FormId,
-    string Names
+    string Names,
+    string Disclosed
 )
 {
     public const string Columns =
         "s.id, s.campaign, s.state, s.name, s.email, s.ticket_type, s.places, s.answers, s.language, s.booking, "
-        + "s.created_at, s.due_at, s.session_id, s.form_id, s.names";
+        + "s.created_at, s.due_at, s.session_id, s.form_id, s.names, s.disclosed";
 
     public SignUp ToSignUp() =>
         new(
@@ -42,5 +43,6 @@ internal sealed record SignUpRow(
         {
             FormId = FormId ?? Id,
             Names = [.. PlaceClaim.SplitNames(Names)],
+            Disclosed = ColumnTypes.FromJson<ImmutableArray<string>>(Disclosed),
         };
 }

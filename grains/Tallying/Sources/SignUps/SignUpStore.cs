@@ -10,7 +10,7 @@ public sealed class SignUpStore(Tables tables, SignUpWriter writer)
         """;
 
     /// <summary>The concatenation makes a query find its rows by ID, not by an index on the campaign.</summary>
-    private const string IsOfFormSql = "(s.id = @id OR s.form_id = @id) AND s.campaign || '' = @campaign";
+    internal const string IsOfFormSql = "(s.id = @id OR s.form_id = @id) AND s.campaign || '' = @campaign";
     private const string HasSameAddressSql =
         "own.id = @signUp AND s.campaign = own.campaign AND s.mailbox = own.mailbox AND s.recipient = own.recipient";
     private const int MaxPerOwner = 200;
@@ -127,21 +127,6 @@ public sealed class SignUpStore(Tables tables, SignUpWriter writer)
             row => row.Booking,
             row => ColumnTypes.FromJson<ImmutableArray<TextPair>>(row.Answers)
         );
-    }
-
-    /// <summary>Saves answers for all sessions of a form. Those to questions that are no longer asked stay.</summary>
-    internal async Task SaveAnswersAsync(
-        SignUp signUp,
-        ImmutableArray<TextPair> answers,
-        CancellationToken cancellationToken
-    )
-    {
-        var former = signUp.Answers.Where(old => answers.All(answer => answer.Key != old.Key));
-        var ofForm = new SqlStatement(
-            $"SELECT s.id FROM tally_sign_up s WHERE {IsOfFormSql}",
-            new { campaign = signUp.Campaign, id = signUp.FormId }
-        );
-        await writer.SaveAnswersAsync(ofForm, answers.AddRange(former), cancellationToken);
     }
 
     /// <summary>Returns sign-ups in waiting list order, except those whose tickets are all revoked.</summary>

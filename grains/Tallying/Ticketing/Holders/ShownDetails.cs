@@ -31,6 +31,25 @@ public sealed record ShownDetails
     public static ShownDetails For(ReaderInfo reader, DoorSettings? doors) =>
         reader.FollowsCampaign ? For(doors) : new(For(doors).Keys.Intersect(reader.ReadableMetadata));
 
+    /// <summary>Returns the details that sign-up answers can fill. The default choice shows none.</summary>
+    public static ShownDetails ForAnswers(DoorSettings? doors) => doors?.SharesMetadata is true ? For(doors) : None;
+
+    /// <summary>Returns the key under which staff choose a question, which can be longer than a key.</summary>
+    public static string GetQuestionKey(string question)
+    {
+        if (question.Length <= CertificateLimits.MaxKeyLength)
+        {
+            return question;
+        }
+
+        var start = question[..(CertificateLimits.MaxKeyLength - 1)];
+        return char.IsHighSurrogate(start[^1]) ? $"{start[..^1]}…" : $"{start}…";
+    }
+
+    /// <summary>As in the export, a question shares the column of that name, whatever its case.</summary>
+    public static bool IsKeyOf(string question, string key) =>
+        GetQuestionKey(question).Equals(key, StringComparison.OrdinalIgnoreCase);
+
     /// <summary>Returns the settings of a backup without the details that later settings have hidden.</summary>
     public static DoorSettings KeepHidden(DoorSettings restored, DoorSettings later)
     {
@@ -52,6 +71,8 @@ public sealed record ShownDetails
     }
 
     public static bool CanInclude(string key) => key != HolderKeys.Email && !TicketKeys.IsReference(key);
+
+    public bool IncludesQuestion(string question) => Keys.Any(key => IsKeyOf(question, key));
 
     /// <summary>Returns the shown pairs. Long values are cut, because a phone stores those of every ticket.</summary>
     public ImmutableArray<TextPair> SelectFrom(ImmutableArray<TextPair> metadata) =>

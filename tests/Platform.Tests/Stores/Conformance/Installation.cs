@@ -75,6 +75,7 @@ public sealed record Installation(string Folder, string? Database)
             DROP TABLE push_series;
             DROP TABLE tally_series;
             DROP INDEX tally_session_series;
+            DROP INDEX tally_sign_up_unpublished;
             DROP INDEX tally_certificate_ticket;
             CREATE TABLE tally_replacement (certificate blob NOT NULL PRIMARY KEY, replacement blob, last_held blob);
             WITH chain AS (

@@ -16,6 +16,34 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
 
     private SignUpStore SignUps => Storage.GetService<SignUpStore>();
 
+    private SignUpAnswerStore Answers => Storage.GetService<SignUpAnswerStore>();
+
+    [Fact]
+    public async Task Answers_DisclosedAndThenMadePrivate_AreShownInBetweenAndPublishedEachTime()
+    {
+        await PublishAsync();
+        var signUp = await FindAsync(await JoinAsync(SignUpForms.Create()));
+        var ticket = await SaveTicketAsync(new Booking(signUp.Booking, "S-1"));
+        var details = new ShownDetails(["diet"]);
+        await Answers.SaveAsync(signUp with { Answers = [new("Diet", "Vegan"), new("Bus", "")] }, Cancellation);
+        var saved = Assert.Single(await Answers.ListUnpublishedAsync(Campaign, limit: 9, Cancellation));
+        Assert.Equal([new("Diet", 1)], await Answers.CountPrivateAsync(Campaign, details, Cancellation));
+        Assert.Equal("", await ReadShownAsync());
+
+        await Answers.DiscloseAsync(Campaign, "Diet", Cancellation);
+        await Answers.MarkPublishedAsync(saved, Cancellation);
+
+        Assert.Equal("Vegan", await ReadShownAsync());
+        Assert.Empty(await Answers.CountPrivateAsync(Campaign, details, Cancellation));
+        Assert.Single(await Answers.ListUnpublishedAsync(Campaign, limit: 9, Cancellation));
+        await Answers.MarkPublishedAsync((await Answers.MakePrivateAsync(signUp.Id, Cancellation))!, Cancellation);
+        Assert.Equal("", await ReadShownAsync());
+        Assert.Empty(await Answers.ListUnpublishedAsync(Campaign, limit: 9, Cancellation));
+
+        async Task<string> ReadShownAsync() =>
+            (await Storage.GetService<ShownAnswerStore>().ReadAsync(Campaign, [ticket], details, Cancellation)).Find(ticket, "diet");
+    }
+
     [Fact]
     public async Task Read_AfterAScanOfAValidTicket_ReusesTheCount()
     {
@@ -89,7 +117,7 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
 
         var id = await JoinAsync(SignUpForms.Create() with { Sessions = [full.Id, free.Id] });
         var later = await JoinAsync(SignUpForms.Create() with { Sessions = [free.Id] });
-        await SignUps.SaveAnswersAsync(await FindAsync(id), [new("Diet", "Vegan")], Cancellation);
+        await Answers.SaveAsync(await FindAsync(id) with { Answers = [new("Diet", "Vegan")] }, Cancellation);
 
         var form = await SignUps.ListFormAsync(Campaign, id, Cancellation);
         Assert.Equal([SignUpState.Waiting, SignUpState.Issuing], form.Select(signUp => signUp.State));

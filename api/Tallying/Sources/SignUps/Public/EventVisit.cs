@@ -25,12 +25,21 @@ public sealed record EventVisit(
 
     public bool AcceptsAnswers => Event.IsActive && !Event.Settings.Questions.IsEmpty && !IsOver;
 
+    /// <summary>Returns whether the desk, scanners and printed lists show the answers to a question.</summary>
+    public bool ShowsToStaff(string question) =>
+        ShownDetails.ForAnswers(Context.Campaign.Doors).IncludesQuestion(question);
+
     /// <summary>Returns a relative URL that keeps the language. No URL on these pages uses the Host header.</summary>
     public string GetUrl(string path) => QueryHelpers.AddQueryString(path, "language", Language.Code);
 
     public string GetSignUpPath(Guid id) => SignUpLinks.GetPath(Event.Slug, Context.Secret, id, LinkGeneration);
 
     public string GetTypeName(string? id) => Context.Rules.FindType(id)?.Name ?? id ?? "";
+
+    public string DescribeAudience() =>
+        Language.L(
+            "The event’s staff will see this answer at check-in, on their phones and on printed attendance lists."
+        );
 
     public string DescribeHold(DateTimeOffset until) =>
         Language.L("Reserved for you until {time}.", FormatTime(SignUpRules.LimitToEvent(until, Context.Rules)));

@@ -18,6 +18,9 @@ public sealed record SignUpInput(
     /// <inheritdoc cref="SubmitSignUp.OtherNames"/>
     public ImmutableArray<string> OtherNames { get; init; } = [];
 
+    /// <inheritdoc cref="SubmitSignUp.Disclosed"/>
+    public ImmutableArray<int> Disclosed { get; init; } = [];
+
     /// <summary>Reads the fields. Those that are missing get the values of a new form.</summary>
     public static SignUpInput Read(IFormCollection form, SignUpSettings settings)
     {
@@ -44,6 +47,12 @@ public sealed record SignUpInput(
                 .. form["session"].Select(text => Guid.TryParse(text, out var id) ? id : Guid.Empty).Distinct(),
             ],
             OtherNames = otherNames,
+            Disclosed =
+            [
+                .. Enumerable
+                    .Range(0, settings.Questions.Length)
+                    .Where(index => Find(GetAudienceField(index)) is not null),
+            ],
         };
 
         // A pasted text can contain tabs, which the visitor cannot see.
@@ -54,6 +63,9 @@ public sealed record SignUpInput(
         string.Create(CultureInfo.InvariantCulture, $"name{index + 2}");
 
     public static string GetAnswerField(int index) => string.Create(CultureInfo.InvariantCulture, $"answer{index + 1}");
+
+    /// <summary>A form has this hidden field if it named the answer's audience, which can change.</summary>
+    public static string GetAudienceField(int index) => $"{GetAnswerField(index)}-audience";
 
     /// <summary>A party above a limit would wait forever. A limit of zero only collects a waiting list.</summary>
     public static int GetMaxPlaces(SignUpSettings settings, EventDetails details, string? type)
@@ -146,6 +158,7 @@ public sealed record SignUpInput(
         {
             Sessions = Sessions,
             OtherNames = OtherNames,
+            Disclosed = Disclosed,
         };
     }
 

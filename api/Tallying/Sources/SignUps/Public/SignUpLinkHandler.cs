@@ -95,7 +95,9 @@ internal sealed class SignUpLinkHandler(EventVisitLoader visits, IGrainFactory g
         }
 
         var isCurrent = input.Questions == SignUpInput.HashQuestions(settings);
-        if (isCurrent && await grains.GetSignUpGrain(slug).ChangeAnswersAsync(signUp.Id, input.Answers))
+        if (
+            isCurrent && await grains.GetSignUpGrain(slug).ChangeAnswersAsync(signUp.Id, input.Answers, input.Disclosed)
+        )
         {
             return placesPage;
         }

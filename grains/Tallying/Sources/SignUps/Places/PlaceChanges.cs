@@ -17,4 +17,9 @@ internal sealed class PlaceChanges
 }
 
 /// <summary>The part of a new sign-up that has no effect on places.</summary>
-internal sealed record SignUpDetails(SubmitSignUp Form, ImmutableArray<TextPair> Answers, Guid Booking);
+internal sealed record SignUpDetails(
+    SubmitSignUp Form,
+    ImmutableArray<TextPair> Answers,
+    ImmutableArray<string> Disclosed,
+    Guid Booking
+);

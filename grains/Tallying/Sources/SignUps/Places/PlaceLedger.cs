@@ -320,6 +320,7 @@ internal sealed class PlaceLedger
     {
         var mailbox = secret.HashForSignUp($"mailbox:{SignUpRules.GetMailbox(form.Email)}");
         var answers = SignUpAnswers.ToPairs(Settings, form.Answers);
+        var disclosed = SignUpAnswers.ListQuestions(Settings, form.Disclosed);
         foreach (var (index, session) in sessions.Index())
         {
             var id = index == 0 ? form.Id : secret.GetAttendeeId($"sign-up-session:{form.Id:N}:{session.Id:N}");
@@ -330,7 +331,7 @@ internal sealed class PlaceLedger
             }.WithNames([form.Name, .. form.OtherNames]);
             var free = session.CountFree(form.Type);
             var isHeld = CallerRules.MayHold(Book.ListByCaller(caller), claim, free, Settings.MaxPlaces);
-            Changes.Added[id] = new(form, answers, SignUpTickets.GetBooking(secret, id).Id);
+            Changes.Added[id] = new(form, answers, disclosed, SignUpTickets.GetBooking(secret, id).Id);
             Book.Save(isHeld ? claim.MoveTo(SignUpState.Held, _now + SignUpLimits.HoldTime) : claim);
         }
     }

@@ -120,6 +120,8 @@ internal sealed class PlaceStore(
             claim.TicketType,
             claim.Places,
             ColumnTypes.ToJson(details.Answers),
+            ColumnTypes.ToJson(details.Disclosed),
+            details.Form.Places,
             details.Form.Language,
             details.Booking,
             ColumnTypes.ToTicks(claim.CreatedAt),
