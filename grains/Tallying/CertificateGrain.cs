@@ -152,6 +152,20 @@ internal sealed partial class CertificateGrain(
             : CertificateEdits.Reject(SaveCertificateStatus.OtherCampaign);
     }
 
+    public async Task<SaveCertificateOutcome> ChangeDateAsync(string campaign, Guid formerSession, Guid newSession)
+    {
+        await ReloadAsync();
+        if (FindIn(campaign) is not { } current)
+        {
+            return CertificateEdits.Reject(SaveCertificateStatus.OtherCampaign);
+        }
+
+        var mayLeave = current.SessionId == formerSession && CertificateEdits.MayChangeDate(current, _state.State);
+        return mayLeave || current.SessionId == newSession
+            ? await EditAsync(current, CertificateEdits.AsChange(new(SessionId: newSession), current))
+            : CertificateEdits.Reject(SaveCertificateStatus.Changed);
+    }
+
     public async Task RepublishAsync(string campaign)
     {
         await ReloadAsync();

@@ -18,6 +18,7 @@ internal sealed partial class SignUpGrain(
     TicketStore ticketStore,
     SignUpFollowUps followUps,
     SignUpTickets tickets,
+    DateChanges dateChanges,
     CertificateSecrets secrets,
     EntryRulesCache rules,
     TimeProvider time,
@@ -160,6 +161,47 @@ internal sealed partial class SignUpGrain(
         return status;
     }
 
+    public async Task<ChangeDateStatus> ChangeDateAsync(ChangeDate command)
+    {
+        if (
+            command.Certificates.Length is 0 or > SignUpLimits.MaxUpcomingPlaces
+            || await secrets.FindAsync(Slug) is not { } secret
+            || await signUps.FindAsync(Slug, command.SignUp, CancellationToken.None) is not { } owner
+            || await dateChanges.ListUnmovedAsync(Slug, command) is not { } party
+        )
+        {
+            return ChangeDateStatus.NotChangeable;
+        }
+
+        // Ask first, so that trying full sessions does not use up the day's changes.
+        var scope = DateChangeLedger.GetScope(command, owner, secret);
+        if (await _places.DecideAsync(scope, ledger => Open(ledger).FindRefusal()) is { } obstacle)
+        {
+            return obstacle;
+        }
+
+        if (!await dateChanges.TryCountAsync(party, CancellationToken.None))
+        {
+            return ChangeDateStatus.TooMany;
+        }
+
+        var (refusal, claims) = await _places.DecideAsync(scope, ledger => Open(ledger).Apply());
+        if (refusal is not null)
+        {
+            return refusal.Value;
+        }
+
+        foreach (var change in claims.GroupBy(claim => claim.GetForm()))
+        {
+            await FollowUpAsync([.. change]);
+        }
+
+        await CatchUpAsync(scope, FollowUpsPerCall);
+        return await dateChanges.ListUnmovedAsync(Slug, command) is [] ? ChangeDateStatus.Changed : ChangeDateStatus.NotChangeable;
+
+        DateChangeLedger Open(PlaceLedger ledger) => new(ledger, command, owner, secret);
+    }
+
     public Task ResendTicketsAsync(string email, string? language) =>
         followUps.ResendTicketsAsync(Slug, email, language, CancellationToken.None);
 
@@ -251,7 +293,16 @@ internal sealed partial class SignUpGrain(
     {
         var form = await signUps.ListFormAsync(Slug, due[0].GetForm(), CancellationToken.None);
         var stored = form.IntersectBy(due.Select(claim => claim.Id), signUp => signUp.Id).ToList();
-        var calledOff = await followUps.RunAsync(stored, CancellationToken.None);
+        List<SignUp> calledOff = [];
+        if (due[0].FormerSessionId is null)
+        {
+            calledOff = await followUps.RunAsync(stored, CancellationToken.None);
+        }
+        else if (stored.Count > 0)
+        {
+            await dateChanges.CompleteAsync(stored[0], due, CancellationToken.None);
+        }
+
         if (stored.TrueForAll(signUp => signUp.State == SignUpState.Waiting))
         {
             // This saves a write for most people in a rush. If it is lost, the mail queue ignores the repeat.

@@ -57,6 +57,7 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddTransient<LifecycleTracker>();
         services.AddSingleton<WalkInIssuer>();
         services.AddSingleton<SignUpTickets>();
+        services.AddSingleton<DateChanges>();
         services.AddSingleton<SignUpFollowUps>();
         services.AddSingleton<IMailReviewer, SignUpNoticeReviewer>();
         services.AddSingleton<IMailReviewer, OutboxReviewer>();

@@ -48,7 +48,12 @@ public interface ICertificateGrain : IGrainWithStringKey
     [Alias("change"), Idempotent]
     Task<SaveCertificateOutcome> ChangeAsync(string campaign, TicketEdit edit);
 
-    /// <summary>Makes readers fetch the certificate again, after a change to the sign-up answers that it shows.</summary>
+    /// <summary>Moves the certificate to another session for its holder, unless it is used or blocked.</summary>
+    /// <returns><see cref="SaveCertificateStatus.Changed"/> in those cases, and if it is in neither.</returns>
+    [Alias("change-date"), Idempotent]
+    Task<SaveCertificateOutcome> ChangeDateAsync(string campaign, Guid formerSession, Guid newSession);
+
+    /// <summary>Makes readers fetch the certificate again, because its sign-up answers have changed.</summary>
     [Alias("republish"), Idempotent]
     Task RepublishAsync(string campaign);
 

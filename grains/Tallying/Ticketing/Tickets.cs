@@ -136,6 +136,14 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
     public async Task<RevokeStatus> RevokeAsync(string campaign, Guid id, RevokeUnless unless = RevokeUnless.None) =>
         await GetReplacementGrain(campaign, id).RevokeAsync(campaign, unless);
 
+    /// <inheritdoc cref="ICertificateGrain.ChangeDateAsync"/>
+    internal async Task<SaveCertificateOutcome> ChangeDateAsync(
+        string campaign,
+        Guid id,
+        Guid formerSession,
+        Guid newSession
+    ) => await GetCertificateGrain(campaign, id).ChangeDateAsync(campaign, formerSession, newSession);
+
     /// <inheritdoc cref="ICertificateGrain.RepublishAsync"/>
     internal async Task RepublishAsync(string campaign, Guid id) =>
         await GetCertificateGrain(campaign, id).RepublishAsync(campaign);

@@ -123,6 +123,15 @@ internal sealed class PublicPageSamples(string text, Language language)
             [nameof(SignUpSentPage)] = SignUpSentPage.Create(Visit, text, [Session], mayWait: true),
             [nameof(OwnPlacesPage)] = OwnPlacesPage.Create(Visit, Guid.Empty, OwnPlaces),
             [nameof(SignUpAnswersPage)] = SignUpAnswersPage.Create(Visit, SignUp, [text, text], 400, errors),
+            [nameof(DateChangePage)] = DateChangePage.Create(
+                Visit,
+                day: null,
+                menu,
+                new([Ticket, Ticket], [Ticket], To: null),
+                400,
+                errors
+            ),
+            [nameof(DateChangedPage)] = DateChangedPage.Create(Visit, [Ticket]),
             [nameof(CancellationPage)] = CancellationPage.CreateForTicket(Visit, Ticket),
             [nameof(CancellationPage) + "Booking"] = CancellationPage.CreateForBooking(Visit, [Ticket], 400, errors),
             [nameof(CancellationResultPage)] = CancellationResultPage.Create(

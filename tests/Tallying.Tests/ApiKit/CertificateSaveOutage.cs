@@ -38,6 +38,7 @@ internal sealed class CertificateSaveOutage : IOutgoingGrainCallFilter
                     or nameof(ICertificateGrain.CreateReplacementAsync)
                     or nameof(ICertificateGrain.ChangeAsync)
                     or nameof(ICertificateGrain.RepublishAsync)
+                    or nameof(ICertificateGrain.ChangeDateAsync)
                     or nameof(ICertificateGrain.RevokeAsync)
             : context.MethodName is nameof(ITicketReplacementGrain.TransferAsync);
 }

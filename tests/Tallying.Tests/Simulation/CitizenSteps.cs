@@ -356,6 +356,90 @@ internal sealed record CancelAll(Person Person) : PersonalStep(Person)
     }
 }
 
+/// <summary>A person moves the tickets of a date, or only the first, to another session with the latest link.</summary>
+[Step("sign-up", "POST /events/{slug}/sign-ups/{token}/change-date/{sessionId}", Weight = 40)]
+internal sealed record ChangeOwnDate(Person Person, Slot Slot, bool OnlyOne) : PersonalStep(Person)
+{
+    protected override bool IsPossibleIn(FairWorld world) =>
+        world.Setup.HasSessions
+        && world.FindSession(Slot) is { } session
+        && world.FindTicket(Person) is { SessionId.Length: > 0 } ticket
+        && ticket.SessionId != session.Id
+        && world.Inboxes.ListSignUpLinks(Person).Any();
+
+    protected override async Task<Outcome> ActAsync(FairWorld world)
+    {
+        var before = world.Views;
+        var from = world.FindTicket(Person)!.SessionId;
+        var to = world.FindSession(Slot)!;
+        var link = world
+            .Inboxes.ListSignUpLinks(Person)
+            .Last()
+            .Replace("?", $"/change-date/{from}?", StringComparison.Ordinal);
+        var visitor = world.NewVisitor();
+        var boxes = (await visitor.GetAsync(link)).Html.QuerySelectorAll("input[name=ticket]");
+        var chosen = boxes
+            .Take(OnlyOne ? 1 : boxes.Length)
+            .Select(box => ("ticket", box.GetAttribute("value")!))
+            .ToList();
+        if (chosen.Count == 0)
+        {
+            return Outcome.Refused;
+        }
+
+        var reply = await visitor.PostFormAsync(link, [("session", to.Id), .. chosen]);
+        if (reply.Status is not HttpStatusCode.OK)
+        {
+            Invariant.Holds(
+                "check-in: a date can be changed to a free place",
+                !MustSucceed(world, from, to, chosen.Count),
+                $"{reply}"
+            );
+            return Outcome.Refused;
+        }
+
+        Invariant.Holds("check-in: a date change takes only what a newcomer could", chosen.Count <= to.Free, $"{to}");
+        world.Expect(() => CheckMoved(world, before, to, chosen.Count));
+        return Outcome.Done;
+    }
+
+    private bool MustSucceed(FairWorld world, string from, SessionView to, int places) =>
+        places <= to.Free
+        && !to.IsCalledOff
+        && world.Now + World.Margin < to.Times.Until
+        && !world.Views.ListSignUps(Person, "waiting", "offered").Any()
+        && !world.Inboxes.HasChangedDate(Person)
+        && world
+            .Views.LiveTickets.Where(ticket => ticket.Owner == Person)
+            .All(ticket =>
+                ticket.SessionId == from && ticket is { IsUsable: true, Type: "" } && ticket.Line["firstEntry"] is null
+            );
+
+    private void CheckMoved(FairWorld world, FairViews before, SessionView to, int places)
+    {
+        var own = before.LiveTickets.Where(ticket => ticket.Owner == Person).ToList();
+        var pairs = own.ConvertAll(ticket => (Before: ticket, After: world.Views.FindTicket(ticket.Id)!));
+        var moved = pairs.FindAll(pair => pair.Before.SessionId != pair.After.SessionId);
+        Invariant.Holds(
+            "check-in: a date change moves the chosen tickets, and keeps all with their names",
+            moved.Count == places
+                && moved.TrueForAll(pair => pair.After.SessionId == to.Id)
+                && pairs.TrueForAll(pair => !pair.After.IsRevoked && pair.After.Name == pair.Before.Name)
+                && CountTickets(world.Views) == own.Count,
+            string.Join('\n', pairs)
+        );
+        foreach (var (former, current) in moved)
+        {
+            Invariant.Holds(
+                "check-in: a person who has entered cannot give the place back",
+                !world.Doors.Passages.Exists(passage => passage.Chain == former.Chain && !passage.IsExit),
+                $"{former}"
+            );
+            world.Inboxes.CheckDateChanged(current, to);
+        }
+    }
+}
+
 /// <summary>A person books a session that is full.</summary>
 [Step("waiting list", Weight = 40)]
 internal sealed record JoinQueue(Person Person, Slot Slot, Party Party) : PersonalStep(Person)

@@ -299,6 +299,20 @@ public sealed class FairSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task ChangeOwnDate_AwayAndBack_UpdatesTheCalendarAndPassesNoWaitingParty() =>
+        ReplayAsync(
+            """
+            Fair(Daily, TwoDaysAhead, OneWaiting)
+            ChangeOwnDate(Ada, Second)
+            ChangeOwnDate(Ada, First)
+            AcceptOffer(Cleo)
+            Replace(Ada)
+            ChangeOwnDate(Ada, Third)
+            Move(Third, AnHourLater)
+            """
+        );
+
+    [Fact]
     public Task Cancel_ByTheHolder_CancelsTheCalendarEntry() =>
         ReplayAsync(
             """

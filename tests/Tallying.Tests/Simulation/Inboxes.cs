@@ -17,6 +17,7 @@ internal sealed partial class Inboxes(FairWorld world)
     private readonly List<SavedEntry> _calendar = [];
     private readonly Dictionary<string, string> _checkedPages = [];
     private readonly HashSet<string> _sentOffers = [];
+    private readonly HashSet<Person?> _changedDates = [];
     private int _readCount;
     private int _countAtRestore;
     private bool _wasMailDown;
@@ -156,6 +157,27 @@ internal sealed partial class Inboxes(FairWorld world)
                 || GetShown(saved).IsCancelled,
             $"{ticket}"
         );
+
+    public bool HasChangedDate(Person person) => _changedDates.Contains(person);
+
+    /// <summary>Checks and follows the calendar entry of a ticket whose holder has changed its date.</summary>
+    public void CheckDateChanged(TicketView ticket, SessionView session)
+    {
+        _changedDates.Add(ticket.Owner);
+        var index = _calendar.FindIndex(entry => entry.Chain == ticket.Chain && entry.Owner == ticket.Owner);
+        if (index < 0 || world.Mail.IsDown)
+        {
+            return;
+        }
+
+        var shown = GetShown(_calendar[index]);
+        Invariant.Holds(
+            "messages: a date change updates the calendar entry",
+            !shown.IsCancelled && (shown.Start, shown.End) == (session.Times.From, session.Times.Until),
+            $"{shown}"
+        );
+        _calendar[index] = _calendar[index] with { SessionId = session.Id };
+    }
 
     private static bool Mentions(Email email, DateTimeOffset time) =>
         email.Text.Contains(FairWorld.FormatLocal(time, "HH:mm"), StringComparison.Ordinal);

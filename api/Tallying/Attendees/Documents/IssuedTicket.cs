@@ -41,6 +41,8 @@ public sealed record IssuedTicket(
     /// <summary>Whether the attendee cancelled, and sign-up is still open.</summary>
     public bool CanSignUpAgain { get; init; }
 
+    public Guid? SessionId { get; init; }
+
     /// <summary>The sessions of the tickets that this one stands for in an email, in order.</summary>
     public ImmutableArray<TimeWindow> SummarisedSessions { get; init; } = [];
 

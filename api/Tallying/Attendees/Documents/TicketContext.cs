@@ -37,6 +37,7 @@ public sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Cert
         {
             IsNameless = certificate.NameOrEmpty.Length == 0,
             DocumentId = printable.DocumentId,
+            SessionId = certificate.SessionId,
         };
         return printable.IsWalkIn ? WithoutTypedText(ticket, type) : ticket;
     }

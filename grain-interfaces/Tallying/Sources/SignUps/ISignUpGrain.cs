@@ -80,6 +80,11 @@ public interface ISignUpGrain : IGrainWithStringKey
     [Alias("cancel-ticket"), Idempotent]
     Task<CancelTicketStatus> CancelTicketAsync(Guid certificate);
 
+    /// <summary>Moves tickets to another session for their attendee, and offers the freed places.</summary>
+    /// <remarks>Once the new places are taken, the change is completed even after a crash.</remarks>
+    [Alias("change-date"), Idempotent]
+    Task<ChangeDateStatus> ChangeDateAsync(ChangeDate command);
+
     /// <summary>Emails an address its tickets again, if it has any. The caller does not learn whether it has.</summary>
     [Alias("resend-tickets"), Idempotent]
     Task ResendTicketsAsync(string email, string? language);

@@ -28,7 +28,9 @@ internal sealed record AddedSignUpRow(
     Guid Booking,
     long CreatedAt,
     Guid? SessionId,
-    Guid? FormId
+    Guid? FormId,
+    Guid? FormerSessionId,
+    string FormerTickets
 );
 
 /// <summary>The columns of <c>tally_sign_up</c> that change with its state.</summary>

@@ -13,7 +13,7 @@ public sealed class SignUpWriter(Tables tables)
     private const string AddedColumns =
         "id uuid, name text, name_key text, email text, recipient text, mailbox text, ticket_type text, "
         + "places integer, answers text, disclosed text, answered_for integer, language text, booking uuid, "
-        + "created_at bigint, session_id uuid, form_id uuid";
+        + "created_at bigint, session_id uuid, form_id uuid, former_session_id uuid, former_tickets text";
     private static readonly string s_isOpenSql = $"""
         NOT EXISTS (SELECT 1 FROM tally_campaign_lifecycle f
         WHERE f.campaign = @campaign AND f.stage > {(int)CampaignStage.Open})
@@ -75,7 +75,13 @@ public sealed class SignUpWriter(Tables tables)
             UPDATE tally_sign_up SET answers = @answers, disclosed = @disclosed, unpublished_change = @change
             WHERE id IN @signUps AND (answers <> @answers OR disclosed <> @disclosed)
             """,
-            new { signUps, answers = ColumnTypes.ToJson(answers), disclosed = ColumnTypes.ToJson(disclosed), change = Guid.NewGuid() }
+            new
+            {
+                signUps,
+                answers = ColumnTypes.ToJson(answers),
+                disclosed = ColumnTypes.ToJson(disclosed),
+                change = Guid.NewGuid(),
+            }
         );
         await tables.WriteAsync([update], cancellationToken);
     }
@@ -109,6 +115,18 @@ public sealed class SignUpWriter(Tables tables)
             new { id, change },
             cancellationToken
         );
+
+    /// <summary>Replaces the session of booked sign-ups that a query selects. It changes no places.</summary>
+    internal async Task SaveSessionAsync(SqlStatement signUps, Guid session, CancellationToken cancellationToken)
+    {
+        var update = new SqlStatement(
+            $"""
+            UPDATE tally_sign_up SET session_id = @session WHERE id IN @signUps AND state = {(int)SignUpState.Booked}
+            """,
+            new { signUps, session }
+        );
+        await tables.WriteAsync([update], cancellationToken);
+    }
 
     /// <summary>Replaces the lost tickets of the sign-ups that a query selects.</summary>
     internal async Task SaveLostTicketsAsync(SqlStatement signUps, string lost, CancellationToken cancellationToken) =>

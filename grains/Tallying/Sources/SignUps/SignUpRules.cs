@@ -61,6 +61,10 @@ public static class SignUpRules
             : user + address[at..];
     }
 
+    /// <summary>Returns the keyed hash of <see cref="GetMailbox"/> by which places are counted.</summary>
+    internal static string HashMailbox(CertificateSecret secret, string email) =>
+        secret.HashForSignUp($"mailbox:{GetMailbox(email)}");
+
     /// <summary>Mail servers resolve routes and encoded words, which would give a mailbox endless aliases.</summary>
     private static bool IsPlainUser(string user) =>
         user.Length <= SignUpLimits.MaxEmailUserLength && user.AsSpan().IndexOfAny("%!?|") < 0;

@@ -56,7 +56,7 @@ public sealed class SignUpStore(Tables tables, SignUpWriter writer)
             $"""
             SELECT {SignUpRow.Columns} FROM tally_sign_up own CROSS JOIN tally_sign_up s
             WHERE own.id = @Id AND s.campaign = own.campaign AND s.mailbox = own.mailbox AND s.recipient = own.recipient
-              AND (coalesce(s.form_id, s.id) = @FormId
+              AND s.former_session_id IS NULL AND (coalesce(s.form_id, s.id) = @FormId
                 OR s.state BETWEEN {(int)SignUpState.Waiting} AND {(int)SignUpState.Issuing}
                 OR (s.state = {(int)SignUpState.Booked} AND EXISTS (
                   SELECT 1 FROM tally_session t WHERE t.id = s.session_id AND t.is_called_off AND t.ends_at > @now))
@@ -91,6 +91,25 @@ public sealed class SignUpStore(Tables tables, SignUpWriter writer)
         );
         var lost = await ListLostTicketsAsync(signUp, cancellationToken);
         await writer.SaveLostTicketsAsync(ofAddress, lost, cancellationToken);
+    }
+
+    /// <summary>Lists a booking's sign-up under another session, if all its tickets are for that one now.</summary>
+    internal Task FollowTicketsAsync(string campaign, Guid booking, Guid session, CancellationToken cancellationToken)
+    {
+        var followed = new SqlStatement(
+            """
+            SELECT s.id FROM tally_sign_up s WHERE s.campaign = @campaign AND s.booking = @booking
+              AND NOT EXISTS (SELECT 1 FROM tally_certificate c
+                WHERE c.campaign = s.campaign AND c.booking = s.booking AND NOT c.revoked AND c.session_id <> @session)
+            """,
+            new
+            {
+                campaign,
+                booking,
+                session,
+            }
+        );
+        return writer.SaveSessionAsync(followed, session, cancellationToken);
     }
 
     /// <summary>Returns a waiting sign-up's position in its session's waiting list, from 1.</summary>
@@ -151,7 +170,8 @@ public sealed class SignUpStore(Tables tables, SignUpWriter writer)
         var list = new ListSql(SignUpRow.Columns, "tally_sign_up s", "s.queue_number, s.created_at, s.id")
         {
             Where = $"""
-                s.campaign = @campaign AND s.state IN ({string.Join(", ", wanted.Select(state => (int)state))})
+                s.campaign = @campaign AND s.former_session_id IS NULL
+                AND s.state IN ({string.Join(", ", wanted.Select(state => (int)state))})
                 AND (s.state <> {(int)SignUpState.Booked} OR {HasTicketSql})
                 {(session is null ? "" : "AND s.session_id = @session")}
                 """,

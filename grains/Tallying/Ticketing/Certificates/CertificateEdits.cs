@@ -176,6 +176,11 @@ internal static class CertificateEdits
         return unless.HasFlag(RevokeUnless.CheckedIn) && isInUse ? RevokeStatus.CheckedIn : null;
     }
 
+    /// <summary>A holder can leave a session with a ticket that the holder could also cancel.</summary>
+    public static bool MayChangeDate(CertificateInfo certificate, AdmissionState state) =>
+        certificate is { Revoked: false, Blocked: false, Erased: false }
+        && FindObstacleToRevocation(certificate, state, RevokeUnless.CheckedIn) is null;
+
     public static CertificateInfo Erase(CertificateInfo certificate, bool revoke, DateTimeOffset now)
     {
         // A ticket that merely lapsed releases its barcodes, so that its holder can renew with the same card.

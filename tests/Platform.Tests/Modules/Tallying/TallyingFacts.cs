@@ -206,6 +206,8 @@ internal sealed class TallyingFacts : ModuleFacts
             anyone                    POST   /events/{slug}/sign-ups/{token}/add
             anyone                    GET    /events/{slug}/sign-ups/{token}/answers
             anyone                    POST   /events/{slug}/sign-ups/{token}/answers
+            anyone                    GET    /events/{slug}/sign-ups/{token}/change-date/{sessionId}
+            anyone                    POST   /events/{slug}/sign-ups/{token}/change-date/{sessionId}
             anyone                    GET    /events/{slug}/sign-ups/{token}/cancel
             anyone                    POST   /events/{slug}/sign-ups/{token}/cancel
             anyone                    POST   /events/{slug}/sign-ups/{token}/withdraw

@@ -291,6 +291,32 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
         Assert.DoesNotContain("Next day", next.Html, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task ChangeDate_OfTwoChildren_KeepsNamesAndAnswersUnlessTheNewDateIsFull()
+    {
+        var weeks = await AddWeeksAsync(3);
+        var link = await _talk.SubmitAsync("Lea", "2", weeks[0], ("name2", "Max"), ("answer1", "Nuts"));
+        var form = await (await _talk.ConfirmAsync(link)).FollowAsync("Change the date");
+        var children = form
+            .Document.QuerySelectorAll("[name=ticket]:checked")
+            .Select(box => ("ticket", box.GetAttribute("value")!))
+            .ToList();
+        await _talk.ConfirmAsync(await _talk.SubmitAsync("Zoe", "1", weeks[1]));
+
+        var refused = await form.PressAsync("Change the date", [weeks[1], .. children]);
+        var changed = await refused.PressAsync("Change the date", [weeks[2], .. children]);
+        var repeated = await refused.PressAsync("Change the date", [weeks[2], .. children]);
+
+        Assert.EndsWith("You keep your current date.", ListTexts(refused, "[role=alert]")[0], StringComparison.Ordinal);
+        Assert.All([changed, repeated], page => Assert.Equal("Your date has been changed", page.Heading));
+        var places = await changed.FollowAsync("Your places");
+        Assert.Contains("30 March 2090", Assert.Single(ListTexts(places, ".place h3")), StringComparison.Ordinal);
+        Assert.Equal(["Lea", "Max"], ListTexts(places, ".place p > bdi"));
+        Assert.Contains("Nuts", places.Html, StringComparison.Ordinal);
+        Assert.Equal(["2 places left", "1 place left", "Waiting list only"], await ListFreeAsync());
+        Assert.Equal(weeks[2].Id, $"{(await _talk.ListAsync()).Single(row => row.Name == "Lea").SessionId}");
+    }
+
     private static List<string> ListTexts(VisitedPage page, string selector) =>
         [.. page.Document.QuerySelectorAll(selector).Select(element => element.TextContent.Trim())];
 

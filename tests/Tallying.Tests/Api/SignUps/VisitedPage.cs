@@ -35,16 +35,16 @@ internal sealed class VisitedPage(HttpClient client, HttpStatusCode status, stri
         var form = Find("button", button).Closest("form")!;
         var values = form.QuerySelectorAll<IHtmlInputElement>("[type=hidden]")
             .ToDictionary(input => input.Name!, input => input.Value, StringComparer.Ordinal);
-        foreach (var (name, value) in fields.Where(field => field.Name != "session"))
+        foreach (var (name, value) in fields.Where(field => field.Name is not ("session" or "ticket")))
         {
             values[name] = value;
         }
 
-        // Only the sessions are checkboxes that share a name.
-        var sessions = fields
-            .Where(field => field.Name == "session")
+        // Only the sessions and the tickets are checkboxes that share a name.
+        var boxes = fields
+            .Where(field => field.Name is "session" or "ticket")
             .Select(field => KeyValuePair.Create(field.Name, field.Value));
-        using var body = new FormUrlEncodedContent(values.Concat(sessions));
+        using var body = new FormUrlEncodedContent(values.Concat(boxes));
         using var response = await client.PostAsync(form.GetAttribute("action")!.ToUri(), body, Cancellation);
         return new(client, response.StatusCode, await response.Content.ReadAsStringAsync(Cancellation));
     }

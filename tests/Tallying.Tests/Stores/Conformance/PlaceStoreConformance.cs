@@ -41,7 +41,10 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         Assert.Empty(await Answers.ListUnpublishedAsync(Campaign, limit: 9, Cancellation));
 
         async Task<string> ReadShownAsync() =>
-            (await Storage.GetService<ShownAnswerStore>().ReadAsync(Campaign, [ticket], details, Cancellation)).Find(ticket, "diet");
+            (await Storage.GetService<ShownAnswerStore>().ReadAsync(Campaign, [ticket], details, Cancellation)).Find(
+                ticket,
+                "diet"
+            );
     }
 
     [Fact]
@@ -103,6 +106,23 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         Assert.Equal(2, after.Tickets.Places.Get(type: null));
         Assert.True(await Storage.GetService<SignUpRecordStore>().TryDeleteAsync(waiting, Cancellation));
         Assert.Empty((await ReadAsync(after)).Claims.All);
+    }
+
+    [Fact]
+    public async Task FollowTickets_OfABookedSignUp_ChangesItsSessionOnceAllHaveMoved()
+    {
+        var first = new EventSession(Guid.NewGuid(), Now.AddDays(1), Now.AddDays(2));
+        var second = Guid.NewGuid();
+        await Storage.GetService<EventSessionStore>().AddAsync(Campaign, [first], Cancellation);
+        await PublishAsync();
+        var signUp = await FindAsync(await JoinAsync(SignUpForms.Create() with { Sessions = [first.Id] }));
+        await ApplyAsync(ledger => ledger.Complete(signUp.Id, SignUpState.Issuing));
+        await SaveTicketAsync(new Booking(signUp.Booking, "S-1"), session: second);
+
+        await SignUps.FollowTicketsAsync(Campaign, signUp.Booking, second, Cancellation);
+        await SignUps.FollowTicketsAsync(Campaign, signUp.Booking, first.Id, Cancellation);
+
+        Assert.Equal(second, (await FindAsync(signUp.Id)).SessionId);
     }
 
     [Fact]

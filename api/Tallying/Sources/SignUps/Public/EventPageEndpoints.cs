@@ -11,6 +11,7 @@ internal static class EventPageEndpoints
         services.AddSingleton<SignUpLinkHandler>();
         services.AddSingleton<ResendHandler>();
         services.AddSingleton<CancellationHandler>();
+        services.AddSingleton<DateChangeHandler>();
         services.AddSingleton<TicketNameHandler>();
         services.AddSingleton<IStartPageSection, ListedEventsSection>();
     }
@@ -46,6 +47,8 @@ internal static class EventPageEndpoints
         links.MapPost("{token}/add", HandleAdditionAsync);
         links.MapGet("{token}/answers", HandleAnswersAsync);
         links.MapPost("{token}/answers", HandleAnswersAsync);
+        links.MapGet("{token}/change-date/{sessionId}", HandleDateChangeAsync);
+        links.MapPost("{token}/change-date/{sessionId}", HandleDateChangeAsync);
         links.MapGet("{token}/cancel", HandleBookingAsync);
         links.MapPost("{token}/cancel", HandleBookingAsync);
 
@@ -71,6 +74,14 @@ internal static class EventPageEndpoints
         string slug,
         string token
     ) => link.HandleAnswersAsync(http, slug, token);
+
+    private static Task<IResult> HandleDateChangeAsync(
+        HttpContext http,
+        DateChangeHandler form,
+        string slug,
+        string token,
+        string sessionId
+    ) => form.HandleAsync(http, slug, token, sessionId);
 
     private static Task<IResult> HandleNameAsync(
         HttpContext http,

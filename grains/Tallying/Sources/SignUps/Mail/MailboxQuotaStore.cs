@@ -55,6 +55,14 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
         return await TryAddAsync(owner.Campaign, mailbox, $"{form}", reserve: "", cancellationToken) is not null;
     }
 
+    /// <summary>Counts a change of a ticket's date, once for each version. Nothing resets this count.</summary>
+    internal async Task<bool> TryCountDateChangeAsync(CertificateInfo ticket, CancellationToken cancellationToken)
+    {
+        var key = Hash($"dates {ticket.TicketId}");
+        var version = string.Create(CultureInfo.InvariantCulture, $"{ticket.Id}:{ticket.Version}");
+        return await TryAddAsync(ticket.Campaign, key, version, reserve: "", cancellationToken) is not null;
+    }
+
     /// <summary>Resets the count of the mailbox that got a key. Returns false if the key is not in use.</summary>
     public async Task<bool> ResetAsync(Guid key, CancellationToken cancellationToken)
     {

@@ -2,13 +2,15 @@ namespace Actors.Tallying.Sources;
 
 /// <summary>One place that a mailbox has or is waiting for.</summary>
 /// <param name="Name">Empty for a nameless place.</param>
+/// <param name="Certificate">Null unless the place is a stored ticket.</param>
 internal sealed record OwnedPlace(
     string Mailbox,
     Guid? SessionId,
     string? TicketType,
     string Name,
     bool IsFromSignUp = true,
-    bool IsBlocked = false
+    bool IsBlocked = false,
+    Guid? Certificate = null
 )
 {
     public static IEnumerable<OwnedPlace> From(PlaceClaim claim) =>

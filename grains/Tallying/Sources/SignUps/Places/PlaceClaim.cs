@@ -15,10 +15,16 @@ internal sealed record PlaceClaim(
     bool IsMailDue = false,
     Guid? SessionId = null,
     Guid? FormId = null,
-    string Names = ""
+    string Names = "",
+    Guid? FormerSessionId = null,
+    string FormerTickets = ""
 )
 {
     public static string[] SplitNames(string names) => names.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>Returns the certificates that a date change moves, or none for a sign-up.</summary>
+    public List<Guid> ListFormerTickets() =>
+        [.. FormerTickets.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(Guid.Parse)];
 
     public Guid GetForm() => FormId ?? Id;
 

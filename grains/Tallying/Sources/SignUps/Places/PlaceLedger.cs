@@ -51,6 +51,8 @@ internal sealed class PlaceLedger
 
     public SignUpSetup Setup { get; private set; }
 
+    public DateTimeOffset Now => _now;
+
     public ClaimBook Book => _stored.Claims;
 
     public PlaceChanges Changes => Book.Changes;
@@ -239,6 +241,13 @@ internal sealed class PlaceLedger
             return;
         }
 
+        if (claim.FormerSessionId is not null)
+        {
+            // The tickets stay in their own sign-ups, and the snapshot has counted them in their new session.
+            DeleteAndServe(claim);
+            return;
+        }
+
         Book.Save(claim.MoveTo(SignUpState.Booked).WithNames([]));
         _completed.Add(claim.TicketType, claim.Places, claim.SessionId);
         _completedTickets.AddRange(OwnedPlace.From(claim));
@@ -285,6 +294,45 @@ internal sealed class PlaceLedger
         return Assess(claim, accepted: []);
     }
 
+    /// <summary>
+    /// Decides whether a party may have places, and for whom. Confirming, offering, accepting, giving and changing a
+    /// date all ask this, and differ only in whether the page must be open and a place free.
+    /// </summary>
+    /// <param name="accepted">Unconfirmed claims that would be confirmed before it.</param>
+    public PlaceAssessment Assess(PlaceClaim claim, List<PlaceClaim> accepted)
+    {
+        if (FindSession(claim.SessionId) is not { IsUpcoming: true } session)
+        {
+            return new(claim, ConfirmSignUpStatus.Closed);
+        }
+
+        // A hold or an offer outlasts its type's removal from the form, but not its deletion or its times.
+        var hasLeftForm = !SignUpPageRules.IsOffered(claim.TicketType, Settings, _rules);
+        if (!session.Admits(claim.TicketType) || (hasLeftForm && claim.State == SignUpState.Unconfirmed))
+        {
+            return new(claim, ConfirmSignUpStatus.Expired);
+        }
+
+        var ahead = Book.ListByMailbox(claim.Mailbox).Where(other => other.IsAheadOf(claim) && MayGetTickets(other));
+        var others = ahead.Concat(accepted).ToList();
+
+        // A ticket that is changing its date counts once, as part of that claim.
+        var leaving = others.Append(claim).SelectMany(other => other.ListFormerTickets()).Cast<Guid?>().ToHashSet();
+        List<OwnedPlace> owned =
+        [
+            .. ListTickets(claim.Mailbox).Where(ticket => ticket.IsBlocked || !leaving.Contains(ticket.Certificate)),
+            .. _completedTickets.Where(ticket => ticket.Mailbox == claim.Mailbox),
+            .. others.SelectMany(OwnedPlace.From),
+        ];
+        return OwnerRules.Apply(claim, owned, Settings);
+    }
+
+    public SessionLedger? FindSession(Guid? id) =>
+        id == Guid.Empty ? null : _sessions.GetValueOrDefault(id ?? Guid.Empty);
+
+    /// <summary>Returns a mailbox's upcoming tickets, if the snapshot has them.</summary>
+    public IEnumerable<OwnedPlace> ListTickets(string mailbox) => _ticketsByMailbox[mailbox];
+
     private static bool IsOwnersRefusal(ConfirmSignUpStatus status) =>
         status
             is ConfirmSignUpStatus.AlreadySignedUp
@@ -305,9 +353,6 @@ internal sealed class PlaceLedger
         }
     }
 
-    private SessionLedger? FindSession(Guid? id) =>
-        id == Guid.Empty ? null : _sessions.GetValueOrDefault(id ?? Guid.Empty);
-
     /// <summary>Returns a form's sessions, or null unless all of them can be booked.</summary>
     private List<SessionLedger>? FindChosenSessions(SubmitSignUp form)
     {
@@ -318,7 +363,7 @@ internal sealed class PlaceLedger
 
     private void AddClaims(SubmitSignUp form, List<SessionLedger> sessions, string caller, CertificateSecret secret)
     {
-        var mailbox = secret.HashForSignUp($"mailbox:{SignUpRules.GetMailbox(form.Email)}");
+        var mailbox = SignUpRules.HashMailbox(secret, form.Email);
         var answers = SignUpAnswers.ToPairs(Settings, form.Answers);
         var disclosed = SignUpAnswers.ListQuestions(Settings, form.Disclosed);
         foreach (var (index, session) in sessions.Index())
@@ -404,35 +449,6 @@ internal sealed class PlaceLedger
             _ => CanWait(session) ? ConfirmSignUpStatus.Waiting : ConfirmSignUpStatus.Full,
         };
         return (wanted, refusal ?? status);
-    }
-
-    /// <summary>
-    /// Decides whether a party may have places, and for whom. Confirming, offering, accepting and giving all ask this,
-    /// and differ only in whether the page must be open and a place free.
-    /// </summary>
-    /// <param name="accepted">Unconfirmed claims that would be confirmed before it.</param>
-    private PlaceAssessment Assess(PlaceClaim claim, List<PlaceClaim> accepted)
-    {
-        if (FindSession(claim.SessionId) is not { IsUpcoming: true } session)
-        {
-            return new(claim, ConfirmSignUpStatus.Closed);
-        }
-
-        // A hold or an offer outlasts its type's removal from the form, but not its deletion or its times.
-        var hasLeftForm = !SignUpPageRules.IsOffered(claim.TicketType, Settings, _rules);
-        if (!session.Admits(claim.TicketType) || (hasLeftForm && claim.State == SignUpState.Unconfirmed))
-        {
-            return new(claim, ConfirmSignUpStatus.Expired);
-        }
-
-        var ahead = Book.ListByMailbox(claim.Mailbox).Where(other => other.IsAheadOf(claim) && MayGetTickets(other));
-        List<OwnedPlace> owned =
-        [
-            .. _ticketsByMailbox[claim.Mailbox],
-            .. _completedTickets.Where(ticket => ticket.Mailbox == claim.Mailbox),
-            .. ahead.Concat(accepted).SelectMany(OwnedPlace.From),
-        ];
-        return OwnerRules.Apply(claim, owned, Settings);
     }
 
     private bool MayGetTickets(PlaceClaim claim) =>

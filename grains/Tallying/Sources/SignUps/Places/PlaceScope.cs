@@ -12,6 +12,9 @@ internal sealed record PlaceScope
     /// <summary>The sign-ups whose sessions are needed, with the other places of their mailboxes.</summary>
     public ImmutableArray<Guid> SignUps { get; init; } = [];
 
+    /// <summary>Further mailboxes whose places are needed. A booked sign-up may have no claim.</summary>
+    public ImmutableArray<PlaceOwner> Owners { get; init; } = [];
+
     /// <summary>The waiting parties whose tickets are needed if their session is read.</summary>
     public ImmutableHashSet<Guid> Candidates { get; init; } = [];
 
@@ -27,6 +30,10 @@ internal sealed record PlaceScope
         {
             Sessions = [.. scopes.SelectMany(scope => scope.Sessions).Distinct()],
             SignUps = [.. scopes.SelectMany(scope => scope.SignUps).Distinct()],
+            Owners = [.. scopes.SelectMany(scope => scope.Owners).Distinct()],
             IsEverything = scopes.Any(scope => scope.IsEverything),
         };
 }
+
+/// <summary>A mailbox, with one of its sign-ups.</summary>
+internal sealed record PlaceOwner(Guid SignUp, string Mailbox);

@@ -22,7 +22,11 @@ internal sealed class PlaceStore(
         var page = await ReadPageAsync(campaign, cancellationToken);
         var reused = page.Version is not null && page.Version == known?.Version && !scope.IsEverything ? known : null;
         var claims = reused?.Claims ?? new(await ListClaimsAsync(campaign, cancellationToken));
-        var owners = scope.SignUps.SelectMany(id => claims.ListForm(id).Take(1)).ToList();
+        var owners = scope
+            .SignUps.SelectMany(id => claims.ListForm(id).Take(1))
+            .Select(claim => new PlaceOwner(claim.Id, claim.Mailbox))
+            .Union(scope.Owners)
+            .ToList();
         var concerned = scope.IsEverything ? claims.All : owners.SelectMany(own => claims.ListByMailbox(own.Mailbox));
         var ids = concerned.Select(claim => claim.SessionId).OfType<Guid>().Union(scope.Sessions).ToList();
         var found = await sessions.FindManyAsync(campaign, ids.Cast<Guid?>(), cancellationToken);
@@ -51,7 +55,10 @@ internal sealed class PlaceStore(
             HasSessions = page.HasSessions,
             Sessions = [.. found.Values],
             MissingSessions = [.. ids.Except(found.Keys)],
-            OwnedTickets = await tickets.ListOwnedAsync([.. owners.Union(candidates)], cancellationToken),
+            OwnedTickets = await tickets.ListOwnedAsync(
+                [.. owners.Select(owner => owner.SignUp).Union(candidates.Select(claim => claim.Id))],
+                cancellationToken
+            ),
             Tickets = census,
             TicketsBeingIssued = isIssuing
                 ? await tickets.CountBeingIssuedAsync(campaign, census, cancellationToken)
@@ -102,7 +109,7 @@ internal sealed class PlaceStore(
         tables.ListAsync<PlaceClaim>(
             $"""
             SELECT id, state, ticket_type, places, mailbox, caller, created_at, due_at, queue_number, is_mail_due,
-              session_id, form_id, names
+              session_id, form_id, names, former_session_id, former_tickets
             FROM tally_sign_up WHERE campaign = @campaign AND (state < {(int)SignUpState.Booked} OR caller <> '')
             """,
             new { campaign },
@@ -126,7 +133,9 @@ internal sealed class PlaceStore(
             details.Booking,
             ColumnTypes.ToTicks(claim.CreatedAt),
             claim.SessionId,
-            claim.FormId
+            claim.FormId,
+            claim.FormerSessionId,
+            claim.FormerTickets
         );
 
     /// <remarks>A sign-up goes by the name of its first place, which changes if that place was a repeat.</remarks>

@@ -127,13 +127,13 @@ internal sealed class PlaceTicketStore(Tables tables, TimeProvider time)
 
     /// <summary>Returns the upcoming tickets of sign-ups' mailboxes, and others that go to their addresses.</summary>
     public async Task<ImmutableArray<OwnedPlace>> ListOwnedAsync(
-        List<PlaceClaim> claims,
+        List<Guid> signUps,
         CancellationToken cancellationToken
     )
     {
         const string Columns = "own.mailbox, c.certificate, c.session_id, c.ticket_type, c.data, c.metadata, c.blocked";
         const string IsUpcoming = "NOT c.revoked AND (c.validity_end IS NULL OR c.validity_end > @now)";
-        if (claims.Count == 0)
+        if (signUps.Count == 0)
         {
             return [];
         }
@@ -151,7 +151,7 @@ internal sealed class PlaceTicketStore(Tables tables, TimeProvider time)
               AND coalesce((SELECT s.mailbox FROM tally_sign_up s
                 WHERE s.campaign = c.campaign AND s.booking = c.booking LIMIT 1), '') <> own.mailbox
             """,
-            new { ids = ToJson(claims.Select(claim => claim.Id)), now = time.GetUtcNow() },
+            new { ids = ToJson(signUps), now = time.GetUtcNow() },
             cancellationToken
         );
         return [.. rows.Distinct().Select(row => row.ToPlace())];
@@ -212,7 +212,7 @@ internal sealed class PlaceTicketStore(Tables tables, TimeProvider time)
                 ColumnTypes.FromJson<ImmutableArray<TextPair>>(Data),
                 ColumnTypes.FromJson<ImmutableArray<TextPair>>(Metadata)
             );
-            return new(Mailbox, SessionId, TicketType, holder.Name.Full, IsFromSignUp, Blocked);
+            return new(Mailbox, SessionId, TicketType, holder.Name.Full, IsFromSignUp, Blocked, Certificate);
         }
     }
 }
