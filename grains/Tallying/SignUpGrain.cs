@@ -62,7 +62,29 @@ internal sealed partial class SignUpGrain(
     public Task FollowMoveAsync(SignUpTimes times) =>
         _places.ApplyAsync(PlaceScope.None, ledger => ledger.FollowMove(times));
 
-    public Task<SignUpPlaces> PreviewAsync(SignUpSettings settings) => _places.PreviewAsync(settings);
+    public async Task<SignUpPlaces> PreviewAsync(SignUpSettings settings)
+    {
+        var ledger = await _places.PreviewAsync(PlaceScope.Everything, stored => stored with { Setup = new(settings) });
+        return ledger.GetPlaces();
+    }
+
+    public async Task<ImmutableDictionary<Guid, SignUpPlaces>> PreviewResizeAsync(
+        ImmutableArray<Guid> sessions,
+        int? places
+    )
+    {
+        var scope = PlaceScope.Everything with { Sessions = sessions };
+        var ledger = await _places.PreviewAsync(scope, stored =>
+            stored with
+            {
+                Sessions = [.. stored.Sessions.Select(Resize)],
+            }
+        );
+        return ledger.GetPlaces(sessions);
+
+        EventSession Resize(EventSession session) =>
+            sessions.Contains(session.Id) ? session with { Places = places } : session;
+    }
 
     public async Task<SignUpPlaces> GetPlacesAsync() =>
         _places.RecentPlaces ?? await _places.DecideAsync(PlaceScope.None, ledger => ledger.GetPlaces());
@@ -197,7 +219,9 @@ internal sealed partial class SignUpGrain(
         }
 
         await CatchUpAsync(scope, FollowUpsPerCall);
-        return await dateChanges.ListUnmovedAsync(Slug, command) is [] ? ChangeDateStatus.Changed : ChangeDateStatus.NotChangeable;
+        return await dateChanges.ListUnmovedAsync(Slug, command) is []
+            ? ChangeDateStatus.Changed
+            : ChangeDateStatus.NotChangeable;
 
         DateChangeLedger Open(PlaceLedger ledger) => new(ledger, command, owner, secret);
     }
@@ -350,7 +374,7 @@ internal sealed partial class SignUpGrain(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Some changed answers of campaign {Campaign} have not reached scanners. They are retried within a minute."
+        Message = "Scanners lack changed answers of campaign {Campaign}. They are retried within a minute."
     )]
     private partial void LogAnswersUnpublished(Exception exception, string campaign);
 }

@@ -71,9 +71,38 @@ internal sealed class ScheduleService(
             var grain = grains.GetEventSessionsGrain(slug);
             var outcome = await grain.ChangeAsync(id, change with { Site = site });
             ScheduleProblems.ThrowIfRejected(outcome.Status);
-            await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);
+            if (change.Times is not null)
+            {
+                await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);
+            }
+
             return (await ToViewsAsync(slug, new(outcome.Sessions, Total: 1), CancellationToken.None)).Items[0];
         });
+
+    /// <summary>Returns what resizing would do to sessions, in order. It skips ended and called-off ones.</summary>
+    /// <param name="places">Null for no limit.</param>
+    public async Task<IReadOnlyList<ResizedSession>> PreviewResizeAsync(
+        Caller caller,
+        string slug,
+        IReadOnlyList<Guid> ids,
+        int? places,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Admin | Needs.Exists);
+        var found = await store.FindManyAsync(slug, ids.Cast<Guid?>(), cancellationToken);
+        var open = found.Values.Where(session => !session.IsCalledOff && time.GetUtcNow() < session.End).ToList();
+        ImmutableArray<Guid> openIds = [.. open.Select(session => session.Id)];
+        var grain = grains.GetSignUpGrain(slug);
+        var before = await grain.GetSessionPlacesAsync(openIds);
+        var after = await grain.PreviewResizeAsync(openIds, places);
+        return
+        [
+            .. open.Where(session => before.ContainsKey(session.Id) && after.ContainsKey(session.Id))
+                .OrderBy(session => session.Start)
+                .Select(session => ResizedSession.From(session, before[session.Id].Total, after[session.Id].Total)),
+        ];
+    }
 
     public Task<WorkProgress> CallOffSessionAsync(Caller caller, string slug, Guid id, CallOffRequest request) =>
         actions.RunAsync(caller, TallyAudit.CallOffSession, slug, ToChange, $"{id}", _ =>

@@ -20,6 +20,10 @@ public interface ISignUpGrain : IGrainWithStringKey
     [Alias("preview"), Idempotent]
     Task<SignUpPlaces> PreviewAsync(SignUpSettings settings);
 
+    /// <summary>Returns the places of sessions as they would be with another limit, including the offers.</summary>
+    [Alias("preview-resize"), Idempotent]
+    Task<ImmutableDictionary<Guid, SignUpPlaces>> PreviewResizeAsync(ImmutableArray<Guid> sessions, int? places);
+
     /// <summary>Returns the places from memory. Changes by staff can take five seconds to show.</summary>
     /// <remarks>With sessions, it adds up their holds, offers and waiting lists, and counts no tickets.</remarks>
     [Alias("get-places"), Idempotent]
@@ -62,7 +66,7 @@ public interface ISignUpGrain : IGrainWithStringKey
     [Alias("change-answers"), Idempotent]
     Task<bool> ChangeAnswersAsync(Guid id, ImmutableArray<string> answers, ImmutableArray<int> disclosed);
 
-    /// <summary>Discloses the stored answers to a question, although their forms did not say who will see them.</summary>
+    /// <summary>Discloses the stored answers to a question, although their forms named no audience.</summary>
     [Alias("disclose-answers"), Idempotent]
     Task DiscloseAnswersAsync(string question);
 

@@ -70,6 +70,37 @@ public sealed class ScheduleConsoleTests(ConsoleHost host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Resize_SelectedSessions_ShowsOverbookingAndOffersBeforeItSaves()
+    {
+        var ids = await AddWednesdaysAsync();
+        await host.PostAsync($"{Route}/sessions", new AddSessionsRequest("2037-01-21T14:00", "2037-01-21T16:00", 12));
+        Assert.Null(await SendAsync("PATCH", $"/sessions/{ids[1]}", """{"places":0}"""));
+        await IssueAsync(ids[0]);
+        await IssueAsync(ids[0]);
+        var signUps = host.Factory.Services.GetRequiredService<IGrainFactory>().GetSignUpGrain(_slug);
+        await signUps.SaveSettingsAsync(new(IsPublished: true), site: "");
+        var form = SignUpForms.Create() with { Sessions = [Guid.Parse(ids[1])] };
+        await signUps.SubmitAsync(form);
+        await signUps.ConfirmAsync(form.Id);
+        await using var page = await OpenAsync("sessions");
+        await page.TickRowAsync("Select Wednesday 7 January 2037, 14:00–16:00");
+        await page.TickRowAsync("Select Wednesday 14 January 2037, 14:00–16:00");
+        await page.ClickAsync("Change the places");
+
+        await page.FillAsync("Number of places", "1");
+
+        await page.WaitUntilAsync(() => page.ShowsText("1 session will be overbooked."));
+        page.ShouldShow("1 place will be offered to the waiting list");
+        Assert.Equal(["0", "0", "0"], await ListAsync("held"));
+        await IssueAsync(ids[0]);
+        await page.SubmitExpectingErrorAsync("Check the consequences");
+        page.ShouldShow("2 places too many");
+        await page.SubmitAsync();
+        Assert.Equal(["1", "1", "12"], await ListAsync("places"));
+        Assert.Equal(["0", "1", "0"], await ListAsync("held"));
+    }
+
+    [Fact]
     public async Task CallOffThenDelete_WithATicket_KeepsOnlyTheCalledOffSession()
     {
         await IssueAsync((await AddWednesdaysAsync())[0]);

@@ -54,15 +54,11 @@ internal sealed class PlaceTransactions(
     /// <summary>Adds a command to the next batch without starting one. Losing it must do no harm.</summary>
     public void Defer(Action<PlaceLedger> command) => _pending.Add(command);
 
-    public async Task<SignUpPlaces> PreviewAsync(SignUpSettings settings)
+    /// <summary>Returns the ledger that would result if something else were stored. It stores nothing.</summary>
+    public async Task<PlaceLedger> PreviewAsync(PlaceScope scope, Func<PlaceSnapshot, PlaceSnapshot> suppose)
     {
-        var (_, ledger) = await ReadAndDecideAsync(
-            PlaceScope.Everything,
-            known: null,
-            setup: new(settings),
-            commands: []
-        );
-        return ledger.GetPlaces();
+        var (_, ledger) = await ReadAndDecideAsync(scope, known: null, suppose, commands: []);
+        return ledger;
     }
 
     private async Task RunNextBatchAsync()
@@ -95,7 +91,7 @@ internal sealed class PlaceTransactions(
         // The batch changes the snapshot, so it can be used again only after a success.
         var known = _known;
         _known = null;
-        var (stored, ledger) = await ReadAndDecideAsync(scope, known, setup: null, commands);
+        var (stored, ledger) = await ReadAndDecideAsync(scope, known, suppose: null, commands);
         await beforeWrite(ledger);
         var hasChanges = !ledger.Changes.IsEmpty || !ReferenceEquals(ledger.Setup, stored.Setup);
         if (hasChanges && !await store.TryWriteAsync(campaign, stored.Version, ledger, CancellationToken.None))
@@ -114,11 +110,11 @@ internal sealed class PlaceTransactions(
     /// Runs commands on a new ledger, and stores nothing. Only the ledger knows whose turn comes, so if it lacked a
     /// candidate's tickets, it runs again with them. This spares a rush the tickets of the whole waiting list.
     /// </summary>
-    /// <param name="setup">Replaces the stored one, for a preview.</param>
+    /// <param name="suppose">Alters what was read, for a preview.</param>
     private async Task<(PlaceSnapshot Stored, PlaceLedger Ledger)> ReadAndDecideAsync(
         PlaceScope scope,
         PlaceSnapshot? known,
-        SignUpSetup? setup,
+        Func<PlaceSnapshot, PlaceSnapshot>? suppose,
         List<Action<PlaceLedger>> commands
     )
     {
@@ -137,7 +133,7 @@ internal sealed class PlaceTransactions(
                     known,
                     CancellationToken.None
                 );
-            stored = stored with { Setup = setup ?? stored.Setup };
+            stored = suppose?.Invoke(stored) ?? stored;
             var ledger = new PlaceLedger(stored, history.GetCurrent(), time.GetUtcNow());
             commands.ForEach(command => command(ledger));
             if (candidates.IsSupersetOf(ledger.Candidates))
