@@ -78,6 +78,8 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<SessionChoiceService>();
         services.AddSingleton<SessionAttendanceService>();
         services.AddSingleton<EventTotalsReader>();
+        services.AddSingleton<RegisterLimiter>();
+        services.AddSingleton<RegisterService>();
         services.AddSingleton<VisitService>();
         services.AddSingleton<ScheduleService>();
         services.AddSingleton<AttendanceExportService>();
@@ -172,6 +174,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapReadiness();
         app.MapAttendance();
         app.MapRolls();
+        app.MapRegister();
         app.MapVisits();
         app.MapStaffActions();
         app.MapAttendeeErasure();

@@ -27,6 +27,10 @@ internal static class TallyAudit
         "tally.disclose_answers",
         Translatable("Showed earlier sign-up answers to the desk and scanners")
     );
+    public static readonly AuditAction RequireCertificateDates = new(
+        "tally.require_certificate_dates",
+        Translatable("Set the number of dates for a certificate of attendance")
+    );
     public static readonly AuditAction ListSignUps = new("tally.list_sign_ups", Translatable("Viewed sign-ups"));
     public static readonly AuditAction ClearLostTickets = new(
         "tally.clear_lost_tickets",
@@ -140,6 +144,15 @@ internal static class TallyAudit
     public static readonly AuditAction ExportAttendance = new(
         "tally.export_attendance",
         Translatable("Exported attendees")
+    );
+    public static readonly AuditAction ExportRegister = new(
+        "tally.export_register",
+        Translatable("Exported the register")
+    );
+    public static readonly AuditAction TickDate = new("tally.tick_date", Translatable("Ticked a date in the register"));
+    public static readonly AuditAction UntickDate = new(
+        "tally.untick_date",
+        Translatable("Unticked a date in the register")
     );
     public static readonly AuditAction ListRoll = new("tally.list_roll", Translatable("Viewed an attendance list"));
     public static readonly AuditAction ExportRoll = new(

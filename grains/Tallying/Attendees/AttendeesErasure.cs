@@ -13,6 +13,7 @@ internal static class AttendeesErasure
         new("tally_attendee", "certificate", isKeyUnique: true),
         new("tally_entry", "event_id", isKeyUnique: true),
         new("tally_open_conflict", "certificate"),
+        new("tally_tick", "holder_id", isKeyUnique: true),
     ];
 
     /// <summary>Replaces the personal fields of one attendee with the name that an erased ticket shows.</summary>
@@ -71,6 +72,13 @@ internal static class AttendeesErasure
             DELETE FROM tally_open_conflict WHERE event_id IN @ids
             """,
             new { ids = tables.SelectIds(eventIds) }
+        );
+
+    /// <summary>Deletes the ticks of some holders that were made before a time.</summary>
+    public static SqlStatement DeleteTicks(Tables tables, IEnumerable<Guid> holderIds, DateTimeOffset before) =>
+        new(
+            "DELETE FROM tally_tick WHERE holder_id IN @ids AND ticked_at < @before",
+            new { ids = tables.SelectIds(holderIds), before = ColumnTypes.ToTicks(before) }
         );
 
     public static SqlStatement DeleteStays(Tables tables, IEnumerable<Guid> certificates) =>

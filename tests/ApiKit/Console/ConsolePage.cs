@@ -151,9 +151,11 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         RunAndWaitForRenderAsync(() => FindField(label).ChangeAsync(new ChangeEventArgs { Value = isChecked }));
 
     /// <summary>Ticks the checkbox of a table that has this accessible name.</summary>
-    public Task TickRowAsync(string label) =>
+    public Task TickRowAsync(string label, bool isTicked = true) =>
         RunAndWaitForRenderAsync(() =>
-            _rootComponent.Find($"table input[aria-label='{label}']").ChangeAsync(new ChangeEventArgs { Value = true })
+            _rootComponent
+                .Find($"table input[aria-label='{label}']")
+                .ChangeAsync(new ChangeEventArgs { Value = isTicked })
         );
 
     /// <summary>Changes a component's parameters, without waiting for the data that it then loads.</summary>

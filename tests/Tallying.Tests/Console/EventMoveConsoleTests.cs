@@ -49,8 +49,8 @@ public sealed class EventMoveConsoleTests(ConsoleHost host)
 
         // Expected, arrived and no-shows.
         Assert.Equal(["–", "1", "–"], page.GetTexts(FormerDay));
-        Assert.Single(page.GetTexts(".exports a[href*='status=expected']"));
-        Assert.Empty(page.GetTexts(".exports a[href*='status=no-show']"));
+        Assert.Single(page.GetTexts(".exports a[href*='register.xlsx']"));
+        Assert.Empty(page.GetTexts(".exports a[href*='attendance.xlsx']"));
 
         await host.PutAsync("/api/campaigns/rained-off/zones/main", new { dayEnds = "04:00" });
         await page.RefreshUntilAsync(() => page.ShowsText("the day changes at 04:00, not at midnight"));

@@ -101,22 +101,25 @@ internal sealed class AttendeeListReader(
             getLifetime,
             async cancel =>
             {
-                await (
-                    caller.IsConsole
-                        ? CatchUpForConsoleAsync(caller, slug, cancel)
-                        : WaitUntilCurrentAsync(slug, cancel)
-                );
+                await CatchUpAsync(caller, slug, cancel);
                 return await read(cancel);
             },
             cancellationToken
         );
     }
 
+    /// <summary>Brings the lists up to date. A console does not wait for a backlog, because its page tries again.</summary>
+    /// <exception cref="ProblemException">The lists are still incomplete.</exception>
+    public Task CatchUpAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
+        caller.IsConsole
+            ? CatchUpForConsoleAsync(caller, slug, cancellationToken)
+            : WaitUntilCurrentAsync(slug, cancellationToken);
+
     /// <exception cref="ProblemException">The lists are still incomplete after the configured timeout.</exception>
     public Task WaitUntilCurrentAsync(string slug, CancellationToken cancellationToken) =>
         WaitForCurrentListsAsync(slug, options.Value.AttendeeListTimeout, cancellationToken);
 
-    private Task<bool> IsLargeAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
+    public Task<bool> IsLargeAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
         cache.ReadAsync(
             caller,
             (slug, nameof(store.HasMoreThanAsync)),
@@ -140,13 +143,13 @@ internal sealed class AttendeeListReader(
                     caller,
                     (slug, nameof(index.TryCatchUpAsync)),
                     s_largeCatchUpLifetime,
-                    CatchUpAsync,
+                    TryOnceAsync,
                     cancellationToken
                 )
-                : CatchUpAsync(cancellationToken)
+                : TryOnceAsync(cancellationToken)
         );
 
-        async Task<bool> CatchUpAsync(CancellationToken cancel)
+        async Task<bool> TryOnceAsync(CancellationToken cancel)
         {
             await WaitForCurrentListsAsync(slug, TimeSpan.Zero, cancel);
             return true;

@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying.Attendees;
 internal sealed class SessionAttendanceService(
     SessionAttendanceStore store,
     AttendeeListReader lists,
+    RegisterLimiter limiter,
     TimeProvider time
 )
 {
@@ -23,6 +24,7 @@ internal sealed class SessionAttendanceService(
         );
 
     /// <summary>Lists the sessions of a day or, without one, those that have started, latest first.</summary>
+    /// <remarks>It derives a register, so no page may poll it.</remarks>
     public async Task<ListPage<SessionAttendance>> ListAsync(
         Caller caller,
         string slug,
@@ -36,12 +38,9 @@ internal sealed class SessionAttendanceService(
             ? ZoneDays.GetPeriod(filter.Rules.Event, TimeOnly.MinValue, date)
             : new TimeWindow(DateTimeOffset.UnixEpoch, filter.Now);
         query = query with { Sort = "start", Descending = filter.Day is null };
-        return await lists.ReadCachedAsync(
-            caller,
-            slug,
-            (day, query),
-            getLifetime: null,
-            cancel => store.PageAsync(slug, window, query, filter.Now, cancel),
+        await lists.CatchUpAsync(caller, slug, cancellationToken);
+        return await limiter.RunAsync(
+            () => store.PageAsync(slug, filter.Rules, window, query, filter.Now, cancellationToken),
             cancellationToken
         );
     }

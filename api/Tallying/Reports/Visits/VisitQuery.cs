@@ -9,7 +9,7 @@ internal sealed record VisitQuery
     public const string Month = "month";
     public const string Auto = "auto";
 
-    /// <summary>Three years. Each day can cost a query.</summary>
+    /// <summary>Three years.</summary>
     private const int MaxDays = 1_100;
 
     [FromQuery(Name = "groupBy")]
@@ -26,6 +26,15 @@ internal sealed record VisitQuery
 
     [FromQuery(Name = "type")]
     public string? Type { get; init; }
+
+    /// <summary>Returns the days to read, before those with check-ins are known.</summary>
+    public DayRange ParseLimits()
+    {
+        var from = AttendeeQuery.ParseDay(From, "from");
+        var to = AttendeeQuery.ParseDay(To, "to");
+        var limits = new DayRange(from ?? Register.AllDays.From, to ?? Register.AllDays.To);
+        return from is null || to is null ? limits : ParseRange(limits);
+    }
 
     /// <param name="visited">The days that have check-ins, which supply a missing limit.</param>
     public DayRange ParseRange(DayRange visited)

@@ -1,11 +1,9 @@
 namespace Actors.Api.Tallying.Reports;
 
-/// <summary>Reports a campaign's distinct visitors and check-ins by day or month.</summary>
-internal sealed class VisitService(VisitStore store, AttendeeListReader lists)
+/// <summary>Reports a campaign's distinct visitors and check-ins by day or month, from its register.</summary>
+internal sealed class VisitService(RegisterReader registers, RegisterLimiter limiter, AttendeeListReader lists)
 {
     private const int MaxTypes = 100;
-
-    private static readonly TimeSpan s_largeReportLifetime = TimeSpan.FromSeconds(30);
 
     public async Task<VisitReport> GetVisitsAsync(
         Caller caller,
@@ -15,37 +13,92 @@ internal sealed class VisitService(VisitStore store, AttendeeListReader lists)
     )
     {
         var filter = await lists.CreateFilterAsync(caller, slug, new AttendeeQuery(Zone: query.Zone, Type: query.Type));
-        return await lists.ReadCachedAsync<VisitReport>(
-            caller,
-            slug,
-            query,
-            report => PollLifetimes.GetLifetime(report.Total.Entries, s_largeReportLifetime),
-            cancel => CreateReportAsync(slug, query, filter, cancel),
+        var limits = query.ParseLimits();
+        await lists.CatchUpAsync(caller, slug, cancellationToken);
+        return await limiter.RunAsync(
+            async () =>
+            {
+                var register = await registers.ReadArrivalsAsync(
+                    slug,
+                    filter.Rules,
+                    limits,
+                    filter.ZoneId,
+                    cancellationToken
+                );
+                return CreateReport(register, query, filter);
+            },
             cancellationToken
         );
     }
 
-    private static PeriodVisits Sum(DayRange days, IReadOnlyList<TicketTypeVisits> types) =>
-        new(days.From, days.To, types.Sum(type => type.Visitors), types.Sum(type => type.Entries));
-
-    private async Task<VisitReport> CreateReportAsync(
-        string slug,
-        VisitQuery query,
-        AttendeeFilter filter,
-        CancellationToken cancellationToken
-    )
+    private static VisitReport CreateReport(Register register, VisitQuery query, AttendeeFilter filter)
     {
-        var today = ZoneDays.GetDay(filter.Rules, filter.Rules.Zones[0], filter.Now);
-        var visited = await store.FindRangeAsync(slug, filter, cancellationToken);
-        var range = query.ParseRange(visited ?? new DayRange(today, today));
+        var days = register.Dates.Where(date => register.CountArrived(date) > 0).Select(date => date.Day).ToList();
+        var today = register.Rules.GetDay(filter.Now);
+        var range = query.ParseRange(days.Count > 0 ? new(days[0], days[^1]) : new(today, today));
         var groupBy = query.ParseGroupBy(range);
-        var periods = new List<PeriodVisits>();
-        foreach (var days in groupBy == VisitQuery.Month ? range.SplitIntoMonths() : range.SplitIntoDays())
+        var periods = (groupBy == VisitQuery.Month ? range.SplitIntoMonths() : range.SplitIntoDays()).ToList();
+        var periodsByDay = periods
+            .SelectMany(period => period.SplitIntoDays(), (period, day) => (day.From, period))
+            .ToDictionary();
+
+        var total = new VisitCounter();
+        var byPeriod = periods.ToDictionary(period => period, _ => new VisitCounter());
+        var byType = new Dictionary<string, VisitCounter>(StringComparer.Ordinal);
+        var unidentified = new VisitCounter();
+        foreach (var person in register.People)
         {
-            periods.Add(Sum(days, await store.CountAsync(slug, filter, days, cancellationToken)));
+            foreach (var ticket in person.Tickets.Where(ticket => filter.Type is null || ticket.Type == filter.Type))
+            {
+                foreach (var mark in ticket.Marks.Where(mark => range.Contains(mark.Date.Day)))
+                {
+                    total.Add(person, mark);
+                    byPeriod[periodsByDay[mark.Date.Day]].Add(person, mark);
+                    GetTypeCounter(ticket.Type ?? "").Add(person, mark);
+                    if (person.IsUnidentified)
+                    {
+                        unidentified.Add(person, mark);
+                    }
+                }
+            }
         }
 
-        var types = await store.CountAsync(slug, filter, range, cancellationToken);
-        return new VisitReport(groupBy, Sum(range, types), periods, [.. types.Take(MaxTypes)]);
+        var types = byType
+            .Select(pair => new TicketTypeVisits(
+                pair.Key is "" ? null : pair.Key,
+                pair.Value.Visitors,
+                pair.Value.Entries
+            ))
+            .OrderByDescending(visits => visits.Visitors)
+            .ThenBy(visits => visits.Type, StringComparer.Ordinal);
+        return new(
+            groupBy,
+            total.ToVisits(range),
+            periods.ConvertAll(period => byPeriod[period].ToVisits(period)),
+            [.. types.Take(MaxTypes)],
+            unidentified.Visitors
+        );
+
+        VisitCounter GetTypeCounter(string type) =>
+            byType.TryGetValue(type, out var counter) ? counter : byType[type] = new();
+    }
+
+    /// <summary>Counts each person once. All marks of one person must be added before those of the next.</summary>
+    private sealed class VisitCounter
+    {
+        private RegisterPerson? _last;
+
+        public long Visitors { get; private set; }
+
+        public long Entries { get; private set; }
+
+        public void Add(RegisterPerson person, AttendanceMark mark)
+        {
+            Visitors += person == _last ? 0 : 1;
+            Entries += mark.Entries;
+            _last = person;
+        }
+
+        public PeriodVisits ToVisits(DayRange days) => new(days.From, days.To, Visitors, Entries);
     }
 }

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Attendees;
 
-/// <summary>The figures of one session. They come from its tickets, so passes are not included.</summary>
+/// <summary>The figures of one session.</summary>
 /// <param name="Expected">The attendees who have a valid ticket, or have arrived.</param>
 /// <param name="NoShows">Null until the session has been held.</param>
 public sealed record SessionAttendance(EventSession Session, long Expected, long Came, long? NoShows);

@@ -1,9 +1,10 @@
 namespace Actors.Tallying.Attendees;
 
 /// <summary>Counts the attendees of sessions, as far as <see cref="AttendanceIndex"/> has caught up.</summary>
-public sealed class SessionAttendanceStore(Tables tables, EventSessionStore sessions)
+public sealed class SessionAttendanceStore(Tables tables, EventSessionStore sessions, RegisterReader registers)
 {
     /// <summary>Returns the figures of the current session, or else of the next one, or else null.</summary>
+    /// <remarks>Pages poll this, so it counts only the session's own tickets, as the list that it leads to does.</remarks>
     public async Task<SessionAttendance?> FindCurrentOrNextAsync(
         string campaign,
         DateTimeOffset now,
@@ -12,14 +13,26 @@ public sealed class SessionAttendanceStore(Tables tables, EventSessionStore sess
     {
         var session = await sessions.FindCurrentAsync(campaign, now, cancellationToken);
         session ??= (await sessions.ListNextAsync(campaign, now, limit: 1, cancellationToken)).FirstOrDefault();
-        return session is null
-            ? null
-            : (await CountAsync(campaign, new([session], 1), now, cancellationToken)).Items[0];
+        if (session is null)
+        {
+            return null;
+        }
+
+        var counts = await tables.ListAsync<CountRow>(
+            $"""
+            SELECT count(*) AS expected, count(a.first_entry) AS came FROM tally_attendee a
+            WHERE a.campaign = @campaign AND a.session_id = @Id AND {AttendeeFilterSql.IsExpectedAtEvent}
+            """,
+            new { campaign, session.Id },
+            cancellationToken
+        );
+        return Create(session, counts[0].Expected, counts[0].Came, now);
     }
 
-    /// <summary>Returns the figures for a page of the sessions that overlap a window.</summary>
+    /// <summary>Returns the register's figures for a page of the sessions that overlap a window.</summary>
     public async Task<ListPage<SessionAttendance>> PageAsync(
         string campaign,
+        EntryRules rules,
         TimeWindow window,
         ListQuery query,
         DateTimeOffset now,
@@ -27,34 +40,25 @@ public sealed class SessionAttendanceStore(Tables tables, EventSessionStore sess
     )
     {
         var page = await sessions.PageAsync(campaign, window, query, cancellationToken);
-        return await CountAsync(campaign, page, now, cancellationToken);
-    }
-
-    private async Task<ListPage<SessionAttendance>> CountAsync(
-        string campaign,
-        ListPage<EventSession> page,
-        DateTimeOffset now,
-        CancellationToken cancellationToken
-    )
-    {
-        var rows = await tables.ListAsync<CountRow>(
-            $"""
-            SELECT a.session_id, count(*) AS expected, count(a.first_entry) AS came FROM tally_attendee a
-            WHERE a.campaign = @campaign AND {AttendeeFilterSql.IsExpectedAtEvent}
-              AND a.session_id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
-            GROUP BY a.session_id
-            """,
-            new { campaign, ids = ColumnTypes.ToJson(page.Items.Select(session => new { wanted = session.Id })) },
-            cancellationToken
-        );
-        var counts = rows.ToDictionary(row => row.SessionId, row => (row.Expected, row.Came));
-        return page.Select(session =>
+        if (page.Items.Count == 0)
         {
-            var (expected, came) = counts.GetValueOrDefault(session.Id);
-            var wasHeld = session.End <= now && !session.IsCalledOff;
-            return new SessionAttendance(session, expected, came, wasHeld ? expected - came : null);
-        });
+            return new([], page.Total);
+        }
+
+        var days = page.Items.Select(session => EventDays.GetDate(session.Start, rules.Event)).ToList();
+        var register = await registers.ReadAsync(campaign, rules, new(days.Min(), days.Max()), cancellationToken);
+        return page.Select(session =>
+            register.Rules.FindSession(session.Id) is { } date
+                ? Create(session, register.CountExpected(date), register.CountArrived(date), now)
+                : Create(session, expected: 0, came: 0, now)
+        );
     }
 
-    private sealed record CountRow(Guid SessionId, long Expected, long Came);
+    private static SessionAttendance Create(EventSession session, long expected, long came, DateTimeOffset now)
+    {
+        var wasHeld = session.End <= now && !session.IsCalledOff;
+        return new(session, expected, came, wasHeld ? expected - came : null);
+    }
+
+    private sealed record CountRow(long Expected, long Came);
 }

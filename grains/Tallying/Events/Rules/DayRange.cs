@@ -7,6 +7,8 @@ public sealed record DayRange(DateOnly From, DateOnly To)
 
     private IEnumerable<DateOnly> Days => Enumerable.Range(0, Length).Select(From.AddDays);
 
+    public bool Contains(DateOnly day) => From <= day && day <= To;
+
     public IEnumerable<DayRange> SplitIntoDays() => Days.Select(day => new DayRange(day, day));
 
     public IEnumerable<DayRange> SplitIntoMonths() =>

@@ -11,6 +11,7 @@ internal sealed class AttendeeDataHandler(
     AttendeeRecordStore records,
     AttendanceStore attendance,
     AttendanceIndex index,
+    RegisterTickStore ticks,
     EventSessionStore sessions,
     CertificateEraser eraser,
     BuyerDataHandler buyers,
@@ -76,14 +77,16 @@ internal sealed class AttendeeDataHandler(
             .DistinctBy(row => row.Scan.EventId);
         var messages = await records.ListMessagesAsync(ids, cancellationToken);
         var signUp = await signUps.ExportForAttendeeAsync(chain, cancellationToken);
+        var ticked = await ticks.ListAsync([chain[0].ToCertificate().HolderId], cancellationToken);
         var booked = await sessions.FindManyAsync(
             chain[0].Campaign,
-            chain.Select(ticket => ticket.SessionId),
+            chain.Select(ticket => ticket.SessionId).Concat(ticked.Select(tick => tick.SessionId)),
             cancellationToken
         );
         return
         [
             .. AttendeeExport.Create(chain, distinctRows.OrderBy(row => row.Position), messages, booked),
+            .. AttendeeExport.DescribeTicks(ticked, booked),
             .. signUp,
         ];
     }

@@ -66,6 +66,23 @@ internal static class AttendeeExport
         ];
     }
 
+    /// <summary>Returns the section for the dates that staff ticked in the register, if there are any.</summary>
+    public static PersonalDataSection[] DescribeTicks(
+        ImmutableArray<RegisterTick> ticks,
+        IReadOnlyDictionary<Guid, EventSession> sessions
+    )
+    {
+        return ticks.IsEmpty
+            ? []
+            : [CreateSection("ticks", Translatable("Dates ticked by staff"), ticks.Select(Describe))];
+
+        PersonalDataField[] Describe(RegisterTick tick) =>
+            [
+                new("day", Translatable("Day"), tick.Day),
+                .. DescribeSession(sessions.GetValueOrDefault(tick.SessionId ?? Guid.Empty)),
+            ];
+    }
+
     private static PersonalDataSection CreateSection(
         string name,
         LocalizableText title,

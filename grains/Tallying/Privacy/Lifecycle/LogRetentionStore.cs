@@ -53,7 +53,22 @@ internal class LogRetentionStore(Tables tables)
             }
         }
 
+        await DeleteTicksAsync(before, cancellationToken);
         return deleted;
+    }
+
+    /// <summary>A tick in the register says the same about a person as a scan, so it is kept no longer.</summary>
+    private async Task DeleteTicksAsync(DateTimeOffset before, CancellationToken cancellationToken)
+    {
+        var holderIds = await tables.ListAsync<Guid>(
+            "SELECT DISTINCT holder_id FROM tally_tick WHERE ticked_at < @before",
+            new { before = ColumnTypes.ToTicks(before) },
+            cancellationToken
+        );
+        foreach (var batch in holderIds.Chunk(DeleteBatchSize))
+        {
+            await tables.WriteAsync([AttendeesErasure.DeleteTicks(tables, batch, before)], cancellationToken);
+        }
     }
 
     private ValueTask<ImmutableArray<string>> ListCampaignsAsync(CancellationToken cancellationToken) =>

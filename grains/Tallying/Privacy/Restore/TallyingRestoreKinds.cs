@@ -25,6 +25,7 @@ internal static class TallyingRestoreKinds
     private static readonly ComparedTable s_campaignList = new("tally_campaign_list", "slug");
     private static readonly ComparedTable s_readerList = new("tally_reader_list", "reader");
     private static readonly ComparedTable s_signUps = new("tally_sign_up", "id", "state");
+    private static readonly ComparedTable s_ticks = new("tally_tick", "holder_id, day, session_id");
     private static readonly ComparedTable s_pages = new("tally_sign_up_page", "campaign", "settings");
     private static readonly ComparedTable s_lifecycles = new(
         "tally_campaign_lifecycle",
@@ -130,6 +131,18 @@ internal static class TallyingRestoreKinds
         {
             IsInferred = true,
         },
+        RestoreKind.FromSql(
+            "unticked-dates",
+            Translatable("dates unticked in a register"),
+            s_ticks,
+            """
+            DELETE FROM tally_tick
+            WHERE (holder_id, day, session_id) NOT IN (SELECT holder_id, day, session_id FROM replaced.tally_tick)
+            """
+        ) with
+        {
+            IsInferred = true,
+        },
         new("disconnected-shops", Translatable("disconnected ticket shops"), [s_shops], KeepDisconnectedShopsAsync)
         {
             IsInferred = true,
@@ -158,6 +171,7 @@ internal static class TallyingRestoreKinds
             s_signUps,
             $"state IN ({(int)SignUpState.Waiting}, {(int)SignUpState.Offered})"
         ),
+        RestoreKind.FromAdditions("ticked-dates", Translatable("dates ticked in a register"), s_ticks),
         RestoreKind.FromAdditions("readers", Translatable("scanners"), s_readerList),
         RestoreKind.FromAdditions(
             "scans",

@@ -15,7 +15,9 @@ public sealed class TicketUsageStore(Tables tables)
         var rows = await tables.ListAsync<UsageRow>(
             $"""
             SELECT {CertificateRow.Columns}, import_baseline, before_import,
-              (SELECT count(*) FROM tally_event e WHERE e.certificate = wanted AND e.passage IS NOT NULL) AS passages,
+              (SELECT count(*) FROM tally_event e WHERE e.certificate = wanted AND e.passage IS NOT NULL)
+                + (SELECT count(*) FROM tally_tick t WHERE t.holder_id = {TicketSql.HolderId("tally_certificate")})
+                AS passages,
               (SELECT m.mail FROM tally_outbox m WHERE m.certificate = wanted AND {OutboxSql.IsTicketMail}
                 AND (m.state IN ({(int)OutboxState.Requested}, {(int)OutboxState.Queued}, {(int)OutboxState.Sent})
                   OR m.sent_times IS NOT NULL)) AS mail_id,

@@ -38,6 +38,7 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("tally_bulk_batch", Pseudonymous, "The tickets of a bulk action, and their results"),
             new("tally_import_batch", Pseudonymous, "Which tickets the latest import added"),
             new("tally_shop_scan", Pseudonymous, "Which scans a ticket shop has received"),
+            new("tally_tick", Pseudonymous, "Which dates staff have ticked for a ticket's holder"),
             new("tally_stay", Pseudonymous, "Until when a ticket is inside a zone"),
             new("tally_contact", Pseudonymous, "When a scanner was last online"),
             new("tally_reader", Pseudonymous, "When a scanner last synchronised"),

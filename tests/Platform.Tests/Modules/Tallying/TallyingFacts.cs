@@ -58,6 +58,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.admin               POST   /api/campaigns/{slug}/call-off
             tally.admin               GET    /api/campaigns/{slug}/audience
             tally.admin               POST   /api/campaigns/{slug}/move/notice
+            tally.read                GET    /api/campaigns/{slug}/register.xlsx
             tally.read                GET    /api/campaigns/{slug}/visits
             tally.read                GET    /api/campaigns/{slug}/visits.csv
             tally.write               POST   /api/campaigns/{slug}/conflicts/{conflictId}/resolve
@@ -167,6 +168,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.read                GET    /console/campaigns/{slug}/sign-up
             tally.read                GET    /console/campaigns/{slug}/readers
             tally.read                GET    /console/campaigns/{slug}/reports
+            tally.read                GET    /console/campaigns/{slug}/register
             tally.read                GET    /console/campaigns/{slug}/roll
             tally.read                GET    /console/campaigns/{slug}/rules
             tally.read                GET    /console/campaigns/{slug}/sessions
@@ -331,7 +333,8 @@ internal sealed class TallyingFacts : ModuleFacts
             new(
                 typeof(SignUpSettings),
                 Kept: "IsPublished IsListed AllowsCertificates",
-                NotKept: "Limit MaxPlaces OpensAt ClosesAt HasWaitingList OfferHours MaxUpcomingPlaces Types",
+                NotKept: "Limit MaxPlaces OpensAt ClosesAt HasWaitingList OfferHours MaxUpcomingPlaces Types "
+                    + "CertificateMinDates",
                 Other: "SendsReminder Questions"
             ),
             new(

@@ -74,6 +74,7 @@ public sealed record Installation(string Folder, string? Database)
             CREATE INDEX audit_event_member ON audit_event (id) WHERE substr(about, 1, 7) = 'member ';
             DROP TABLE push_series;
             DROP TABLE tally_series;
+            DROP TABLE tally_tick;
             DROP INDEX tally_session_series;
             DROP INDEX tally_sign_up_unpublished;
             DROP INDEX tally_certificate_ticket;

@@ -53,7 +53,9 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
         await using var reports = await host.OpenPageAsync("/console/campaigns/staff-booking/reports");
         await reports.FillAsync("Day", "2132-01-02");
         await reports.WaitUntilAsync(() => reports.ShowsText(Late));
-        Assert.Equal([Late, "1", "3", "0", "–"], reports.GetTexts("#session-report td"));
+
+        // Ada's ticket is for all dates.
+        Assert.Equal([Late, "1", "4", "0", "–"], reports.GetTexts("#session-report td"));
     }
 
     [Fact]

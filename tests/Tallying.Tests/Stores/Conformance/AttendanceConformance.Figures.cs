@@ -141,7 +141,6 @@ public abstract partial class AttendanceConformance<THarness>
     public async Task Visits_OverSeveralMonths_CountEachVisitorOnceAndOmitUndoneEntries()
     {
         var visits = Storage.GetService<VisitStore>();
-        Assert.Null(await visits.FindRangeAsync("expo", Everybody, Cancellation));
         await CreateConferenceAsync();
         var member = await SaveCertificateAsync(Guid.NewGuid());
         await Scans.EnterAsync(member, AtParis(Saturday, 10));
@@ -150,7 +149,8 @@ public abstract partial class AttendanceConformance<THarness>
         await UpdateIndexAsync(Index);
         var range = new DayRange(Friday, Friday.AddMonths(2));
 
-        Assert.Equal(range, await visits.FindRangeAsync("expo", Everybody, Cancellation));
+        var all = await Registers.ReadArrivalsAsync("expo", Scans.Rules, Register.AllDays, zoneId: null, Cancellation);
+        Assert.Equal(range, new(all.Dates[0].Day, all.Dates[^1].Day));
         var undone = new DayRange(Friday.AddMonths(3), Friday.AddMonths(3));
         Assert.True(await visits.HasEntriesAsync("expo", Everybody.Rules, range, Cancellation));
         Assert.False(await visits.HasEntriesAsync("expo", Everybody.Rules, undone, Cancellation));
@@ -160,8 +160,11 @@ public abstract partial class AttendanceConformance<THarness>
 
         async Task<(long Visitors, long Entries)> CountAsync(AttendeeFilter filter, DayRange days)
         {
-            var types = await visits.CountAsync("expo", filter, days, Cancellation);
-            return (types.Sum(type => type.Visitors), types.Sum(type => type.Entries));
+            var register = await Registers.ReadArrivalsAsync("expo", filter.Rules, days, filter.ZoneId, Cancellation);
+            var people = register
+                .People.Where(person => filter.Type is null || person.Main.Type == filter.Type)
+                .ToList();
+            return (people.Count, people.SelectMany(person => person.Marks).Sum(mark => mark.Entries));
         }
     }
 

@@ -5,7 +5,7 @@ public abstract partial class AttendanceConformance<THarness>
     [Theory]
     [InlineData(-1, null)]
     [InlineData(0, 1L)]
-    public async Task SessionFigures_AroundItsEnd_CoverOnlyItsTickets(int minutesAfterEnd, long? noShows)
+    public async Task SessionFigures_AroundItsEnd_CoverPassesOnlyInTheReport(int minutesAfterEnd, long? noShows)
     {
         Scans.Rules = Scans.Rules with { Event = Scans.Rules.Event with { HasSessions = true } };
         var session = await AddSessionAsync(Scans.Time);
@@ -22,7 +22,7 @@ public abstract partial class AttendanceConformance<THarness>
         var list = await Store.ListAsync("expo", new(), filter, certificate: null, Cancellation);
         var totals = await Store.GetAttendanceAsync("expo", filter, Cancellation);
         var day = Assert.Single(await Store.GetBreakdownAsync("expo", filter, Cancellation));
-        var page = await figures.PageAsync("expo", new(session.Start, next.End), new(), now, Cancellation);
+        var page = await figures.PageAsync("expo", Scans.Rules, new(session.Start, next.End), new(), now, Cancellation);
         var shown = await figures.FindCurrentOrNextAsync("expo", now, Cancellation);
         using var export = await Store.TakeSnapshotAsync("expo", filter, Cancellation);
 
@@ -30,8 +30,8 @@ public abstract partial class AttendanceConformance<THarness>
         Assert.Equal((2, 1, noShows ?? 0), (totals.People, totals.Came, totals.NoShows));
         Assert.Equal(1, Assert.Single(totals.FirstEntries).Count);
         Assert.Equal((2, 1, noShows ?? 0), (day.Expected, day.Came, day.NoShows));
-        Assert.Equal([new(session, 2, 1, noShows), new(next, 1, 0, NoShows: null)], page.Items);
-        Assert.Equal(noShows is null ? session : next, shown!.Session);
+        Assert.Equal([new(session, 3, 2, noShows), new(next, 2, 0, NoShows: null)], page.Items);
+        Assert.Equal(noShows is null ? new(session, 2, 1, null) : new SessionAttendance(next, 1, 0, null), shown);
         Assert.Equal([session, session], export.Read(Cancellation).Select(line => line.Session));
     }
 

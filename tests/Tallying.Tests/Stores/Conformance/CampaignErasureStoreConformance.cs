@@ -19,9 +19,12 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         "tally_outbox",
         "tally_session",
         "tally_dismissed_finding",
+        "tally_tick",
     ];
 
     private CampaignErasureStore Store => Storage.GetService<CampaignErasureStore>();
+
+    private RegisterTickStore Ticks => Storage.GetService<RegisterTickStore>();
 
     private CampaignLifecycleStore Lifecycles => Storage.GetService<CampaignLifecycleStore>();
 
@@ -75,6 +78,14 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         Assert.Equal(0, await CountAsync("tally_open_conflict", Campaign, "AND first_reader_name = 'Marie'"));
         Assert.Equal(0, await CountAsync("tally_walk_in", Campaign, "AND reader_name = 'Marie'"));
         Assert.Equal(0, await CountAsync("tally_barcode", Campaign));
+        var register = await Storage
+            .GetService<RegisterReader>()
+            .ReadAsync(Campaign, EntryRules.CreateDefault("UTC"), Register.AllDays, Cancellation);
+        var person = Assert.Single(register.People);
+        Assert.Equal(
+            ($"{new MaskedUuid(ticket)}", "", 2),
+            (person.Main.Name, person.Main.Recipient, person.Dates.Count())
+        );
         Assert.False((await Storage.GetService<CertificateStore>().FindAsync(other)).Content!.Erased);
 
         var progress = new AttendanceCursor(change, log[^1].Id);
@@ -134,6 +145,8 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         var usedAt = Storage.Clock.GetUtcNow();
         Storage.Clock.Advance(TimeSpan.FromDays(1));
         var now = Storage.Clock.GetUtcNow();
+        var recent = new RegisterTick(ticket, new(2026, 1, 2), SessionId: null);
+        await Ticks.AddAsync(Campaign, recent, now, Cancellation);
 
         var deleted = await Storage
             .GetService<LogRetentionStore>()
@@ -143,6 +156,7 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         Assert.Equal(1, deleted);
         Assert.Equal(2, await CountAsync("tally_entry", Campaign));
         Assert.Equal(1, await CountAsync("tally_open_conflict", Campaign));
+        Assert.Equal(recent, Assert.Single(await Ticks.ListAsync([ticket], Cancellation)));
         var retention = Storage.GetService<CampaignRetentionStore>();
         Assert.InRange(await retention.GetLastUseAsync(Campaign, Cancellation), usedAt, usedAt.AddSeconds(1));
         var pages = await retention.ReadTicketsAsync(Campaign, now, Cancellation).ToListAsync(Cancellation);
@@ -220,6 +234,7 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         var scans = new SampleScans(Storage) { Campaign = campaign };
         await scans.EnterAsync(id);
         await scans.EnterAsync(id);
+        await Ticks.AddAsync(campaign, new(id, new(2020, 1, 1), SessionId: null), scans.Time, Cancellation);
         Assert.True(await Storage.GetService<AttendanceIndex>().TryCatchUpAsync(campaign, Cancellation));
         return id;
     }

@@ -1,0 +1,257 @@
+using System.Runtime.CompilerServices;
+
+namespace Actors.Tallying.Attendees;
+
+/// <summary>Reads the tickets and entries from which a register is derived, in short queries.</summary>
+/// <remarks>
+/// Tickets come from <c>tally_certificate</c>, because the attendee list has no former holders, and does not tell a
+/// holder's name from a buyer's.
+/// </remarks>
+public sealed class RegisterStore(Tables tables)
+{
+    internal const int RowsPerRead = 1_000;
+
+    /// <summary>Bounds the work for a ticket's page. It covers a school that gets 500 pupils' tickets for a term.</summary>
+    private const int MaxTicketsOfAddress = 10_000;
+
+    private static readonly string s_columns = $"""
+        c.certificate, {TicketSql.HolderId("c")} AS holder_id, {TicketSql.TicketId("c")} AS ticket_id, c.data,
+        c.metadata, c.buyer_name, {CertificateRow.RecipientSql} AS recipient, c.session_id, c.ticket_type,
+        c.validity_start, c.validity_end, c.revoked, c.blocked, c.erased, c.signed_until, c.change,
+        (c.is_self_named OR EXISTS (SELECT 1 FROM tally_certificate named
+          WHERE {TicketSql.PrecedesForHolder("named", "c")} AND named.is_self_named)) AS is_self_named
+        """;
+
+    /// <summary>Returns the tickets that are neither revoked nor blocked, and may be valid within a window.</summary>
+    /// <remarks>One that changes meanwhile can be repeated.</remarks>
+    internal async IAsyncEnumerable<RegisterTicket> ReadValidAsync(
+        string campaign,
+        TimeWindow window,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var signedUntil = ColumnTypes.ToTicks(window.From);
+        var change = 0L;
+        while (true)
+        {
+            // With a comparison of both columns at once, SQLite would pass over all earlier rows of the same end.
+            var rows = await ReadAsync("c.signed_until = @signedUntil AND c.change > @change");
+            var isLastOfEnd = rows.Length < RowsPerRead;
+            var later = isLastOfEnd ? await ReadAsync("c.signed_until > @signedUntil") : [];
+            foreach (var row in rows.Concat(later))
+            {
+                yield return row.ToTicket();
+                signedUntil = row.SignedUntil;
+                change = row.Change;
+            }
+
+            if (isLastOfEnd && later.Length < RowsPerRead)
+            {
+                yield break;
+            }
+
+            // SQLite's driver completes synchronously. Let waiting scans use this thread.
+            await Task.Yield();
+        }
+
+        ValueTask<ImmutableArray<TicketRow>> ReadAsync(string position) =>
+            tables.ListAsync<TicketRow>(
+                $"""
+                SELECT {s_columns} FROM tally_certificate c
+                WHERE c.campaign = @campaign AND {position} AND coalesce(c.validity_start, 0) < @until
+                  AND NOT c.revoked AND NOT c.blocked
+                ORDER BY c.signed_until, c.change LIMIT {RowsPerRead}
+                """,
+                new
+                {
+                    campaign,
+                    signedUntil,
+                    change,
+                    until = ColumnTypes.ToTicks(window.Until),
+                },
+                cancellationToken
+            );
+    }
+
+    /// <summary>Returns for each of a campaign's certificates the ticket as its holder last had it.</summary>
+    internal ValueTask<ImmutableArray<(Guid Certificate, RegisterTicket Ticket)>> FindAsync(
+        string campaign,
+        IEnumerable<Guid> certificates,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT {s_columns}, wanted FROM (
+              SELECT wanted, coalesce((
+                SELECT later.certificate FROM tally_certificate given CROSS JOIN tally_certificate later
+                WHERE given.certificate = wanted AND later.ticket_id = {TicketSql.TicketId("given")}
+                  AND later.holder_id = {TicketSql.HolderId("given")}
+                ORDER BY later.ordinal DESC LIMIT 1), wanted) AS held
+              FROM {tables.JsonRowsSql("@ids", "wanted uuid")}) AS codes
+            CROSS JOIN tally_certificate c WHERE c.certificate = held AND c.campaign || '' = @campaign
+            """,
+            new { campaign, ids = ColumnTypes.ToJson(certificates.Select(wanted => new { wanted })) },
+            (FoundRow row) => (row.Wanted, row.ToTicket()),
+            cancellationToken
+        );
+
+    /// <summary>Returns the tickets that go or went to an address, each as its holder last had it.</summary>
+    internal ValueTask<ImmutableArray<RegisterTicket>> ListByRecipientAsync(
+        string campaign,
+        string recipient,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT {s_columns} FROM tally_certificate c
+            WHERE c.campaign = @campaign AND {TicketStore.RecipientKeySql} = lower(@recipient)
+              AND NOT {TicketSql.IsReplacedForHolder("c")}
+            LIMIT {MaxTicketsOfAddress}
+            """,
+            new { campaign, recipient },
+            (TicketRow row) => row.ToTicket(),
+            cancellationToken
+        );
+
+    /// <summary>Returns the zones that have entries, including any that were deleted since.</summary>
+    internal async Task<List<string>> ListZonesAsync(string campaign, CancellationToken cancellationToken)
+    {
+        var zones = new List<string>();
+        while (
+            await tables.FindAsync<string>(
+                "SELECT zone FROM tally_entry WHERE campaign = @campaign AND zone > @after ORDER BY zone LIMIT 1",
+                new { campaign, after = zones.LastOrDefault("") },
+                cancellationToken
+            )
+                is { } zone
+        )
+        {
+            zones.Add(zone);
+        }
+
+        return zones;
+    }
+
+    /// <summary>Returns a zone's entries in a window in batches, as far as the index has caught up.</summary>
+    internal async IAsyncEnumerable<IReadOnlyList<IndexedEntry>> ReadEntriesAsync(
+        string campaign,
+        string zone,
+        TimeWindow window,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var from = ColumnTypes.ToTicks(window.From);
+        var until = ColumnTypes.ToTicks(window.Until);
+        while (from < until)
+        {
+            // A batch ends after a time and not after a number of rows, because entries can have the same time.
+            const string Range = "WHERE campaign = @campaign AND zone = @zone AND time >= @from AND time < @until";
+            var last = await tables.FindAsync<long?>(
+                $"SELECT time FROM tally_entry {Range} ORDER BY time LIMIT 1 OFFSET {RowsPerRead - 1}",
+                CreateParameters(until),
+                cancellationToken
+            );
+            var end = last + 1 ?? until;
+            yield return await tables.ListAsync<IndexedEntry>(
+                $"SELECT certificate, time FROM tally_entry {Range} ORDER BY time",
+                CreateParameters(end),
+                cancellationToken
+            );
+            from = end;
+            await Task.Yield();
+        }
+
+        object CreateParameters(long end) =>
+            new
+            {
+                campaign,
+                zone,
+                from,
+                until = end,
+            };
+    }
+
+    private record TicketRow
+    {
+        public required Guid Certificate { get; init; }
+
+        public required Guid HolderId { get; init; }
+
+        public required Guid TicketId { get; init; }
+
+        public required string Data { get; init; }
+
+        public required string Metadata { get; init; }
+
+        public required string? BuyerName { get; init; }
+
+        public required string? Recipient { get; init; }
+
+        public required Guid? SessionId { get; init; }
+
+        public required string? TicketType { get; init; }
+
+        public required DateTimeOffset? ValidityStart { get; init; }
+
+        public required DateTimeOffset? ValidityEnd { get; init; }
+
+        public required bool Revoked { get; init; }
+
+        public required bool Blocked { get; init; }
+
+        public required bool Erased { get; init; }
+
+        public required bool IsSelfNamed { get; init; }
+
+        public required long SignedUntil { get; init; }
+
+        public required long Change { get; init; }
+
+        public RegisterTicket ToTicket()
+        {
+            var metadata = ParsePairs(Metadata);
+            var holder = TicketHolder.Read(ParsePairs(Data), metadata);
+            var name = holder.GetDisplayName(Certificate, BuyerName);
+
+            // The holder of a link could otherwise type another person's name, and get that person's dates.
+            var identity = IsSelfNamed ? null : AttendanceRules.GetIdentity(holder.Name.Full, Recipient ?? "");
+            return new()
+            {
+                HolderId = HolderId,
+                Certificate = Certificate,
+                Name = name,
+                Identity = identity,
+                SessionId = SessionId,
+                IsValid = !Revoked && !Blocked,
+                SortKey = holder.HasName ? holder.Name.SortKey : PersonName.FromFull(name).SortKey,
+                Recipient = Recipient ?? "",
+                Reference = TicketKeys.ReadReference(metadata),
+                Type = TicketType,
+                Validity = new OwnValidity(ValidityStart, ValidityEnd).ToWindow(),
+                IsErased = Erased,
+                HasFormerHolder = HolderId != TicketId,
+            };
+        }
+
+        private static ImmutableArray<TextPair> ParsePairs(string json)
+        {
+            try
+            {
+                return TextPairColumn.Parse(json);
+            }
+            catch (JsonException)
+            {
+                // One corrupt certificate must not make every report fail.
+                return [];
+            }
+        }
+    }
+
+    private sealed record FoundRow : TicketRow
+    {
+        public required Guid Wanted { get; init; }
+    }
+}
+
+/// <param name="Certificate">The ticket's current certificate, even if a former holder made the entry.</param>
+internal sealed record IndexedEntry(Guid Certificate, DateTimeOffset Time);
