@@ -31,7 +31,7 @@ internal sealed class SamplePdfs(Language language)
 
     public byte[] WriteAttestation() =>
         new AttestationPdf(s_fonts, s_organisations, s_images).Write(
-            new Attestation(Names[0], [s_day], s_day),
+            new Attestation(Names[0], [new(s_day)], s_day),
             CreateTicket(Names[0]),
             language
         );

@@ -53,16 +53,15 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
                 MaxHeight: 62,
                 Gap: 2
             ),
-            new Block(
-                Attestation.FormatHours(ticket.Validity.Rules, language, attestation.Session),
-                soft,
-                MaxHeight: 18,
-                Gap: 2
-            ),
+            new Block(attestation.DescribeTimes(ticket.Validity.Rules, language), soft, MaxHeight: 18, Gap: 2),
             new Block(ticket.Venue, soft, MaxHeight: 34, Gap: 0)
         );
         var issuedOn = EventDateTexts.FormatDays(language, attestation.IssuedOn, attestation.IssuedOn);
-        sheet.DrawFooter(language.L("Issued on {date}, from the check-ins recorded at the entrance.", issuedOn));
+        sheet.DrawFooter(
+            attestation.HasTicks
+                ? language.L("Issued on {date}, from the organiser’s attendance register.", issuedOn)
+                : language.L("Issued on {date}, from the check-ins recorded at the entrance.", issuedOn)
+        );
 
         return document.Save();
     }
@@ -77,7 +76,7 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
         }
 
         var span = EventDateTexts.FormatDays(language, days[0], days[^1]);
-        return language.L("Days attended: {number} ({period})", days.Length, span);
+        return language.L("Days attended: {number} ({period})", days.Count, span);
     }
 
     /// <param name="Gap">The space below the text.</param>

@@ -24,10 +24,12 @@ public sealed record IssuedTicket(
     /// <summary>Whether a reader supplied the email address, which must then not stand in for the name.</summary>
     public bool WasTypedAtDoor { get; init; }
 
-    /// <summary>The certificate of attendance that the page offers, or null.</summary>
-    public Attestation? Attestation { get; init; }
+    public AttestationOffer AttestationOffer { get; init; } = AttestationOffer.None;
 
-    public AttestationObstacle? AttestationObstacle { get; init; }
+    /// <summary>The certificate of attendance that the page offers, or null.</summary>
+    public Attestation? Attestation => AttestationOffer.Attestation;
+
+    public AttestationObstacle? AttestationObstacle => AttestationOffer.Obstacle;
 
     /// <summary>Whether the ticket has no name of its own, so <see cref="Name"/> is the buyer's or empty.</summary>
     public bool IsNameless { get; init; }

@@ -60,13 +60,12 @@ internal sealed class TicketLookup(
             return ticket;
         }
 
-        var (attestation, obstacle) = await attestations.FindAsync(slug, id, context.Rules, cancellationToken);
+        var offer = await attestations.FindAsync(slug, id, context.Rules, cancellationToken);
         var hasBalance = PassRules.HasBalance(context.Rules, ticket.Validity.Type?.Id);
         return ticket with
         {
             EntriesLeft = hasBalance ? await FindEntriesLeftAsync(id, context.Rules) : null,
-            Attestation = attestation,
-            AttestationObstacle = obstacle,
+            AttestationOffer = offer,
         };
     }
 

@@ -17,6 +17,9 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="SendsReminder">
 /// Whether ticket holders get an email the day before. Null keeps the saved value, which is true for a new page.
 /// </param>
+/// <param name="CertificateMinDates">
+/// How many dates a person must have attended to get a certificate, from 1 to 1,000. Null keeps the saved value.
+/// </param>
 public sealed record SignUpSettingsBody(
     bool IsPublished = false,
     bool IsListed = false,
@@ -30,9 +33,19 @@ public sealed record SignUpSettingsBody(
     IReadOnlyList<SignUpType>? Types = null,
     IReadOnlyList<SignUpQuestion>? Questions = null,
     int? MaxUpcomingPlaces = null,
-    bool? SendsReminder = null
+    bool? SendsReminder = null,
+    int? CertificateMinDates = null
 )
 {
+    internal const int MaxCertificateDates = 1_000;
+
+    /// <exception cref="ProblemException">The number is out of range.</exception>
+    internal static int ParseCertificateMinDates(int count)
+    {
+        EnsureRange("certificateMinDates", count, min: 1, MaxCertificateDates);
+        return count;
+    }
+
     /// <exception cref="ProblemException">A value is not valid.</exception>
     internal SignUpSettings Parse(SignUpSettings saved, EntryRules rules)
     {
@@ -61,6 +74,7 @@ public sealed record SignUpSettingsBody(
         return new(IsPublished, IsListed, Limit, MaxPlaces, opensAt, closesAt, HasWaitingList, OfferHours)
         {
             AllowsCertificates = AllowsCertificates,
+            CertificateMinDates = ParseCertificateMinDates(CertificateMinDates ?? saved.CertificateMinDates),
             MaxUpcomingPlaces = MaxUpcomingPlaces,
             SendsReminder = SendsReminder ?? saved.SendsReminder,
             Types = ParseTypes(rules),

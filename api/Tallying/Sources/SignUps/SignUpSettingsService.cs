@@ -83,6 +83,21 @@ internal sealed class SignUpSettingsService(
             access => SaveAsync(access, (saved, _) => saved with { AllowsCertificates = isAllowed })
         );
 
+    public Task<SignUpOverview> RequireCertificateDatesAsync(Caller caller, string slug, int count) =>
+        actions.RunAsync(
+            caller,
+            TallyAudit.RequireCertificateDates,
+            slug,
+            Needs.Admin | Needs.Exists | Needs.Open,
+            access =>
+                SaveAsync(access, (saved, _) =>
+                    saved with
+                    {
+                        CertificateMinDates = SignUpSettingsBody.ParseCertificateMinDates(count),
+                    }
+                )
+        );
+
     private async Task<SignUpChangePreview> PreviewAsync(
         Caller caller,
         string slug,

@@ -1,15 +1,25 @@
 namespace Actors.Tallying.Attendees;
 
 /// <summary>A certificate of attendance. It has another name in the code, where a certificate is a ticket.</summary>
-/// <param name="Days">The days on which the attendee checked in, in order. There is at least one.</param>
-/// <param name="Session">The session that was attended, or null.</param>
+/// <param name="Dates">The dates that the person attended, in order. There is at least one.</param>
+/// <param name="HasTicks">Whether one of them rests on a tick by staff, and not on a check-in.</param>
 public sealed record Attestation(
     string Name,
-    ImmutableArray<DateOnly> Days,
+    ImmutableArray<AttendanceDate> Dates,
     DateOnly IssuedOn,
-    EventSession? Session = null
+    bool HasTicks = false
 )
 {
+    public IReadOnlyList<DateOnly> Days => [.. Dates.Select(date => date.Day).Distinct()];
+
+    /// <summary>Returns the hours of the only session or of the event, the number of sessions, or an empty string.</summary>
+    public string DescribeTimes(EntryRules rules, Language language)
+    {
+        return Dates.Length > 1 && Dates.Any(date => date.Session is not null)
+            ? language.L("Dates attended: {number}", language.FormatNumber(Dates.Length))
+            : FormatHours(rules, language, Dates[0].Session);
+    }
+
     /// <summary>Returns the session's or event's hours, or an empty string. They are not the attendee's own.</summary>
     public static string FormatHours(EntryRules rules, Language language, EventSession? session = null)
     {

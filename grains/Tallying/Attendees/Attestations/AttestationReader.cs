@@ -1,20 +1,20 @@
 namespace Actors.Tallying.Attendees;
 
-/// <summary>Derives an attestation from the scan log. Nothing is stored, so an undone scan counts at once.</summary>
+/// <summary>Derives an attestation from the register. Nothing is stored, so an undone scan counts at once.</summary>
 public sealed class AttestationReader(
     SignUpPageStore signUpPages,
     AttendeeRecordStore records,
-    AttendanceStore attendance,
+    RegisterReader registers,
     EventSessionStore sessions,
     TimeProvider time
 )
 {
     /// <summary>Returns the attestation of a certificate's holder, or why there is none, or neither.</summary>
     /// <remarks>
-    /// After a transfer, each holder gets only their own days. A lost certificate gets none, because another person
-    /// may have its link.
+    /// Each of a person's tickets gives all their dates. After a transfer, each holder gets only their own. A lost
+    /// certificate gets none, because another person may have its link.
     /// </remarks>
-    public async Task<(Attestation? Attestation, AttestationObstacle? Obstacle)> FindAsync(
+    public async Task<AttestationOffer> FindAsync(
         string campaign,
         Guid certificate,
         EntryRules rules,
@@ -27,10 +27,10 @@ public sealed class AttestationReader(
         if (
             (now < eventEnd && !rules.Event.HasSessions)
             || await signUpPages.FindEventAsync(campaign, cancellationToken)
-                is not { Settings.AllowsCertificates: true }
+                is not { Settings: { AllowsCertificates: true } settings }
         )
         {
-            return default;
+            return AttestationOffer.None;
         }
 
         var chain = await records.ReadChainAsync(certificate, cancellationToken);
@@ -40,42 +40,40 @@ public sealed class AttestationReader(
             || latest is { Revoked: true, IsTransferred: false }
         )
         {
-            return default;
+            return AttestationOffer.None;
         }
 
         var session = await sessions.FindAsync(campaign, latest.SessionId, cancellationToken);
         if (now < (session?.End ?? eventEnd))
         {
-            return default;
+            return AttestationOffer.None;
         }
 
-        // The entries have been moved to the ticket's current certificate, even if that is another person's.
-        if (await attendance.FindAsync(campaign, [certificate], cancellationToken) is not [var current])
+        if (await registers.FindPersonAsync(campaign, rules, certificate, cancellationToken) is not { } person)
         {
-            return default;
+            return AttestationOffer.None;
         }
 
-        var history = current.History;
-        var own = chain.Select(ticket => ticket.Certificate).ToHashSet();
-        var entries = history
-            .GetEntries(current.Certificate.Id)
-            .Where(entry => own.Contains(history.GetScannedCertificate(entry)))
-            .ToList();
-        var times = entries.ConvertAll(entry => entry.Scan.Time);
-        var days = AttestationRules.GetDays(rules, times, now, session);
-        if (days.IsEmpty)
+        var dates = AttestationRules.GetDates(rules, person.Dates, now, session);
+        if (dates.IsEmpty)
         {
-            return (null, entries.Count == 0 ? AttestationObstacle.NotCheckedIn : AttestationObstacle.DayNotOver);
+            return new(
+                Obstacle: person.Dates.Any() ? AttestationObstacle.DayNotOver : AttestationObstacle.NotCheckedIn
+            );
+        }
+
+        if (dates.Length < settings.CertificateMinDates)
+        {
+            return new(Attestation: null, AttestationObstacle.TooFewDates, dates.Length, settings.CertificateMinDates);
         }
 
         if (latest.ToCertificate().ReadHolder().Name.Full is not { Length: > 0 } name)
         {
             // A transferred ticket can no longer be changed.
-            return (null, latest.Revoked ? null : AttestationObstacle.Nameless);
+            return latest.Revoked ? AttestationOffer.None : new(Obstacle: AttestationObstacle.Nameless);
         }
 
-        // An attendee who was let in on another day, or was moved afterwards, did not attend this session.
-        var attended = session is not null && times.Exists(session.GetValidity().Contains) ? session : null;
-        return (new Attestation(name, days, EventDays.GetDate(now, rules.Event), attended), null);
+        var checkedIn = person.Marks.Where(mark => mark.Entries > 0).Select(mark => mark.Date);
+        return new(new(name, dates, EventDays.GetDate(now, rules.Event), HasTicks: dates.Except(checkedIn).Any()));
     }
 }

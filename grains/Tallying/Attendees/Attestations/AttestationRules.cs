@@ -1,36 +1,30 @@
 namespace Actors.Tallying.Attendees;
 
-/// <summary>Decides which days an attestation (a certificate of attendance) states.</summary>
+/// <summary>Decides which dates an attestation (a certificate of attendance) states.</summary>
 internal static class AttestationRules
 {
-    /// <summary>Returns the days of some entries in order, or none while the session or event is not over.</summary>
+    /// <summary>Returns a person's dates in order, or none while the link's session or event is not over.</summary>
+    /// <param name="session">The session of the ticket whose link was opened, or null.</param>
     /// <remarks>An event without dates is never over, so each of its days counts once it has ended.</remarks>
-    public static ImmutableArray<DateOnly> GetDays(
+    public static ImmutableArray<AttendanceDate> GetDates(
         EntryRules rules,
-        IEnumerable<DateTimeOffset> entries,
+        IEnumerable<AttendanceDate> attended,
         DateTimeOffset now,
         EventSession? session = null
     )
     {
-        var days = entries.Select(entry => GetDay(rules, entry)).Distinct().Order();
+        var dates = AttendanceDate.Sort(attended).Where(date => date.Session is null || date.Session.End <= now);
         if (session is not null)
         {
-            return session.End <= now ? [.. days] : [];
+            return session.End <= now ? [.. dates] : [];
         }
 
         if (EventHours.GetEventWindow(rules) is null)
         {
-            return [.. days.Where(day => day < GetDay(rules, now))];
+            var today = new AttendanceRules(rules, []).GetDay(now);
+            return [.. dates.Where(date => date.Day < today)];
         }
 
-        return EventHours.IsOver(rules, now) ? [.. days] : [];
-    }
-
-    /// <summary>An entry after midnight belongs to the previous evening, if that has not ended.</summary>
-    private static DateOnly GetDay(EntryRules rules, DateTimeOffset time)
-    {
-        var day = ZoneDays.GetDay(rules, rules.Zones[0], time);
-        var eve = day.AddDays(-1);
-        return eve >= rules.Event.StartDate && time < new EventHours(rules).GetPeriod(eve, eve).End ? eve : day;
+        return EventHours.IsOver(rules, now) ? [.. dates] : [];
     }
 }

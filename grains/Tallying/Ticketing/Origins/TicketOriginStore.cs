@@ -63,6 +63,14 @@ public sealed class TicketOriginStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Records that a ticket's name is typed on its own page, which proves nothing about who typed it.</summary>
+    public async Task MarkSelfNamedAsync(Guid certificate, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_certificate SET is_self_named = TRUE WHERE certificate = @certificate",
+            new { certificate },
+            cancellationToken
+        );
+
     /// <summary>Records that it was the attendee, and not staff, who had a ticket revoked.</summary>
     internal async Task MarkSelfCancelledAsync(Guid certificate, CancellationToken cancellationToken) =>
         await tables.WriteAsync(

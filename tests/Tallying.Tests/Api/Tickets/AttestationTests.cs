@@ -98,6 +98,61 @@ public sealed class AttestationTests(SharedApiFactory api)
         }
     }
 
+    [Fact]
+    public async Task Download_InACourseThatRequiresTwoDates_CountsThePersonsTicketsButNoNameTypedOnALink()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await campaign.PutAsync("/sign-up", new { allowsCertificates = true });
+        var start = new DateTimeOffset(2020, 3, 16, 14, 0, 0, TimeSpan.Zero);
+        var schedule = api.Services.GetRequiredService<IGrainFactory>().GetEventSessionsGrain(campaign.Slug);
+        var starts = Enumerable.Range(0, 4).Select(week => start.AddDays(7 * week));
+        var weeks = (
+            await schedule.AddAsync([.. starts.Select(time => new TimeWindow(time, time.AddHours(1)))], null)
+        ).Sessions;
+        var first = await AddAsync("Ada", week: 0, hasAttended: true);
+        var missed = await AddAsync("Ada", week: 1, hasAttended: false);
+        var sibling = await AddAsync("Kim", week: 1, hasAttended: true);
+        var companion = await AddAsync(name: null, week: 2, hasAttended: true);
+        using var form = new FormUrlEncodedContent([new("name", "Ada")]);
+        using var named = await campaign.AnonymousClient.PostAsync(companion.GetFileUrl("name"), form, Cancellation);
+        Assert.True(await IsOfferedAsync(campaign, companion));
+
+        await campaign.PutAsync("/sign-up", new { allowsCertificates = true, certificateMinDates = 2 });
+        await campaign.PutAsync("/sign-up", new { allowsCertificates = true });
+        var page = await campaign.AnonymousClient.GetStringAsync(new Uri($"{first.Page}&language=en"), Cancellation);
+        Assert.Contains("of attendance: 2. Dates attended: 1.", page, StringComparison.Ordinal);
+
+        await AddAsync("Ada", week: 3, hasAttended: true);
+        Assert.True(await IsOfferedAsync(campaign, first));
+        Assert.True(await IsOfferedAsync(campaign, missed));
+        Assert.False(await IsOfferedAsync(campaign, sibling));
+        Assert.False(await IsOfferedAsync(campaign, companion));
+
+        async Task<TestTicket> AddAsync(string? name, int week, bool hasAttended)
+        {
+            object data = name is null ? new { category = "Guest" } : new { name };
+            var id = Guid.NewGuid().ToString();
+            var metadata = new { email = "family@example.org" };
+            await campaign.PutAsync(
+                $"/certificates/{id}",
+                new
+                {
+                    data,
+                    metadata,
+                    sessionId = weeks[week].Id,
+                }
+            );
+            if (hasAttended)
+            {
+                var day = DateOnly.FromDateTime(weeks[week].Start.UtcDateTime);
+                var ticks = api.Services.GetRequiredService<RegisterTickStore>();
+                await ticks.AddAsync(campaign.Slug, new(Guid.Parse(id), day, weeks[week].Id), start, Cancellation);
+            }
+
+            return await TestTicket.LoadAsync(campaign, id);
+        }
+    }
+
     private static async Task<string> CheckInAsync(TallyCampaign campaign, string certificate)
     {
         var scan = Guid.NewGuid().ToString();

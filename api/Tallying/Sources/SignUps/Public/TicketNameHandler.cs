@@ -5,6 +5,7 @@ internal sealed class TicketNameHandler(
     EventVisitLoader visits,
     IGrainFactory grains,
     Tickets tickets,
+    TicketOriginStore origins,
     TicketLookup lookup
 )
 {
@@ -59,6 +60,8 @@ internal sealed class TicketNameHandler(
             return existing == name;
         }
 
+        // The mark comes first, so that the name never links this ticket to those of another person.
+        await origins.MarkSelfNamedAsync(certificate, CancellationToken.None);
         var edit = new TicketEdit(Name: name, Expected: saved.GetContent());
         var outcome = await tickets.ChangeAsync(saved.Campaign, certificate, edit);
         return outcome.Status is SaveCertificateStatus.Saved;
