@@ -91,6 +91,7 @@ public sealed class FairSimulationTests : SimulationTests
                 "PUT /api/campaigns/{slug}/postponement",
                 "POST /ticket/{campaign}/{uuid}/name",
                 "SignUpSettingsService.AllowAttendanceCertificatesAsync",
+                "SignUpSettingsService.RequireCertificateDatesAsync",
             ],
             ["It dismisses a warning for staff, and changes no ticket."] =
             [
@@ -124,6 +125,35 @@ public sealed class FairSimulationTests : SimulationTests
             ChangeLesson(Last, Delete)
             CopyCourse()
             ExtendCourse()
+            """
+        );
+
+    [Fact]
+    public Task TickDate_ThroughAReplacementAPostponementAndATransfer_StaysWithItsHolderAndDay() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, Full)
+            CheckIn(Dan, Desk)
+            Wait(AnHour)
+            TickDate(Ada, First)
+            Replace(Ada)
+            Move(First, ADayLater)
+            Transfer(Ada, Bob)
+            Transfer(Dan, Cleo)
+            """
+        );
+
+    [Fact]
+    public Task UntickDate_AfterTheBackup_SurvivesTheRestore() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, Full)
+            Wait(AnHour)
+            TickDate(Ada, First)
+            TickDate(Dan, First)
+            BackUp()
+            UntickDate(Ada)
+            Restore()
             """
         );
 

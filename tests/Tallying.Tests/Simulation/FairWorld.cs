@@ -21,6 +21,7 @@ internal sealed class FairWorld : World
         _tickets = new(this);
         Places = new(this);
         Doors = new(this);
+        Attendance = new(this);
         Inboxes = new(this);
         Lent = new(this);
         Club = new(this);
@@ -37,6 +38,8 @@ internal sealed class FairWorld : World
     public PlaceInvariants Places { get; }
 
     public Doors Doors { get; }
+
+    public AttendanceInvariants Attendance { get; }
 
     public Inboxes Inboxes { get; }
 
@@ -88,7 +91,15 @@ internal sealed class FairWorld : World
     public string GetSessionName(string id) => id.Length == 0 ? "the event" : $"{(Slot)SessionIds.IndexOf(id)}";
 
     public Task<Reply> SaveSignUpPageAsync(bool isPublished, int? limit) =>
-        Staff.PutAsync($"{Event}/sign-up", new { isPublished, limit = Setup.HasSessions ? null : limit });
+        Staff.PutAsync(
+            $"{Event}/sign-up",
+            new
+            {
+                isPublished,
+                limit = Setup.HasSessions ? null : limit,
+                allowsCertificates = true,
+            }
+        );
 
     /// <summary>Also reads each email when it arrives, because time may pass before the step ends.</summary>
     /// <remarks>A place that staff have freed is offered by a reminder, so that takes up to a minute.</remarks>
@@ -122,6 +133,7 @@ internal sealed class FairWorld : World
         await _tickets.CheckAsync(step, facts);
         Places.Check(step, facts);
         await Doors.CheckAsync(facts);
+        await Attendance.CheckAsync(step, facts);
         await Inboxes.CheckAsync();
         await Lent.CheckAsync();
         await Club.CheckAsync(facts);
@@ -137,6 +149,7 @@ internal sealed class FairWorld : World
     public override void OnBackedUp()
     {
         Doors.OnBackedUp();
+        Attendance.OnBackedUp();
         Club.OnBackedUp();
     }
 
@@ -144,6 +157,7 @@ internal sealed class FairWorld : World
     {
         Doors.OnRestored();
         Inboxes.OnRestored();
+        Attendance.OnRestored();
         Club.OnRestored();
         Course = null;
     }
