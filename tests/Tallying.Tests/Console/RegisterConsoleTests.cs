@@ -105,6 +105,21 @@ public sealed class RegisterConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task CertificateCard_OfACourse_KeepsTheRequiredDatesWhenCertificatesAreAllowed()
+    {
+        await CreateCourseAsync("register-card", weeks: 2);
+        await using var page = await host.OpenPageAsync("/console/campaigns/register-card/settings");
+        await page.WaitUntilAsync(() => page.ShowsText("Dates required"));
+
+        await page.FillAsync("Dates required", "2");
+        await page.SubmitAsync("Save the number");
+        await page.ClickAsync("Allow certificates");
+
+        var settings = (await host.GetAsync("/api/campaigns/register-card/sign-up"))["settings"]!;
+        Assert.Equal((true, 2), ((bool)settings["allowsCertificates"]!, (int)settings["certificateMinDates"]!));
+    }
+
+    [Fact]
     public async Task Workbook_WithTooManyDates_KeepsTheTotalsAndSaysSo()
     {
         var start = new DateTimeOffset(2025, 1, 6, 0, 0, 0, TimeSpan.Zero);

@@ -108,7 +108,7 @@ internal sealed class AttendeeListReader(
         );
     }
 
-    /// <summary>Brings the lists up to date. A console does not wait for a backlog, because its page tries again.</summary>
+    /// <summary>Brings the lists up to date. A console does not wait, because its page tries again.</summary>
     /// <exception cref="ProblemException">The lists are still incomplete.</exception>
     public Task CatchUpAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
         caller.IsConsole

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying.Attendees;
 
-/// <summary>Limits how many registers are derived at a time, because each holds its period's tickets in memory.</summary>
+/// <summary>Limits how many registers are derived at a time, because each holds its tickets in memory.</summary>
 internal sealed class RegisterLimiter : IDisposable
 {
     private const int MaxRunning = 2;

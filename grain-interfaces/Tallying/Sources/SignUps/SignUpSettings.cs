@@ -10,7 +10,7 @@ namespace Actors.Tallying;
 /// <param name="AllowsCertificates">Whether attendees can download a certificate of attendance.</param>
 /// <param name="MaxUpcomingPlaces">The most upcoming places of one address, or null for the default.</param>
 /// <param name="SendsReminder">Whether holders get an email the day before, while the page is published.</param>
-/// <param name="CertificateMinDates">How many dates a person must have attended for a certificate of attendance.</param>
+/// <param name="CertificateMinDates">How many dates a person needs for a certificate of attendance.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.sign-up-settings")]
 public sealed record SignUpSettings(
     bool IsPublished = false,

@@ -12,7 +12,7 @@ public sealed record Attestation(
 {
     public IReadOnlyList<DateOnly> Days => [.. Dates.Select(date => date.Day).Distinct()];
 
-    /// <summary>Returns the hours of the only session or of the event, the number of sessions, or an empty string.</summary>
+    /// <summary>Returns the only session's or the event's hours, or for a course the number of dates.</summary>
     public string DescribeTimes(EntryRules rules, Language language)
     {
         return Dates.Length > 1 && Dates.Any(date => date.Session is not null)

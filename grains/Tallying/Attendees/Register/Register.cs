@@ -7,7 +7,7 @@ public sealed class Register
     private readonly Dictionary<AttendanceDate, int> _arrivals;
     private readonly Dictionary<(AttendanceDate Date, string? Type), List<TimeWindow>> _entitlements = [];
 
-    /// <param name="tickets">Tickets with their marks in the period. Those that it does not concern are left out.</param>
+    /// <param name="tickets">Tickets with their marks in the period. Those of other periods are left out.</param>
     public Register(AttendanceRules rules, DayRange period, IEnumerable<RegisterTicket> tickets)
     {
         Rules = rules;
@@ -133,7 +133,7 @@ public sealed class Register
         return [.. EntryRules.Zones.SelectMany(zone => Entitlements.GetWindows(EntryRules, zone, type, times))];
     }
 
-    /// <summary>Without sessions, these are the event's days in the period, unless there are too many to show.</summary>
+    /// <summary>Without sessions, these are the event's days in the period, unless there are too many.</summary>
     private IEnumerable<AttendanceDate> ListPlannedDates()
     {
         if (EntryRules.Event.HasSessions)

@@ -16,7 +16,7 @@ public sealed class RegisterPerson(IReadOnlyList<RegisterTicket> tickets)
     /// <summary>The dates attended, in no particular order.</summary>
     public IEnumerable<AttendanceDate> Dates => Marks.Select(mark => mark.Date).Distinct();
 
-    /// <summary>Returns the ticket that a tick for a date belongs to: the one that admits to it, if there is one.</summary>
+    /// <summary>Returns the ticket that a tick for a date belongs to, preferably one that admits to it.</summary>
     public RegisterTicket ChooseTicket(AttendanceDate date) =>
         tickets.FirstOrDefault(ticket => ticket.SessionId == date.Session?.Id)
         ?? tickets.FirstOrDefault(ticket => ticket.SessionId is null)

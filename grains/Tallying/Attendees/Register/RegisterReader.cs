@@ -31,7 +31,7 @@ public sealed class RegisterReader(
         CancellationToken cancellationToken
     ) => ReadAsync(campaign, rules, period, zoneId, includesAbsent: false, cancellationToken);
 
-    /// <summary>Returns the person who holds or held a certificate, with all their dates, or null if it is unknown.</summary>
+    /// <summary>Returns a certificate's person with all their dates, or null if it is unknown.</summary>
     /// <remarks>It reads the scan log, so it does not wait for the index.</remarks>
     public async Task<RegisterPerson?> FindPersonAsync(
         string campaign,
@@ -214,7 +214,7 @@ public sealed class RegisterReader(
 
     private sealed record HolderEntry(RegisterTicket Ticket, string Zone, DateTimeOffset Time);
 
-    /// <summary>One <see cref="RegisterTicket"/> for each holder, which any of their loaded certificates finds.</summary>
+    /// <summary>One <see cref="RegisterTicket"/> for each holder, found by any of their certificates.</summary>
     private sealed class TicketSet(RegisterStore store, string campaign)
     {
         /// <summary>A holder's ID is that of their first certificate, so both kinds of key fit in one table.</summary>

@@ -11,7 +11,7 @@ public sealed class RegisterStore(Tables tables)
 {
     internal const int RowsPerRead = 1_000;
 
-    /// <summary>Bounds the work for a ticket's page. It covers a school that gets 500 pupils' tickets for a term.</summary>
+    /// <summary>Bounds the work for a ticket's page. It covers a school's 500 pupils on 20 dates.</summary>
     private const int MaxTicketsOfAddress = 10_000;
 
     private static readonly string s_columns = $"""

@@ -49,7 +49,9 @@ public sealed class RegisterTickStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"{Select} WHERE holder_id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")}) ORDER BY day",
+            $"""
+            {Select} WHERE holder_id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")}) ORDER BY day
+            """,
             new { ids = ColumnTypes.ToJson(holderIds.Select(wanted => new { wanted })) },
             (TickRow row) => row.ToTick(),
             cancellationToken

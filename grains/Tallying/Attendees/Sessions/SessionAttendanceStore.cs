@@ -4,7 +4,7 @@ namespace Actors.Tallying.Attendees;
 public sealed class SessionAttendanceStore(Tables tables, EventSessionStore sessions, RegisterReader registers)
 {
     /// <summary>Returns the figures of the current session, or else of the next one, or else null.</summary>
-    /// <remarks>Pages poll this, so it counts only the session's own tickets, as the list that it leads to does.</remarks>
+    /// <remarks>Pages poll this, so it counts only the session's own tickets, as its list does.</remarks>
     public async Task<SessionAttendance?> FindCurrentOrNextAsync(
         string campaign,
         DateTimeOffset now,

@@ -63,7 +63,7 @@ public sealed class TicketOriginStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Records that a ticket's name is typed on its own page, which proves nothing about who typed it.</summary>
+    /// <summary>Records that a ticket's name is typed on its own page, where any name can be typed.</summary>
     public async Task MarkSelfNamedAsync(Guid certificate, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "UPDATE tally_certificate SET is_self_named = TRUE WHERE certificate = @certificate",

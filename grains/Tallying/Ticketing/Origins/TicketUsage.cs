@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Ticketing;
 
 /// <summary>A certificate, and what has happened to it.</summary>
-/// <param name="Passages">The number of its entries and exits that have not been undone, and of its ticks.</param>
+/// <param name="Passages">The number of its entries, exits and ticks that have not been undone.</param>
 /// <param name="Baseline">See <see cref="ImportBaselineStore"/>.</param>
 /// <param name="BeforeImport">What it was before the last import that changed it, until that expires.</param>
 /// <param name="FollowsShop">Whether a connected shop keeps it up to date.</param>

@@ -104,7 +104,8 @@ public abstract partial class AttendanceConformance<THarness>
     private static IEnumerable<string> Describe(Register register) =>
         register
             .People.Select(person =>
-                $"{person.Main.Name} {string.Concat(register.Dates.Select(date => ".-CT"[(int)register.GetStatus(person, date)]))}"
+                $"{person.Main.Name} "
+                + string.Concat(register.Dates.Select(date => ".-CT"[(int)register.GetStatus(person, date)]))
             )
             .Order(StringComparer.Ordinal);
 
