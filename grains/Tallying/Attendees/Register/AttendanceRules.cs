@@ -68,8 +68,9 @@ public sealed class AttendanceRules
     /// <param name="ownName">The holder's name, and never the buyer's.</param>
     public static string? GetIdentity(string ownName, string recipient)
     {
-        var address = ownName.Length == 0 ? "" : Recipients.GetKey(recipient);
-        return address.Length == 0 ? null : $"{address}\n{NameKey.From(ownName)}";
+        // This only has to rule out placeholders such as "none". Parsing every address would take seconds.
+        var isAddress = recipient.Contains('@', StringComparison.Ordinal);
+        return isAddress && ownName.Length > 0 ? $"{recipient.ToLowerInvariant()}\n{NameKey.From(ownName)}" : null;
     }
 
     /// <summary>Returns the date that an entry counts for.</summary>
