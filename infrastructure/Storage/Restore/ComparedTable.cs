@@ -23,6 +23,9 @@ public sealed record ComparedTable(string Name, string Key, string Columns = "")
     /// <summary>Whether only the last release has the table. Its extract is empty for a newer database.</summary>
     public bool IsDropped { get; init; }
 
+    /// <summary>Whether the last release lacks the table, so that its absence is no damage.</summary>
+    public bool IsNew { get; init; }
+
     /// <summary>The name of the grain state, or null for a table.</summary>
     public string? StateName { get; private init; }
 

@@ -60,7 +60,7 @@ internal sealed class ReplacedDatabase : IDisposable
         var tables = modules
             .SelectMany(module => module.Losses.Concat(module.Withdrawals))
             .SelectMany(kind => kind.Tables);
-        foreach (var table in tables.Where(table => !table.IsDropped).Distinct().TakeWhile(_ => !hasRow))
+        foreach (var table in tables.Distinct().Where(table => HasTable(table.Source)).TakeWhile(_ => !hasRow))
         {
             var sql = $"SELECT 1 AS found FROM {table.Source} WHERE {table.Filter} LIMIT 1";
             TryRead(table.Source, sql, new { backupPosition = 0L }, _ => hasRow = true);

@@ -28,7 +28,7 @@ internal sealed class TableExtractor(
             CREATE UNIQUE INDEX replaced.{table.Name}_key ON {table.Name} ({table.Key})
             """
         );
-        if (table.IsDropped && !replaced.HasTable(table.Source))
+        if ((table.IsDropped || table.IsNew) && !replaced.HasTable(table.Source))
         {
             return true;
         }

@@ -101,7 +101,7 @@ internal sealed class AttendeeListReader(
             getLifetime,
             async cancel =>
             {
-                await CatchUpAsync(caller, slug, cancel);
+                await UpdateListsAsync(caller, slug, cancel);
                 return await read(cancel);
             },
             cancellationToken
@@ -110,16 +110,29 @@ internal sealed class AttendeeListReader(
 
     /// <summary>Brings the lists up to date. A console does not wait, because its page tries again.</summary>
     /// <exception cref="ProblemException">The lists are still incomplete.</exception>
-    public Task CatchUpAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
-        caller.IsConsole
-            ? CatchUpForConsoleAsync(caller, slug, cancellationToken)
-            : WaitUntilCurrentAsync(slug, cancellationToken);
+    public async Task CatchUpAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        await UpdateListsAsync(caller, slug, cancellationToken);
+    }
+
+    /// <summary>Returns whether a query that reads every attendee delays scans noticeably.</summary>
+    public async Task<bool> IsLargeEventAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        return await IsLargeAsync(caller, slug, cancellationToken);
+    }
 
     /// <exception cref="ProblemException">The lists are still incomplete after the configured timeout.</exception>
     public Task WaitUntilCurrentAsync(string slug, CancellationToken cancellationToken) =>
         WaitForCurrentListsAsync(slug, options.Value.AttendeeListTimeout, cancellationToken);
 
-    public Task<bool> IsLargeAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
+    private Task UpdateListsAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
+        caller.IsConsole
+            ? CatchUpForConsoleAsync(caller, slug, cancellationToken)
+            : WaitUntilCurrentAsync(slug, cancellationToken);
+
+    private Task<bool> IsLargeAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
         cache.ReadAsync(
             caller,
             (slug, nameof(store.HasMoreThanAsync)),

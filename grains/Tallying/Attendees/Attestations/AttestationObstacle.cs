@@ -6,9 +6,9 @@ public enum AttestationObstacle
     NotCheckedIn,
     DayNotOver,
 
-    /// <summary>The person has attended fewer dates than the organiser requires.</summary>
-    TooFewDates,
-
     /// <summary>Only the name is missing, and the holder may give it.</summary>
     Nameless,
+
+    /// <summary>The person has attended fewer dates than the organiser requires.</summary>
+    TooFewDates,
 }

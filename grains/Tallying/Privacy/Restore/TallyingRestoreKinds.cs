@@ -25,7 +25,7 @@ internal static class TallyingRestoreKinds
     private static readonly ComparedTable s_campaignList = new("tally_campaign_list", "slug");
     private static readonly ComparedTable s_readerList = new("tally_reader_list", "reader");
     private static readonly ComparedTable s_signUps = new("tally_sign_up", "id", "state");
-    private static readonly ComparedTable s_ticks = new("tally_tick", "holder_id, day, session_id");
+    private static readonly ComparedTable s_ticks = new("tally_tick", "holder_id, day, session_id") { IsNew = true };
     private static readonly ComparedTable s_pages = new("tally_sign_up_page", "campaign", "settings");
     private static readonly ComparedTable s_lifecycles = new(
         "tally_campaign_lifecycle",

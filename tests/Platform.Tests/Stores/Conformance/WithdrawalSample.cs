@@ -97,6 +97,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
               answers, booking, created_at)
             VALUES (@id, 'expo', 2, '', '', '', '', '', '', 1, '[]', @id, 0);
             INSERT INTO tally_session (id, campaign, starts_at, ends_at) VALUES (@id, 'expo', 1, 2);
+            INSERT INTO tally_tick (holder_id, day, session_id, campaign, ticked_at) VALUES (@id, 1, @id, 'expo', 0);
             INSERT INTO tally_shop (campaign, source) VALUES ('expo', 'pretix');
             INSERT INTO bbb_server (name, settings) VALUES ('bbb', '{}');
             INSERT INTO push_subscriber (endpoint, user_id, device) VALUES ('e', 'ada', 'a'), ('f', 'ada', 'b');
@@ -182,6 +183,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             UPDATE tally_sign_up_page SET settings = '{}';
             UPDATE tally_session SET is_called_off = TRUE, revision = 1;
             DELETE FROM tally_sign_up;
+            DELETE FROM tally_tick;
             DELETE FROM bbb_server;
             DELETE FROM push_topic;
             DELETE FROM push_topic_device;
