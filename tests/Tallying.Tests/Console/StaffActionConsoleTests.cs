@@ -29,6 +29,31 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
         Assert.Equal("first", await campaign.ScanAsync());
     }
 
+    [Theory]
+    [InlineData("note-panel")]
+    [InlineData("note-desk")]
+    public async Task CheckOut_WithANote_WaitsForItsConfirmation(string slug)
+    {
+        const string Note = "Only the mother may collect";
+        var campaign = await SampleCampaign.CreateAsync(host, slug);
+        await campaign.ScanAsync();
+        await using var panel = await host.OpenPageAsync($"/console/campaigns/{slug}/people/{campaign.CertificateId}");
+        await panel.ClickAsync("Note for the door");
+        await panel.FillAsync("Note for the door", Note);
+        await panel.SubmitAsync();
+        await using var desk = await host.OpenPageAsync($"/console/desk/{slug}");
+        await desk.FillAsync("Name, email or ticket number", "lovelace");
+        await desk.SubmitAsync();
+        var page = slug == "note-desk" ? desk : panel;
+
+        await page.ClickAsync("Check out");
+        await page.ClickAsync("Cancel");
+        Assert.Equal(["Checked in"], page.GetTexts(".attendee-status"));
+        await page.ClickAndConfirmAsync("Check out", Note);
+
+        Assert.Equal(["Checked out"], page.GetTexts(".attendee-status"));
+    }
+
     [Fact]
     public async Task Edit_ToAnotherPerson_IsRefusedUnconfirmed_AndATransferWithdrawsTheOldCode()
     {

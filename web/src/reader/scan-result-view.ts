@@ -226,7 +226,10 @@ export class ScanResultView {
     byId('answer-booking').hidden = true;
     byId('answer-undo').hidden = this.isKioskMode || !isAcceptedScan(result);
     byId('answer-dismiss').hidden = isNote;
-    setText(byId('answer-confirm'), reader.tally ? L('Confirm and check in') : L('Confirm note'));
+    const isExit = reader.tally && result.attempt?.direction === 'exit';
+    const confirm = isExit ? L('Confirm and check out') : L('Confirm and check in');
+    setText(byId('answer-confirm'), reader.tally ? confirm : L('Confirm note'));
+    setText(byId('answer-decline'), isExit ? L('Do not check out') : L('Turn away'));
     const confirmedNote = result.certificate?.note ?? undefined;
     this.offerChoice('answer-confirm', isNote ? { ...result.attempt, confirmedNote } : null);
     this.offerChoice('answer-decline', isNote ? { ...result.attempt, isDeclined: true } : null);
@@ -328,6 +331,8 @@ function getReasonLines(result: ScanResult, context: RefusalContext): string[] {
         ...describeEarlierEntry(result.first, context),
       ];
     case 'refused':
+      if (result.reason === 'declined' && result.attempt?.direction === 'exit')
+        return [L('Not checked out, because of the note on this ticket')];
       return [explainRefusal(result.reason, context), result.detail ?? ''];
     case 'repeat':
       return [L('This card was used less than a minute ago.'), L('No further entry has been used.')];

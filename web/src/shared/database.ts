@@ -65,6 +65,8 @@ export interface TallyRecord {
   readonly refusal?: string;
   /** Set while the operator has not seen the answer to a question. See `tally/questions.ts`. */
   readonly questionExpiresAt?: number | undefined;
+  /** Set on a question whose reply brought a note, which the operator has to confirm. */
+  readonly hasShownNote?: true;
   /** For an undo that withdraws a question, the question's ID. It remains if the API drops `related`. */
   readonly withdrawnQuestion?: string | undefined;
   /**

@@ -424,6 +424,52 @@ describe.each(['on the phone', 'on an offline phone', 'only to the API', 'only t
   },
 );
 
+describe.each(['on the phone', 'on an offline phone', 'only to the API', 'only to the hub'])(
+  'a note at check-out that is known %s',
+  (where) => {
+    const note = 'Only the mother may collect';
+    const isStillInside = () => askAtAnotherDoor().answer === 'duplicate';
+
+    beforeEach(async () => {
+      await scan();
+      door.tickets.set(certificate, { version: 100, revision: 2, note });
+      if (where === 'only to the hub') useHub();
+      else if (where !== 'only to the API')
+        await rememberCertificate(db, Snapshot.empty, {
+          ...scanOf(certificate).certificate,
+          revision: 2,
+          note,
+        });
+      session.isApiDown = where === 'on an offline phone';
+      session.direction = 'exit';
+    });
+
+    it('must be confirmed before the exit', async () => {
+      const { tone, attempt } = await scan();
+      expect(tone).toBe('note');
+      expect(await evaluator.evaluateAttempt({ ...attempt!, confirmedNote: note })).toMatchObject({
+        tone: 'left',
+      });
+      await sync();
+      expect(listLog()).toEqual(['admitted', 'left']);
+    });
+
+    it('leaves the attendee inside if the operator declines', async () => {
+      const { attempt } = await scan();
+      await evaluator.evaluateAttempt({ ...attempt!, isDeclined: true });
+      await sync();
+      expect(isStillInside()).toBe(true);
+    });
+
+    it('leaves the attendee inside if the page is closed without a choice', async () => {
+      await scan();
+      passTime(questionLifetimeSeconds + 1);
+      await sync();
+      expect(isStillInside()).toBe(true);
+    });
+  },
+);
+
 it('a note is not skipped if the admission arrives in a push', async () => {
   door.tickets.set(certificate, { version: 100, revision: 2, note: 'Check ID' });
   await scanWithLostReply();

@@ -9,7 +9,7 @@ import type { Snapshot } from '../snapshot/snapshot';
 import { mergeCertificate } from './certificates';
 import { asClosed, createQuestion, isAnswered, isOpenQuestion } from './questions';
 import { withReply } from './scan-log';
-import { durable, hasUnconfirmedNote, loadOccupancyIfEnforced, previewScan, type Scan } from './scans';
+import { durable, hasUnconfirmedNote, loadOccupancyIfEnforced, previewScan, requiresNoteConfirmation, type Scan } from './scans';
 import { readVisitRecords } from './visits';
 
 /** What a scan needs next, and the newest known state of its certificate. */
@@ -43,7 +43,7 @@ export async function recordQuestion(
     ]);
     if (certificate.isAwaitingIssue) return { kind: 'awaiting-issue', certificate };
     const { answer, dependsOnPeers } = previewScan(reader, { ...scan, certificate }, known, occupancy);
-    if (answer === 'admitted' && hasUnconfirmedNote(scan, certificate)) return { kind: 'note', certificate };
+    if (requiresNoteConfirmation(answer) && hasUnconfirmedNote(scan, certificate)) return { kind: 'note', certificate };
     if (dependsOnPeers) return { kind: 'depends-on-peers', certificate, answer };
 
     const question = createQuestion(reader, scan);
@@ -79,7 +79,8 @@ export function recordAnswer(
     const record = confirmed && stored.own ? withReply(stored, confirmed) : stored;
     const obstacle = findObstacleToClosing(record, hasUnconfirmedNote(scan, certificate));
     if (obstacle) {
-      if (record !== stored) await tally.put(record);
+      if (obstacle === 'note') await tally.put({ ...record, hasShownNote: true });
+      else if (record !== stored) await tally.put(record);
       return { kind: obstacle, certificate };
     }
     onClosing?.();
@@ -90,7 +91,7 @@ export function recordAnswer(
 
 function findObstacleToClosing(question: TallyRecord, isNoteUnconfirmed: boolean) {
   if (!isAnswered(question)) return 'unanswered';
-  if (question.decision === 'admitted' && isNoteUnconfirmed) return 'note';
+  if (requiresNoteConfirmation(question.decision) && isNoteUnconfirmed) return 'note';
   return isOpenQuestion(question) ? null : 'withdrawn';
 }
 

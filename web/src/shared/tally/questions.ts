@@ -120,7 +120,10 @@ async function withdraw(
   }
 }
 
-/** Ends a question whose answer the operator never saw. An entry did not happen, but an exit did. */
+/**
+ * Ends a question whose answer the operator never saw. An entry did not happen, but an exit did, unless a note
+ * held it up.
+ */
 async function giveUp(
   store: Store<'pointage'>,
   reader: StoredReader,
@@ -129,6 +132,7 @@ async function giveUp(
 ): Promise<void> {
   const { certificate_uuid: certificate, zone = mainZone, time } = question;
   const isExit = question.type === 'exit';
+  if (isExit && question.hasShownNote) return withdraw(store, reader, snapshot, question);
   if (isRefusal(question.decision) || (isExit && isPassageRecord(question))) {
     await store.put({ ...question, sent: 1, questionExpiresAt: undefined });
     return;

@@ -23,6 +23,10 @@ export interface Scan {
 export const hasUnconfirmedNote = ({ confirmedNote }: Scan, { note }: StoredCertificate): boolean =>
   Boolean(note) && note !== confirmedNote;
 
+/** A note can say who may come in, or who may collect a child. Every other answer shows it without asking. */
+export const requiresNoteConfirmation = (answer: Answer | undefined): boolean =>
+  answer === 'admitted' || answer === 'left';
+
 /**
  * The options of a transaction that must reach the disk before the operator sees a result. Data from the API is
  * written without them, because it can be downloaded again.
@@ -112,14 +116,14 @@ export async function previewEntries(
 
 /**
  * Answers a scan from the events on this device and stores it durably.
- * @param mayAdmit If false, an entry that would be admitted is not stored, and the result is null.
+ * @param mayAccept If false, a scan that would be accepted is not stored, and the result is null.
  * @param onStoring Receives the event's ID before the write, which may be committed even if it reports an error.
  */
 export async function recordLocalScan(
   db: ActorsDb,
   reader: StoredReader,
   scan: Scan,
-  mayAdmit = true,
+  mayAccept = true,
   onStoring?: (event: string) => void,
 ): Promise<TallyRecord | null> {
   const { zone } = reader;
@@ -130,7 +134,7 @@ export async function recordLocalScan(
   const known = await readVisitRecords(tx.store, reader, snapshot, scan.certificate.certificate, zone);
   const visit = computeVisit(reader, known, zone);
   const event = decideScan(reader, scan, visit, occupancy);
-  if (event.answer === 'admitted' && !mayAdmit) return null;
+  if (requiresNoteConfirmation(event.answer) && !mayAccept) return null;
 
   const answered = {
     ...withTime(createScanRecord(reader, scan), event.time),
