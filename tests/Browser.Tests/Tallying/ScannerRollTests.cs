@@ -30,9 +30,12 @@ public sealed class ScannerRollTests
         await page.ExpectTextAsync("#roll-age", "Later scans on other phones are not included.");
 
         await CheckInAsync("Léa Martin");
-        await TapAsync("#last-scan-undo");
-        await page.ExpectTextAsync("#roll-missing", "Missing (4)");
+        await page.ExpectTextAsync("#roll-missing", "Missing (3)");
         await CheckInAsync("Zoé Bernard");
+        await page.ExpectTextAsync("#roll-missing", "Missing (2)");
+        await phone.Page.GetByLabel("Undo, Léa Martin").ClickAsync();
+        await page.ExpectTextAsync("#roll-missing", "Missing (3)");
+        await Expect(names).ToHaveTextAsync(["Zoé Bernard", "Léa Martin", "Nadia Petit", "Adam Roux"]);
         await page.SaveScreenshotAsync("scanner-roll-en");
         await phone.Page.AssertAccessibleAndResponsiveAsync("scanner-roll");
 
@@ -59,9 +62,7 @@ public sealed class ScannerRollTests
         async Task CheckInAsync(string name)
         {
             await TapAsync($"#roll-list > li:has-text('{name}')");
-            await page.ExpectResultAsync("admitted");
-            await page.DismissResultAsync();
-            await page.ExpectTextAsync("#roll-missing", "Missing (3)");
+            await Expect(phone.Page.GetByLabel($"Undo, {name}")).ToBeVisibleAsync();
         }
     }
 

@@ -78,17 +78,12 @@ public sealed class SchoolTripTests
         await Expect(page.Locator("#roll-missing")).ToHaveTextAsync($"Missing ({from})");
         for (var left = from - 1; left >= to; left--)
         {
-            await page.Locator("#roll-list button").First.ClickAsync();
+            await page.Locator("#roll-list [data-state=open] button").First.ClickAsync();
             await Expect(page.Locator("#roll-missing")).ToHaveTextAsync($"Missing ({left})");
-            await Expect(page.Locator("#answer-zone")).ToHaveTextAsync(stop);
-            if (left == to)
-            {
-                await phone.SaveScreenshotAsync($"trip-answer-{stop}");
-            }
-
-            // The result may have closed by itself.
-            await page.Locator("#answer-dismiss").DispatchEventAsync("click");
         }
+
+        await Expect(page.Locator("#roll-place")).ToHaveTextAsync(stop);
+        await phone.SaveScreenshotAsync($"trip-ticked-{stop}");
     }
 
     private static async Task SyncAsync(Phone phone)

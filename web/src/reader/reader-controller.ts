@@ -20,7 +20,7 @@ import type { DoorsView, ReviewList, RollView } from './lazy-views';
 import { notices, showDatabaseErrorNotice, showDismissibleNotice } from './notices';
 import type { ServiceWorkerState } from './offline-readiness';
 import { RecentScansView } from './recent-scans-view';
-import { isAcceptedScan, isAcceptedWithIncompleteData, type ScanResult } from './scan-result';
+import { isAcceptedScan, isAcceptedTick, isAcceptedWithIncompleteData, type ScanResult } from './scan-result';
 import { ScanResultView } from './scan-result-view';
 import { ScanQueue } from './scan-queue';
 import { Screens } from './screens';
@@ -269,8 +269,7 @@ export class ReaderController {
   }
 
   private reloadRecentScans(): void {
-    const isShown = this.screens.current === 'scan' || this.screens.current === 'roll';
-    if (isShown && !this.resultView.isKioskMode) void this.recentScans.reload();
+    if (this.screens.current === 'scan' && !this.resultView.isKioskMode) void this.recentScans.reload();
   }
 
   private tick(): void {
@@ -287,9 +286,10 @@ export class ReaderController {
       this.reviewList ??= new ReviewList(this.session, this.sheets);
       this.reviewList.scheduleRefresh();
       this.doorsView ??= new DoorsView(this.session, this.cameraView, this.sheets, () => this.render());
-      this.rollView ??= new RollView(this.session, this.sheets, this.screens, (certificate, direction) =>
-        this.scanQueue.enqueueCertificate(certificate, direction),
-      );
+      this.rollView ??= new RollView(this.session, this.sheets, this.screens, {
+        tick: (certificate, direction) => this.scanQueue.enqueueTick(certificate, direction),
+        undo: (event) => void this.undo(event, false),
+      });
       this.renderRoll();
       await this.doorsView.peers.startOrRefreshLinks();
     } catch (error) {
@@ -322,6 +322,7 @@ export class ReaderController {
 
   private handleResult(result: ScanResult): void {
     playFeedback(isAcceptedWithIncompleteData(result) ? 'unconfirmed' : result.tone);
+    this.rollView?.handleResult(result);
     notices.hide('undo-limit');
     installationOffer.handleScan();
     if (!result.certificate) this.cameraView.reportUnknownCode();
@@ -335,6 +336,7 @@ export class ReaderController {
     await yieldToScans();
     this.session.notifyDatabaseChanged();
     this.reloadLists();
+    if (isAcceptedTick(result)) return this.syncIfNeeded();
     void this.bookingSheet.handleResult(result).catch(console.warn);
     void this.showName(result).catch(console.warn);
     // Metadata is for staff, and a kiosk faces the attendees.
@@ -366,14 +368,15 @@ export class ReaderController {
     if (fetched || !(details || storesAll)) this.resultView.showMetadata(certificate, fetched);
   }
 
-  private async undo(event: string): Promise<void> {
+  /** @param showsNotice False for the attendance list, which shows the effect in the attendee's row. */
+  private async undo(event: string, showsNotice = true): Promise<void> {
     this.bookingSheet.stop();
     const isUndone = await this.session.undo(event);
     void this.bookingSheet.refresh().catch(console.warn);
     this.reloadLists();
     if (!isUndone) return showUndoLimitNotice();
     notices.hide('undo-limit');
-    notices.show('undone', { text: () => L('Scan undone.') });
+    if (showsNotice) notices.show('undone', { text: () => L('Scan undone.') });
     self.setTimeout(() => notices.hide('undone'), undoNoticeMs);
     await this.offerToCancelWalkIn(event);
     await this.refresh();

@@ -67,6 +67,15 @@ export class ScanQueue {
     this.enqueue({ kind: 'certificate', certificate, direction });
   }
 
+  /**
+   * Queues a tap on the attendance list, unless a note is waiting. The rows limit the number of these, and a slow
+   * network must not drop one.
+   */
+  enqueueTick(certificate: StoredCertificate, direction: Direction): boolean {
+    const attempt = { certificate, direction, override: [], isTick: true };
+    return this.enqueue({ kind: 'attempt', attempt }, Infinity);
+  }
+
   /** Continues the displayed scan, ahead of any queued scans. */
   continueScan(attempt: ScanAttempt): void {
     this.queuedScans.unshift({ kind: 'attempt', attempt });
@@ -91,12 +100,13 @@ export class ScanQueue {
   }
 
   /** Queues a scan. Scans are ignored while a note waits for the operator's choice. */
-  private enqueue(input: ScanInput): void {
+  private enqueue(input: ScanInput, limit = maxQueuedScans): boolean {
     this.hasReceivedScan = true;
-    if (this.view.result?.tone === 'note') return;
-    if (this.queuedScans.length < maxQueuedScans) this.queuedScans.push(input);
+    if (this.view.result?.tone === 'note' || this.queuedScans.length >= limit) return false;
+    this.queuedScans.push(input);
     this.reportWaitingScans();
     if (!this.isRunning) this.finished = this.processQueue();
+    return true;
   }
 
   private async processQueue(): Promise<void> {

@@ -18,6 +18,7 @@ import {
 import {
   createOverrideAttempt,
   isAcceptedScan,
+  isAcceptedTick,
   isAcceptedWithIncompleteData,
   type EarlierEntry,
   type ScanAttempt,
@@ -108,6 +109,12 @@ export class ScanResultView {
   }
 
   show(result: ScanResult, reader: StoredReader, now: number): void {
+    if (isAcceptedTick(result)) {
+      // The note or question of this tick is settled. The refusal of an earlier tick stays until it has been read.
+      if (this.hasChosen || this.result?.attempt === result.attempt) this.dismiss();
+      this.hasChosen = false;
+      return;
+    }
     this.result = result;
     this.shownAt = performance.now();
     if (this.hasChosen) this.ignoreDoubleTap();

@@ -28,6 +28,8 @@ export interface ScanAttempt extends Scan {
   readonly isDeclined?: boolean;
   /** Whether a card that has just been used is to pay for another entry. */
   readonly isRepeatConfirmed?: boolean;
+  /** Whether a row of the attendance list was tapped. */
+  readonly isTick?: boolean;
 }
 
 export interface CheckedCertificate {
@@ -94,6 +96,10 @@ export type ScanResult =
 /** Returns whether the result is an accepted entry or exit, which can be undone. */
 export const isAcceptedScan = (result: ScanResult): result is AcceptedScan =>
   result.tone === 'admitted' || result.tone === 'left';
+
+/** Returns whether the attendance list shows the result in its row, so that it needs no screen of its own. */
+export const isAcceptedTick = (result: ScanResult): boolean =>
+  isAcceptedScan(result) && result.attempt.isTick === true;
 
 /**
  * Returns true if this phone accepted a ticket by itself before it had downloaded all scans and revocations.

@@ -165,6 +165,48 @@ describe('the roll without a network', () => {
   });
 });
 
+describe('the rows on the screen', () => {
+  it('keep their place when their state changes, and new ones follow them', async () => {
+    const bob = addTicket({ name: 'Bob', events: [{ type: 'seen', time: '2020-01-01T00:00:00Z' }] });
+    const cy = addTicket({ name: 'Cy' });
+    const di = addTicket({ name: 'Di' }, { revoked: true });
+    for (const name of ['Ann', 'Ed']) addTicket({ name });
+    await download();
+    const query = { kept: [bob, cy, di], limit: 4 };
+
+    const { lines, hasMore } = await load(query);
+
+    expect(await listNames(query)).toEqual(['Bob', 'Cy', 'Di', 'Ann']);
+    expect(query.kept.map((id) => lines.get(id)?.state)).toEqual(['present', 'missing', undefined]);
+    expect(hasMore).toBe(true);
+    expect((await load({ ...query, limit: 5 })).hasMore).toBe(false);
+  });
+});
+
+describe('the details of a roll', () => {
+  beforeEach(async () => {
+    for (const [index, Bus] of ['10', '2', '2', ''].entries())
+      addTicket({ name: `Child ${index}` }, { details: { Bus, School: 'Curie', Phone: `555 ${index}` } });
+    await download();
+  });
+
+  it('are offered if they divide the attendees into groups', async () => {
+    expect((await load()).details).toEqual([
+      ['Bus', '2'],
+      ['Bus', '10'],
+    ]);
+  });
+
+  it('narrow the list and its counts, but not the totals', async () => {
+    const query = { detail: ['Bus', '2'] } as const;
+
+    const { countsByType, totals } = await load(query);
+
+    expect(await listNames(query)).toEqual(['Child 1', 'Child 2']);
+    expect([countsByType.get('')?.missing, totals.missing]).toEqual([2, 4]);
+  });
+});
+
 describe('the age of the roll', () => {
   const now = 4_000;
   const linked = { reader: 'b', name: 'Bus 2', route: 'linked', upToDateAt: now } as const;

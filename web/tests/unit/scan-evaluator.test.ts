@@ -428,7 +428,6 @@ describe.each(['on the phone', 'on an offline phone', 'only to the API', 'only t
   'a note at check-out that is known %s',
   (where) => {
     const note = 'Only the mother may collect';
-    const isStillInside = () => askAtAnotherDoor().answer === 'duplicate';
 
     beforeEach(async () => {
       await scan();
@@ -458,14 +457,14 @@ describe.each(['on the phone', 'on an offline phone', 'only to the API', 'only t
       const { attempt } = await scan();
       await evaluator.evaluateAttempt({ ...attempt!, isDeclined: true });
       await sync();
-      expect(isStillInside()).toBe(true);
+      expect(askAtAnotherDoor()).toMatchObject({ answer: 'duplicate' });
     });
 
     it('leaves the attendee inside if the page is closed without a choice', async () => {
       await scan();
       passTime(questionLifetimeSeconds + 1);
       await sync();
-      expect(isStillInside()).toBe(true);
+      expect(askAtAnotherDoor()).toMatchObject({ answer: 'duplicate' });
     });
   },
 );
@@ -547,6 +546,14 @@ describe('ScanQueue', () => {
     for (const text of [code, 'hello', 'other']) queue.enqueueCode(text);
     await waitForResults(3);
     expect(view.waitingCounts).toEqual([1, 2, 3, 2, 1, 0]);
+  });
+
+  it('drops no tick of the attendance list, however many are waiting', async () => {
+    const { queue, shown } = createQueue();
+    for (let count = 0; count < 12; count++)
+      queue.enqueueTick(scanOf(crypto.randomUUID()).certificate, 'entry');
+    await queue.finished;
+    expect(shown).toHaveLength(12);
   });
 
   it('turns a ticket with a note away in kiosk mode', async () => {

@@ -22,13 +22,18 @@ import { mergeWithSnapshot, readStoredCertificates } from '../../shared/tally/ce
 import { toAdmissionEvents } from '../../shared/tally/records';
 import { mergeHistories } from '../../shared/tally/visits';
 import { readHolder } from '../../shared/ticket-holder';
+import { DetailCollector, isSameDetail, listDetails, type Detail } from './roll-details';
 
-/** Selects the attendees to list. The counts always cover the whole roll. */
+/** Selects the attendees to list. The counts cover every state and ticket type. */
 export interface RollQuery {
   readonly state: RollState;
   /** A ticket type, an empty string for the tickets without one, or null for all. */
   readonly type: string | null;
+  /** A shown detail that the listed and counted attendees must have. */
+  readonly detail?: Detail | undefined;
   readonly limit: number;
+  /** The UUIDs of the rows on the screen. They stay listed, in this order, whatever their state has become. */
+  readonly kept?: readonly string[];
 }
 
 export type RollCounts = Record<RollState, number>;
@@ -38,8 +43,20 @@ export const createCounts = (): RollCounts => ({ present: 0, 'not-checked-out': 
 export interface Roll {
   /** The key for the tickets without a type is an empty string. */
   readonly countsByType: ReadonlyMap<string, RollCounts>;
-  /** The UUIDs of the first tickets that match the query, by surname. */
+  /** The counts without any filter. */
+  readonly totals: RollCounts;
+  /** The details by which the roll can be narrowed. */
+  readonly details: readonly Detail[];
+  /** The UUIDs of the kept tickets, and then of the first others that match the query, by surname. */
   readonly certificates: readonly string[];
+  /** The lines of those tickets that are still on the roll. */
+  readonly lines: ReadonlyMap<string, RollLine>;
+  /** Whether the limit has left out tickets that match the query. */
+  readonly hasMore: boolean;
+}
+
+export interface RollLine {
+  readonly state: RollState;
 }
 
 /** When the attendee stops being present in each zone, and when "not checked out" ends. */
@@ -49,6 +66,7 @@ type Stays = readonly { readonly zone: string; readonly until: number; readonly 
 interface RollEntry extends Ticket {
   readonly certificate: string;
   readonly sortKey: string;
+  readonly details: readonly Detail[];
   readonly replacedBy: string | undefined;
   /** According to the snapshot. Null if that has no events of the ticket. */
   readonly stays: Stays | null;
@@ -94,8 +112,9 @@ export async function loadRoll(
     const stay = getStays(entry)?.find(
       ({ zone, exitDeadline }) => zone === reader.zone && now < exitDeadline,
     );
-    if (stay && !isReplaced(entry)) builder.add(entry, now < stay.until ? 'present' : 'not-checked-out');
-    else if (isExpected(entry)) builder.add(entry, 'missing');
+    if (stay && !isReplaced(entry))
+      builder.add(entry, { state: now < stay.until ? 'present' : 'not-checked-out' });
+    else if (isExpected(entry)) builder.add(entry, { state: 'missing' });
   }
 
   function getStays({ certificate, stays }: RollEntry): Stays | null {
@@ -188,7 +207,7 @@ function computeStays(reader: StoredReader, records: readonly TallyRecord[]): St
 
 function createEntry(
   certificate: string,
-  ticket: Ticket & Pick<StoredCertificate, 'data'>,
+  ticket: Ticket & Pick<StoredCertificate, 'data' | 'details'>,
   replacedBy: string | undefined,
   stays: Stays | null,
 ): RollEntry {
@@ -197,6 +216,7 @@ function createEntry(
   return {
     certificate,
     sortKey,
+    details: listDetails(ticket),
     replacedBy,
     stays,
     type,
@@ -235,36 +255,59 @@ class Steps {
 /** Counts all attendees, but keeps only the first ones, because a sort of all of them could not be interrupted. */
 class RollBuilder {
   private readonly countsByType = new Map<string, RollCounts>();
-  private listed: RollEntry[] = [];
+  private readonly totals = createCounts();
+  private readonly details = new DetailCollector();
+  private readonly kept: ReadonlySet<string>;
+  private readonly keptLines = new Map<string, RollLine>();
+  private listed: { readonly entry: RollEntry; readonly line: RollLine }[] = [];
+  private matchCount = 0;
   /** An entry that sorts after this one cannot be among the first. */
   private cutOff: RollEntry | undefined;
 
-  constructor(private readonly query: RollQuery) {}
+  constructor(private readonly query: RollQuery) {
+    this.kept = new Set(query.kept);
+  }
 
-  add(entry: RollEntry, state: RollState): void {
+  add(entry: RollEntry, line: RollLine): void {
     const { query, cutOff } = this;
+    const { detail } = query;
+    const isKept = this.kept.has(entry.certificate);
+    if (isKept) this.keptLines.set(entry.certificate, line);
+    this.totals[line.state]++;
+    this.details.add(entry.details);
+    if (detail && !entry.details.some((own) => isSameDetail(own, detail))) return;
+
     const type = entry.type ?? '';
     const counts = this.countsByType.get(type) ?? createCounts();
-    counts[state]++;
+    counts[line.state]++;
     this.countsByType.set(type, counts);
 
-    const isSelected = state === query.state && (query.type === null || query.type === type);
-    if (!isSelected || (cutOff && compare(entry, cutOff) > 0)) return;
-    this.listed.push(entry);
+    if (isKept || line.state !== query.state || (query.type !== null && query.type !== type)) return;
+    this.matchCount++;
+    if (cutOff && compare(entry, cutOff) > 0) return;
+    this.listed.push({ entry, line });
     if (this.listed.length >= 2 * query.limit) this.trim();
   }
 
   build(): Roll {
     this.trim();
+    const added = this.listed.slice(0, Math.max(0, this.query.limit - this.kept.size));
     return {
       countsByType: this.countsByType,
-      certificates: this.listed.map(({ certificate }) => certificate),
+      totals: this.totals,
+      details: this.details.list(),
+      certificates: [...this.kept, ...added.map(({ entry }) => entry.certificate)],
+      lines: new Map([
+        ...this.keptLines,
+        ...added.map(({ entry, line }) => [entry.certificate, line] as const),
+      ]),
+      hasMore: this.matchCount > added.length,
     };
   }
 
   private trim(): void {
-    this.listed = this.listed.sort(compare).slice(0, this.query.limit);
-    this.cutOff = this.listed[this.query.limit - 1];
+    this.listed = this.listed.sort((a, b) => compare(a.entry, b.entry)).slice(0, this.query.limit);
+    this.cutOff = this.listed[this.query.limit - 1]?.entry;
   }
 }
 

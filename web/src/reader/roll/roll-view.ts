@@ -1,19 +1,22 @@
-import { formatNumber, getLanguage, L } from '../../i18n';
+import { formatNumber, getLanguage, isolate, L } from '../../i18n';
 import { rollStates, type RollState } from '../../shared/admission/roll';
-import { openDatabase, type Direction, type StoredCertificate } from '../../shared/database';
+import { listDueSessions } from '../../shared/admission/rules';
+import { openDatabase } from '../../shared/database';
 import { processInSteps, yieldToScans } from '../../shared/scan-priority';
 import { loadSnapshot } from '../../shared/snapshot/storage';
 import { findCertificate } from '../../shared/tally/certificates';
-import { previewEntries, type EntryPreview } from '../../shared/tally/scans';
+import { previewEntries } from '../../shared/tally/scans';
 import { button, byId, create, setText } from '../../ui/dom';
-import { createAttendeeRow } from '../attendee-row';
 import { showDatabaseErrorNotice } from '../notices';
 import type { ReaderSession } from '../reader-session';
 import { getTypeName } from '../refusal-texts';
+import type { ScanResult } from '../scan-result';
 import type { Screens } from '../screens';
 import type { Sheets } from '../sheets';
 import { updateRows } from '../ticket-rows';
 import { createTicketTypeLabel } from '../ticket-type-label';
+import { isSameDetail, type Detail } from './roll-details';
+import { RollList, type RollActions, type RollRow } from './roll-list';
 import { createCounts, loadRoll, type Roll, type RollCounts, type RollQuery } from './roll-loader';
 import { describeAge, describePlace, type RollKnowledge } from './roll-texts';
 import './roll.css';
@@ -24,15 +27,17 @@ const defaultQuery: RollQuery = { state: 'missing', type: null, limit: rowsPerPa
 const pauseToLoadRatio = 3;
 /** Sessions end and attendees are checked out without any change to the data. */
 const maxPauseMs = 15_000;
-const doubleTapMs = 500;
 
 /** Lists who is present and who is missing in the reader's zone. A tap on a name is an ordinary scan. */
 export class RollView {
   private readonly panel = byId('panel-roll');
   private readonly list = byId('roll-list');
+  private readonly detailChoice = byId<HTMLSelectElement>('roll-detail');
+  private readonly rows: RollList;
   private query = defaultQuery;
   private roll: Roll | null = null;
-  private zone = '';
+  /** The zone and the session to which the rows belong. */
+  private scope = '';
   private language = getLanguage();
   private hasAllData = false;
   private loading: AbortController | null = null;
@@ -40,14 +45,18 @@ export class RollView {
   private isRefreshPending = false;
   private loadedAt = 0;
   private pauseMs = 0;
-  private lastTap = { certificate: '', at: 0 };
 
   constructor(
     private readonly session: ReaderSession,
     private readonly sheets: Sheets,
     screens: Screens,
-    private readonly scan: (certificate: StoredCertificate, direction: Direction) => void,
+    actions: RollActions,
   ) {
+    this.rows = new RollList(this.list, session, actions);
+    this.detailChoice.addEventListener('change', () => {
+      const { value } = this.detailChoice;
+      this.select({ detail: value ? (JSON.parse(value) as Detail) : undefined });
+    });
     byId('open-roll').addEventListener('click', () => {
       session.requestNewTickets();
       sheets.closeAll();
@@ -78,8 +87,12 @@ export class RollView {
     setText(byId('roll-age'), age.text);
     byId('roll-age').className = age.isWarning ? 'note' : 'row-detail';
     const isDue = performance.now() - this.loadedAt >= (this.isOutdated ? this.pauseMs : maxPauseMs);
-    if (reader.zone !== this.zone || getLanguage() !== this.language) this.reset();
+    if (this.getScope() !== this.scope || getLanguage() !== this.language) this.reset();
     else if (isDue && !this.loading) this.reload();
+  }
+
+  handleResult(result: ScanResult): void {
+    this.rows.handleResult(result);
   }
 
   markOutdated(): void {
@@ -88,7 +101,7 @@ export class RollView {
 
   /** Removes the names from the page at once, and loads them again if the roll is open. */
   reset(): void {
-    this.zone = this.session.reader.zone;
+    this.scope = this.getScope();
     this.language = getLanguage();
     this.roll = null;
     this.select({});
@@ -101,6 +114,11 @@ export class RollView {
     else this.reload();
   }
 
+  private getScope(): string {
+    const { reader, now } = this.session;
+    return [reader.zone, ...listDueSessions(reader.rules, now).map(({ id }) => id)].join(' ');
+  }
+
   private reload(): void {
     this.isRefreshPending = false;
     this.loading?.abort();
@@ -110,7 +128,7 @@ export class RollView {
 
   private select(change: Partial<RollQuery>): void {
     this.query = { ...this.query, limit: rowsPerPage, ...change };
-    this.list.replaceChildren();
+    this.rows.clear(this.query.state);
     byId('roll-more').hidden = true;
     setText(byId('roll-status'), L('Loading…'));
     this.renderCounts();
@@ -119,22 +137,22 @@ export class RollView {
 
   private async load(signal: AbortSignal): Promise<void> {
     const startedAt = performance.now();
-    const { query, hasAllData } = this;
+    const { hasAllData } = this;
+    const query = { ...this.query, kept: this.rows.certificates };
     this.isOutdated = false;
     this.list.setAttribute('aria-busy', 'true');
     try {
       const roll = await loadRoll(await openDatabase(), this.session.reader, this.session.now, query, signal);
-      const rows = await this.createRows(roll.certificates, query.state, signal);
+      const rows = await this.loadRows(roll, signal);
       await yieldToScans();
       signal.throwIfAborted();
       this.roll = roll;
       // A filter whose button has disappeared could not be switched off.
       if (query.type !== null && !roll.countsByType.has(query.type)) return this.select({ type: null });
-      const counts = sumCounts(roll, query.type);
       this.renderCounts();
-      updateRows(this.list, rows);
-      byId('roll-more').hidden = counts[query.state] <= query.limit;
-      setText(byId('roll-status'), hasAllData ? describeEmptyList(counts, query) : '');
+      this.rows.show(rows, startedAt);
+      byId('roll-more').hidden = !roll.hasMore;
+      setText(byId('roll-status'), hasAllData ? describeList(roll.totals, query) : '');
     } catch (error) {
       if (signal.aborted) return;
       console.error(error);
@@ -155,7 +173,7 @@ export class RollView {
       setText(toggle, labelState(state, count));
       toggle.setAttribute('aria-pressed', String(state === query.state));
     }
-    const hasNotCheckedOut = roll !== null && sumCounts(roll, null)['not-checked-out'] > 0;
+    const hasNotCheckedOut = roll !== null && roll.totals['not-checked-out'] > 0;
     byId('roll-not-checked-out').hidden = !hasNotCheckedOut && query.state !== 'not-checked-out';
     const getName = (type: string) => getTypeName(this.session.reader.rules, type);
     const types = [...(roll?.countsByType ?? [])].sort(([a], [b]) => getName(a).localeCompare(getName(b)));
@@ -164,6 +182,19 @@ export class RollView {
       byId('roll-types'),
       hasChoice ? types.map(([type, counts]) => this.createTypeFilter(type, counts)) : [],
     );
+    this.renderDetailChoice();
+  }
+
+  private renderDetailChoice(): void {
+    const { detail } = this.query;
+    const details = [...(this.roll?.details ?? [])];
+    // The chosen detail stays on offer, so that it can be seen and switched off.
+    if (detail && !details.some((other) => isSameDetail(other, detail))) details.push(detail);
+    const options = details.map((offered) => new Option(describeDetail(offered), JSON.stringify(offered)));
+    updateRows(this.detailChoice, [new Option(L('All attendees'), ''), ...options]);
+    const value = detail ? JSON.stringify(detail) : '';
+    if (this.detailChoice.value !== value) this.detailChoice.value = value;
+    this.detailChoice.hidden = details.length === 0;
   }
 
   private createTypeFilter(type: string, counts: RollCounts): HTMLElement {
@@ -177,52 +208,29 @@ export class RollView {
     return item;
   }
 
-  private async createRows(
-    ids: readonly string[],
-    state: RollState,
-    signal: AbortSignal,
-  ): Promise<HTMLElement[]> {
+  private async loadRows({ certificates: ids, lines }: Roll, signal: AbortSignal): Promise<RollRow[]> {
     const { reader } = this.session;
     const db = await openDatabase();
     const snapshot = await loadSnapshot(db, reader);
-    const rows: HTMLElement[] = [];
+    const rows: RollRow[] = [];
     await processInSteps(ids, async (batch) => {
       signal.throwIfAborted();
       const found = await Promise.all(batch.map((id) => findCertificate(db, snapshot, id)));
       const certificates = found.filter((certificate) => certificate !== undefined);
       const attendees = await previewEntries(db, reader, certificates);
-      await yieldToScans();
-      rows.push(...attendees.map((attendee) => this.createRow(attendee, state)));
+      rows.push(
+        ...attendees.map((attendee) => ({ attendee, line: lines.get(attendee.certificate.certificate) })),
+      );
     });
     return rows;
   }
-
-  private createRow(attendee: EntryPreview, state: RollState): HTMLElement {
-    const { reader, now } = this.session;
-    // On the next day of an event, an attendee who was not checked out is more likely to arrive than to leave.
-    const mayReturn =
-      state === 'not-checked-out' && attendee.answer === 'admitted' && reader.direction !== 'exit';
-    const direction = state === 'missing' || mayReturn ? 'entry' : 'exit';
-    const context = { rules: reader.rules, zone: reader.zone, now };
-    const onChosen = () =>
-      void this.handleTap(attendee.certificate.certificate, direction).catch(showDatabaseErrorNotice);
-    const row = createAttendeeRow(attendee, direction, context, onChosen);
-    row.dataset.state = state;
-    if (reader.direction !== 'both' && reader.direction !== direction) row.querySelector('button')?.remove();
-    return row;
-  }
-
-  private async handleTap(certificate: string, direction: Direction): Promise<void> {
-    const at = performance.now();
-    if (certificate === this.lastTap.certificate && at - this.lastTap.at < doubleTapMs) return;
-    this.lastTap = { certificate, at };
-    // The row is about to disappear. The next row must not get the focus, or a stray Enter would check it in.
-    this.list.focus({ preventScroll: true });
-    // The ticket may have changed since its row was created, for example by a note.
-    const current = await this.session.findCertificate(certificate);
-    if (current) this.scan(current, direction);
-  }
 }
+
+const describeDetail = ([label, value]: Detail): string =>
+  L('{label}: {value}', {
+    label: label === 'company' ? L('Company') : isolate(label),
+    value: isolate(value),
+  });
 
 function labelState(state: RollState, count: string): string {
   switch (state) {
@@ -244,12 +252,16 @@ function sumCounts({ countsByType }: Roll, selectedType: string | null): RollCou
   return sum;
 }
 
-function describeEmptyList(counts: RollCounts, { state, type }: RollQuery): string {
-  // With a filter, "No one is missing" could be taken for the whole group.
-  if (counts[state] > 0 || type !== null) return '';
+/** Describes the whole roll, because "No one is missing" must not be said of a part of the group. */
+function describeList(totals: RollCounts, { state, type, detail }: RollQuery): string {
+  const isFiltered = type !== null || detail !== undefined;
+  if (totals[state] > 0) {
+    const count = formatNumber(totals.missing);
+    return isFiltered && state === 'missing' ? L('Missing from the whole list: {count}', { count }) : '';
+  }
   if (state === 'not-checked-out') return L('No one is waiting to be checked out.');
-  if (counts['not-checked-out'] > 0)
+  if (totals['not-checked-out'] > 0)
     return L('No one is on this list, but some attendees have not been checked out.');
-  if (counts.present + counts.missing === 0) return L('No one is expected here right now.');
+  if (totals.present + totals.missing === 0) return L('No one is expected here right now.');
   return state === 'missing' ? L('No one is missing.') : L('No one is present.');
 }

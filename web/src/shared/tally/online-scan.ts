@@ -9,7 +9,14 @@ import type { Snapshot } from '../snapshot/snapshot';
 import { mergeCertificate } from './certificates';
 import { asClosed, createQuestion, isAnswered, isOpenQuestion } from './questions';
 import { withReply } from './scan-log';
-import { durable, hasUnconfirmedNote, loadOccupancyIfEnforced, previewScan, requiresNoteConfirmation, type Scan } from './scans';
+import {
+  durable,
+  hasUnconfirmedNote,
+  loadOccupancyIfEnforced,
+  previewScan,
+  requiresNoteConfirmation,
+  type Scan,
+} from './scans';
 import { readVisitRecords } from './visits';
 
 /** What a scan needs next, and the newest known state of its certificate. */
@@ -43,7 +50,8 @@ export async function recordQuestion(
     ]);
     if (certificate.isAwaitingIssue) return { kind: 'awaiting-issue', certificate };
     const { answer, dependsOnPeers } = previewScan(reader, { ...scan, certificate }, known, occupancy);
-    if (requiresNoteConfirmation(answer) && hasUnconfirmedNote(scan, certificate)) return { kind: 'note', certificate };
+    if (requiresNoteConfirmation(answer) && hasUnconfirmedNote(scan, certificate))
+      return { kind: 'note', certificate };
     if (dependsOnPeers) return { kind: 'depends-on-peers', certificate, answer };
 
     const question = createQuestion(reader, scan);
