@@ -18,6 +18,10 @@ namespace Actors.Tallying;
 /// <param name="IsCheckOutChosen">
 /// Whether the organiser chose <paramref name="CheckOut"/> against the default, which then no longer applies.
 /// </param>
+/// <param name="HeadCount">
+/// Whether the zone counts a group that checked in elsewhere, such as at a stop of a trip or at an assembly point. This
+/// changes only its roll. The main zone is never a head count, because the group gathers there.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.zone")]
 public sealed record Zone(
     string Id,
@@ -32,7 +36,8 @@ public sealed record Zone(
     bool RefuseWhenFull = false,
     DayOfWeek? WeekStarts = null,
     bool CheckOutDuringSessions = false,
-    bool IsCheckOutChosen = false
+    bool IsCheckOutChosen = false,
+    bool HeadCount = false
 )
 {
     /// <summary>The ID of the zone that every campaign has.</summary>

@@ -96,7 +96,7 @@ public sealed class SchoolTripTests
     {
         await desk.Page.GotoAsync("/console/campaigns/school-trip");
         await Expect(desk.MainContent.Locator(".card.roll"))
-            .ToContainTextAsync(["54 present", "52 present", "54 present", "54 present"]);
+            .ToContainTextAsync(["54 counted", "52 counted", "54 counted", "54 counted"]);
         await desk.Page.AssertAccessibleAndResponsiveAsync("trip-live", savesWholePage: true);
         await desk.ClickAsync("2 missing");
         foreach (var name in missing)

@@ -111,7 +111,10 @@ internal sealed class SamplePdfs(Language language)
             WalkInReaderName: null,
             Erased: false,
             Revoked: false
-        );
+        )
+        {
+            RollState = RollStates.Present,
+        };
         return new PrintedRollLine(attendee, new PersonName("", "", name), ["A 12"]);
     }
 }

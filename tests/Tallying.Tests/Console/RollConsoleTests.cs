@@ -20,13 +20,48 @@ public sealed class RollConsoleTests(ConsoleHost host)
         await using var roll = await host.OpenPageAsync(href);
         await roll.ClickAsync("Ada Lovelace");
         await roll.RefreshAsync();
-        roll.ShouldHaveRow("Ada Lovelace", "Last check-in: Main entrance", "Not seen here");
+        roll.ShouldHaveRow("Ada Lovelace", "Last seen: Main entrance", "Not seen here");
         Assert.Equal("Not seen here", roll.GetDefinitionValue("Status (Museum)"));
         await roll.ClickAsync("Check in");
 
         await roll.RefreshUntilAsync(() => roll.ShowsText("No one is missing."));
         var present = await GetAsync("/api/campaigns/roll-trip/zones/museum/roll?state=present");
         Assert.Contains("Ada Lovelace", present, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Live_WithHeadCounts_SaysWhereTheGroupWasLastCounted()
+    {
+        const string Path = "/api/campaigns/roll-stops";
+        var campaign = await SampleCampaign.CreateAsync(host, "roll-stops");
+        await host.PutAsync($"{Path}/zones/museum", new { name = "Museum", headCount = true });
+        await host.PutAsync($"{Path}/zones/museum", new { name = "Louvre" });
+        await campaign.ScanAsync();
+        await AddAsync("Zoe Absent");
+        await AddAsync("Bob Counted", "main", "museum");
+        await AddAsync("Cy Counted", "main", "museum");
+
+        await using var live = await host.OpenPageAsync("/console/campaigns/roll-stops");
+        await live.RefreshUntilAsync(() => live.ShowsText("Last counted: Louvre 2, Main entrance 1"));
+        await using var roll = await host.OpenPageAsync("/console/campaigns/roll-stops/roll?zone=museum");
+        await roll.RefreshUntilAsync(() => roll.ShowsText("Zoe Absent"));
+
+        Assert.False(live.ShowsText("Present now"));
+        Assert.Equal(["3 counted", "1 absent"], live.GetTexts(".roll:first-child .bars a"));
+        Assert.Equal(["2 counted", "1 missing", "1 not with the group"], live.GetTexts(".roll:last-child .bars a"));
+        Assert.Equal(["Missing", "Counted", "Counted", "Not with the group"], roll.GetTexts(".attendee-status"));
+        roll.ShouldHaveRow("Ada Lovelace", "Last seen: Main entrance");
+        roll.ShouldHaveRow("Zoe Absent", "Not arrived");
+
+        async Task AddAsync(string name, params string[] zones)
+        {
+            var ticket = $"{Path}/certificates/{Guid.NewGuid()}";
+            await host.PutAsync(ticket, new { data = new { name } });
+            foreach (var zone in zones)
+            {
+                await host.PostAsync($"{ticket}/check-in", new StaffScanRequest(zone));
+            }
+        }
     }
 
     [Fact]

@@ -143,7 +143,8 @@ internal sealed class AdmissionCase
             (int?)json["capacity"],
             IsTrue(json["refuseWhenFull"]),
             ReadWeekStart(json),
-            IsTrue(json["checkOutDuringSessions"])
+            IsTrue(json["checkOutDuringSessions"]),
+            HeadCount: IsTrue(json["headCount"])
         );
 
     private static DayOfWeek? ReadWeekStart(JsonNode owner) =>

@@ -117,7 +117,8 @@ export class ScanResultView {
     }
     this.result = result;
     this.shownAt = performance.now();
-    if (this.hasChosen) this.ignoreDoubleTap();
+    // A tick's result opens under a finger that is already on its way to the next name.
+    if (this.hasChosen || result.attempt?.isTick) this.ignoreDoubleTap();
     this.hasChosen = false;
     const { tone, certificate, zone = reader.zone } = result;
     const context = { rules: reader.rules, zone, ticket: certificate, now };

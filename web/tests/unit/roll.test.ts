@@ -30,7 +30,13 @@ interface Case {
   readonly rules: object;
   readonly sessions?: readonly object[];
   readonly tickets: readonly CaseTicket[];
-  readonly rolls: readonly { at: string; zone: string; present: string[]; missing: string[] }[];
+  readonly rolls: readonly {
+    at: string;
+    zone: string;
+    present: string[];
+    missing: string[];
+    lastSeen?: string[];
+  }[];
 }
 
 const file = new URL('../../../tests/admission/roll-cases.json', import.meta.url);
@@ -59,6 +65,11 @@ async function listNames(query: Partial<RollQuery> = {}, now?: number) {
   return Promise.all(
     certificates.map(async (id) => (await findCertificate(scanner.db, snapshot, id))?.data?.name),
   );
+}
+
+async function listLastSeen(now: number) {
+  const { certificates, lines } = await load({}, now);
+  return certificates.map((id) => lines.get(id)?.lastSeen?.zone);
 }
 
 /** Adds a ticket and its scans to the fake API, and returns its UUID. */
@@ -114,8 +125,10 @@ describe.each([
       const present = await listNames({ state: 'present' }, Date.parse(at) / 1000);
       const missing = await listNames({ state: 'missing' }, Date.parse(at) / 1000);
       const notCheckedOut = await listNames({ state: 'not-checked-out' }, Date.parse(at) / 1000);
-      const actual = { at, zone, present, missing, 'not-checked-out': notCheckedOut };
-      expect(actual).toEqual({ 'not-checked-out': [], ...expected });
+      const away = await listNames({ state: 'away' }, Date.parse(at) / 1000);
+      const lastSeen = expected.lastSeen && (await listLastSeen(Date.parse(at) / 1000));
+      const actual = { at, zone, present, missing, away, lastSeen, 'not-checked-out': notCheckedOut };
+      expect(actual).toEqual({ 'not-checked-out': [], away: [], ...expected });
     }
   });
 });
@@ -161,7 +174,7 @@ describe('the roll without a network', () => {
     await until(async () => (await here.heard()).length === 1);
 
     const roll = await loadRoll(here.db, here.reader, here.now, allMissing, loading.signal);
-    expect(roll.countsByType.get('')).toEqual({ present: 1, 'not-checked-out': 0, missing: 0 });
+    expect(roll.countsByType.get('')).toEqual({ present: 1, 'not-checked-out': 0, away: 0, missing: 0 });
   });
 });
 
@@ -258,7 +271,7 @@ describe('a large roll', () => {
     const query = { type: 'odd', limit: 3 };
 
     expect(await listNames(query)).toEqual(['Guest 1251', 'Guest 1253', 'Guest 1255']);
-    const counts = { present: 125, 'not-checked-out': 0, missing: 175 };
+    const counts = { present: 125, 'not-checked-out': 0, away: 0, missing: 175 };
     expect(Object.fromEntries((await load(query)).countsByType)).toEqual({ even: counts, odd: counts });
   });
 

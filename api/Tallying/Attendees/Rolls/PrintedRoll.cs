@@ -64,6 +64,7 @@ internal sealed record PrintedRoll(
     /// <summary>A full list has no status column until an attendee is present, or if it is printed ahead.</summary>
     private bool ShowsStatus =>
         Filter.State is not null
+        || Filter.IsHeadCount
         || (Filter.ChosenPeriod is null && Lines.Any(line => line.State != RollStates.Missing));
 
     public List<RollColumn> ListColumns()
@@ -79,7 +80,13 @@ internal sealed record PrintedRoll(
             columns.Add(new(AttendanceLabels.GetFieldLabel(key, Language), Weight: 1.4, line => line.Details[index]));
         }
 
-        if (ShowsStatus)
+        if (Filter.IsHeadCount)
+        {
+            var status = Language.Translate(AttendanceHeaders.Status);
+            columns.Add(new(status, Weight: 1.7, line => RollTexts.GetHeadCountLabel(Language, line.State)));
+            columns.Add(new(Language.L("Last scan"), Weight: 2.4, DescribeLastSeen));
+        }
+        else if (ShowsStatus)
         {
             columns.Add(new(Language.Translate(AttendanceHeaders.Status), Weight: 1, line => GetStatus(line.Attendee)));
         }
@@ -106,15 +113,41 @@ internal sealed record PrintedRoll(
         var present = RollTexts.FormatPresent(Language, byState[RollStates.Present].Count());
         var notCheckedOut = RollTexts.FormatNotCheckedOut(Language, byState[RollStates.NotCheckedOut].Count());
         var missing = RollTexts.FormatMissing(Language, byState[RollStates.Missing].Count());
+        var away = RollTexts.FormatAway(Language, byState[RollStates.Away].Count());
+        if (Filter.IsHeadCount)
+        {
+            present = RollTexts.FormatCounted(Language, byState[RollStates.Present].Count());
+        }
+
         var withoutExit = byState.Contains(RollStates.NotCheckedOut) ? $"{present}, {notCheckedOut}" : present;
         return Filter.State switch
         {
             RollStates.Present => withoutExit,
             RollStates.NotCheckedOut => notCheckedOut,
             RollStates.Missing => missing,
+            RollStates.Away => away,
+            _ when Filter.IsHeadCount => $"{withoutExit}, {missing}, {away}",
             _ when ShowsStatus => $"{withoutExit}, {missing}",
             _ => Language.N("{count} attendee", "{count} attendees", lines.Count),
         };
+    }
+
+    private string DescribeLastSeen(PrintedRollLine line)
+    {
+        if (line.LastSeen is not { } seen)
+        {
+            return AttendanceLabels.GetStatusLabel(AttendeeStatuses.Expected, Language);
+        }
+
+        var timeZone = TimeZones.Find(Filter.Rules.Event.TimeZone);
+        var local = timeZone.ToLocalTime(seen.Time);
+        var time = Language.FormatTime(TimeOnly.FromDateTime(local));
+        if (local.Date != timeZone.ToLocalTime(Filter.Now).Date)
+        {
+            time = $"{Language.FormatShortDay(DateOnly.FromDateTime(local))} {time}";
+        }
+
+        return RollTexts.DescribeLastSeen(Language, Filter.Rules, line.State, seen, time);
     }
 
     /// <summary>Puts a known surname first, because that is the order in which people search the list.</summary>

@@ -8,7 +8,9 @@ internal static class RollEndpoints
     private const string FiltersDescription =
         "`state` is `present` (inside the zone now, with any ticket), `not-checked-out` (the stay ended less than 24 "
         + "hours ago without an exit) or `missing` (neither, with a ticket that is valid for the zone now or later "
-        + "today, and is for a current session or for none). Omit it for all three. "
+        + "today, and is for a current session or for none). Omit it for all. In a zone with `headCount`, "
+        + "`missing` and `not-checked-out` are those who were with the group in any zone, and come first. "
+        + "The other valid tickets are `away`. "
         + "`type` is the ID of a ticket type, or `(none)`. For a list in advance, `sessionId` or, without sessions, "
         + "`day` (such as `2026-06-12`) selects the tickets that are valid then.";
 
@@ -21,7 +23,7 @@ internal static class RollEndpoints
             .WithName("listRoll")
             .WithAuditAction(TallyAudit.ListRoll)
             .WithSummary("Lists the attendees who are present in a zone or missing from it, by surname.")
-            .WithDescription("Each item's `presence` tells its state. " + FiltersDescription);
+            .WithDescription("Each item's `rollState` tells its state. " + FiltersDescription);
         zone.MapGet("roll.pdf", ExportAsync)
             .ProducesFile("application/pdf")
             .WithName("exportRollPdf")

@@ -18,10 +18,10 @@ public sealed record RollQuery(
         State switch
         {
             null or "" => null,
-            RollStates.Present or RollStates.NotCheckedOut or RollStates.Missing => State,
+            RollStates.Present or RollStates.NotCheckedOut or RollStates.Missing or RollStates.Away => State,
             _ => throw ProblemException.ForField(
                 "state",
-                Translatable("'state' must be present, not-checked-out or missing.")
+                Translatable("'state' must be present, not-checked-out, missing or away.")
             ),
         };
 

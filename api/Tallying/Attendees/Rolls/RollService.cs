@@ -59,6 +59,27 @@ internal sealed class RollService(
             cancellationToken
         );
 
+    /// <summary>Counts the group by the zone where it was last counted. It is empty without head counts.</summary>
+    public Task<IReadOnlyList<GroupPart>> CountGroupAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken
+    ) =>
+        lists.ReadWholeEventAsync<IReadOnlyList<GroupPart>>(
+            caller,
+            slug,
+            nameof(CountGroupAsync),
+            s_largeZoneCountsLifetime,
+            async cancel =>
+            {
+                var main = await CreateFilterAsync(slug, new RollQuery(Zone.MainId), cancel);
+                return main.Rules.Zones.FirstOrDefault(zone => zone.HeadCount) is { } stop
+                    ? await store.CountGroupAsync(slug, main with { Zone = stop }, cancel)
+                    : [];
+            },
+            cancellationToken
+        );
+
     public async Task<ListPage<AttendeeLine>> ListRollAsync(
         Caller caller,
         string slug,
@@ -81,7 +102,7 @@ internal sealed class RollService(
     }
 
     /// <summary>Completes a page of <see cref="ListRollAsync"/>, which has already recorded the read.</summary>
-    public Task<Dictionary<Guid, LastEntry>> FindLastEntriesAsync(
+    public Task<Dictionary<Guid, LastSeen>> FindLastSeenAsync(
         Caller caller,
         string slug,
         ListPage<AttendeeLine> page,
@@ -92,7 +113,7 @@ internal sealed class RollService(
             slug,
             page,
             getLifetime: null,
-            cancel => store.FindLastEntriesAsync(slug, page.Items.Select(line => line.Id), cancel),
+            cancel => store.FindLastSeenAsync(slug, page.Items.Select(line => line.Id), cancel),
             cancellationToken
         );
 

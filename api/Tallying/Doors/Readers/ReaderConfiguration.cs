@@ -156,7 +156,8 @@ internal sealed class ReaderConfiguration(
             zone.Capacity,
             zone.RefuseWhenFull,
             WireNames.FormatWeekday(zone.WeekStarts),
-            zone.CheckOutDuringSessions
+            zone.CheckOutDuringSessions,
+            zone.HeadCount
         );
 
     private static ConfiguredTicketType DescribeType(TicketType type, EntryRules rules) =>

@@ -92,7 +92,8 @@ internal sealed record ConfiguredZone(
     int? Capacity,
     bool RefuseWhenFull,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? WeekStarts = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool CheckOutDuringSessions = false
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool CheckOutDuringSessions = false,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool HeadCount = false
 );
 
 /// <summary>A ticket type, and when it is valid.</summary>

@@ -261,7 +261,8 @@ internal static class EntryRulesEndpoints
             zone.Id,
             new RuleSentences(rules, http.GetStaffApiLanguage()).DescribeZone(zone),
             WireNames.FormatWeekday(zone.WeekStarts),
-            zone.CheckOutDuringSessions
+            zone.CheckOutDuringSessions,
+            zone.HeadCount
         );
 
     private static TicketTypeBody ToBody(HttpContext http, EntryRules rules, TicketType type) =>

@@ -49,7 +49,8 @@ internal static class EntryRulesParser
             body.RefuseWhenFull ?? false,
             policy == EntryPolicy.Weekly ? ParseWeekStart(body.WeekStarts) : null,
             checkOut && (body.CheckOutDuringSessions ?? isChosen),
-            IsCheckOutChosen(body.CheckOut, rules.FindZone(id), rules)
+            IsCheckOutChosen(body.CheckOut, rules.FindZone(id), rules),
+            id != Zone.MainId && (body.HeadCount ?? rules.FindZone(id)?.HeadCount ?? false)
         );
     }
 

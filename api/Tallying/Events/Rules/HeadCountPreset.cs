@@ -49,6 +49,7 @@ internal static class HeadCountPreset
                     Max = null,
                     WeekStarts = null,
                     Types = null,
+                    HeadCount = zone.Id != Zone.MainId,
                 }
             );
         }

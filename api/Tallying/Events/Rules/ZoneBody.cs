@@ -29,6 +29,10 @@ namespace Actors.Api.Tallying.Events;
 /// Whether <c>checkOut</c> includes the attendees of a session that is still running. Default: true if this request
 /// switches <c>checkOut</c> on or moves its time, and otherwise unchanged.
 /// </param>
+/// <param name="HeadCount">
+/// Whether only the attendees who were with the group are missing from the zone's roll. It is kept if omitted, and
+/// ignored for the zone <c>main</c>.
+/// </param>
 public sealed record ZoneBody(
     string? Name = null,
     string? Policy = null,
@@ -42,5 +46,6 @@ public sealed record ZoneBody(
     string? Id = null,
     string? Description = null,
     string? WeekStarts = null,
-    bool? CheckOutDuringSessions = null
+    bool? CheckOutDuringSessions = null,
+    bool? HeadCount = null
 );

@@ -173,14 +173,15 @@ public sealed class AttendanceStore(Tables tables)
         return await tables.PageAsync<AttendeeLine>(list, query, sql.Parameters, cancellationToken);
     }
 
-    internal static ListSql CreateListSql(AttendeeFilterSql sql, ListQuery query)
+    /// <param name="rollState">The expression for <see cref="AttendeeLine.RollState"/>.</param>
+    internal static ListSql CreateListSql(AttendeeFilterSql sql, ListQuery query, string rollState = "NULL")
     {
         var columns = $"""
             a.certificate AS id, a.name, a.email, a.reference, {sql.Status} AS status,
             {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate, a.ticket_type AS type, a.blocked,
             {TicketOriginStore.WalkInReaderNameSql} AS walk_in_reader_name,
             EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = a.certificate AND c.erased) AS erased,
-            a.revoked, {sql.SessionId} AS session_id, {sql.Presence} AS presence
+            a.revoked, {sql.SessionId} AS session_id, {sql.Presence} AS presence, {rollState} AS roll_state
             """;
 
         // The order by surname must match its index, which has no name_key.

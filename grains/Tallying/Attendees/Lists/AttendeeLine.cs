@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Tallying.Attendees;
 
 /// <summary>
@@ -37,6 +39,12 @@ public sealed record AttendeeLine(
     string? Presence = null
 )
 {
+    /// <summary>
+    /// Only in a zone's roll: <c>present</c>, <c>not-checked-out</c>, <c>missing</c> or, in a head count, <c>away</c>.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? RollState { get; init; }
+
     /// <inheritdoc cref="PresenceStates.Refine"/>
     public string GetShownStatus() => PresenceStates.Refine(Status, Presence);
 }

@@ -5,6 +5,8 @@ namespace Actors.Tallying.Attendees;
 public sealed record PrintedRollLine(AttendeeLine Attendee, PersonName Name, IReadOnlyList<string> Details)
 {
     /// <summary>One of <see cref="RollStates"/>.</summary>
-    public string State =>
-        Attendee.Presence is RollStates.Present or RollStates.NotCheckedOut ? Attendee.Presence : RollStates.Missing;
+    public string State => Attendee.RollState!;
+
+    /// <summary>Set only in a head count, and only for an attendee who has been scanned.</summary>
+    public LastSeen? LastSeen { get; init; }
 }

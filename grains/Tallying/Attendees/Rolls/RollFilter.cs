@@ -22,6 +22,9 @@ public sealed record RollFilter(EntryRules Rules, Zone Zone, DateTimeOffset Now,
     /// </summary>
     public TimeWindow? ChosenPeriod { get; init; }
 
+    /// <summary>A list that is prepared in advance cannot know who will be with the group.</summary>
+    public bool IsHeadCount => Zone.HeadCount && ChosenPeriod is null;
+
     /// <summary>A ticket is due if it is valid at some time in this period.</summary>
     internal TimeWindow Period =>
         ChosenPeriod ?? new TimeWindow(Now, ZoneDays.GetPeriod(Rules, Zone, ZoneDays.GetDay(Rules, Zone, Now)).Until);

@@ -7,12 +7,14 @@ namespace Actors.Tallying.Attendees;
 /// </remarks>
 internal sealed class RollSql
 {
-    /// <summary>Skips the tickets of past sessions, except those that staff have recently let in anyway.</summary>
-    private const string IsCandidateInSeries = $"""
-        a.certificate IN (
-          {AttendeeFilterSql.SelectTicketsSince}
-          UNION ALL SELECT certificate FROM tally_entry WHERE campaign = @campaign AND zone = @zone AND time > @recently)
-        """;
+    /// <summary>A head count lists those who must be looked for first, and those who are away last.</summary>
+    private static readonly string[] s_headCountOrder =
+    [
+        RollStates.Missing,
+        RollStates.NotCheckedOut,
+        RollStates.Present,
+        RollStates.Away,
+    ];
 
     /// <summary>The stay of an expired session ticket ends that night. A day can have 25 hours.</summary>
     private static readonly TimeSpan s_longestLateStay = TimeSpan.FromHours(25);
@@ -25,7 +27,7 @@ internal sealed class RollSql
         var alwaysOpen = roll.Zone with { Windows = null };
         var isInPeriod = Attendees.CreateWindowCondition(tables, "due", [alwaysOpen], _ => roll.Period);
         var isDue = $"{AttendeeFilterSql.IsValid} AND {isInPeriod}";
-        var isCandidate = "a.campaign = @campaign";
+        IsCandidate = "a.campaign = @campaign";
         if (roll.Rules.Event.HasSessions)
         {
             var lapsed = roll.Now - Passage.LateExitPeriod;
@@ -34,16 +36,29 @@ internal sealed class RollSql
             Attendees.Parameters["recently"] = ColumnTypes.ToTicks(lapsed - s_longestLateStay);
             var dueSessions = $"SELECT wanted FROM {tables.JsonRowsSql("@due", "wanted uuid")}";
             isDue += $" AND (a.session_id IS NULL OR a.session_id IN ({dueSessions}))";
-            isCandidate = IsCandidateInSeries;
+            IsCandidate = CreateCandidateInSeriesCondition(roll);
         }
 
         var isListed = roll.ChosenPeriod is null ? $"(({isDue}) OR {Attendees.AwaitsExit})" : isDue;
-        var hasState = roll.State switch
+        State = $"""
+            CASE WHEN {Attendees.IsInside} THEN '{RollStates.Present}'
+              WHEN {Attendees.AwaitsExit} THEN '{RollStates.NotCheckedOut}' ELSE '{RollStates.Missing}' END
+            """;
+        if (roll.IsHeadCount)
         {
-            RollStates.Present => roll.IsForEvacuation ? Attendees.AwaitsExit : Attendees.IsInside,
-            RollStates.NotCheckedOut => Attendees.IsNotCheckedOut,
-            RollStates.Missing => $"NOT {Attendees.AwaitsExit}",
-            _ => "1 = 1",
+            State = CreateHeadCountState(tables, roll, isDue);
+            isListed = $"{State} IS NOT NULL";
+            var ranks = s_headCountOrder.Select((state, rank) => $"WHEN '{state}' THEN {rank}");
+            SurnameOrder = $"CASE {State} {string.Join(' ', ranks)} END, {SurnameOrder}";
+        }
+
+        Attendees.Parameters["state"] = roll.State ?? "";
+        var hasState = roll switch
+        {
+            { State: null } => "1 = 1",
+            { State: RollStates.Present, IsForEvacuation: true, IsHeadCount: false } => Attendees.AwaitsExit,
+            { State: RollStates.Present } => Attendees.IsInside,
+            _ => $"{State} = @state",
         };
         var hasType = roll.Type switch
         {
@@ -51,11 +66,53 @@ internal sealed class RollSql
             RollFilter.NoType => "a.ticket_type IS NULL",
             _ => "a.ticket_type = @type",
         };
-        Where = $"{isCandidate} AND {hasType} AND {isListed} AND {hasState}";
+        Where = $"{IsCandidate} AND {hasType} AND {isListed} AND {hasState}";
     }
 
     /// <summary>The expressions for an attendee in the roll's zone, and the parameters of the query.</summary>
     public AttendeeFilterSql Attendees { get; }
 
+    /// <summary>The condition that the attendee can be on the roll, by which the database finds the rows.</summary>
+    public string IsCandidate { get; }
+
     public string Where { get; }
+
+    /// <summary>The attendee's part of the roll, as one of <see cref="RollStates"/>.</summary>
+    public string State { get; }
+
+    public string SurnameOrder { get; } = "a.surname_key";
+
+    /// <summary>Skips the tickets of past sessions, except those that staff have recently let in anyway.</summary>
+    private string CreateCandidateInSeriesCondition(RollFilter roll)
+    {
+        var zones = roll.IsHeadCount ? roll.Rules.Zones.ToList() : [roll.Zone];
+        foreach (var (index, zone) in zones.Index())
+        {
+            Attendees.Parameters[$"entered{index}"] = zone.Id;
+        }
+
+        return $"""
+            a.certificate IN (
+              {AttendeeFilterSql.SelectTicketsSince}
+              UNION ALL SELECT certificate FROM tally_entry WHERE campaign = @campaign AND time > @recently
+                AND zone IN ({string.Join(", ", zones.Select((_, index) => $"@entered{index}"))}))
+            """;
+    }
+
+    /// <summary>
+    /// Any ticket can be with the group, as any ticket can be present. The state is null for an attendee who is not on
+    /// the roll.
+    /// </summary>
+    private string CreateHeadCountState(Tables tables, RollFilter roll, string isDue)
+    {
+        var hasLeft = GroupSql.CreateHasLeftCondition(tables, roll.Rules, Attendees.Parameters);
+        Attendees.Parameters["admitted"] = ColumnTypes.ToJson(roll.Zone.Types ?? []);
+        var isAdmitted = roll.Zone.Types is null ? "1 = 1" : $"a.ticket_type IN {tables.JsonValuesSql("@admitted")}";
+        return $"""
+            CASE WHEN {Attendees.IsInside} THEN '{RollStates.Present}'
+              WHEN a.inside_until > @lapsed AND {isAdmitted} AND NOT {hasLeft}
+                THEN CASE WHEN a.inside_until > @now THEN '{RollStates.Missing}' ELSE '{RollStates.NotCheckedOut}' END
+              WHEN {isDue} THEN '{RollStates.Away}' END
+            """;
+    }
 }

@@ -25,27 +25,52 @@ public sealed class RollStore(Tables tables, EventSessionStore sessions)
     public async Task<RollCounts> CountAsync(string campaign, RollFilter roll, CancellationToken cancellationToken)
     {
         var sql = new RollSql(tables, campaign, roll);
-        var types = await tables.ListAsync(
+        var rows = await tables.ListAsync<CountRow>(
             $"""
-            SELECT a.ticket_type, count(*) AS total, count(*) FILTER (WHERE {sql.Attendees.IsInside}) AS present,
-              count(*) FILTER (WHERE {sql.Attendees.AwaitsExit}) AS without_exit
-            FROM tally_attendee a WHERE {sql.Where} GROUP BY a.ticket_type ORDER BY 2 DESC, 1 NULLS LAST
+            SELECT a.ticket_type, {sql.State} AS state, count(*) AS total
+            FROM tally_attendee a WHERE {sql.Where} GROUP BY 1, 2 ORDER BY 1 NULLS LAST
             """,
             sql.Attendees.Parameters,
-            (CountRow row) =>
-                new RollTypeCount(
-                    row.TicketType,
-                    row.Present,
-                    row.Total - row.WithoutExit,
-                    row.WithoutExit - row.Present
-                ),
             cancellationToken
         );
+        var types = rows.GroupBy(row => row.TicketType)
+            .OrderByDescending(type => type.Sum(row => row.Total))
+            .Select(type => new RollTypeCount(
+                type.Key,
+                Sum(type, RollStates.Present),
+                Sum(type, RollStates.Missing),
+                Sum(type, RollStates.NotCheckedOut),
+                Sum(type, RollStates.Away)
+            ));
         return new RollCounts(
-            types.Sum(type => type.Present),
-            types.Sum(type => type.Missing),
+            Sum(rows, RollStates.Present),
+            Sum(rows, RollStates.Missing),
             [.. types.Take(MaxTypeCounts)],
-            types.Sum(type => type.NotCheckedOut)
+            Sum(rows, RollStates.NotCheckedOut),
+            Sum(rows, RollStates.Away)
+        );
+
+        static long Sum(IEnumerable<CountRow> counts, string state) =>
+            counts.Where(row => row.State == state).Sum(row => row.Total);
+    }
+
+    /// <summary>Counts the group that is present now by the zone of the last entry, largest part first.</summary>
+    /// <param name="roll">The current roll of any head count.</param>
+    public async Task<IReadOnlyList<GroupPart>> CountGroupAsync(
+        string campaign,
+        RollFilter roll,
+        CancellationToken cancellationToken
+    )
+    {
+        var sql = new RollSql(tables, campaign, roll);
+        var hasLeft = GroupSql.CreateHasLeftCondition(tables, roll.Rules, sql.Attendees.Parameters);
+        return await tables.ListAsync<GroupPart>(
+            $"""
+            SELECT {GroupSql.LastEntryZone} AS zone, count(*) AS count FROM tally_attendee a
+            WHERE {sql.IsCandidate} AND a.inside_until > @now AND NOT {hasLeft} GROUP BY 1 ORDER BY 2 DESC, 1
+            """,
+            sql.Attendees.Parameters,
+            cancellationToken
         );
     }
 
@@ -59,37 +84,49 @@ public sealed class RollStore(Tables tables, EventSessionStore sessions)
     {
         query = query with { Sort = query.Sort ?? AttendanceStore.SurnameSort };
         var sql = new RollSql(tables, campaign, roll);
-        var list = AttendanceStore.CreateListSql(sql.Attendees, query) with
+        var list = AttendanceStore.CreateListSql(sql.Attendees, query, sql.State) with
         {
             Where = sql.Where,
             NameSearchSql = "a.search_key",
         };
+        list.Sorts[AttendanceStore.SurnameSort] = sql.SurnameOrder;
+        if (roll.IsHeadCount)
+        {
+            list.Sorts["status"] = sql.State;
+        }
+
         return tables.PageAsync<AttendeeLine>(list, query, sql.Attendees.Parameters, cancellationToken);
     }
 
-    /// <summary>Returns the last check-in, in any zone, of those attendees who have one.</summary>
-    public async Task<Dictionary<Guid, LastEntry>> FindLastEntriesAsync(
+    /// <summary>Returns the last passage, in any zone, of those attendees who have one.</summary>
+    public async Task<Dictionary<Guid, LastSeen>> FindLastSeenAsync(
         string campaign,
         IEnumerable<Guid> certificates,
         CancellationToken cancellationToken
     )
     {
-        var entries = await tables.ListAsync<LastEntry>(
+        var passages = await tables.ListAsync<LastSeen>(
             $"""
-            SELECT certificate, zone, time FROM (
-              SELECT campaign, certificate, zone, time,
-                row_number() OVER (PARTITION BY certificate ORDER BY time DESC, event_id) AS recency
-              FROM tally_entry WHERE certificate IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
-            ) AS entries WHERE recency = 1 AND campaign = @campaign
+            SELECT certificate, zone, time, passage = {PassageSql.Exit} AS is_exit FROM (
+              SELECT campaign, certificate, zone, time, passage,
+                row_number() OVER (PARTITION BY certificate ORDER BY time DESC, event_id DESC) AS recency
+              FROM tally_event e WHERE passage IS NOT NULL AND {PassageSql.IsNotUndone("e")}
+                AND certificate IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
+            ) AS passages WHERE recency = 1 AND campaign = @campaign
             """,
-            new { campaign, ids = ColumnTypes.ToJson(certificates.Select(wanted => new { wanted })) },
+            new
+            {
+                campaign,
+                staff = Guid.Empty,
+                ids = ColumnTypes.ToJson(certificates.Select(wanted => new { wanted })),
+            },
             cancellationToken
         );
-        return entries.ToDictionary(entry => entry.Certificate);
+        return passages.ToDictionary(passage => passage.Certificate);
     }
 
     /// <summary>Returns a whole roll by surname, or null if it has more lines than the limit.</summary>
-    /// <remarks>In the current roll, those who are not checked out come last.</remarks>
+    /// <remarks>The current roll ends with those who are not checked out. A head count has its own order.</remarks>
     /// <param name="detailKeys">The keys of the metadata or data to include.</param>
     public async Task<IReadOnlyList<PrintedRollLine>?> ReadForPrintingAsync(
         string campaign,
@@ -101,10 +138,11 @@ public sealed class RollStore(Tables tables, EventSessionStore sessions)
     {
         // Use a single query. With pages, a check-out in between would drop another name from an evacuation list.
         var sql = new RollSql(tables, campaign, roll);
+        var columns = AttendanceStore.CreateListSql(sql.Attendees, new ListQuery(), sql.State).Columns;
         var attendees = await tables.ListAsync<AttendeeLine>(
             $"""
-            SELECT {AttendanceStore.CreateListSql(sql.Attendees, new ListQuery()).Columns} FROM tally_attendee a
-            WHERE {sql.Where} ORDER BY a.surname_key, a.certificate LIMIT {limit + 1}
+            SELECT {columns} FROM tally_attendee a
+            WHERE {sql.Where} ORDER BY {sql.SurnameOrder}, a.certificate LIMIT {limit + 1}
             """,
             sql.Attendees.Parameters,
             cancellationToken
@@ -125,10 +163,18 @@ public sealed class RollStore(Tables tables, EventSessionStore sessions)
                 new { ids = ColumnTypes.ToJson(page.Select(attendee => new { wanted = attendee.Id })) },
                 cancellationToken
             );
-            lines.AddRange(page.Join(rows, attendee => attendee.Id, row => row.Certificate, CreateLine));
+            var lastSeen = roll.IsHeadCount
+                ? await FindLastSeenAsync(campaign, page.Select(attendee => attendee.Id), cancellationToken)
+                : [];
+            lines.AddRange(
+                page.Join(rows, attendee => attendee.Id, row => row.Certificate, CreateLine)
+                    .Select(line => line with { LastSeen = lastSeen.GetValueOrDefault(line.Attendee.Id) })
+            );
         }
 
-        return roll.ChosenPeriod is null ? [.. lines.OrderBy(line => line.State == RollStates.NotCheckedOut)] : lines;
+        return roll is { ChosenPeriod: null, IsHeadCount: false }
+            ? [.. lines.OrderBy(line => line.State == RollStates.NotCheckedOut)]
+            : lines;
 
         PrintedRollLine CreateLine(AttendeeLine attendee, FieldsRow row)
         {
@@ -141,7 +187,7 @@ public sealed class RollStore(Tables tables, EventSessionStore sessions)
         }
     }
 
-    private sealed record CountRow(string? TicketType, long Total, long Present, long WithoutExit);
+    private sealed record CountRow(string? TicketType, string State, long Total);
 
     private sealed record FieldsRow(Guid Certificate, string Data, string Metadata);
 }

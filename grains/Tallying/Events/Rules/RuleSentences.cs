@@ -20,6 +20,11 @@ public sealed class RuleSentences(EntryRules rules, Language language)
             sentences.Add(language.L("A ticket type’s own allowance takes precedence."));
         }
 
+        if (zone.HeadCount)
+        {
+            sentences.Add(language.L("This is a head count: only those who were with the group can be missing."));
+        }
+
         if (zone.Windows is not null)
         {
             sentences.Add(DescribeOpeningTimes(zone));

@@ -1,14 +1,17 @@
 import { P } from '../../i18n';
+import { isRefusal } from '../../shared/admission/answers';
 import type { RollState } from '../../shared/admission/roll';
+import { getZone } from '../../shared/admission/rules';
 import type { Direction, StoredCertificate } from '../../shared/database';
 import type { EntryPreview } from '../../shared/tally/scans';
-import { button } from '../../ui/dom';
+import { button, create } from '../../ui/dom';
 import { createAttendeeRow } from '../attendee-row';
 import { showDatabaseErrorNotice } from '../notices';
 import type { ReaderSession } from '../reader-session';
 import { isAcceptedScan, type ScanResult } from '../scan-result';
 import { getDisplayName, updateRows } from '../ticket-rows';
 import type { RollLine } from './roll-loader';
+import { describeLastSeen } from './roll-texts';
 
 const doubleTapMs = 500;
 
@@ -108,8 +111,14 @@ export class RollList {
     updateRows(this.list, elements);
   }
 
+  private get isHeadCount(): boolean {
+    const { rules, zone } = this.session.reader;
+    return getZone(rules, zone).headCount === true;
+  }
+
   private getDirection({ answer }: EntryPreview): Direction {
-    if (this.state !== 'not-checked-out') return this.state === 'present' ? 'exit' : 'entry';
+    if (this.state !== 'not-checked-out' || this.isHeadCount)
+      return this.state === 'present' ? 'exit' : 'entry';
     // On the next day of an event, an attendee who was not checked out is more likely to arrive than to leave.
     return answer === 'admitted' && this.session.reader.direction !== 'exit' ? 'entry' : 'exit';
   }
@@ -129,6 +138,12 @@ export class RollList {
           () => void this.tick(certificate, direction).catch(showDatabaseErrorNotice),
         ),
     );
+    if (line && line.state !== 'present' && !tick && this.isHeadCount) {
+      const lastSeen = create('p', 'row-status', describeLastSeen(line, reader, now));
+      const status = row.querySelector('.row-status')!;
+      if (isRefusal(attendee.answer)) status.after(lastSeen);
+      else status.replaceWith(lastSeen);
+    }
     const action = row.querySelector('button')!;
     const mayScan = reader.direction === 'both' || reader.direction === direction;
     row.dataset.direction = direction;

@@ -2,8 +2,15 @@
  * Computes the roll from everything on this device: the snapshot, and the tickets and scans stored since,
  * including those of linked phones. It works in short steps, and takes none while a scan is being answered.
  */
-import { fold, getExitDeadline, getInsideUntil } from '../../shared/admission/fold';
-import { createExpectation, getSurnameKey, type RollState } from '../../shared/admission/roll';
+import { fold } from '../../shared/admission/fold';
+import {
+  createRollRule,
+  findLastSeen,
+  getSurnameKey,
+  toStay,
+  type RollState,
+  type Stay,
+} from '../../shared/admission/roll';
 import type { Ticket } from '../../shared/admission/rules';
 import type {
   ActorsDb,
@@ -38,7 +45,7 @@ export interface RollQuery {
 
 export type RollCounts = Record<RollState, number>;
 
-export const createCounts = (): RollCounts => ({ present: 0, 'not-checked-out': 0, missing: 0 });
+export const createCounts = (): RollCounts => ({ present: 0, 'not-checked-out': 0, missing: 0, away: 0 });
 
 export interface Roll {
   /** The key for the tickets without a type is an empty string. */
@@ -57,10 +64,11 @@ export interface Roll {
 
 export interface RollLine {
   readonly state: RollState;
+  /** The stay with the attendee's last passage in any zone. */
+  readonly lastSeen: Stay | undefined;
 }
 
-/** When the attendee stops being present in each zone, and when "not checked out" ends. */
-type Stays = readonly { readonly zone: string; readonly until: number; readonly exitDeadline: number }[];
+type Stays = readonly Stay[];
 
 /** What the roll needs of a ticket. It depends neither on the rules nor on the time, so it can be cached. */
 interface RollEntry extends Ticket {
@@ -97,7 +105,7 @@ export async function loadRoll(
   const pages = await parsePages(reader, snapshot, steps);
   const changed = await readChangedEntries(db, reader, snapshot, steps);
   const recordsByCertificate = await readRecords(db, reader, steps);
-  const isExpected = createExpectation(reader.rules, reader.zone, now);
+  const getState = createRollRule(reader.rules, reader.zone, now);
   const builder = new RollBuilder(query);
 
   for (const entries of pages) {
@@ -109,12 +117,9 @@ export async function loadRoll(
   return builder.build();
 
   function add(entry: RollEntry): void {
-    const stay = getStays(entry)?.find(
-      ({ zone, exitDeadline }) => zone === reader.zone && now < exitDeadline,
-    );
-    if (stay && !isReplaced(entry))
-      builder.add(entry, { state: now < stay.until ? 'present' : 'not-checked-out' });
-    else if (isExpected(entry)) builder.add(entry, { state: 'missing' });
+    const stays = isReplaced(entry) ? [] : (getStays(entry) ?? []);
+    const state = getState(entry, stays);
+    if (state) builder.add(entry, { state, lastSeen: findLastSeen(stays) });
   }
 
   function getStays({ certificate, stays }: RollEntry): Stays | null {
@@ -198,11 +203,7 @@ async function readRecords(
 function computeStays(reader: StoredReader, records: readonly TallyRecord[]): Stays | null {
   if (records.length === 0) return null;
   const { visits } = fold(toAdmissionEvents(reader, records));
-  return [...visits].map(([zone, visit]) => ({
-    zone,
-    until: getInsideUntil(visit),
-    exitDeadline: getExitDeadline(visit),
-  }));
+  return [...visits].map(([zone, visit]) => toStay(zone, visit));
 }
 
 function createEntry(

@@ -1,9 +1,10 @@
-import { joinFacts, L } from '../../i18n';
+import { isolate, joinFacts, L } from '../../i18n';
 import type { Door } from '../../peers/doors';
 import { listDueSessions } from '../../shared/admission/rules';
 import type { StoredReader } from '../../shared/database';
-import { describeSessionStart, getZoneName } from '../refusal-texts';
+import { describeSessionStart, formatShortTime, getZoneName } from '../refusal-texts';
 import { formatAgo } from '../time-format';
+import type { RollLine } from './roll-loader';
 
 const maxNamedDoors = 3;
 
@@ -45,4 +46,18 @@ export function describePlace({ rules, zone }: StoredReader, now: number): strin
   for (const start of starts) parts.push(describeSessionStart(start, { rules, zone, now }));
   if (starts.size === 0 && rules.hasSessions) parts.push(L('No session is running'));
   return joinFacts(...parts);
+}
+
+/** Says where a head count should look for an attendee. Only for one who is away does an exit mean more than that. */
+export function describeLastSeen(
+  { state, lastSeen }: RollLine,
+  { rules }: StoredReader,
+  now: number,
+): string {
+  if (!lastSeen) return L('Not arrived');
+  const zone = isolate(getZoneName(rules, lastSeen.zone));
+  const time = formatShortTime(lastSeen.seenAt, { rules, zone: lastSeen.zone, now });
+  return lastSeen.isExit && state === 'away'
+    ? L('Checked out: {zone}, {time}', { zone, time })
+    : L('Last seen: {zone}, {time}', { zone, time });
 }

@@ -1,6 +1,6 @@
 import { formatNumber, getLanguage, isolate, L } from '../../i18n';
 import { rollStates, type RollState } from '../../shared/admission/roll';
-import { listDueSessions } from '../../shared/admission/rules';
+import { getZone, listDueSessions } from '../../shared/admission/rules';
 import { openDatabase } from '../../shared/database';
 import { processInSteps, yieldToScans } from '../../shared/scan-priority';
 import { loadSnapshot } from '../../shared/snapshot/storage';
@@ -104,7 +104,7 @@ export class RollView {
     this.scope = this.getScope();
     this.language = getLanguage();
     this.roll = null;
-    this.select({});
+    this.select(this.query.state === 'away' && !this.isHeadCount ? { state: 'missing' } : {});
   }
 
   /** Shows the effect of the operator's action without waiting for the next background load. */
@@ -114,9 +114,16 @@ export class RollView {
     else this.reload();
   }
 
+  private get isHeadCount(): boolean {
+    const { rules, zone } = this.session.reader;
+    return getZone(rules, zone).headCount === true;
+  }
+
   private getScope(): string {
     const { reader, now } = this.session;
-    return [reader.zone, ...listDueSessions(reader.rules, now).map(({ id }) => id)].join(' ');
+    return [reader.zone, this.isHeadCount, ...listDueSessions(reader.rules, now).map(({ id }) => id)].join(
+      ' ',
+    );
   }
 
   private reload(): void {
@@ -152,7 +159,7 @@ export class RollView {
       this.renderCounts();
       this.rows.show(rows, startedAt);
       byId('roll-more').hidden = !roll.hasMore;
-      setText(byId('roll-status'), hasAllData ? describeList(roll.totals, query) : '');
+      setText(byId('roll-status'), hasAllData ? describeList(roll.totals, query, this.isHeadCount) : '');
     } catch (error) {
       if (signal.aborted) return;
       console.error(error);
@@ -175,6 +182,7 @@ export class RollView {
     }
     const hasNotCheckedOut = roll !== null && roll.totals['not-checked-out'] > 0;
     byId('roll-not-checked-out').hidden = !hasNotCheckedOut && query.state !== 'not-checked-out';
+    byId('roll-away').hidden = !this.isHeadCount;
     const getName = (type: string) => getTypeName(this.session.reader.rules, type);
     const types = [...(roll?.countsByType ?? [])].sort(([a], [b]) => getName(a).localeCompare(getName(b)));
     const hasChoice = types.length > 1 || query.type !== null;
@@ -240,6 +248,8 @@ function labelState(state: RollState, count: string): string {
       return L('Present ({count})', { count });
     case 'not-checked-out':
       return L('Not checked out ({count})', { count });
+    case 'away':
+      return L('Not with the group ({count})', { count });
   }
 }
 
@@ -253,8 +263,9 @@ function sumCounts({ countsByType }: Roll, selectedType: string | null): RollCou
 }
 
 /** Describes the whole roll, because "No one is missing" must not be said of a part of the group. */
-function describeList(totals: RollCounts, { state, type, detail }: RollQuery): string {
+function describeList(totals: RollCounts, { state, type, detail }: RollQuery, isHeadCount: boolean): string {
   const isFiltered = type !== null || detail !== undefined;
+  if (state === 'away') return '';
   if (totals[state] > 0) {
     const count = formatNumber(totals.missing);
     return isFiltered && state === 'missing' ? L('Missing from the whole list: {count}', { count }) : '';
@@ -262,6 +273,7 @@ function describeList(totals: RollCounts, { state, type, detail }: RollQuery): s
   if (state === 'not-checked-out') return L('No one is waiting to be checked out.');
   if (totals['not-checked-out'] > 0)
     return L('No one is on this list, but some attendees have not been checked out.');
+  if (isHeadCount && state === 'missing') return L('No one who was with the group is missing.');
   if (totals.present + totals.missing === 0) return L('No one is expected here right now.');
   return state === 'missing' ? L('No one is missing.') : L('No one is present.');
 }

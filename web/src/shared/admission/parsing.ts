@@ -62,6 +62,7 @@ function parseZone(zone: JsonObject): Zone {
     dayEnds: /^\d\d:\d\d/.exec(asString(zone.dayEnds))?.[0] ?? defaultZone.dayEnds,
     checkOut: zone.checkOut === true,
     ...(zone.checkOutDuringSessions === true && { checkOutDuringSessions: true }),
+    ...(zone.headCount === true && { headCount: true }),
     capacity: asNumberOrNull(zone.capacity),
     refuseWhenFull: zone.refuseWhenFull === true,
   };

@@ -35,6 +35,7 @@ public abstract partial class AttendanceConformance<THarness>
                     (RollStates.Present, counts.Present),
                     (RollStates.NotCheckedOut, counts.NotCheckedOut),
                     (RollStates.Missing, counts.Missing),
+                    (RollStates.Away, counts.Away),
                 ];
                 foreach (var (state, count) in parts)
                 {
@@ -42,6 +43,11 @@ public abstract partial class AttendanceConformance<THarness>
                     Assert.Equal(names, await ListRollAsync(campaign, roll with { State = state }));
                     Assert.Equal(names.Count, count);
                     Assert.Equal(names, printed!.Where(line => line.State == state).Select(line => line.Name.Full));
+                }
+
+                if (expected["lastSeen"]?.AsArray().GetValues<string>().ToList() is { } zones)
+                {
+                    Assert.Equal(zones, printed!.Take(zones.Count).Select(line => line.LastSeen?.Zone));
                 }
             }
         }
@@ -88,15 +94,15 @@ public abstract partial class AttendanceConformance<THarness>
     }
 
     [Fact]
-    public async Task Roll_AttendeeOfTwoZones_HasTheLaterOneAsLastEntry()
+    public async Task Roll_AttendeeOfTwoZones_WasLastSeenInTheLaterOne()
     {
         var roll = await CreateConferenceRollAsync();
         var vera = Assert.Single((await Rolls.ListAsync("expo", roll, new ListQuery("Vera"), Cancellation)).Items).Id;
 
-        var entries = await Rolls.FindLastEntriesAsync("expo", [vera], Cancellation);
+        var entries = await Rolls.FindLastSeenAsync("expo", [vera], Cancellation);
 
-        Assert.Equal(new LastEntry(vera, "lounge", AtParis(Friday, 12)), entries[vera]);
-        Assert.Empty(await Rolls.FindLastEntriesAsync("gala", [vera], Cancellation));
+        Assert.Equal(new LastSeen(vera, "lounge", AtParis(Friday, 13), IsExit: true), entries[vera]);
+        Assert.Empty(await Rolls.FindLastSeenAsync("gala", [vera], Cancellation));
     }
 
     [Fact]
