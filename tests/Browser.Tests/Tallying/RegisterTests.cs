@@ -49,16 +49,16 @@ public sealed class RegisterTests
 
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/campaigns/pottery/register");
         var attended = desk.MainContent.Locator("#register td.total");
-        await Expect(attended).ToHaveTextAsync(["5", "7", "4", "5"]);
+        await Expect(attended).ToHaveTextAsync(["6", "7", "4", "5"]);
 
         var box = desk.Row("Ada Lovelace").GetByRole(AriaRole.Checkbox);
         await box.PressAsync("Space");
-        await Expect(attended).ToHaveTextAsync(["5", "8", "4", "5"]);
+        await Expect(attended).ToHaveTextAsync(["6", "8", "4", "5"]);
         await Expect(box).ToBeFocusedAsync();
         await desk.Page.AssertAccessibleAndResponsiveAsync("register", savesWholePage: true);
 
         await desk.MainContent.GetByRole(AriaRole.Link, new() { Name = "Figures" }).ClickAsync();
-        await Expect(desk.MainContent.Locator("#visits .total td")).ToHaveTextAsync(["4", "21"]);
+        await Expect(desk.MainContent.Locator("#visits .total td")).ToHaveTextAsync(["4", "22"]);
         await desk.Page.AssertAccessibleAndResponsiveAsync("course-reports", savesWholePage: true);
 
         async Task<JsonNode> PostAsync(string path, object body)

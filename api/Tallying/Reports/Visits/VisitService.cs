@@ -79,8 +79,16 @@ internal sealed class VisitService(RegisterReader registers, RegisterLimiter lim
             unidentified.Visitors
         );
 
-        VisitCounter GetTypeCounter(string type) =>
-            byType.TryGetValue(type, out var counter) ? counter : byType[type] = new();
+        VisitCounter GetTypeCounter(string type)
+        {
+            if (!byType.TryGetValue(type, out var counter))
+            {
+                counter = new();
+                byType[type] = counter;
+            }
+
+            return counter;
+        }
     }
 
     /// <summary>Counts each person once. All marks of one person must be added before those of the next.</summary>
