@@ -174,7 +174,7 @@ internal sealed class RollService(
                     PrintedRoll.MaxLines,
                     cancellationToken
                 ) ?? throw new ProblemException(Problem.Invalid, PrintedRoll.TooManyLines);
-                lines = await AddAnswersAsync(access.Campaign, lines, detailKeys, cancellationToken);
+                lines = await AddAnswersAsync(access.Campaign, lines, detailKeys, language, cancellationToken);
                 using var pdf = new RollPdf(
                     fonts,
                     new PrintedRoll(access.Campaign.Name, filter, detailKeys, lines, language)
@@ -188,12 +188,13 @@ internal sealed class RollService(
         CampaignInfo campaign,
         IReadOnlyList<PrintedRollLine> lines,
         IReadOnlyList<string> detailKeys,
+        Language language,
         CancellationToken cancellationToken
     )
     {
         var shown = new ShownDetails(detailKeys.Where(ShownDetails.ForAnswers(campaign.Doors).IncludesQuestion));
         var ids = lines.Select(line => line.Attendee.Id);
-        var answers = await shownAnswers.ReadAsync(campaign.Slug, ids, shown, cancellationToken);
+        var answers = await shownAnswers.ReadAsync(campaign.Slug, ids, shown, cancellationToken, language);
         return [.. lines.Select(line => line with { Details = [.. FillCells(line)] })];
 
         IEnumerable<string> FillCells(PrintedRollLine line) =>

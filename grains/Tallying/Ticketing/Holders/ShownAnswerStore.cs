@@ -7,16 +7,24 @@ namespace Actors.Tallying.Ticketing;
 /// </remarks>
 public sealed class ShownAnswerStore(Tables tables, OrganisationProvider organisations)
 {
+    /// <param name="language">
+    /// For the remark on an answer for several people. Scanners share their downloads, and get the organisation's.
+    /// </param>
     public async Task<ShownAnswers> ReadAsync(
         string campaign,
         IEnumerable<Guid> certificates,
         ShownDetails details,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        Language? language = null
     )
     {
+        language ??= organisations.Current.DefaultLanguage;
         List<Guid> ids = details.IsEmpty ? [] : [.. certificates];
         var rows = ids.Count == 0 ? [] : await ListAsync(campaign, ids, cancellationToken);
-        var shown = rows.SelectMany(row => Select(row, details), (row, answer) => (row.Certificate, Answer: answer));
+        var shown = rows.SelectMany(
+            row => Select(row, details, language),
+            (row, answer) => (row.Certificate, Answer: answer)
+        );
         return new(shown.ToLookup(item => item.Certificate, item => item.Answer));
     }
 
@@ -61,7 +69,7 @@ public sealed class ShownAnswerStore(Tables tables, OrganisationProvider organis
             cancellationToken
         );
 
-    private IEnumerable<TextPair> Select(AnswersRow row, ShownDetails details)
+    private static IEnumerable<TextPair> Select(AnswersRow row, ShownDetails details, Language language)
     {
         var disclosed = ColumnTypes.FromJson<string[]>(row.Disclosed);
         return TextPairColumn
@@ -69,24 +77,13 @@ public sealed class ShownAnswerStore(Tables tables, OrganisationProvider organis
             .Where(answer => answer.Value.Length > 0 && disclosed.Contains(answer.Key))
             .SelectMany(
                 answer => details.Keys.Where(key => ShownDetails.IsKeyOf(answer.Key, key)),
-                (answer, key) => new TextPair(key, Describe(answer.Value, row.People))
+                (answer, key) => new TextPair(key, Describe(answer.Value, row.People, language))
             );
     }
 
-    /// <remarks>
-    /// The remark is in the language of the organiser's questions. The no-break space tells it from the answer, for a
-    /// scanner that groups attendees by a detail.
-    /// </remarks>
-    private string Describe(string answer, int people)
-    {
-        if (people <= 1)
-        {
-            return answer;
-        }
-
-        var language = organisations.Current.DefaultLanguage;
-        return $"{answer}\u00a0({language.L("one answer for a group of {count}", people)})";
-    }
+    /// <remarks>The no-break space lets a scanner that groups attendees by a detail leave the remark out.</remarks>
+    private static string Describe(string answer, int people, Language language) =>
+        people > 1 ? $"{answer}\u00a0({language.L("one answer for a group of {count}", people)})" : answer;
 
     private sealed record AnswersRow(Guid Certificate, string Answers, string Disclosed, int People);
 }

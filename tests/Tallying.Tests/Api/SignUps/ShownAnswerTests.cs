@@ -79,8 +79,9 @@ public sealed class ShownAnswerTests(ConsoleHost host) : IAsyncLifetime
 
         await BookAsync(("name2", "Max"));
 
-        // The organisation's language is French.
-        Assert.Equal(s_everywhere, await FindAsync(" 2 personnes)"));
+        // The organisation's language is French, and the list is printed in English.
+        Assert.Equal(s_everywhere.Except(["print"]), await FindAsync(" 2 personnes)"));
+        Assert.Equal(["print"], await FindAsync("(one answer for a group of 2)"));
     }
 
     [Fact]
@@ -323,7 +324,7 @@ public sealed class ShownAnswerTests(ConsoleHost host) : IAsyncLifetime
         var noon = new DateTimeOffset(2090, 3, 16, 12, 0, 0, TimeSpan.Zero);
         var roll = await Get<RollStore>().SelectCurrentAsync(_talk.Slug, rules, rules.Zones[0], noon, Cancellation);
         var lines = await Get<RollStore>().ReadForPrintingAsync(_talk.Slug, roll, keys, limit: 9, Cancellation);
-        var filled = await Get<RollService>().AddAnswersAsync(campaign, lines!, keys, Cancellation);
+        var filled = await Get<RollService>().AddAnswersAsync(campaign, lines!, keys, Language.English, Cancellation);
         Assert.NotEmpty(filled);
         return string.Concat(filled.SelectMany(line => line.Details));
     }
