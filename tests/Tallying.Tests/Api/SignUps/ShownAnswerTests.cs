@@ -102,8 +102,8 @@ public sealed class ShownAnswerTests(ConsoleHost host) : IAsyncLifetime
         Assert.Equal(s_everywhere, await FindAsync("Sesame"));
         await ShowAsync(Question, "Company");
         Assert.Empty(await FindAsync("Zephyrwerk"));
-        var audit = await host.ListItemsAsync($"/api/audit?search={_talk.Slug}");
-        Assert.Single(audit, line => (string?)line["about"] == $"{_talk.Slug}: {Question}");
+        var audit = await host.AdminClient.WaitForAuditRecordAsync(Question);
+        Assert.Single(audit["items"]!.AsArray(), line => (string?)line!["action"] == TallyAudit.DiscloseAnswers.Code);
     }
 
     [Fact]
