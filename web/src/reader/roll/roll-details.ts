@@ -9,10 +9,15 @@ const maxValues = 30;
 /** Each ticket can have labels of its own. */
 const maxLabels = 20;
 
+/** The API adds this to a sign-up answer that was given for several people. They belong to the same group. */
+const sharedAnswerRemark = /\u00a0\([^(]*\)$/;
+
 /** Returns the details that an attendee's row shows. */
 export const listDetails = ({ data, details }: Pick<StoredCertificate, 'data' | 'details'>): Detail[] => [
   ...readHolder(data).entries,
-  ...Object.entries(details ?? {}).filter(([, value]) => value !== ''),
+  ...Object.entries(details ?? {})
+    .filter(([, value]) => value !== '')
+    .map(([label, value]): Detail => [label, value.replace(sharedAnswerRemark, '')]),
 ];
 
 export const isSameDetail = (a: Detail, b: Detail): boolean => a[0] === b[0] && a[1] === b[1];
