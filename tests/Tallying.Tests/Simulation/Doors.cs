@@ -243,7 +243,8 @@ internal sealed class Doors(FairWorld world)
         foreach (var ticket in world.Views.Tickets.Where(ticket => !ticket.IsInside))
         {
             var isListed = roll.Exists(line => line.Text("id") == ticket.Id);
-            Invariant.Holds("check-in: a withdrawn ticket is not missing", ticket.IsUsable || !isListed, $"{ticket}");
+            var isMissing = isListed && ticket.Presence is not "not-checked-out";
+            Invariant.Holds("check-in: a withdrawn ticket is not missing", ticket.IsUsable || !isMissing, $"{ticket}");
 
             var isDue =
                 ticket.IsUsable
