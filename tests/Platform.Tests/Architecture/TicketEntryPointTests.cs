@@ -10,12 +10,14 @@ public sealed class TicketEntryPointTests
         nameof(TicketReplacementGrain),
     ];
 
-    /// <summary>Any class may read and scan. Every other method is restricted, also a new one.</summary>
+    /// <summary>Any class may read, and write to the scan log. Every other method is restricted, also a new one.</summary>
     private static readonly (string Type, string Method)[] s_openMethods =
     [
         (nameof(ICertificateGrain), nameof(ICertificateGrain.GetAsync)),
         (nameof(ICertificateGrain), nameof(ICertificateGrain.ReadMetadataAsync)),
         (nameof(ICertificateGrain), nameof(ICertificateGrain.ScanAsync)),
+        (nameof(ICertificateGrain), nameof(ICertificateGrain.UpdateStaysAsync)),
+        (nameof(ICertificateGrain), nameof(ICertificateGrain.ClearStayAsync)),
         (nameof(ITicketReplacementGrain), nameof(ITicketReplacementGrain.UndoAsync)),
         (nameof(ITicketReplacementGrain), nameof(ITicketReplacementGrain.MovePassagesAsync)),
     ];
