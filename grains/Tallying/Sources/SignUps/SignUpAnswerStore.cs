@@ -20,7 +20,7 @@ public sealed class SignUpAnswerStore(Tables tables, SignUpWriter writer)
     )
     {
         HashSet<(Guid Form, string Question)> found = [];
-        await foreach (var page in ReadPagesAsync(campaign).WithCancellation(cancellationToken))
+        await foreach (var page in ReadPagesAsync(campaign, cancellationToken))
         {
             foreach (var row in page)
             {
@@ -45,7 +45,7 @@ public sealed class SignUpAnswerStore(Tables tables, SignUpWriter writer)
     /// <inheritdoc cref="ISignUpGrain.DiscloseAnswersAsync"/>
     internal async Task DiscloseAsync(string campaign, string question, CancellationToken cancellationToken)
     {
-        await foreach (var page in ReadPagesAsync(campaign).WithCancellation(cancellationToken))
+        await foreach (var page in ReadPagesAsync(campaign, cancellationToken))
         {
             var rows = page.Where(row => row.ListAnswered().Except(row.ListDisclosed()).Contains(question))
                 .Select(row => new DisclosureRow(
