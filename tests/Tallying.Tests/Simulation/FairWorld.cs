@@ -72,6 +72,9 @@ internal sealed class FairWorld : World
     public static string FormatLocal(DateTimeOffset time, string format) =>
         TimeZoneInfo.ConvertTime(time, Zone).ToString(format, CultureInfo.InvariantCulture);
 
+    /// <summary>Whether a restore has lost data, which pauses sign-up (docs/operate/backup.md).</summary>
+    public bool IsSignUpPaused { get; private set; }
+
     public string NextCourseSlug() => $"course-{++_courseCount}";
 
     public SessionView? FindSession(Slot slot) => Views.FindSession(Setup.HasSessions ? SessionIds[(int)slot] : "");
@@ -129,6 +132,8 @@ internal sealed class FairWorld : World
     public override async Task<Dictionary<string, string>> CheckAsync(Step? step, Outcome outcome)
     {
         Views = _areViewsCurrent ? Views : await _reader.ReadAsync();
+        IsSignUpPaused = await Get<Tables>()
+            .FindAsync<bool>($"SELECT {EpochStore.HasUnconfirmedLossSql}", new { }, CancellationToken.None);
         var facts = new Dictionary<string, string>();
         await _tickets.CheckAsync(step, facts);
         Places.Check(step, facts);

@@ -129,6 +129,7 @@ internal sealed class PlaceInvariants(FairWorld world)
         );
         var isServed =
             Views.IsPublished
+            && !world.IsSignUpPaused
             && !session.IsCalledOff
             && world.Now < session.Times.From
             && !world.Doors.HasUploadedRevoked;
