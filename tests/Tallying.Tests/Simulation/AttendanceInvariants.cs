@@ -1,4 +1,3 @@
-using Actors.Api.Tallying.Attendees;
 using Actors.ApiKit.Simulation;
 
 namespace Actors.Tallying.Tests.Simulation;

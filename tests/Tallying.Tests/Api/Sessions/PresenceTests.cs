@@ -1,5 +1,3 @@
-using System.Net.Http.Json;
-
 namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Follows attendees through their stays, with the default rules and a clock that moves.</summary>
