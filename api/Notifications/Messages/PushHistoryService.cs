@@ -40,7 +40,9 @@ internal sealed class PushHistoryService(
         );
 
     public Task<SeriesContinuation> GetSeriesAsync(Caller caller, string series, CancellationToken cancellationToken) =>
-        ReadPersonalAsync(caller, PushAudit.ListSeriesMessages, () => seriesReader.ReadAsync(series, cancellationToken));
+        ReadPersonalAsync(caller, PushAudit.ListSeriesMessages, () =>
+            seriesReader.ReadAsync(series, cancellationToken)
+        );
 
     public async Task<MessageReport> GetMessageAsync(
         Caller caller,

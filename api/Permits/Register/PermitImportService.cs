@@ -104,18 +104,24 @@ internal sealed class PermitImportService(
     public async Task<int> UndoPermitImportAsync(Caller caller, Guid id, IProgress<WorkProgress>? progress = null)
     {
         var grain = grains.GetPermitUndoGrain(id);
-        var total = await actions.RunAsync(caller, PermitAudit.UndoPermitImport, PermitScopes.Write, $"{id}", async () =>
-        {
-            var count = await register.CountUndoableAsync(id, CancellationToken.None);
-            var keys = await register.ListImportedKeysAsync(id, CancellationToken.None);
-            if (!keys.IsEmpty)
+        var total = await actions.RunAsync(
+            caller,
+            PermitAudit.UndoPermitImport,
+            PermitScopes.Write,
+            $"{id}",
+            async () =>
             {
-                await grain.StartAsync(keys.Length);
-            }
+                var count = await register.CountUndoableAsync(id, CancellationToken.None);
+                var keys = await register.ListImportedKeysAsync(id, CancellationToken.None);
+                if (!keys.IsEmpty)
+                {
+                    await grain.StartAsync(keys.Length);
+                }
 
-            await memory.ForgetAsync(Target, id);
-            return count;
-        });
+                await memory.ForgetAsync(Target, id);
+                return count;
+            }
+        );
         if (total == 0)
         {
             return 0;

@@ -138,42 +138,50 @@ internal sealed class PermitRegisterService(
         string id,
         PermitRequest request,
         CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, PermitAudit.CorrectPermit, PermitScopes.Write, PermitAuditSubjects.Dossier(id), async () =>
-        {
-            var permit = await ReadManualAsync(caller, id, cancellationToken);
-            if (request.Number is { } number && number != permit.Number && ManualPermits.GetKey(number) != id)
+    ) =>
+        actions.RunAsync(
+            caller,
+            PermitAudit.CorrectPermit,
+            PermitScopes.Write,
+            PermitAuditSubjects.Dossier(id),
+            async () =>
             {
-                throw ProblemException.ForField(
-                    "number",
-                    Translatable("To change the number, delete the permit and enter it again.")
+                var permit = await ReadManualAsync(caller, id, cancellationToken);
+                if (request.Number is { } number && number != permit.Number && ManualPermits.GetKey(number) != id)
+                {
+                    throw ProblemException.ForField(
+                        "number",
+                        Translatable("To change the number, delete the permit and enter it again.")
+                    );
+                }
+
+                var given = await ValidateAsync(request, cancellationToken);
+                var isNewHolder = request.IsNewHolder ?? permit.NamesAnotherPerson(given);
+                var entry = isNewHolder
+                    ? given
+                    : request.KeepOmitted(permit.Email, permit.Locale, permit.Details).ToEntry();
+
+                var current = permit.Terms.First(term => term.Starts == permit.Starts);
+                if (
+                    !request.AllowsDuplicate
+                    && await register.FindAsync(id, cancellationToken) is { WithdrawnAt: null } old
+                )
+                {
+                    await RejectDuplicateAsync(
+                        old.Number,
+                        entry,
+                        ManualPermits.ToEntry(old.Record).WithTerm(current),
+                        cancellationToken
+                    );
+                }
+
+                await SaveAsync(
+                    permit.Id,
+                    new EnterPermit(entry, MayReplace: true) { CorrectedTerm = current, IsNewHolder = isNewHolder }
                 );
+                return await ReadSavedAsync(caller, id, cancellationToken);
             }
-
-            var given = await ValidateAsync(request, cancellationToken);
-            var isNewHolder = request.IsNewHolder ?? permit.NamesAnotherPerson(given);
-            var entry = isNewHolder
-                ? given
-                : request.KeepOmitted(permit.Email, permit.Locale, permit.Details).ToEntry();
-
-            var current = permit.Terms.First(term => term.Starts == permit.Starts);
-            if (
-                !request.AllowsDuplicate && await register.FindAsync(id, cancellationToken) is { WithdrawnAt: null } old
-            )
-            {
-                await RejectDuplicateAsync(
-                    old.Number,
-                    entry,
-                    ManualPermits.ToEntry(old.Record).WithTerm(current),
-                    cancellationToken
-                );
-            }
-
-            await SaveAsync(
-                permit.Id,
-                new EnterPermit(entry, MayReplace: true) { CorrectedTerm = current, IsNewHolder = isNewHolder }
-            );
-            return await ReadSavedAsync(caller, id, cancellationToken);
-        });
+        );
 
     public Task WithdrawPermitAsync(Caller caller, string id, CancellationToken cancellationToken) =>
         actions.RunAsync(caller, PermitAudit.WithdrawPermit, PermitScopes.Write, PermitAuditSubjects.Dossier(id), () =>
