@@ -23,6 +23,10 @@ internal static class PermitAudit
         Translatable("Ran a public check that found no valid permit")
     );
     public static readonly AuditAction EnterPermit = new("permits.enter_permit", Translatable("Entered a permit"));
+    public static readonly AuditAction ChangePermitHolder = new(
+        "permits.change_permit_holder",
+        Translatable("Gave a permit a new holder")
+    );
     public static readonly AuditAction CorrectPermit = new(
         "permits.correct_permit",
         Translatable("Corrected a permit")

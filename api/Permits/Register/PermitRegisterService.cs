@@ -175,10 +175,27 @@ internal sealed class PermitRegisterService(
                     );
                 }
 
-                await SaveAsync(
-                    permit.Id,
-                    new EnterPermit(entry, MayReplace: true) { CorrectedTerm = current, IsNewHolder = isNewHolder }
-                );
+                var command = new EnterPermit(entry, MayReplace: true)
+                {
+                    CorrectedTerm = current,
+                    IsNewHolder = isNewHolder,
+                };
+                if (isNewHolder)
+                {
+                    // This cannot be taken back, so the audit log tells it from a correction.
+                    await actions.RunAsync(
+                        caller,
+                        PermitAudit.ChangePermitHolder,
+                        PermitScopes.Write,
+                        PermitAuditSubjects.Dossier(id),
+                        () => SaveAsync(permit.Id, command)
+                    );
+                }
+                else
+                {
+                    await SaveAsync(permit.Id, command);
+                }
+
                 return await ReadSavedAsync(caller, id, cancellationToken);
             }
         );

@@ -17,6 +17,8 @@ public sealed class PermitHolderTests(PermitApi api)
         Assert.False(await IsValidAsync($"761001/{Born}"));
         Assert.True(await IsValidAsync(successor["checkUrl"]!.ToString().Split('#')[1]));
         Assert.Null(successor["email"]);
+        var audit = await api.GetJsonAsync("/api/audit?descending=true&search=manual_761001");
+        Assert.Contains(audit["items"]!.AsArray(), item => (string?)item!["action"] is "permits.change_permit_holder");
         Assert.Equal((string?)successor["checkUrl"], (string?)repeated["checkUrl"]);
     }
 
