@@ -89,7 +89,7 @@ internal sealed class NotificationService(
         NewNotification message,
         SeriesExtension extension,
         string key
-    ) => WriteAsync(caller, PushAudit.RepeatNotification, message, async author =>
+    ) => WriteAsync(caller, PushAudit.ExtendNotificationSeries, message, async author =>
         {
             var known = await continuations.ReadAsync(extension.SeriesId, CancellationToken.None);
             var series = known.Series ?? throw new ProblemException(Problem.Invalid, s_noDate);

@@ -12,6 +12,10 @@ internal static class PushAudit
         "push.repeat_notification",
         Translatable("Scheduled a series of notifications")
     );
+    public static readonly AuditAction ExtendNotificationSeries = new(
+        "push.extend_notification_series",
+        Translatable("Extended a series of notifications")
+    );
     public static readonly AuditAction EditNotification = new(
         "push.edit_notification",
         Translatable("Edited a scheduled notification")

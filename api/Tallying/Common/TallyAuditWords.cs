@@ -1,3 +1,5 @@
+using Actors.Importing;
+
 namespace Actors.Api.Tallying.Common;
 
 /// <summary>The words that the module writes into the details of audit events.</summary>
@@ -9,6 +11,24 @@ public static class TallyAuditWords
     );
     public static readonly AuditDetails Archived = AuditDetails.Words(TranslatableIn("audit subject", "archived"));
     public static readonly AuditDetails Unarchived = AuditDetails.Words(TranslatableIn("audit subject", "unarchived"));
+
+    public static AuditDetails ImportedRows(ImportOutcome outcome, int count)
+    {
+        var word = outcome switch
+        {
+            ImportOutcome.New => TranslatableIn("audit subject", "new"),
+            ImportOutcome.Updated => TranslatableIn("audit subject", "updated"),
+            ImportOutcome.Transferred => TranslatableIn("audit subject", "transferred"),
+            ImportOutcome.Unchanged => TranslatableIn("audit subject", "unchanged"),
+            ImportOutcome.Cancelled => TranslatableIn("audit subject", "cancelled"),
+            ImportOutcome.Revoked => TranslatableIn("audit subject", "revoked"),
+            ImportOutcome.Blocked => TranslatableIn("audit subject", "blocked"),
+            ImportOutcome.Skipped => TranslatableIn("audit subject", "skipped"),
+            ImportOutcome.Undecided => TranslatableIn("audit subject", "undecided"),
+            _ => TranslatableIn("audit subject", "refused"),
+        };
+        return $"{count} " + AuditDetails.Words(word);
+    }
 
     public static AuditDetails Since(DateTimeOffset? time) =>
         time is null

@@ -116,7 +116,11 @@ internal sealed class PeopleImport(
                 var applied = await steps.ApplyAsync(access, id, plan, progress);
                 return CreateResult(table, applied, isOffline) with { Id = id };
             },
-            result => string.Join(", ", result.Counts.Select(count => $"{count.Value} {count.Key}".ToLowerInvariant()))
+            result =>
+                AuditDetails.Join(
+                    ", ",
+                    result.Counts.Select(count => TallyAuditWords.ImportedRows(count.Key, count.Value))
+                )
         );
 
     /// <param name="wasOffline">Whether guessable barcodes were checked offline before the import.</param>

@@ -32,6 +32,6 @@ public sealed record KeptTicket(Guid CertificateId, string Name, string Reason, 
             UndoOutcome.Scanned => Translatable("Scanned since the import"),
             UndoOutcome.Mailed => Translatable("Emailed since the import"),
             UndoOutcome.Erased => Translatable("Erased since the import"),
-            _ => Translatable("Edited since the import"),
+            _ => Translatable("Edited or replaced since the import"),
         };
 }
