@@ -44,7 +44,7 @@ public sealed class RegisterConsoleTests(ConsoleHost host)
 
         await page.TickRowAsync(AdaInWeek2, isTicked: false);
         await page.WaitUntilAsync(() => page.GetTexts(Attended) is ["1", "0"]);
-        var audit = (await host.GetAsync("/api/audit?limit=100")).ToJsonString();
+        var audit = (await host.GetAsync("/api/audit?descending=true&limit=100")).ToJsonString();
         Assert.Contains("tally.tick_date", audit, StringComparison.Ordinal);
         Assert.Contains("tally.untick_date", audit, StringComparison.Ordinal);
     }

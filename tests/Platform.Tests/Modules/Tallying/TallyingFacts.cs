@@ -341,7 +341,7 @@ internal sealed class TallyingFacts : ModuleFacts
                 typeof(Zone),
                 Kept: "",
                 NotKept: "Policy Max Types Windows Capacity RefuseWhenFull",
-                Other: "Id Name DayEnds WeekStarts CheckOut CheckOutDuringSessions HeadCount"
+                Other: "Id Name DayEnds WeekStarts CheckOut CheckOutDuringSessions IsCheckOutChosen HeadCount"
             ),
             new(
                 typeof(TicketType),
