@@ -23,7 +23,7 @@ public sealed record RepeatRule(DateTime Start, DateTime End, string TimeZone, s
     [Id(2)]
     public TimeSpan StartShift { get; init; }
 
-    /// <summary>How far the ends have been moved since, in local time.</summary>
+    /// <summary>Like <see cref="StartShift"/>, for the end of each occurrence. An edit can move it alone.</summary>
     [Id(3)]
     public TimeSpan EndShift { get; init; }
 

@@ -46,7 +46,7 @@ internal sealed class AdmissionCase
                 zone => (IsTrue(zone.Json["inside"]) ? 1L : 0L, (int)zone.Json["entries"]!, (int)zone.Json["exits"]!)
             );
 
-    /// <summary>Whether the attendee is "not checked out", in the zones for which the case says so.</summary>
+    /// <summary>For each zone in which the case states it, whether the attendee must be "not checked out".</summary>
     public IEnumerable<(string Zone, bool Expected)> NotCheckedOut =>
         GetMembers(_json["state"])
             .Where(zone => zone.Json["notCheckedOut"] is not null)

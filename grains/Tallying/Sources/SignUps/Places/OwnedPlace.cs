@@ -2,7 +2,7 @@ namespace Actors.Tallying.Sources;
 
 /// <summary>One place that a mailbox has or is waiting for.</summary>
 /// <param name="Name">Empty for a nameless place.</param>
-/// <param name="Certificate">Null unless the place is a stored ticket.</param>
+/// <param name="Certificate">The current certificate if a ticket takes this place, and otherwise null.</param>
 internal sealed record OwnedPlace(
     string Mailbox,
     Guid? SessionId,
