@@ -42,6 +42,12 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
     /// <summary>The time zone in which the page shows times: the event's on its pages, else the organisation's.</summary>
     protected TimeZoneInfo PageTimeZone => State.TimeZoneOverride ?? PublicOptions.Zone;
 
+    /// <summary>The current date in the page's time zone.</summary>
+    protected DateOnly CurrentDate => DateOnly.FromDateTime(PageTimeZone.ToLocalTime(PageClock.GetUtcNow()));
+
+    [Inject]
+    private TimeProvider PageClock { get; set; } = null!;
+
     private bool IsUsEnglish => State.UsesUsFormats && Language == Language.English;
 
     public virtual void Dispose()
@@ -125,5 +131,35 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
 
         var date = DateOnly.FromDateTime(PageTimeZone.ToLocalTime(value));
         return $"{FormatDate(date).Replace(' ', NonBreakingSpace)} {FormatTime(value).Replace(' ', NonBreakingSpace)}";
+    }
+
+    /// <summary>Formats a date for a list, without the year if it is the current one.</summary>
+    protected string FormatShortDate(DateOnly day)
+    {
+        if (day.Year != CurrentDate.Year)
+        {
+            return FormatDate(day);
+        }
+
+        return IsUsEnglish ? day.ToString("MMM d", Language.Culture) : Language.FormatShortDay(day);
+    }
+
+    /// <summary>
+    /// Formats a point in time for a list, without today's date or the current year. Returns a dash for null.
+    /// </summary>
+    protected string FormatShortDateTime(DateTimeOffset? time)
+    {
+        if (time is not { } value)
+        {
+            return "–";
+        }
+
+        var day = DateOnly.FromDateTime(PageTimeZone.ToLocalTime(value));
+        if (day == CurrentDate)
+        {
+            return FormatTime(value);
+        }
+
+        return $"{FormatShortDate(day).Replace(' ', '\u00a0')} {FormatTime(value).Replace(' ', '\u00a0')}";
     }
 }

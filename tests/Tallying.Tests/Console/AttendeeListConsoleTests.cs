@@ -50,7 +50,6 @@ public sealed class AttendeeListConsoleTests(ConsoleHost host)
         await AddAttendeeAsync("bulk-in", "Alan Turing", new { seat = "2" });
         await using var page = await OpenListAsync("bulk-in", rowCount: 3);
         await page.TickRowAsync("Select Alan Turing");
-        await page.ClickAsync("More actions");
         await page.ClickAndConfirmAsync("Block", "Block 1 ticket?");
 
         await page.TickRowAsync(SelectPage);
@@ -68,7 +67,6 @@ public sealed class AttendeeListConsoleTests(ConsoleHost host)
         Assert.Single(await host.ListItemsAsync($"/api/campaigns/bulk-in/certificates/{grace}/scans"));
 
         await page.TickRowAsync(SelectPage);
-        await page.ClickAsync("More actions");
         await page.ClickAndConfirmAsync("Check out", "Check out 3 attendees?");
 
         page.ShouldShow("2 attendees checked out. 1 was not checked in.");
@@ -89,7 +87,6 @@ public sealed class AttendeeListConsoleTests(ConsoleHost host)
         await page.ClickAsync("Not arrived 21");
         await page.TickRowAsync(SelectPage);
         await page.ClickAsync("Select all 21");
-        await page.ClickAsync("More actions");
         await page.ClickAndConfirmAsync("Change ticket type", "21 tickets");
 
         page.ShouldShow("21 tickets changed.");

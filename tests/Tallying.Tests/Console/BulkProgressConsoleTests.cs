@@ -16,7 +16,6 @@ public sealed class BulkProgressConsoleTests(ConsoleHost host)
         await using var page = await host.OpenPageAsync("/console/campaigns/reload-block/people");
         await page.RefreshUntilAsync(() => page.GetTexts("tbody .row-link").Length == 2);
         await page.TickRowAsync("Select all rows on this page");
-        await page.ClickAsync("More actions");
         await page.ClickAsync("Block");
         Broken.TimeOut(ada);
         await page.SubmitExpectingErrorAsync("It continues by itself.");

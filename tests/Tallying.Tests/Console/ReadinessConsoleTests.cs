@@ -124,7 +124,6 @@ public sealed class ReadinessConsoleTests(ConsoleHost host)
         await message.WaitUntilAsync(() => message.ShowsText("No valid address"));
         Assert.Equal("1", message.GetDefinitionValue("No valid address"));
         await page.TickRowAsync("Select Bob");
-        await page.ClickAsync("More actions");
         await page.ClickAsync("Change validity");
         await page.SubmitAsync();
 

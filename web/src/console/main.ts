@@ -3,6 +3,7 @@
 import { reloadInLanguage, removeSavedLanguageFromUrl } from '../i18n/preference';
 import { byId } from '../ui/dom';
 import { startAccountForms } from './account-forms';
+import { startActionMenus } from './action-menu';
 import { startBlazor } from './connection';
 import './console.css';
 import {
@@ -149,6 +150,7 @@ function startInteractivePage(): void {
     keepFocusInList();
     restoreDrafts();
   }).observe(document.body, { childList: true, subtree: true });
+  startActionMenus();
   startSvgRasterising();
   startRecovery();
   void checkProxy();

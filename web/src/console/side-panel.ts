@@ -1,4 +1,5 @@
 // Keyboard support for the side panel of a list (api/Platform/Console/Components/Lists/SidePanel.razor).
+import { findOpenMenu } from './action-menu';
 
 const panelSelector = '.list .panel';
 
@@ -23,7 +24,7 @@ export function updatePanelFocus(): void {
 }
 
 export function closePanelOnEscape(event: KeyboardEvent): void {
-  if (event.key !== 'Escape' || document.querySelector('dialog[open]')) return;
+  if (event.key !== 'Escape' || document.querySelector('dialog[open]') || findOpenMenu()) return;
   if ((event.target as Element).closest('.list-body')) {
     document.querySelector<HTMLElement>(`${panelSelector} [data-close-panel]`)?.click();
   }

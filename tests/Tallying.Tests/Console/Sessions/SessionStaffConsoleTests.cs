@@ -74,7 +74,6 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
         async Task StartAsync(string action)
         {
             await page.TickRowAsync("Select Ada Lovelace");
-            await page.ClickAsync("More actions");
             await page.ClickAsync(action);
         }
     }
