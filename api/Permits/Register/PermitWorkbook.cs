@@ -28,6 +28,10 @@ internal sealed class PermitWorkbook(
             cancellationToken
         );
 
+    /// <summary>Spreadsheets match the headers, so they do not follow a reworded label.</summary>
+    private static LocalizableText GetHeader(ImportField field) =>
+        field == PermitColumns.LastName ? TranslatableIn("export column", "Surname") : field.Label;
+
     private (ImportField Field, Func<PermitResponse, object?> Read)[] ListColumns() =>
         [
             (PermitColumns.Number, permit => $"{permit.Number:D6}"),
@@ -74,7 +78,7 @@ internal sealed class PermitWorkbook(
         var text = book.AddStyle(Workbook.TextStyle);
         var date = book.AddStyle(new Style { Format = NumberFormat.Standard(StandardNumberFormat.ShortDate) });
         var bold = book.AddStyle(new Style { Font = { Bold = true } });
-        var headers = Array.ConvertAll(columns, column => language.Translate(column.Field.Label));
+        var headers = Array.ConvertAll(columns, column => language.Translate(GetHeader(column.Field)));
         await book.StartWorksheetAsync(SheetNames.Create(language.L("Permits"), 1), sheet, cancellationToken);
         await book.AddHeaderRowAsync(headers, bold, cancellationToken);
         await foreach (var permit in permits.WithCancellation(cancellationToken))

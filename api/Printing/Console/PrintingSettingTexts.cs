@@ -99,7 +99,7 @@ internal static class PrintingSettingTexts
                 new(
                     "Print:TotalPinMisses",
                     Translatable("Wrong PINs from all visitors together"),
-                    Translatable("Beyond this number in ten minutes, the surname is asked for too.")
+                    Translatable("Beyond this number in ten minutes, the last name is asked for too.")
                 ),
                 new(
                     "Print:TotalTerminalPinMisses",

@@ -235,7 +235,7 @@ internal sealed class MemberService(
         {
             throw ProblemException.ForField(
                 member.Surname.Length == 0 ? "surname" : "unionNumber",
-                Translatable("Enter a surname and at least one number.")
+                Translatable("Enter a last name and at least one number.")
             );
         }
 

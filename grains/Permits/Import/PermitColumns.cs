@@ -7,7 +7,7 @@ public static class PermitColumns
 {
     public static readonly ImportField LastName = new(
         "lastName",
-        Translatable("Surname"),
+        Translatable("Last name"),
         "surname, last name, family name, nom de famille, nom, nom d’usage, nom de naissance, nom du "
             + "titulaire, titulaire, bénéficiaire, nom complet, nom et prénom, nom prénom, holder, holder name, "
             + "permit holder, licence holder, license holder, licensee, full name, name, owner, owner name, "
@@ -16,7 +16,7 @@ public static class PermitColumns
 
     public static readonly ImportField Organisation = new(
         "organisation",
-        Translatable("Organisation, for rows without a surname"),
+        Translatable("Organisation, for rows without a last name"),
         "organisation, organization, company, company name, business name, raison sociale, dénomination, "
             + "organisme, entreprise, société, association"
     )

@@ -35,7 +35,7 @@ public static class PermitRequestRules
         return entry switch
         {
             _ when request.Number is < ManualPermits.MinNumber or > ManualPermits.MaxNumber => ("number", NumberRule),
-            { LastName: "" } => ("lastName", Translatable("The surname is missing.")),
+            { LastName: "" } => ("lastName", Translatable("The last name is missing.")),
             _ when entry.BirthDate?.Year < MinYear || entry.BirthDate > today => (
                 "birthDate",
                 Translatable("The date of birth is invalid or in the future. Leave it empty if the holder has none.")

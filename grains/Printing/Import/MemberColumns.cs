@@ -7,7 +7,7 @@ public static class MemberColumns
 {
     public static readonly ImportField Surname = new(
         "surname",
-        Translatable("Surname"),
+        Translatable("Last name"),
         "surname, last name, family name, nom de famille, nom adhérent, nachname, familienname, achternaam, "
             + "apellidos, apellido, cognome, nazwisko, фамилия, username, nom, name"
     );

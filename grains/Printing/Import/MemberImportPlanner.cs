@@ -143,7 +143,7 @@ public static class MemberImportPlanner
     {
         if (surname.Length == 0)
         {
-            return new("name_missing", Translatable("The surname is missing."));
+            return new("name_missing", Translatable("The last name is missing."));
         }
 
         if (numbers.Count == 0)

@@ -114,7 +114,7 @@ internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
             "number_taken",
             Translatable(
                 "A number in this row belongs to {name}. Correct it, or answer “The same person” "
-                    + "if the surname has changed.",
+                    + "if the last name has changed.",
                 holder.Surname
             )
         );
@@ -129,7 +129,7 @@ internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
         var question = new ImportQuestion(
             "surname",
             Translatable("Same person or another?"),
-            Translatable("Rows that change a member’s surname, such as {example}", renamed[0].Text),
+            Translatable("Rows that change a member’s last name, such as {example}", renamed[0].Text),
             renamed.Count,
             [
                 new ImportChoice(OtherPerson, Translatable("Another person")),

@@ -53,7 +53,7 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
 
     private PersonalDataField[] Describe(PrintOwner? member, QuotaLimits? limit, DateTimeOffset? lastUse) =>
         [
-            new("surname", Translatable("Surname"), member?.Surname),
+            new("surname", Translatable("Last name"), member?.Surname),
             new("unionNumber", organisation.Current.MemberNumberText, member?.UnionNumber),
             new("studentNumber", Translatable("Student number"), member?.StudentNumber),
             new("monthlySheets", Translatable("Sheets a month"), limit?.Monthly),
@@ -64,7 +64,7 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
     private PersonalDataField[] DescribeImported(MemberDataStore.ImportedRow row) =>
         [
             new("at", Translatable("When"), row.StartedAt),
-            new("surname", Translatable("Surname"), row.Surname),
+            new("surname", Translatable("Last name"), row.Surname),
             new("unionNumber", organisation.Current.MemberNumberText, row.UnionNumber),
             new("studentNumber", Translatable("Student number"), row.StudentNumber),
             new("monthlySheets", Translatable("Sheets a month"), row.Sheets),
@@ -100,7 +100,7 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
 
     private static PersonalDataField[] DescribePrinter(MemberDataStore.PrinterRow printer) =>
         [
-            new("surname", Translatable("Surname"), printer.Surname),
+            new("surname", Translatable("Last name"), printer.Surname),
             new("email", Translatable("Email"), printer.Mail),
             new("language", Translatable("Language"), printer.Language),
             new("createdAt", Translatable("Created"), printer.CreatedAt),

@@ -50,7 +50,14 @@ public sealed class PermitsConsoleTests
     }
 
     [Theory]
-    [InlineData("en-GB", "Correct the permit", "Surname", "Same person or another?", "Date of birth", "Permit holder")]
+    [InlineData(
+        "en-GB",
+        "Correct the permit",
+        "Last name",
+        "Same person or another?",
+        "Date of birth",
+        "Permit holder"
+    )]
     [InlineData(
         "fr-FR",
         "Corriger l’autorisation",

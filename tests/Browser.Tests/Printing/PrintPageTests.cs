@@ -138,7 +138,7 @@ public sealed class PrintPageTests
         var page = await PrintPage.OpenAsync(phone, api);
 
         await page.ChooseFilesAsync(("a.pdf", PdfBuilder.WithPageCount(1)));
-        await page.ExpectTextAsync("#owner-problem", "Enter your surname");
+        await page.ExpectTextAsync("#owner-problem", "Enter your last name");
         await page.FillMemberDetailsAsync("Petrov", "1");
         await page.ExpectTextAsync("#owner-problem", "ask staff to register you");
         await page.ExpectTextAsync(".file .problem", "Waiting to upload");

@@ -81,8 +81,8 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
 
         await desk.ClickAsync("Attendees");
         await desk.ClickAsync("Add attendee");
-        await desk.Field("Given name").FillAsync("Ada");
-        await desk.Field("Surname").FillAsync("Lovelace");
+        await desk.Field("First name").FillAsync("Ada");
+        await desk.Field("Last name").FillAsync("Lovelace");
         await desk.Field("Email").FillAsync("ada@example.org");
         await desk.Field("Ticket number").FillAsync("T-1");
         await desk.SubmitDialogAsync();

@@ -40,7 +40,7 @@ public sealed class CodesConsoleTests
 
         await desk.ClickAsync("Import another file");
         await desk.ChooseFileAsync("refused-rows.xlsx", refused);
-        await desk.Field("C – Invité").SelectOptionAsync("Surname");
+        await desk.Field("C – Invité").SelectOptionAsync("Last name");
         await desk.Field("H – Valable jusqu’au").SelectOptionAsync("Not imported");
         await Expect(desk.Row("Inès")).ToContainTextAsync("New");
         await desk.ClickAsync("Import", desk.MainContent.Locator("form"));
@@ -64,7 +64,7 @@ public sealed class CodesConsoleTests
         async Task ChooseAndMapAsync(string name, byte[] content)
         {
             await desk.ChooseFileAsync(name, content);
-            await desk.Field("A – Invité").SelectOptionAsync("Surname");
+            await desk.Field("A – Invité").SelectOptionAsync("Last name");
             await desk.Field("What comes first in 03/04/2036?").SelectOptionAsync("The day");
         }
     }

@@ -159,7 +159,7 @@ public sealed class DeskTests : IAsyncLifetime
     {
         await Page.Locator("#add-walk-in").ClickAsync();
         await Page.Locator("#walk-in-submit").ClickAsync();
-        await _desk.ExpectTextAsync("#walk-in-name-error", "Enter a first name or a surname");
+        await _desk.ExpectTextAsync("#walk-in-name-error", "Enter a first name or a last name");
         await Page.Locator("#walk-in-first-name").FillAsync("Beatriz");
         await Page.Locator("#walk-in-surname").FillAsync("Costa");
         await Page.Locator("#walk-in-email").FillAsync("beatriz@example");

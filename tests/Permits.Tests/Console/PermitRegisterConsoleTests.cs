@@ -26,7 +26,7 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
     {
         await using var page = await host.OpenPageAsync("/console/permits");
         await page.ClickAsync("New permit");
-        await page.FillAsync("Surname", "Lefevre");
+        await page.FillAsync("Last name", "Lefevre");
         await page.FillAsync("Date of birth", "1965-02-03");
         await page.FillAsync("Last day of the permit", "2001-01-01");
         await page.SubmitExpectingErrorAsync("The permit ends before it starts.");
@@ -37,7 +37,7 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
         await page.WaitUntilAsync(() => page.ShowsText("For the holder"));
 
         await page.ClickAsync("Correct the permit");
-        await page.FillAsync("Surname", "Lefèvre");
+        await page.FillAsync("Last name", "Lefèvre");
         Assert.False(page.ShowsText("The year is correct"));
         await page.SubmitAsync();
         await page.ClickAndConfirmAsync("Withdraw the permit", "Withdraw the permit of Lefèvre?");
@@ -63,7 +63,7 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
         await import.RefreshUntilAsync(() => !import.ShowsText("Only the office sees new details."));
         await page.ClickAsync("All permits");
         await page.ClickAsync("New permit");
-        await page.FillAsync("Surname", "Vosper");
+        await page.FillAsync("Last name", "Vosper");
         await page.FillAsync("First day of the permit", "2026-01-01");
         await page.FillAsync("Last day of the permit", "2030-01-01");
         await page.FillAsync("Pitch", "North 12");
@@ -193,7 +193,7 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
         await page.ClickAndConfirmAsync("Withdraw the permit", "Yacht Club");
         await page.ClickAsync("All permits");
         await page.ClickAsync("New permit");
-        await page.FillAsync("Surname", "Yacht club");
+        await page.FillAsync("Last name", "Yacht club");
         await page.FillAsync("Last day of the permit", "2097-01-01");
         await page.SetCheckboxAsync("The year is correct");
 

@@ -9,7 +9,7 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
         const string Search = "/api/print/members?search=9000017";
         await using var page = await host.OpenPageAsync("/console/print/members");
         await page.ClickAsync("Add a member");
-        await page.FillAsync("Surname", "Nguessan");
+        await page.FillAsync("Last name", "Nguessan");
         await page.FillAsync("Member number", "9000017");
         await page.SubmitAsync();
 
@@ -20,7 +20,7 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
 
         await page.ClickAsync("NGUESSAN", within: "9000017");
         await page.ClickAsync("Edit");
-        await page.FillAsync("Surname", "Kouassi");
+        await page.FillAsync("Last name", "Kouassi");
         await page.SubmitAsync();
         page.ShouldHaveRow("9000017", "KOUASSI");
 

@@ -11,7 +11,7 @@ public sealed class ImportColumnsConsoleTests(ConsoleHost host)
             "Voornaam;Tussenvoegsel;Achternaam;Product;Paid;Phone\nAda;van;Dijk;Regular;yes;0601\nBo;;Kern;VIP;no;0602"
         );
 
-        Assert.Equal("Part of the surname", GetUse(page, "B – Tussenvoegsel"));
+        Assert.Equal("Part of the last name", GetUse(page, "B – Tussenvoegsel"));
         Assert.Equal("Ticket type + Category (part of the QR code)", GetUse(page, "D – Product"));
         Assert.Equal("Filters rows", GetUse(page, "E – Paid"));
         Assert.Equal(["Phone"], page.GetTexts("th.dropped"));

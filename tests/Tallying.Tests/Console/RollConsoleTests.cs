@@ -20,8 +20,8 @@ public sealed class RollConsoleTests(ConsoleHost host)
         await using var roll = await host.OpenPageAsync(href);
         await roll.ClickAsync("Ada Lovelace");
         await roll.RefreshAsync();
-        roll.ShouldHaveRow("Ada Lovelace", "Last seen: Main entrance", "Not seen here");
-        Assert.Equal("Not seen here", roll.GetDefinitionValue("Status (Museum)"));
+        roll.ShouldHaveRow("Ada Lovelace", "Last seen: Main entrance", "Not arrived here");
+        Assert.Equal("Not arrived here", roll.GetDefinitionValue("Status (Museum)"));
         await roll.ClickAsync("Check in");
 
         await roll.RefreshUntilAsync(() => roll.ShowsText("No one is missing."));
@@ -47,7 +47,7 @@ public sealed class RollConsoleTests(ConsoleHost host)
         await roll.RefreshUntilAsync(() => roll.ShowsText("Zoe Absent"));
 
         Assert.False(live.ShowsText("Present now"));
-        Assert.Equal(["3 counted", "1 absent"], live.GetTexts(".roll:first-child .bars a"));
+        Assert.Equal(["3 counted", "1 not with the group"], live.GetTexts(".roll:first-child .bars a"));
         Assert.Equal(["2 counted", "1 missing", "1 not with the group"], live.GetTexts(".roll:last-child .bars a"));
         Assert.Equal(["Missing", "Counted", "Counted", "Not with the group"], roll.GetTexts(".attendee-status"));
         roll.ShouldHaveRow("Ada Lovelace", "Last seen: Main entrance");

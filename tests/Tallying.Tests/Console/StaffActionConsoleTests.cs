@@ -68,8 +68,8 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
 
         await page.ClickAsync("Transfer ticket");
         await page.SubmitExpectingErrorAsync("Enter the name of the new attendee");
-        await page.FillAsync("Given name", "Bo");
-        await page.FillAsync("Surname", "Kern");
+        await page.FillAsync("First name", "Bo");
+        await page.FillAsync("Last name", "Kern");
         await page.SubmitAsync();
         page.ShouldShow("Bo Kern");
         Assert.Equal("revoked", await campaign.ScanAsync());

@@ -45,11 +45,11 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await host.PutAsync("/api/campaigns/by-hand", new { name = "By hand" });
         await using var page = await host.OpenPageAsync("/console/campaigns/by-hand/people");
         await page.ClickAsync("Add attendee");
-        await page.FillAsync("Given name", " ");
+        await page.FillAsync("First name", " ");
         await page.FillAsync("Email", "grace@example.org");
         await page.SubmitExpectingErrorAsync("Enter a name.");
-        await page.FillAsync("Given name", "Grace");
-        await page.FillAsync("Surname", "Hopper");
+        await page.FillAsync("First name", "Grace");
+        await page.FillAsync("Last name", "Hopper");
         await page.SubmitAsync();
         await page.RefreshAsync();
         Assert.Equal("grace@example.org", page.GetDefinitionValue("Email"));

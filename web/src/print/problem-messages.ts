@@ -43,9 +43,9 @@ const messages = {
     }),
 
   // The member
-  'owner-missing': () => L('Enter your surname and number to upload your files.'),
+  'owner-missing': () => L('Enter your last name and number to upload your files.'),
   'not-a-member': () =>
-    L('No member matches this surname and number. Check your card, or ask staff to register you.'),
+    L('No member matches this last name and number. Check your card, or ask staff to register you.'),
 
   // Uploading and deleting files
   'bad-name': () => L('This file name is not allowed. Rename the file, for example to “document.pdf”.'),
@@ -129,7 +129,7 @@ const messages = {
   'no-job': () => L('This file is no longer being printed.'),
 
   // The personal printer
-  'printer-who': () => L('Enter your surname and number first.'),
+  'printer-who': () => L('Enter your last name and number first.'),
   'printer-kept': () =>
     L(
       'The link was ignored because this device already has a printer. To use another one, delete your current printer first.',

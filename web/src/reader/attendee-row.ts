@@ -94,7 +94,7 @@ function describeAttendee(
     return { tone: 'warning', icon: 'duplicate', text: P('scan result', 'No entries left') };
   if (lastEntryAt === null) {
     // The attendee may have arrived in another zone.
-    const text = context.rules.zones.size > 1 ? L('Not seen here') : L('Not arrived');
+    const text = context.rules.zones.size > 1 ? L('Not arrived here') : L('Not arrived');
     return { tone: 'neutral', icon: null, text };
   }
   if (lastExitAt === null || lastExitAt < lastEntryAt)

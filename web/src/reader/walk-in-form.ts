@@ -143,7 +143,7 @@ export class WalkInForm {
   /** Returns whether the form can be submitted. If not, explains why and focuses the field. */
   private validate(): boolean {
     if (!hasVisibleCharacter(this.firstName.value + this.surname.value)) {
-      showError(this.firstName, 'walk-in-name-error', L('Enter a first name or a surname.'));
+      showError(this.firstName, 'walk-in-name-error', L('Enter a first name or a last name.'));
       return false;
     }
     const email = readLine(this.email);

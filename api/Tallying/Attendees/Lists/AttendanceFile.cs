@@ -44,7 +44,7 @@ internal sealed class AttendanceFile(
         [
             .. CommonHeader,
             .. SelectOptionalColumns(language.L("Ticket type"), language.L("Walk-in added by")),
-            .. _nameKeys.Select(key => AttendanceLabels.GetFieldLabel(key, language)),
+            .. _nameKeys.Select(key => AttendanceLabels.GetExportedFieldLabel(key, language)),
             .. SelectBookingColumns(
                 language.L("Booking reference"),
                 language.L("Buyer’s name"),

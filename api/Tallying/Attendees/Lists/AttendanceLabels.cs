@@ -9,12 +9,21 @@ internal static class AttendanceLabels
             HolderKeys.Name => language.Translate(AttendanceHeaders.Name),
             HolderKeys.Email => language.L("Email"),
             _ when TicketKeys.IsReference(key) => language.L("Ticket number"),
-            HolderKeys.GivenName => language.P("attendee field", "Given name"),
-            HolderKeys.Surname => language.P("attendee field", "Surname"),
+            HolderKeys.GivenName => language.L("First name"),
+            HolderKeys.Surname => language.L("Last name"),
             HolderKeys.LatinName => language.L("Name in Latin letters"),
             HolderKeys.Company => language.L("Company"),
             TicketKeys.Category => language.P("attendee field", "Category"),
             _ => key,
+        };
+
+    /// <summary>Returns a field's header in exports. Spreadsheets match these words, so do not reword them.</summary>
+    public static string GetExportedFieldLabel(string key, Language language) =>
+        key switch
+        {
+            HolderKeys.GivenName => language.P("export column of attendees", "Given name"),
+            HolderKeys.Surname => language.P("export column of attendees", "Surname"),
+            _ => GetFieldLabel(key, language),
         };
 
     /// <summary>Returns an attendee's name. A ticket without a name is listed under its masked UUID.</summary>

@@ -57,7 +57,7 @@ internal static class RollTexts
     /// <summary>Labels a status in one zone. "Not arrived" would be wrong for an attendee of another zone.</summary>
     public static string GetStatusLabel(Language language, EntryRules rules, string status) =>
         status == AttendeeStatuses.Expected && rules.Zones.Length > 1
-            ? language.P("attendee status", "Not seen here")
+            ? language.P("attendee status", "Not arrived here")
             : AttendanceLabels.GetStatusLabel(status, language);
 
     public static string GetTypeName(Language language, EntryRules rules, string? type) =>

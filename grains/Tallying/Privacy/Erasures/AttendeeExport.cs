@@ -135,7 +135,7 @@ internal static class AttendeeExport
         {
             HolderKeys.Name => Translatable("Name"),
             HolderKeys.GivenName => Translatable("First name"),
-            HolderKeys.Surname => Translatable("Surname"),
+            HolderKeys.Surname => Translatable("Last name"),
             HolderKeys.LatinName => Translatable("Name in Latin letters"),
             HolderKeys.Company => Translatable("Company"),
             HolderKeys.Email => Translatable("Email"),

@@ -11,7 +11,7 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
     {
         await using var page = await OpenAsync("staff-by-hand", weeks: 2);
         await page.ClickAsync("Add attendee");
-        await page.FillAsync("Given name", "Bob");
+        await page.FillAsync("First name", "Bob");
         await ChooseAsync(page, Second);
         await page.SubmitAsync();
         page.ShouldHaveRow("Bob", Second);
@@ -83,7 +83,7 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
     {
         await using var form = await OpenAsync("staff-history", weeks: 2);
         await form.ClickAsync("Add attendee");
-        await form.FillAsync("Given name", "Bob");
+        await form.FillAsync("First name", "Bob");
         await ChooseAsync(form, Second);
         await form.SubmitAsync();
         await host.PostAsync(

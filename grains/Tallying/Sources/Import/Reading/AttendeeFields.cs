@@ -27,7 +27,7 @@ public static class AttendeeFields
 
     public static readonly ImportField GivenName = new(
         "firstName",
-        Translatable("Given name"),
+        Translatable("First name"),
         "attendee first name, attendee name: given name, prénom participant, prénom adhérent, first name, given name, "
             + "forename, first, prénom, vorname, voornaam, primeiro nome, nombre de pila, imię, jméno, fornavn, "
             + "förnamn, etunimi, keresztnév, prenume, имя, 名, metadata.given_name"
@@ -38,7 +38,7 @@ public static class AttendeeFields
 
     public static readonly ImportField Surname = new(
         "lastName",
-        Translatable("Surname"),
+        Translatable("Last name"),
         "attendee last name, attendee surname, attendee name: family name, last name, surname, family name, last, "
             + "nom de famille, nachname, familienname, zuname, achternaam, apellidos, apellido, cognome, sobrenome, "
             + "apelido, nazwisko, příjmení, efternavn, etternavn, efternamn, sukunimi, vezetéknév, nume, soyad, "
@@ -103,7 +103,7 @@ public static class AttendeeFields
 
     public static readonly ImportField BuyerGivenName = new(
         "buyerFirstName",
-        Translatable("Buyer’s given name"),
+        Translatable("Buyer’s first name"),
         "buyer first name, order first name, purchaser first name, customer first name, billing first name, "
             + "prénom acheteur, acheteur prénom, prénom payeur, prénom commande, commande prénom, vorname des käufers, "
             + "vorname käufer, käufer vorname, vorname besteller, besteller vorname"

@@ -73,7 +73,7 @@ internal sealed class InvertedNames
             Translatable("How should names with a comma be read?"),
             count,
             [
-                new ImportChoice(SurnameFirst, Translatable("Surname, then given name")),
+                new ImportChoice(SurnameFirst, Translatable("Last name, then first name")),
                 new ImportChoice(AsWritten, Translatable("Keep them as written")),
             ]
         )

@@ -81,17 +81,17 @@ public sealed class NameColumns
         var readings = new Dictionary<int, LocalizableText>();
         if (_surnameColumn > 0)
         {
-            readings[_particleColumn] = Translatable("Part of the surname");
-            readings[_secondSurnameColumn] = Translatable("Part of the surname");
+            readings[_particleColumn] = Translatable("Part of the last name");
+            readings[_secondSurnameColumn] = Translatable("Part of the last name");
         }
 
         if (_nameColumn == _surnameColumn)
         {
-            readings[_nameColumn] = Translatable("Read as the surname");
+            readings[_nameColumn] = Translatable("Read as the last name");
         }
         else if (_nameColumn == _givenColumn)
         {
-            readings[_nameColumn] = Translatable("Read as the given name");
+            readings[_nameColumn] = Translatable("Read as the first name");
         }
         else if (!_hasFullNames)
         {
