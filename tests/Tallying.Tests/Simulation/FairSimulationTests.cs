@@ -412,6 +412,18 @@ public sealed class FairSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Move_TwiceDuringAMailOutage_NamesNoTimesThatWereNeverSent() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, OneWaiting)
+            StopMailServer()
+            Move(First, AnHourLater)
+            Lengthen(First)
+            StartMailServer()
+            """
+        );
+
+    [Fact]
     public Task ClearStay_BeforeAReplacement_StaysCleared() =>
         ReplayAsync(
             """

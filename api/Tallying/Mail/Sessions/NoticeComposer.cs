@@ -7,6 +7,7 @@ internal sealed class NoticeComposer(
     TicketMail ticketMail,
     CalendarAttachments calendars,
     EventSessionStore sessions,
+    ScheduleNotices notices,
     SignUpPageStore signUpPages,
     TimeProvider time
 ) : IMailComposer
@@ -50,6 +51,7 @@ internal sealed class NoticeComposer(
     }
 
     /// <summary>A move names the former times, because a family may have booked several dates.</summary>
+    /// <remarks>A recipient who missed the previous move never knew those times, and gets only the new ones.</remarks>
     private async Task<string> ExplainAsync(
         RequestedMail requested,
         TicketContext context,
@@ -58,8 +60,9 @@ internal sealed class NoticeComposer(
     )
     {
         if (
-            requested is not { Notice: ScheduleNoticeKind.Moved, SessionId: { } id }
+            requested is not { Notice: ScheduleNoticeKind.Moved, SessionId: { } id, Message: { } message }
             || await sessions.FindFormerTimesAsync(id, cancellationToken) is not { } former
+            || await notices.HasMissedPreviousMoveAsync(message, requested.Recipient, cancellationToken)
         )
         {
             return requested.Template.Text;

@@ -36,6 +36,33 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
         CancellationToken cancellationToken
     ) => ListAudienceAsync(campaign, new ScheduleNotice(kind, sessionId, Revision: 0, Site: ""), cancellationToken);
 
+    /// <summary>Returns whether the notice of a session's previous move was meant for an address, but never sent.</summary>
+    /// <param name="message">The ID of the notice of the later move.</param>
+    /// <param name="recipient">See <see cref="Recipients.GetKey"/>.</param>
+    public async Task<bool> HasMissedPreviousMoveAsync(
+        Guid message,
+        string recipient,
+        CancellationToken cancellationToken
+    )
+    {
+        // Naming every state lets the index find the recipient's rows.
+        var states = string.Join(", ", Enum.GetValues<OutboxState>().Select(state => (int)state));
+        var sent = await tables.FindAsync<long?>(
+            $"""
+            SELECT count(*) FILTER (WHERE coalesce(q.state, m.state) = {(int)OutboxState.Sent})
+            FROM tally_message later
+              JOIN tally_message l ON l.campaign = later.campaign AND l.session_id = later.session_id
+                AND l.notice = later.notice AND l.revision < later.revision
+              JOIN tally_outbox m ON m.message = l.id AND m.state IN ({states}) AND m.recipient = @recipient
+              LEFT JOIN mail q ON q.id = m.mail
+            WHERE later.id = @message GROUP BY l.revision ORDER BY l.revision DESC LIMIT 1
+            """,
+            new { message, recipient },
+            cancellationToken
+        );
+        return sent == 0;
+    }
+
     /// <summary>Requests the email that confirms a holder's cancellation, with its calendar entry, once.</summary>
     internal async Task RequestCancellationAsync(CertificateInfo ticket, CancellationToken cancellationToken)
     {

@@ -31,6 +31,26 @@ public abstract partial class OutboxConformance<THarness>
     }
 
     [Fact]
+    public async Task HasMissedPreviousMove_IsTrueOnlyForAnAddressWhoseNoticeWasNotSent()
+    {
+        var session = await AddSessionAsync(day: 3);
+        await SaveCertificateAsync("Ada", "ada@example.org", session: session);
+        await SaveCertificateAsync("Bob", "bob@example.org", session: session);
+        var first = new ScheduleNotice(ScheduleNoticeKind.Moved, session.Id, Revision: 1, Site: "");
+        await Notices.RequestAsync("expo", first, Cancellation);
+        await ExecuteAsync($"UPDATE tally_outbox SET state = {(int)OutboxState.Sent} WHERE address LIKE 'ada%'");
+        await SaveCertificateAsync("Cy", "cy@example.org", session: session);
+
+        var second = first with { Revision = 2 };
+        await Notices.RequestAsync("expo", second, Cancellation);
+
+        var message = second.GetId("expo");
+        Assert.False(await Notices.HasMissedPreviousMoveAsync(message, "ada@example.org", Cancellation));
+        Assert.True(await Notices.HasMissedPreviousMoveAsync(message, "bob@example.org", Cancellation));
+        Assert.False(await Notices.HasMissedPreviousMoveAsync(message, "cy@example.org", Cancellation));
+    }
+
+    [Fact]
     public async Task CallOff_TicketRescuedIntoAnotherSession_IsWithdrawn()
     {
         var session = await AddSessionAsync(day: 3);
