@@ -203,7 +203,14 @@ internal sealed class EventSessionsGrain(
         await PublishAsync();
 
         // A duplicate activation may have added some of these times first, with other IDs.
-        return new(ScheduleStatus.Saved, await sessions.ListByTimesAsync(Slug, times, CancellationToken.None));
+        var saved = await sessions.ListByTimesAsync(Slug, times, CancellationToken.None);
+        var rules = (await Rules.GetAsync()).GetCurrent();
+        foreach (var session in saved.Where(session => StayRules.CanProlongStays(rules, session, time.GetUtcNow())))
+        {
+            await writer.RequestPassAsync(session.Id, CancellationToken.None);
+        }
+
+        return new(ScheduleStatus.Saved, saved);
     }
 
     /// <summary>Returns why the event's sessions cannot be changed, or null.</summary>

@@ -32,6 +32,18 @@ public static class StayRules
         return end > until ? WithEnd(entry, end) : entry;
     }
 
+    /// <summary>Returns whether a new session passes the day's end at which stays that have begun would be over.</summary>
+    public static bool CanProlongStays(EntryRules rules, EventSession session, DateTimeOffset now)
+    {
+        var timeZone = TimeZones.Find(rules.Event.TimeZone);
+        var end = session.GetValidity().Until;
+        return now < end
+            && rules.Zones.Any(zone =>
+                session.Start < DayEnds.GetNext(now, timeZone, zone.DayEnds)
+                && DayEnds.GetNext(session.Start, timeZone, zone.DayEnds) < end
+            );
+    }
+
     private static DateTimeOffset? FindSessionEnd(
         TicketTerms ticket,
         IEnumerable<EventSession> sessions,

@@ -62,6 +62,14 @@ public sealed class SessionWriter(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Calls for a follow-up of a session that has not changed, unless one is pending.</summary>
+    internal async Task RequestPassAsync(Guid id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"UPDATE tally_session SET follow_up_at = {FirstPass} WHERE id = @id AND follow_up_at IS NULL",
+            new { id },
+            cancellationToken
+        );
+
     internal async Task SetNoticeDueAsync(EventSession session, bool isDue, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "UPDATE tally_session SET is_notice_due = @isDue WHERE id = @Id AND revision = @Revision",
