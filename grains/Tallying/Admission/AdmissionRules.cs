@@ -138,7 +138,9 @@ public static class AdmissionRules
             yield return ScanAnswer.Blocked;
         }
 
-        if (time >= ticket.ValidityEnd)
+        // A head count lets no one in, and must be able to count an attendee who is not checked out.
+        var endedBy = zone.HeadCount ? time - Passage.LateExitPeriod : time;
+        if (endedBy >= ticket.ValidityEnd)
         {
             yield return ScanAnswer.Expired;
         }
@@ -153,17 +155,15 @@ public static class AdmissionRules
             yield return ScanAnswer.WrongType;
         }
 
-        if (!IsOpen(rules.FindType(ticket.Type)?.Windows, time))
+        var typeWindows = rules.FindType(ticket.Type)?.Windows;
+        if (typeWindows?.Any(window => window.From <= time && endedBy < window.Until) is false)
         {
             yield return ScanAnswer.WrongTime;
         }
 
-        if (!IsOpen(zone.Windows, time))
+        if (zone.Windows?.Any(window => window.Contains(time)) is false)
         {
             yield return ScanAnswer.Closed;
         }
     }
-
-    private static bool IsOpen(TimeWindow[]? windows, DateTimeOffset time) =>
-        windows is null || windows.Any(window => window.Contains(time));
 }

@@ -1,5 +1,5 @@
 import { isRefusal, type Answer, type OverridableRefusal } from './answers';
-import { getDefaultTerms, type Terms } from './terms';
+import { getDefaultTerms, lateExitSeconds, type Terms } from './terms';
 
 /** The `reader` of events that staff made. Staff can undo the scans of every reader. */
 export const staffReader = 'staff';
@@ -70,9 +70,6 @@ export const getInsideUntil = ({ last }: Visit): number =>
   last?.type === 'seen' ? (last.terms?.until ?? Infinity) : -Infinity;
 
 export const isInside = (visit: Visit, time: number): boolean => time < getInsideUntil(visit);
-
-/** How long after the end of a stay an attendee without an exit counts as not checked out. */
-const lateExitSeconds = 24 * 3600;
 
 /** Returns the time from which the attendee is neither present nor "not checked out". */
 export const getExitDeadline = (visit: Visit): number =>

@@ -30,6 +30,9 @@ export interface Terms {
   readonly cleared?: true;
 }
 
+/** How long after the end of a stay an attendee without an exit counts as not checked out. */
+export const lateExitSeconds = 24 * 3600;
+
 /** Where and when a ticket is presented, and which refusals a supervisor has waived. */
 export interface EntryRequest {
   readonly zone: string;
@@ -92,10 +95,13 @@ export function findObjection(
   const objections: OverridableRefusal[] = [];
   if (ticket.revoked) objections.push('revoked');
   if (ticket.blocked) objections.push('blocked');
-  if (ticket.validityEnd !== null && time >= ticket.validityEnd) objections.push('expired');
+  // A head count lets no one in, and must be able to count an attendee who is not checked out.
+  const endedBy = zone.headCount ? time - lateExitSeconds : time;
+  if (ticket.validityEnd !== null && endedBy >= ticket.validityEnd) objections.push('expired');
   if (ticket.validityStart !== null && time < ticket.validityStart) objections.push('early');
   if (zone.types && !zone.types.some((type) => type === ticket.type)) objections.push('wrong-type');
-  if (!isWithin(findTicketType(rules, ticket)?.windows ?? null, time)) objections.push('wrong-time');
+  const typeWindows = findTicketType(rules, ticket)?.windows;
+  if (typeWindows?.every(([from, until]) => time < from || until <= endedBy)) objections.push('wrong-time');
   if (!isWithin(zone.windows, time)) objections.push('closed');
   return objections.find((objection) => !override.includes(objection)) ?? null;
 }
