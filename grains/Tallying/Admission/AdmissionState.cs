@@ -30,6 +30,22 @@ public sealed record AdmissionState(
 
     public ZoneVisit GetVisit(string zone) => Zones.FirstOrDefault(visit => visit.Zone == zone) ?? new ZoneVisit(zone);
 
+    /// <summary>
+    /// Returns whether, since the last entry to any zone, the attendee has checked out of the main zone or of the head
+    /// count that made that entry. Only an event with head counts has a group (ADR 165).
+    /// </summary>
+    public bool HasLeftGroup(EntryRules rules)
+    {
+        var last = Zones.Where(visit => visit.LastEntry is not null).MaxBy(visit => visit.LastEntry!.Time);
+        if (last is null || !rules.Zones.Any(zone => zone.HeadCount))
+        {
+            return false;
+        }
+
+        var hasLeftStop = !last.EndsWithEntry && rules.FindZone(last.Zone) is { HeadCount: true };
+        return hasLeftStop || GetVisit(Zone.MainId).LastExit?.Time > last.LastEntry!.Time;
+    }
+
     internal AdmissionState WithVisit(ZoneVisit visit)
     {
         var zones = Zones.RemoveAll(other => other.Zone == visit.Zone);

@@ -49,14 +49,14 @@ public sealed record DeskAttendee(
     /// <summary>The session that the ticket is for, or null.</summary>
     public DeskSession? Session { get; init; }
 
-    internal static DeskAttendee From(Attendee attendee, DateTimeOffset now)
+    internal static DeskAttendee From(Attendee attendee, EntryRules rules, DateTimeOffset now)
     {
         var ticket = attendee.Certificate;
         return new(
             ticket.Id,
             attendee.Certificate.Name,
             MaskEmail(attendee.Certificate.Email),
-            attendee.GetStatus(now),
+            attendee.GetStatus(rules, now),
             ticket.Type,
             ticket.Blocked,
             ticket.Note,
@@ -66,7 +66,7 @@ public sealed record DeskAttendee(
             ticket.Revoked
         )
         {
-            Presence = attendee.GetPresence(now),
+            Presence = attendee.GetPresence(rules, now),
         };
     }
 

@@ -7,6 +7,7 @@ internal sealed class DeskAttendeeReader(
     BookingStore bookings,
     ShownAnswerStore shownAnswers,
     EventSessionStore sessions,
+    EntryRulesLookup rulesLookup,
     TimeProvider time
 )
 {
@@ -56,8 +57,12 @@ internal sealed class DeskAttendeeReader(
             {
                 var ids = await ListIdsAsync(slug, bookingId, cancellationToken);
                 var members = ids.Count > 1 ? await attendees.FindAsync(slug, ids, cancellationToken) : [];
+                var rules = await rulesLookup.GetCurrentAsync(slug);
                 var now = time.GetUtcNow();
-                statuses = members.ToDictionary(member => member.Certificate.Id, member => member.GetStatus(now));
+                statuses = members.ToDictionary(
+                    member => member.Certificate.Id,
+                    member => member.GetStatus(rules, now)
+                );
                 statusesByBooking[bookingId] = statuses;
             }
 
@@ -76,11 +81,13 @@ internal sealed class DeskAttendeeReader(
         var details = await GetShownDetailsAsync(slug);
         var answers = await shownAnswers.ReadAsync(slug, ids, details, cancellationToken);
         var sessionsByTicket = await FindSessionsAsync(slug, found, cancellationToken);
+        var rules = await rulesLookup.GetCurrentAsync(slug);
+        var now = time.GetUtcNow();
         return
         [
             .. found
                 .Select(attendee =>
-                    DeskAttendee.From(attendee, time.GetUtcNow()).WithDetails(attendee.Certificate, details, answers)
+                    DeskAttendee.From(attendee, rules, now).WithDetails(attendee.Certificate, details, answers)
                 )
                 .Select(item =>
                     item with

@@ -22,8 +22,13 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
 
     /// <summary>Returns one of <see cref="PresenceStates"/>, or null if the attendee has not entered.</summary>
     /// <param name="zoneId">A zone, or null for the one in which the attendee is most likely to be.</param>
-    public string? GetPresence(DateTimeOffset now, string? zoneId = null)
+    public string? GetPresence(EntryRules rules, DateTimeOffset now, string? zoneId = null)
     {
+        if (zoneId is null && State.HasLeftGroup(rules))
+        {
+            return PresenceStates.CheckedOut;
+        }
+
         var states = State
             .Zones.Where(visit => zoneId is null || visit.Zone == zoneId)
             .Select(visit => visit.GetPresenceAt(now))
@@ -32,14 +37,14 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     }
 
     /// <inheritdoc cref="PresenceStates.Refine"/>
-    public string GetShownStatus(DateTimeOffset now, string? zoneId = null) =>
-        PresenceStates.Refine(GetStatus(now, zoneId), GetPresence(now, zoneId));
+    public string GetShownStatus(EntryRules rules, DateTimeOffset now, string? zoneId = null) =>
+        PresenceStates.Refine(GetStatus(rules, now, zoneId), GetPresence(rules, now, zoneId));
 
     /// <summary>Returns one of <see cref="AttendeeStatuses"/>.</summary>
     /// <param name="zoneId">The zone to which the status refers, or null for any zone.</param>
-    public string GetStatus(DateTimeOffset now, string? zoneId = null)
+    public string GetStatus(EntryRules rules, DateTimeOffset now, string? zoneId = null)
     {
-        if (State.Zones.Any(visit => (zoneId is null || visit.Zone == zoneId) && visit.IsInsideAt(now)))
+        if (GetPresence(rules, now, zoneId) is PresenceStates.Present)
         {
             return AttendeeStatuses.Inside;
         }

@@ -33,6 +33,9 @@ internal sealed class AttendeeFilterSql
     /// <summary>The condition that a stay of an earlier day reaches into the day, or null if none can.</summary>
     private readonly string? _staysOvernight;
 
+    /// <summary>The condition that the attendee has left the group of the head counts, or null if it is moot.</summary>
+    private readonly string? _hasLeftGroup;
+
     public AttendeeFilterSql(Tables tables, string campaign, AttendeeFilter filter)
     {
         _filter = filter;
@@ -50,6 +53,11 @@ internal sealed class AttendeeFilterSql
         {
             Parameters["endedValidity"] = ColumnTypes.ToTicks(filter.EndedValidity);
             _wasEntitled += " AND (a.valid_until <= @endedValidity OR a.session_id IS NULL)";
+        }
+
+        if (filter.ZoneId is null && filter.Rules.Zones.Any(zone => zone.HeadCount))
+        {
+            _hasLeftGroup = GroupSql.CreateHasLeftCondition(tables, filter.Rules, Parameters);
         }
 
         _entryCondition = CreateEntryCondition();
@@ -190,6 +198,12 @@ internal sealed class AttendeeFilterSql
             condition +=
                 " AND EXISTS (SELECT 1 FROM tally_stay s"
                 + $" WHERE s.certificate = a.certificate AND s.zone = @zone AND s.inside_until > {time})";
+        }
+
+        if (_hasLeftGroup is not null)
+        {
+            // No one checks out of a head count, so its stay must not outlast the exit that ends the visit.
+            condition += $" AND NOT {_hasLeftGroup}";
         }
 
         return _filter.Day is null ? $"({condition})" : $"({condition} AND {HasEntered})";

@@ -71,7 +71,7 @@ public abstract partial class AttendanceConformance<THarness>
         var revoked = Assert.Single(list.Items, line => line.Revoked);
         var attendee = Assert.Single(await Store.FindAsync("expo", [revoked.Id], Cancellation));
 
-        Assert.Equal(("inside", "inside"), (revoked.Status, attendee.GetStatus(filter.Now)));
+        Assert.Equal(("inside", "inside"), (revoked.Status, attendee.GetStatus(filter.Rules, filter.Now)));
         Assert.Equal((2, 0, 1), (counts.Inside, counts.CheckedOut, counts.Revoked));
         var audiences = Storage.GetService<AudienceStore>();
         var addressees = await audiences.ListAddresseesAsync("expo", filter, null, null, Cancellation);
