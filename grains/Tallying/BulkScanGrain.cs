@@ -202,9 +202,13 @@ internal sealed partial class BulkScanGrain(
                 {
                     await EndOpenStayAsync(row);
                 }
-                else if (CreateEvent(intent, row.Scan) is { } staffEvent)
+                else if (!intent.Command.IsVoid() && row.Scan.Terms?.Until <= intent.Progress.RequestedAt)
                 {
-                    await WriteAsync(row.Certificate, staffEvent);
+                    await ClearStayAsync(row, intent.Progress.RequestedAt);
+                }
+                else
+                {
+                    await WriteAsync(row.Certificate, CreateEvent(intent, row.Scan));
                     written++;
                 }
             }
@@ -227,6 +231,17 @@ internal sealed partial class BulkScanGrain(
         }
     }
 
+    /// <summary>The attendee may have left hours ago, so an exit would give the stay a duration that no one saw.</summary>
+    private async Task ClearStayAsync(TallyRow entry, DateTimeOffset requestedAt)
+    {
+        if (Passage.From(entry.Scan).AwaitsExitAt(requestedAt))
+        {
+            var certificate = GrainFactory.GetCertificateGrain(entry.Certificate);
+            CampaignHint.Set(entry.Certificate, entry.Scan.Campaign);
+            await CallAsync(() => certificate.ClearStayAsync(entry.Scan.Campaign, entry.Scan.ZoneId));
+        }
+    }
+
     /// <summary>Voiding the scans from before a season must not refill its cards.</summary>
     private async Task<bool> KeepsScansAsync(BulkScanCommand command, Guid certificate)
     {
@@ -240,8 +255,8 @@ internal sealed partial class BulkScanGrain(
         return EarlyEntry.CarriesBalanceOver(ticket?.Type, (await rules.GetAsync(command.Campaign)).GetCurrent());
     }
 
-    /// <summary>Returns the undo or exit for a passage, or null if it needs none.</summary>
-    private Scan? CreateEvent(BulkScanIntent intent, Scan passage)
+    /// <summary>Returns the undo or exit for a passage.</summary>
+    private Scan CreateEvent(BulkScanIntent intent, Scan passage)
     {
         var command = intent.Command;
         var id = HashedUuid.Create(Encoding.UTF8.GetBytes($"{command.Id}:{passage.EventId}"));
@@ -251,13 +266,8 @@ internal sealed partial class BulkScanGrain(
             return undo with { RelatedEventId = passage.EventId };
         }
 
-        var requestedAt = intent.Progress.RequestedAt;
-        if (passage.Terms?.Until <= requestedAt)
-        {
-            return null;
-        }
-
         // Date the exit at the request, so that an attendee who enters again in the meantime stays inside.
+        var requestedAt = intent.Progress.RequestedAt;
         var justAfterEntry = passage.Time.AddMilliseconds(1);
         return Scan.CreateForStaff(id, command.Campaign, TallyEventType.Exit, GetNow()) with
         {

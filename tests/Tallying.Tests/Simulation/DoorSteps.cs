@@ -145,9 +145,7 @@ internal sealed record ClearStay(Person Person) : TicketStep(Person)
 
     protected override async Task<Outcome> ActAsync(FairWorld world, TicketView ticket, string url)
     {
-        var passages = world.Doors.Passages;
-        var entry = world.Doors.FindLast(ticket)!;
-        passages[passages.IndexOf(entry)] = entry with { IsCleared = true };
+        world.Doors.MarkCleared(ticket);
         return (await world.Staff.PostAsync($"{url}/clear-stay")).Required().Outcome;
     }
 }
@@ -223,10 +221,16 @@ internal sealed record Upload : Step<FairWorld>
 [Step("doors", "POST /api/campaigns/{slug}/check-out", Weight = 12)]
 internal sealed record CheckEverybodyOut : Step<FairWorld>
 {
-    protected override bool IsPossibleIn(FairWorld world) => world.Views.Tickets.Exists(ticket => ticket.IsInside);
+    protected override bool IsPossibleIn(FairWorld world) =>
+        world.Views.Tickets.Exists(ticket => ticket.Presence is "present" or "not-checked-out");
 
     protected override async Task<Outcome> RunInAsync(FairWorld world)
     {
+        foreach (var ticket in world.Views.Tickets.Where(ticket => ticket.Presence is "not-checked-out"))
+        {
+            world.Doors.MarkCleared(ticket);
+        }
+
         world.Doors.Passages.AddRange(
             world
                 .Views.Tickets.Where(ticket => ticket.IsInside)

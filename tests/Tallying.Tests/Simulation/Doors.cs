@@ -163,6 +163,12 @@ internal sealed class Doors(FairWorld world)
         }
     }
 
+    public void MarkCleared(TicketView ticket)
+    {
+        var entry = FindLast(ticket)!;
+        Passages[Passages.IndexOf(entry)] = entry with { IsCleared = true };
+    }
+
     private void CheckEndOfStay(TicketView ticket, List<JsonNode> roll)
     {
         var last = FindLast(ticket);

@@ -146,7 +146,7 @@ function describeScan(
     case 'left':
       return { tone: 'success', icon: 'left', text: L('Checked out at {time}', { time }) };
     case 'absent':
-      return { tone: 'warning', icon: 'left', text: P('scan result', 'No check-in found') };
+      return { tone: 'warning', icon: 'left', text: P('scan result', 'No current check-in') };
     case 'ask':
     case 'unconfirmed':
       return { tone: 'warning', icon: 'unconfirmed', text: P('scan result', 'Not confirmed') };

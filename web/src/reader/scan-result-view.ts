@@ -311,7 +311,7 @@ export function getTitle(
     case 'note':
       return P('scan result', 'Read the note');
     case 'refused':
-      if (result.reason === 'absent') return P('scan result', 'No check-in found');
+      if (result.reason === 'absent') return P('scan result', 'No current check-in');
       if (result.reason === 'unsynced-barcode' || result.reason === 'offline-code')
         return L('Cannot be checked offline');
       if (ticket?.sessionId && result.reason === 'early') return P('scan result', 'Too early');

@@ -33,6 +33,8 @@ internal sealed class AttendanceFile(
 
     private readonly bool _hasProblemColumn = attendees.HasHiddenProblems;
 
+    private readonly bool _hasPresenceColumn = attendees.HasAssumedExits;
+
     /// <summary>The parts of the name follow the older columns, so that those keep their positions.</summary>
     private readonly string[] _nameKeys = Array.FindAll(s_nameKeys, key => fields.Contains((false, key)));
 
@@ -53,6 +55,7 @@ internal sealed class AttendanceFile(
             .. questions.Select(question => language.TranslatePlain(Translatable("Answer: {question}", question))),
             .. SelectSessionColumns(language.L("Session")),
             .. SelectProblemColumns(language.P("export column", "Ticket problem")),
+            .. SelectPresenceColumns(language.P("export column", "Presence")),
         ];
 
     private string[] CommonHeader =>
@@ -256,6 +259,9 @@ internal sealed class AttendanceFile(
                 .. SelectProblemColumns(
                     line.Problem is { } problem ? AdmissionTexts.GetAnswerLabel(language, problem) : null
                 ),
+                .. SelectPresenceColumns(
+                    line.Presence is { } presence ? AttendanceLabels.GetStatusLabel(presence, language) : null
+                ),
             ];
         }
     }
@@ -269,6 +275,8 @@ internal sealed class AttendanceFile(
     private T[] SelectSessionColumns<T>(T column) => rules.Event.HasSessions ? [column] : [];
 
     private T[] SelectProblemColumns<T>(T column) => _hasProblemColumn ? [column] : [];
+
+    private T[] SelectPresenceColumns<T>(T column) => _hasPresenceColumn ? [column] : [];
 
     private T[] SelectBookingColumns<T>(params T[] columns) => attendees.HasBookings ? columns : [];
 

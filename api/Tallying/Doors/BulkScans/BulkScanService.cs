@@ -88,7 +88,7 @@ internal sealed class BulkScanService(
         return await GetProgressAsync(grains.GetEarlyVoidGrain(slug));
     }
 
-    /// <summary>Records an exit for each attendee who is inside now.</summary>
+    /// <summary>Records an exit for each attendee who is present, and clears those who are not checked out.</summary>
     /// <param name="zone">The ID of a zone, or null for all zones.</param>
     public async Task<BulkScanProgress> CheckOutEverybodyAsync(Caller caller, string slug, string? zone)
     {

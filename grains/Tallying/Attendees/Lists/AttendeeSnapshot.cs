@@ -51,6 +51,10 @@ public sealed class AttendeeSnapshot : IDisposable
             line.Status is not (AttendeeStatuses.Revoked or AttendeeStatuses.Blocked) && FindProblem(line) is not null
         );
 
+    /// <summary>Whether the stay of any attendee ended without an exit, which the status does not show.</summary>
+    public bool HasAssumedExits =>
+        _lines.Any(line => line.Presence is PresenceStates.NotCheckedOut or PresenceStates.NoExitRecorded);
+
     /// <summary>Streams the attendees. It can be called more than once.</summary>
     /// <remarks>The reads are synchronous, because each is small and the file has just been written.</remarks>
     public IEnumerable<ExportedAttendee> Read(CancellationToken cancellationToken)
@@ -80,7 +84,8 @@ public sealed class AttendeeSnapshot : IDisposable
                 _bookings.GetValueOrDefault(line.Certificate),
                 answers,
                 line.SessionId is { } id ? Sessions.GetValueOrDefault(id) : null,
-                FindProblem(line)
+                FindProblem(line),
+                line.Presence
             );
         }
     }
@@ -130,7 +135,7 @@ public sealed class AttendeeSnapshot : IDisposable
         $"""
             SELECT a.certificate, {sql.Status} AS status, {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate,
               a.ticket_type, {TicketOriginStore.WalkInReaderNameSql} AS walk_in_reader_name,
-              {sql.SessionId} AS session_id, a.revoked, a.blocked
+              {sql.SessionId} AS session_id, a.revoked, a.blocked, {sql.Presence} AS presence
             FROM tally_attendee a WHERE {sql.ExportWhere} ORDER BY a.surname_key, a.certificate
             """;
 
@@ -211,7 +216,8 @@ public sealed class AttendeeSnapshot : IDisposable
         string? WalkInReaderName,
         Guid? SessionId,
         bool Revoked,
-        bool Blocked
+        bool Blocked,
+        string? Presence
     );
 
     private sealed record CertificateFields(

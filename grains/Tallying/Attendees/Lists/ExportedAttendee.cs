@@ -17,5 +17,6 @@ public sealed record ExportedAttendee(
     Booking? Booking,
     ImmutableArray<TextPair> Answers,
     EventSession? Session = null,
-    ScanAnswer? Problem = null
+    ScanAnswer? Problem = null,
+    string? Presence = null
 );

@@ -36,7 +36,7 @@ public sealed class PresenceTests(SettlingApi api) : IClassFixture<SettlingApi>,
 
         Assert.Equal("full", await ScanAtAsync(12, cy));
         Assert.Equal(("left", "checked-out"), await GetStateAsync(ann));
-        Assert.Matches($",1:40:00,{ann},.*,Checked out", await ReadStaysAsync());
+        Assert.Matches($",1:40:00,{ann},.*,Checked out", await ReadCsvAsync("stays.csv"));
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public sealed class PresenceTests(SettlingApi api) : IClassFixture<SettlingApi>,
         Assert.Empty(await ListAsync("/certificates?status=checked-out"));
         Assert.Equal(0, (int)(await _campaign.GetAsync("/statistics"))["exits"]!);
         Assert.Equal("absent", await ScanAtAsync(24 + 11.25, bob, "check-out"));
-        var stays = await ReadStaysAsync();
+        var stays = await ReadCsvAsync("stays.csv");
         Assert.Matches($",,,{ann},.*,No exit recorded", stays);
         Assert.Matches($",,,{bob},.*,No exit recorded", stays);
     }
@@ -99,6 +99,63 @@ public sealed class PresenceTests(SettlingApi api) : IClassFixture<SettlingApi>,
         await api.Clock.SettleAsync();
 
         Assert.Equal(("left", "checked-out"), await GetStateAsync(ann));
+    }
+
+    [Fact]
+    public async Task CheckEverybodyOut_AfterTheSession_EmptiesTheRollAndInventsNoExit()
+    {
+        var session = await AddSessionAsync(10, 11);
+        var (ann, bob) = (await IssueAsync(session), await IssueAsync(session));
+        await ScanAtAsync(10, ann);
+        await ScanAtAsync(10, bob);
+        await ScanAtAsync(12, bob, "check-out");
+
+        await PostAsync("/check-out");
+        await api.Clock.SettleAsync();
+
+        Assert.Empty(await ListAsync("/zones/main/roll"));
+        Assert.Equal(("left", "no-exit-recorded"), await GetStateAsync(ann));
+        var export = await ReadCsvAsync("attendance.csv");
+        Assert.Matches($",Left,.*{ann},.*,No exit recorded", export);
+        Assert.Matches($",Left,.*{bob},.*,Checked out", export);
+    }
+
+    [Fact]
+    public async Task HeadCount_BeforeAndAfterTheSessionEnds_DoesNotOutlastAnExit()
+    {
+        await _campaign.PutAsync("/zones/yard", new { name = "Yard", headCount = true });
+        var session = await AddSessionAsync(10, 11);
+        var (early, late) = (await IssueAsync(session), await IssueAsync(session));
+        await ScanAtAsync(10, early);
+        await ScanAtAsync(10, late);
+        await ScanAtAsync(10.25, early, zone: "yard");
+
+        await ScanAtAsync(10.5, early, "check-out");
+        Assert.Equal(("left", "checked-out"), await GetStateAsync(early));
+        Assert.Equal("admitted", await ScanAtAsync(12, late, zone: "yard"));
+        Assert.Equal(("left", "checked-out"), await GetStateAsync(early));
+        Assert.Equal("left", await ScanAtAsync(12.5, late, "check-out"));
+
+        Assert.Equal(2, (await ListAsync("/certificates?status=checked-out")).Count);
+        var rules = await api.Services.GetRequiredService<EntryRulesLookup>().GetCurrentAsync(_campaign.Slug);
+        var store = api.Services.GetRequiredService<AttendanceStore>();
+        var attendees = await store.FindAsync(_campaign.Slug, [Guid.Parse(early), Guid.Parse(late)], Cancellation);
+        Assert.Equal(["left", "left"], attendees.Select(attendee => attendee.GetShownStatus(rules, At(12.5))));
+    }
+
+    [Fact]
+    public async Task Sleepover_AddedAfterAnEntryForAllDates_ProlongsItsStay()
+    {
+        await AddSessionAsync(10, 17);
+        await AddSessionAsync(48 + 10, 48 + 17);
+        var ann = await IssueAsync(null);
+        await ScanAtAsync(10, ann);
+
+        await AddSessionAsync(20, 24 + 8);
+        await api.Clock.SettleAsync();
+
+        await MoveToAsync(24 + 7);
+        Assert.Equal(("inside", "present"), await GetStateAsync(ann));
     }
 
     [Fact]
@@ -169,10 +226,15 @@ public sealed class PresenceTests(SettlingApi api) : IClassFixture<SettlingApi>,
         return id;
     }
 
-    private async Task<string?> ScanAtAsync(double hours, string ticket, string action = "check-in")
+    private async Task<string?> ScanAtAsync(
+        double hours,
+        string ticket,
+        string action = "check-in",
+        string? zone = null
+    )
     {
         await MoveToAsync(hours);
-        return (string?)(await PostAsync($"/certificates/{ticket}/{action}"))["answer"];
+        return (string?)(await PostAsync($"/certificates/{ticket}/{action}", new { zone }))["answer"];
     }
 
     private async Task<(string?, string?)> GetStateAsync(string ticket)
@@ -186,8 +248,8 @@ public sealed class PresenceTests(SettlingApi api) : IClassFixture<SettlingApi>,
     private async Task<List<string>> ListAsync(string path) =>
         [.. (await _campaign.GetAsync(path))["items"]!.AsArray().Select(line => (string)line!["id"]!)];
 
-    private async Task<string> ReadStaysAsync() =>
-        (await _campaign.StaffClient.GetStringAsync(GetUrl("/stays.csv"), Cancellation)).Replace(
+    private async Task<string> ReadCsvAsync(string name) =>
+        (await _campaign.StaffClient.GetStringAsync(GetUrl($"/{name}"), Cancellation)).Replace(
             "\"",
             "",
             StringComparison.Ordinal
