@@ -19,7 +19,10 @@ internal sealed class NotificationsHome(PushHistory history, TopicStore topics, 
             "/console/notifications/topics",
             IsDone: !known.IsEmpty,
             IsOptional: true
-        );
+        )
+        {
+            AddsData = true,
+        };
     }
 
     public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)

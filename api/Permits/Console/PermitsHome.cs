@@ -19,7 +19,10 @@ internal sealed class PermitsHome(AlertStore alerts, PermitRegister register, Wo
             "/console/permits",
             IsDone: hasOwn,
             IsOptional: true
-        );
+        )
+        {
+            AddsData = true,
+        };
     }
 
     public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)

@@ -18,7 +18,10 @@ internal sealed class PrintingHome(TerminalService terminals, TerminalNames name
             "/console/print/terminals",
             IsDone: known.Keys.Any(id => !SampleIds.IsSample(id)),
             IsOptional: true
-        );
+        )
+        {
+            AddsData = true,
+        };
     }
 
     public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)

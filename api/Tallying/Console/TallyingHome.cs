@@ -18,5 +18,8 @@ internal sealed class TallyingHome(EventOverviewService events) : IHomeContribut
             TranslatableIn("set-up step", "Create"),
             "/console/campaigns?new=true",
             IsDone: await events.AnyOwnEventExistsAsync(cancellationToken)
-        );
+        )
+        {
+            AddsData = true,
+        };
 }

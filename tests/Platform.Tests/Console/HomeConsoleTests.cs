@@ -40,10 +40,6 @@ public sealed class HomeConsoleTests : IAsyncLifetime
             afterVisit.GetTexts(".setup li.good strong")
         );
 
-        await _host.PostAsync("/api/print/terminals", new { name = "Hall" });
-        await using var withTerminal = await _host.OpenPageAsync("/console");
-        Assert.Contains("Add your first print terminal", withTerminal.GetTexts(".setup li.good strong"));
-
         await home.ClickAsync("Hide checklist");
         await using var later = await _host.OpenPageAsync("/console");
 
@@ -54,6 +50,22 @@ public sealed class HomeConsoleTests : IAsyncLifetime
         var observer = await _host.SignInWithScopesAsync(Scopes.ConsoleRead);
         await using var observersHome = await _host.OpenPageAsync("/console", user: observer);
         observersHome.ShouldShow("Nothing needs your attention");
+    }
+
+    [Theory]
+    [InlineData("/api/print/terminals", """{"name":"Hall"}""", "7 set-up steps left")]
+    [InlineData("/api/campaigns", """{"name":"Gala","startDate":"2020-05-01"}""", "6 set-up steps left")]
+    public async Task Home_WithRealData_OffersNoSamplesAndFoldsTheRequiredSteps(string route, string json, string left)
+    {
+        await _host.PostAsync(route, JsonNode.Parse(json)!);
+
+        await using var home = await _host.OpenPageAsync("/console");
+
+        Assert.False(home.ShowsText("Add sample data"));
+        Assert.False(home.ShowsText("Get started"));
+        Assert.False(home.ShowsText("Create your first topic"));
+        Assert.Equal([left], home.GetTexts(".steps-left summary"));
+        home.ShouldShow("No backup was recorded");
     }
 
     [Fact]

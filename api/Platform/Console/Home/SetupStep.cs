@@ -14,5 +14,8 @@ public sealed record SetupStep(
     bool IsOptional = false
 )
 {
+    /// <summary>Whether the step is done by adding real data, after which the installation is in use.</summary>
+    public bool AddsData { get; init; }
+
     public static bool AreComplete(IEnumerable<SetupStep> steps) => steps.All(step => step.IsDone || step.IsOptional);
 }

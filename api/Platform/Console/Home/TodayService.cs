@@ -39,8 +39,9 @@ internal sealed class TodayService(
     {
         IEnumerable<Finding> findings = today.Status?.Findings ?? [];
 
-        // Backups are the job of administrators. Until the first safe one, their checklist has a step for it.
-        if (!caller.HasScope(Scopes.Admin) || (today.SetupSteps.Count > 0 && !HasSafeBackup(today.Status)))
+        // Backups are the job of administrators. Until there is real data, a step of their checklist is enough.
+        var showsChecklist = today is { SetupSteps.Count: > 0, IsPastFirstSteps: false };
+        if (!caller.HasScope(Scopes.Admin) || (showsChecklist && !HasSafeBackup(today.Status)))
         {
             findings = findings.Where(finding =>
                 finding is not { Subject: StatusSubjects.Backup, Level: FindingLevel.Warning }
