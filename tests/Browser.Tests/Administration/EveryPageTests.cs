@@ -78,6 +78,17 @@ public sealed class EveryPageTests
         await keyboard.PressAsync("Enter");
         await Expect(panel).ToBeFocusedAsync();
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-attendee-panel");
+        var more = panel.GetByLabel("More actions for Claire Aubert");
+        await more.PressAsync("Enter");
+        await panel.GetByText("Note for the door").PressAsync("Enter");
+        await Expect(desk.Dialog).ToBeVisibleAsync();
+        await keyboard.PressAsync("Escape");
+        await Expect(desk.Page.Locator("dialog")).ToHaveCountAsync(0);
+        await Expect(more).ToBeFocusedAsync();
+        await keyboard.PressAsync("Enter");
+        await keyboard.PressAsync("Escape");
+        await Expect(panel.GetByText("Note for the door")).ToBeHiddenAsync();
+        await Expect(more).ToBeFocusedAsync();
         await keyboard.PressAsync("Escape");
 
         await Expect(panel).ToHaveCountAsync(0);

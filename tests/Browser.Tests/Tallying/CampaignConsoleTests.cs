@@ -139,7 +139,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await desk.SubmitDialogAsync();
         await Expect(phone.Locator("#app")).ToContainTextAsync("Marie Curie");
 
-        await desk.ClickAsync("Replace");
+        await desk.ClickMoreAsync("Replace");
         await desk.SubmitDialogAsync();
         Assert.Equal(
             "duplicate",
@@ -147,7 +147,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         );
         await Expect(phone.Locator("#opening")).ToBeVisibleAsync();
         await desk.ClickAsync("Paul", desk.Row("Paul"));
-        await desk.ClickAsync("Close scanner");
+        await desk.ClickMoreAsync("Close scanner");
         await desk.SubmitDialogAsync();
         await Expect(desk.Row("Closed")).ToContainTextAsync(["Marie Curie", "7 at the last sync"]);
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-readers");
@@ -213,7 +213,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await Expect(desk.DetailValue("Status")).ToHaveTextAsync("Not arrived");
         Assert.Equal("first", await _campaign.ScanAsync(reader, zoe, Cancellation));
 
-        await desk.ClickAsync("Replace ticket");
+        await desk.ClickMoreAsync("Replace ticket");
         await desk.SubmitDialogAsync();
         await Expect(desk.StatusNotice).ToContainTextAsync("The new ticket is ready");
         using var client = _api.CreateClient();
@@ -227,7 +227,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await Expect(desk.DetailValue("seat")).ToHaveTextAsync("A 12");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-person");
 
-        await desk.ClickAsync("Revoke ticket");
+        await desk.ClickMoreAsync("Revoke ticket");
         await desk.SubmitDialogAsync();
         await Expect(desk.DetailValue("Status").Locator(".tag")).ToHaveTextAsync(["Checked in", "Ticket revoked"]);
         Assert.Equal("revoked", await _campaign.ScanAsync(reader, (string)typed["certificate"]!, Cancellation));

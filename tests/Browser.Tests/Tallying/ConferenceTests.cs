@@ -181,7 +181,7 @@ public sealed class ConferenceTests
         await Expect(desk.MainContent.Locator(".roll li:first-child a:first-child"))
             .ToHaveTextAsync(["3 present", "0 present", "1 present"]);
         await Expect(desk.MainContent.Locator(".roll .tag")).ToHaveTextAsync("1 place left");
-        await Expect(desk.MainContent.GetByText("No open conflicts")).ToBeVisibleAsync();
+        await Expect(desk.MainContent.Locator(".conflicts")).ToHaveCountAsync(0);
         await CheckAppearanceAsync(desk, "conference-live");
         await desk.ClickAsync("All days");
         await Expect(desk.DetailValue("Arrived")).ToContainTextAsync("6 of 799");

@@ -71,7 +71,7 @@ public sealed class FamilyTests
         await organiser.ClickAsync("Ali Dane");
         await Expect(organiser.DetailValue("In the same booking")).ToContainTextAsync("Sam Wirt");
         await organiser.Page.AssertAccessibleAndResponsiveAsync("family-attendees");
-        await organiser.ClickAsync("Block");
+        await organiser.ClickMoreAsync("Block");
         await organiser.SubmitDialogAsync();
     }
 

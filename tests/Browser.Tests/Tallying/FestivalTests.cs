@@ -96,8 +96,7 @@ public sealed class FestivalTests
         await desk.OpenTabAsync("Attendees");
         await desk.Field("Select Di Roy").CheckAsync();
         await desk.Field("Select Ed Lund").CheckAsync();
-        await desk.ClickAsync("More actions");
-        await desk.ClickAsync("Delete");
+        await desk.ClickMoreAsync("Delete", desk.MainContent.Locator(".bulk"));
         await Expect(desk.Dialog).ToContainTextAsync("Delete 2 attendees?");
         await CheckAppearanceAsync(desk, "delete");
         await desk.SubmitDialogAsync();

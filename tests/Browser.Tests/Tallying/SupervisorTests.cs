@@ -34,14 +34,14 @@ public sealed class SupervisorTests
         await campaign.SetValidityEndAsync(graceId, "Grace Hopper", now.AddDays(1), Cancellation);
         await door.ScanAsync(expired, "admitted");
 
-        await desk.ClickAsync("Block");
+        await desk.ClickMoreAsync("Block");
         await desk.SubmitDialogAsync();
         await door.ScanAndExpectRefusalAsync(ada, "Ticket blocked", "answer-blocked");
         await desk.ClickAsync("Unblock");
         await Expect(desk.StatusNotice).ToContainTextAsync("Ticket unblocked");
 
         // The door first turns the attendee away because of the note, then confirms it.
-        await desk.ClickAsync("Note for the door");
+        await desk.ClickMoreAsync("Note for the door");
         await desk.Field("Note for the door").FillAsync(Note);
         await desk.SubmitDialogAsync();
         await door.ScanWithHandScannerAsync(ada);
@@ -72,7 +72,7 @@ public sealed class SupervisorTests
         await ExpectAdmissionCheckAsync(desk, "Would be refused", "by Marie");
         await desk.ClickAsync("Scanners");
         await desk.ClickAsync("Marie", desk.Row("Marie"));
-        await desk.ClickAsync("Void scans");
+        await desk.ClickMoreAsync("Void scans");
         // An ended reader's requests would count towards the shared API's rate limit.
         await desk.Field("Also close this scanner").UncheckAsync();
         await desk.SubmitDialogAsync();

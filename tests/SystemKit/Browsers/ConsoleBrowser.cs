@@ -82,6 +82,14 @@ public sealed class ConsoleBrowser : IAsyncDisposable
             .Or((within ?? ActiveArea).GetByRole(AriaRole.Link, new() { Name = text, Exact = true }))
             .ClickAsync();
 
+    /// <summary>Opens the menu of further actions, by default that of the side panel, and clicks one of them.</summary>
+    public async Task ClickMoreAsync(string text, ILocator? within = null)
+    {
+        var menu = (within ?? MainContent.Locator(".panel")).Locator(".action-menu");
+        await menu.Locator("[popovertarget]").ClickAsync();
+        await ClickAsync(text, menu);
+    }
+
     /// <summary>Follows a link in the menu.</summary>
     public Task ClickMenuAsync(string text) => ClickAsync(text, Page.Locator("#menu"));
 

@@ -20,7 +20,7 @@ public sealed class AddressFilterConsoleTests(ConsoleHost host)
     }
 
     [Theory]
-    [InlineData("", "Latest scans")]
+    [InlineData("", "Attendance list")]
     [InlineData("people", "Ada Lovelace")]
     [InlineData("sign-up", "Sign-up settings")]
     [InlineData("messages", "Choose the recipients again.")]

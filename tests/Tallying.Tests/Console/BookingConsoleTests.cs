@@ -42,7 +42,7 @@ public sealed class BookingConsoleTests(ConsoleHost host)
         await ada.SubmitExpectingErrorAsync("Another booking has this reference");
         await ada.FillAsync("Buyer’s name", "");
         await ada.SubmitAsync();
-        ada.ShouldShow("Jo Falk");
+        await ada.WaitUntilAsync(() => ada.ShowsText("Jo Falk"));
 
         await using var desk = await host.OpenPageAsync("/console/desk/booking");
         await desk.FillAsync("Name, email or ticket number", "wirt");

@@ -104,15 +104,17 @@ public sealed class EventPagesConsoleTests(ConsoleHost host)
     public async Task ScanFeed_WhilePaused_ShowsNoNewScans()
     {
         var campaign = await SampleCampaign.CreateAsync(host, "feed-paused");
+        await campaign.ScanAsync();
         await using var page = await host.OpenPageAsync("/console/campaigns/feed-paused");
+        await page.RefreshUntilAsync(() => page.ShowsText("Checked in · Marie"));
         await page.ClickAsync("Pause updates");
 
-        await campaign.ScanAsync();
-        await page.RefreshUntilAsync(() => page.ShowsText("1 of 1 expected"));
-        Assert.Empty(page.GetTexts(".scan-feed li"));
+        await campaign.ScanAsync(offline: true);
+        await page.RefreshUntilAsync(() => page.ShowsText("1 to review"));
+        Assert.Single(page.GetTexts(".scan-feed li"));
 
         await page.ClickAsync("Resume updates");
-        await page.RefreshUntilAsync(() => page.ShowsText("Checked in · Marie"));
+        await page.RefreshUntilAsync(() => page.GetTexts(".scan-feed li").Length == 2);
     }
 
     [Fact]

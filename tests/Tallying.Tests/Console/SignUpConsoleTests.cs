@@ -105,7 +105,7 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
         await SignUpAsync("Bob", type: null, sessions[0]);
         await SignUpAsync("Cleo", type: null, sessions[1]);
         await using var page = await OpenAsync("sign-up");
-        page.ShouldHaveRow("Bob", "7 January");
+        page.ShouldHaveRow("Bob", "Wed 7 Jan 2037");
 
         await page.SelectAsync("Session", "Wednesday 14 January 2037, 14:30–16:00");
         await page.WaitUntilAsync(() => !page.ShowsText("Bob"));
@@ -291,6 +291,47 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
         await using var page = await OpenAsync("");
 
         await page.WaitUntilAsync(() => page.ShowsText("Overbooked: All tickets, 1 taken out of 0."));
+    }
+
+    [Fact]
+    public async Task LivePage_WithAnOverbookedSession_SaysSoOnce()
+    {
+        await CreateAsync(new { isPublished = true, questions = s_questions });
+        var added = await host.PostAsync(
+            $"{Route}/sessions",
+            new { start = "2037-01-07T14:30", end = "2037-01-07T16:00" }
+        );
+        var session = (Guid)added["items"]![0]!["id"]!;
+        await SignUpAsync("Ada", type: null, session);
+        await SignUpAsync("Bob", type: null, session);
+        using var resized = await host.AdminClient.PatchAsJsonAsync(
+            $"{Route}/sessions/{session}",
+            new { places = 1 },
+            TestContext.Current.CancellationToken
+        );
+
+        await using var page = await OpenAsync("");
+        await page.RefreshUntilAsync(() => page.ShowsText("1 session has more tickets than places."));
+
+        page.ShouldShow("2 places taken · 0 free");
+        Assert.False(page.ShowsText("Overbooked: All tickets"));
+    }
+
+    [Fact]
+    public async Task Attendee_WhoSignedUp_HasNoBuyerReferenceOrCompany()
+    {
+        await CreateAsync(new { isPublished = true, questions = s_questions });
+        await SignUpAsync("Ada");
+        await using var page = await OpenAsync("people");
+        await page.RefreshUntilAsync(() => page.ShowsText("Ada"));
+
+        await page.ClickAsync("Ada");
+        await page.RefreshUntilAsync(() => page.ShowsText("Answers at sign-up"));
+        Assert.DoesNotMatch("Buyer|Booking|S-[0-9A-F]{16}", page.GetTexts("main")[0]);
+
+        await page.ClickAsync("Edit");
+        page.ShouldShow("Ticket number");
+        Assert.False(page.ShowsText("Company"));
     }
 
     [Fact]

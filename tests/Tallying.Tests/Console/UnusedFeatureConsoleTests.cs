@@ -33,6 +33,34 @@ public sealed class UnusedFeatureConsoleTests(ConsoleHost host)
         page.ShouldHaveRow("Bob", "Zephyrwerk");
         await page.FillAsync("Search", "Ada");
 
-        Assert.Equal(["Selection", "Name", "Company", "Status", "Arrival time"], page.GetTexts("th"));
+        Assert.Equal(["Selection", "Name", "Company", "Status"], page.GetTexts("th"));
+    }
+
+    [Fact]
+    public async Task LiveAndReports_WithoutCounts_HaveNoCardForThem()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "no-counts");
+        await using var live = await host.OpenPageAsync("/console/campaigns/no-counts");
+        Assert.Equal(["Readiness check", "Attendance list", "Scanners"], live.GetTexts("h2"));
+
+        await campaign.ScanAsync();
+        await using var reports = await host.OpenPageAsync("/console/campaigns/no-counts/reports");
+        await reports.RefreshUntilAsync(() => reports.GetTexts(".chart").Length > 0);
+
+        Assert.Equal(["Check-ins"], reports.GetTexts(".chart h2"));
+    }
+
+    [Fact]
+    public async Task Panel_OfAValidOrBlockedTicket_ShowsOnlyTheLikelyActionsOutsideItsMenu()
+    {
+        await SampleCampaign.CreateAsync(host, "few-actions");
+        await using var page = await host.OpenPageAsync("/console/campaigns/few-actions/people");
+        await page.ClickAsync("Ada Lovelace");
+        await page.RefreshAsync();
+        Assert.Equal(["Check in", "Resend ticket", "Edit"], page.GetTexts(".attendee-buttons > button"));
+
+        await page.ClickAndConfirmAsync("Block", "Block the ticket of Ada Lovelace?");
+
+        Assert.Equal(["Check in", "Unblock", "Edit"], page.GetTexts(".attendee-buttons > button"));
     }
 }

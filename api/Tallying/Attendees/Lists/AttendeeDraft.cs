@@ -14,7 +14,8 @@ public sealed class AttendeeDraft
 
     /// <param name="stored">The ticket to edit, or null for a new attendee.</param>
     /// <param name="eventKeys">The metadata keys to offer even if this ticket has no value for them.</param>
-    public AttendeeDraft(CertificateInfo? stored, IEnumerable<string>? eventKeys = null)
+    /// <param name="offersCompany">Whether to offer the company if this ticket has none.</param>
+    public AttendeeDraft(CertificateInfo? stored, IEnumerable<string>? eventKeys = null, bool offersCompany = true)
     {
         _data = stored?.Data ?? [];
         _metadata = stored?.Metadata ?? [];
@@ -33,7 +34,10 @@ public sealed class AttendeeDraft
 
         string[] nameParts = HasNameFields ? [HolderKeys.GivenName, HolderKeys.Surname] : [];
         var otherKeys = _metadata.Select(pair => pair.Key).Except(nameParts);
-        var ownKeys = ListUsualKeys(holder).Union(otherKeys).ToList();
+        var ownKeys = ListUsualKeys(holder)
+            .Where(key => offersCompany || key != HolderKeys.Company)
+            .Union(otherKeys)
+            .ToList();
         var missingKeys = (eventKeys ?? [])
             .Except([.. ownKeys, .. _data.Select(pair => pair.Key)], StringComparer.OrdinalIgnoreCase)
             .Where(key =>
@@ -93,8 +97,8 @@ public sealed class AttendeeDraft
     /// Starts the draft of a ticket's next holder. It keeps what a transfer keeps, and offers the event's own fields
     /// without their values, which could describe the former holder.
     /// </summary>
-    public static AttendeeDraft ForTransfer(CertificateInfo ticket) =>
-        new(ticket.WithoutPerson(), TicketHolder.RemoveFrom(ticket.Metadata).Select(pair => pair.Key));
+    public static AttendeeDraft ForTransfer(CertificateInfo ticket, bool offersCompany = true) =>
+        new(ticket.WithoutPerson(), TicketHolder.RemoveFrom(ticket.Metadata).Select(pair => pair.Key), offersCompany);
 
     /// <summary>Suggests a given name and a surname for a name that was never split.</summary>
     public void SplitName()

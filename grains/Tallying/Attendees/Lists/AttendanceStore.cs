@@ -214,7 +214,6 @@ public sealed class AttendanceStore(Tables tables)
                     line,
                     FindCompany(found),
                     found.IsEmailUndelivered,
-                    found.Booking,
                     found.ValidityEnd,
                     found.IsSelfCancelled
                 )
@@ -391,8 +390,7 @@ public sealed class AttendanceStore(Tables tables)
     ) =>
         tables.ListAsync<DetailsRow>(
             $"""
-            SELECT c.certificate, c.metadata, coalesce(c.booking_reference, c.buyer_email, c.buyer_name) AS booking,
-            c.data, c.validity_end, EXISTS (
+            SELECT c.certificate, c.metadata, c.data, c.validity_end, EXISTS (
               SELECT 1 FROM tally_outbox m
               WHERE {OutboxSql.IsOwnTicketMail} AND m.state = {(int)OutboxState.Failed} AND NOT c.revoked
                 AND {OutboxSql.IsCurrentAddress}) AS is_email_undelivered,
@@ -407,7 +405,6 @@ public sealed class AttendanceStore(Tables tables)
         Guid Certificate,
         string Data,
         string Metadata,
-        string? Booking,
         DateTimeOffset? ValidityEnd,
         bool IsEmailUndelivered,
         bool IsSelfCancelled

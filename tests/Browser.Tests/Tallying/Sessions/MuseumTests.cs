@@ -82,7 +82,7 @@ public sealed class MuseumTests
         await Expect(desk.Row("10:00–10:30")).ToBeVisibleAsync();
         await desk.Page.AssertAccessibleAndResponsiveAsync("museum-reports");
         await OpenAsync("/people");
-        await Expect(desk.Row("Ada Lovelace")).ToContainTextAsync("14:30–15:00");
+        await Expect(desk.Row("Ada Lovelace")).ToContainTextAsync("14:30");
         await desk.Page.AssertAccessibleAndResponsiveAsync("museum-attendees");
 
         Task OpenAsync(string tab) =>

@@ -68,6 +68,6 @@ public sealed class SeriesTests
         await Expect(desk.Dialog).ToContainTextAsync(last);
         await desk.Page.AssertAccessibleAndResponsiveAsync($"series-extend-{locale}");
         await desk.SubmitDialogAsync();
-        await Expect(desk.Row().Last).ToContainTextAsync(last);
+        await Expect(desk.Row().Last.GetByLabel(last).First).ToBeVisibleAsync();
     }
 }

@@ -57,7 +57,7 @@ public sealed class WorkshopTests : IAsyncLifetime
     {
         Assert.InRange(await _desk.CountActionsAsync(PublishAsync), 10, 15);
         await _desk.OpenTabAsync("Settings", "Sessions");
-        await Expect(_desk.Row("Wednesday")).ToHaveCountAsync(8);
+        await Expect(_desk.Row("Wed ")).ToHaveCountAsync(8);
 
         await SignUpAsync(Family, ["Léa Roy", "Tom Roy"], First, Second);
         await OpenMailAsync(Family, "your tickets");
@@ -149,17 +149,21 @@ public sealed class WorkshopTests : IAsyncLifetime
         await Expect(confirm).ToBeHiddenAsync();
     }
 
+    /// <summary>A row shortens its date, but the label of its checkbox does not.</summary>
+    private ILocator FindSessionRow(string date) =>
+        _desk.Row().Filter(new() { Has = _desk.Page.GetByLabel($"Select {date}") });
+
     private async Task ChangeSessionAsync(string date, string field, string value)
     {
         await _desk.Page.GotoAsync("/console/campaigns/pottery/sessions");
-        await _desk.ClickAsync("Change", _desk.Row(date));
+        await _desk.ClickMoreAsync("Change", FindSessionRow(date));
         await _desk.Field(field).FillAsync(value);
         await _desk.SubmitDialogAsync();
     }
 
     private async Task CallOffFirstAsync()
     {
-        await _desk.ClickAsync("Call off", _desk.Row(First));
+        await _desk.ClickMoreAsync("Call off", FindSessionRow(First));
         await Expect(_desk.Dialog).ToContainTextAsync("2 emails will be sent");
         await _desk.Field("Reason (optional)").FillAsync("The kiln is broken.");
         await _desk.SubmitDialogAsync();

@@ -52,7 +52,7 @@ public sealed class ScheduleConsoleTests(ConsoleHost host) : IAsyncLifetime
     {
         await IssueAsync((await AddWednesdaysAsync())[0]);
         await using var page = await OpenAsync("sessions");
-        await page.ClickAsync("Change", within: "Wednesday 7 January");
+        await page.ClickAsync("Change", within: "Wed 7 Jan");
 
         await page.FillAsync("Start", "2017-01-14T14:00");
         page.ShouldShow("no email is sent");
@@ -66,7 +66,7 @@ public sealed class ScheduleConsoleTests(ConsoleHost host) : IAsyncLifetime
         await page.FillAsync("Number of places", "");
         await page.SubmitAsync();
 
-        page.ShouldHaveRow("Thursday 8 January 2037, 10:00–12:00", "No limit");
+        page.ShouldHaveRow("Thu 8 Jan 2037, 10:00–12:00", "No limit");
     }
 
     [Fact]
@@ -106,10 +106,10 @@ public sealed class ScheduleConsoleTests(ConsoleHost host) : IAsyncLifetime
         await IssueAsync((await AddWednesdaysAsync())[0]);
         await using var page = await OpenAsync("sessions");
 
-        await page.ClickAndConfirmAsync("Call off", "1 ticket will be revoked.", within: "Wednesday 7 January");
+        await page.ClickAndConfirmAsync("Call off", "1 ticket will be revoked.", within: "Wed 7 Jan");
         await page.ClickAndConfirmAsync("Delete unused sessions", "1 session will be deleted.");
 
-        page.ShouldHaveRow("Wednesday 7 January", "Called off");
+        page.ShouldHaveRow("Wed 7 Jan", "Called off");
         Assert.Equal(["0"], await ListAsync("tickets"));
     }
 

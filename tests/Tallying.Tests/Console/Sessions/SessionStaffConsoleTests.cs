@@ -5,6 +5,7 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
 {
     private const string First = "Wednesday 4 January 2130, 14:00–16:00";
     private const string Second = "Wednesday 11 January 2130, 14:00–16:00";
+    private const string SecondInList = "Wed 11 Jan 2130, 14:00";
 
     [Fact]
     public async Task Attendee_AddedAndMoved_IsListedAndCountedInItsSession()
@@ -14,7 +15,7 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
         await page.FillAsync("First name", "Bob");
         await ChooseAsync(page, Second);
         await page.SubmitAsync();
-        page.ShouldHaveRow("Bob", Second);
+        page.ShouldHaveRow("Bob", SecondInList);
 
         await page.ClickAsync("Change session");
         await ChooseAsync(page, First);
@@ -28,6 +29,7 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
         Assert.Equal($"Next session: {First}", label);
         await using var list = await host.OpenPageAsync(href);
         list.ShouldHaveRow("Bob");
+        Assert.DoesNotContain("Session", list.GetTexts("th"));
         list.ShouldHaveNoRow("Ada Lovelace");
     }
 
@@ -35,6 +37,7 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
     public async Task Booking_ForASessionOfALongSeries_WarnsOfOverbookingAndIsReported()
     {
         const string Late = "Wednesday 2 January 2132, 14:00–16:00";
+        const string LateInList = "Wed 2 Jan 2132, 14:00–16:00";
         await using var page = await OpenAsync("staff-booking", weeks: 110);
         await page.ClickAsync("Add booking");
         await page.FillAsync("Buyer’s name", "Bob");
@@ -52,10 +55,10 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
         Assert.Empty(live.GetTexts("#current-session"));
         await using var reports = await host.OpenPageAsync("/console/campaigns/staff-booking/reports");
         await reports.FillAsync("Day", "2132-01-02");
-        await reports.WaitUntilAsync(() => reports.ShowsText(Late));
+        await reports.WaitUntilAsync(() => reports.ShowsText(LateInList));
 
         // Ada's ticket is for all dates.
-        Assert.Equal([Late, "1", "4", "0", "–"], reports.GetTexts("#session-report td"));
+        Assert.Equal([LateInList, "1", "4", "0", "–"], reports.GetTexts("#session-report td"));
     }
 
     [Fact]
@@ -65,7 +68,7 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
         await StartAsync("Change session");
         await ChooseAsync(page, Second);
         await page.SubmitAsync();
-        page.ShouldHaveRow("Ada Lovelace", Second);
+        page.ShouldHaveRow("Ada Lovelace", SecondInList);
 
         await StartAsync("Change validity");
         await page.SubmitAsync();
@@ -103,7 +106,7 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
 
         await page.FillAsync("Search", "Bob");
         await page.WaitUntilAsync(() => page.ShowsText("Bob"));
-        page.ShouldHaveRow("Bob", Second);
+        page.ShouldHaveRow("Bob", SecondInList);
     }
 
     private static async Task ChooseAsync(ConsolePage page, string session)
