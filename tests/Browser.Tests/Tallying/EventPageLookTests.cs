@@ -42,7 +42,7 @@ public sealed class EventPageLookTests
         await CheckAsync(page, "Confirm your sign-up", "confirm");
         await page.GetByRole(AriaRole.Button, new() { Name = "Confirm" }).ClickAsync();
         await CheckAsync(page, "Your places", "booking");
-        await page.GetByText("Open ticket").First.ClickAsync();
+        await page.GetByText("View ticket").First.ClickAsync();
         await Expect(page.Locator("#saved")).ToBeVisibleAsync();
         await page.GetByText("Cancel this ticket").ClickAsync();
         await CheckAsync(page, "Cancel this ticket?", "cancel");

@@ -69,6 +69,9 @@ public sealed record IssuedTicket(
 
     public string GetNameLabel(Language language) => IsNameless ? language.L("Booked by") : language.L("Attendee");
 
+    /// <summary>Returns the name for a list of one booking, in which the buyer's name must not appear twice.</summary>
+    public string GetOwnName(Language language) => IsNameless ? language.L("Companion") : Name.Full;
+
     /// <summary>Returns whether the ticket's session has ended or, if it has none, its event.</summary>
     public bool IsOver(DateTimeOffset now) =>
         Validity.Session is { } session ? now >= session.Until : EventHours.IsOver(Validity.Rules, now);

@@ -78,7 +78,7 @@ public sealed class DateChangeJourneyTests
         await parent.GetByLabel("4 January").CheckAsync();
         await parent.GetByLabel("Full name").FillAsync("Léa Roy");
         await parent.GetByLabel("Email address").FillAsync("roy@example.org");
-        await parent.GetByText("Names of the other people").ClickAsync();
+        await parent.GetByLabel("Number of places").SelectOptionAsync("2");
         await parent.GetByLabel("Person 2").FillAsync("Tom Roy");
         await parent.GetByLabel("Allergies").FillAsync("Sesame");
         await parent.GetByRole(AriaRole.Button, new() { Name = "Sign up" }).ClickAsync();

@@ -48,6 +48,8 @@ public sealed class EmbeddedSignUpTests
         var visitor = await browser.NewPageAsync();
         await visitor.GotoAsync(townUrl);
         var form = visitor.FrameLocator("iframe");
+        await Expect(form.Locator("header")).ToHaveCountAsync(0);
+        Assert.InRange((await form.Locator("body").BoundingBoxAsync())!.Height, 1, 960);
         await form.GetByLabel("4 January").CheckAsync();
         await form.Locator("#name").FillAsync("Ada");
         await form.GetByLabel("Email address").FillAsync("ada@example.org");

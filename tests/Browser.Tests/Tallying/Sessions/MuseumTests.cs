@@ -54,7 +54,7 @@ public sealed class MuseumTests
         var visitor = await browser.NewPageAsync();
         await visitor.GotoAsync(page.AbsoluteUri);
         var form = visitor.Locator("form:has([name=name])");
-        await Expect(form).ToContainTextAsync("25 places left");
+        await Expect(form).ToContainTextAsync("14:30–15:00");
         await Expect(form).Not.ToContainTextAsync("10:00–10:30");
         await form.GetByLabel("14:30–15:00").CheckAsync();
         await form.Locator("[name=name]").FillAsync("Ada Lovelace");

@@ -63,7 +63,7 @@ public sealed class WorkshopTests : IAsyncLifetime
         await OpenMailAsync(Family, "your tickets");
         await ExpectViewAsync("tickets", "Your 4 tickets", First, Second, "Léa Roy", "Tom Roy");
         await SignUpAsync(Family, ["Léa Roy"], Third);
-        await ExpectViewAsync("places", First, Second, Third);
+        await ExpectViewAsync("places", "Wednesday, 14:30–16:00", "9 January", "16 January", "23 January");
 
         await ChangeSessionAsync(First, "Number of places", "2");
         await SignUpAsync(Neighbour, ["Max Kern"], First);
@@ -91,7 +91,7 @@ public sealed class WorkshopTests : IAsyncLifetime
         await OpenMailAsync(Family, "Called off");
         await ExpectViewAsync("called-off", First, "The kiln is broken.");
         await GetLinks("See the other dates").ClickAsync();
-        await ExpectViewAsync("page", "This session has been called off", "10 places left");
+        await ExpectViewAsync("page", "Called off", "16 Jan");
         await _parent.GotoAsync(ticketUrl!);
         await ExpectViewAsync("called-off-ticket", "This session has been called off");
 
@@ -135,14 +135,14 @@ public sealed class WorkshopTests : IAsyncLifetime
         if (children is [_, var sibling])
         {
             await form.GetByLabel("Number of places").SelectOptionAsync("2");
-            await form.GetByText("Names of the other people").ClickAsync();
             await form.GetByLabel("Person 2").FillAsync(sibling);
+            await Expect(form.GetByLabel("Person 3")).ToBeHiddenAsync();
         }
 
         await form.Locator("button").ClickAsync();
         await Expect(form).ToBeHiddenAsync();
         await OpenMailAsync(email, "Confirm");
-        await ExpectViewAsync("confirmation", dates);
+        await ExpectViewAsync("confirmation", [.. dates.Select(date => string.Join(' ', date.Split(' ')[1..3]))]);
         await GetLinks("Review and confirm").ClickAsync();
         var confirm = _parent.GetByRole(AriaRole.Button, new() { Name = "Confirm", Exact = true });
         await confirm.ClickAsync();

@@ -28,7 +28,7 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
         var link = await _talk.SubmitAsync("Lea", "1", weeks[0], weeks[1], ("answer1", "Nuts"));
         var places = await _talk.ConfirmAsync(link);
         Assert.Equal(["Lea", "Lea"], ListTexts(places, ".place p > bdi"));
-        Assert.Contains("23 March 2090", ListTexts(places, ".place h3")[1], StringComparison.Ordinal);
+        Assert.Contains("23 March", ListTexts(places, ".place h3")[1], StringComparison.Ordinal);
 
         places = await (await places.FollowAsync("Change your answers")).PressAsync("Save", ("answer1", "Eggs"));
         Assert.Equal(["Eggs", "Eggs"], (await _talk.ListAsync()).Select(row => row.Answers[0].Value));
@@ -61,7 +61,7 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
         var otherDate = await _talk.SubmitAsync("Lea", "1", weeks[1]);
         await _talk.ConfirmAsync(otherDate);
         var places = await (await _talk.OpenAsync($"{otherDate}/add")).PressAsync("Sign up", weeks[0], ("name", "Tom"));
-        var route = _talk.GetTicketRoute(places.GetLink("Open ticket"));
+        var route = _talk.GetTicketRoute(places.GetLink("View ticket"));
         var seen = new List<string> { otherDate };
 
         for (var round = 0; round < 2; round++)
@@ -240,7 +240,7 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
         // The call-off does the same in the background.
         await Task.WhenAll(ids[2..].Select(id => tickets.RevokeAsync(_talk.Slug, id)));
         places = await _talk.OpenAsync(link);
-        Assert.Equal(["16", "23", "30"], ListTexts(places, ".place h3").Select(date => date.Split(' ')[1]));
+        Assert.Equal(["16 March", "23 March", "Thursday 30 March 2090, 12:00–12:30"], ListTexts(places, ".place h3"));
         Assert.Equal(["This session has been called off"], ListTexts(places, ".problem b"));
     }
 
@@ -276,6 +276,50 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
 
         Assert.Equal(weeks[0].Id, page.GetValue("session"));
         Assert.Equal((HttpStatusCode.BadRequest, weeks[16].Id), (refused.Status, refused.GetValue("session")));
+    }
+
+    [Fact]
+    public async Task Page_WithWeeklyDates_SaysOnceWhatTheyShareAndCountsOnlyFewPlaces()
+    {
+        await AddAsync([s_start], places: 3);
+        await AddAsync([s_start.AddDays(7)], places: 12);
+        var weekly = await _talk.OpenAsync(_talk.Path);
+        await AddAsync([s_start.AddDays(8).AddHours(1)], places: 12);
+        var mixed = await _talk.OpenAsync(_talk.Path);
+
+        Assert.Equal(["Thursday, 11:00–11:30"], ListTexts(weekly, ".shared"));
+        Assert.Equal(["16 Mar", "23 Mar"], ListTexts(weekly, ".check span"));
+        Assert.Equal(["3 places left", ""], ListTexts(weekly, ".check small"));
+        Assert.Equal([""], ListTexts(mixed, ".shared"));
+        Assert.Equal("Fri 24 Mar, 12:00–12:30", ListTexts(mixed, ".check span")[^1]);
+    }
+
+    [Fact]
+    public async Task Page_WhenItsOnlySessionIsFullAndHasStarted_HasNoForm()
+    {
+        var now = host.Factory.Services.GetRequiredService<TimeProvider>().GetUtcNow();
+        await AddAsync([DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds()).AddMinutes(-5)], places: 0);
+
+        var page = await _talk.OpenAsync(_talk.Path);
+
+        Assert.Equal("No places left", page.Heading);
+        Assert.Null(page.Document.QuerySelector("form"));
+    }
+
+    [Fact]
+    public async Task Link_OfTwoPlacesOnTwoDates_AsksOnceAndNamesTheChildOnceForEachDate()
+    {
+        var link = await _talk.SubmitAsync("Lea", "2", await AddWeeksAsync(2, places: 12));
+        var question = await _talk.OpenAsync(link);
+        var places = await question.PressAsync("Confirm");
+        var cancellation = await places.FollowAsync("Cancel tickets");
+
+        Assert.Single(ListTexts(question, ".place"));
+        Assert.Empty(ListTexts(places, ".button-primary"));
+        Assert.Equal(
+            ["Companion", "Companion", "Lea", "Lea"],
+            ListTexts(cancellation, ".check span > bdi").Order(StringComparer.Ordinal)
+        );
     }
 
     [Fact]

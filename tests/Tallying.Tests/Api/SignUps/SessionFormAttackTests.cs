@@ -15,7 +15,8 @@ public sealed class SessionFormAttackTests(ConsoleHost host) : IDisposable
     [InlineData("bob")]
     public async Task PlacesLeft_AfterAMailScannerOpensAStrangersForm_DoNotShowWhoHasAPlace(string victim)
     {
-        var session = (await PublishAsync(_talk))[0];
+        await _talk.PublishAsync();
+        var session = (await AddSessionsAsync(_talk, "2090-03-16", places: 5))[0];
         await BookAsync("ada", session);
 
         var sent = await PostAsync(_talk.Path, victim, ("session", session));
@@ -25,7 +26,7 @@ public sealed class SessionFormAttackTests(ConsoleHost host) : IDisposable
         await _talk.OpenAsync(SignUpLinks.GetPath(_talk.Slug, secret!, probe.Id));
 
         Assert.Equal("Check your email", sent.Heading);
-        Assert.Equal(("11 places left", "11 places left"), (before, await ReadPlacesLeftAsync()));
+        Assert.Equal(("4 places left", "4 places left"), (before, await ReadPlacesLeftAsync()));
     }
 
     [Fact]
@@ -154,13 +155,13 @@ public sealed class SessionFormAttackTests(ConsoleHost host) : IDisposable
         return await AddSessionsAsync(talk, "2090-03-16");
     }
 
-    private async Task<string[]> AddSessionsAsync(PublishedTalk talk, string day)
+    private async Task<string[]> AddSessionsAsync(PublishedTalk talk, string day, int places = 12)
     {
         var series = new
         {
             start = $"{day}T14:30",
             end = $"{day}T16:00",
-            places = 12,
+            places,
             repeat = "FREQ=WEEKLY;COUNT=20",
         };
         var added = await host.PostAsync($"/api/campaigns/{talk.Slug}/sessions", series);
@@ -175,7 +176,7 @@ public sealed class SessionFormAttackTests(ConsoleHost host) : IDisposable
     }
 
     private async Task<string?> ReadPlacesLeftAsync() =>
-        (await _talk.OpenAsync(_talk.Path)).Document.QuerySelector("[name=session] + span small")?.TextContent;
+        (await _talk.OpenAsync(_talk.Path)).Document.QuerySelector("[name=session] ~ small")?.TextContent;
 
     /// <summary>Posts fields that no page has offered. Of a repeated field with one value, the first counts.</summary>
     private async Task<VisitedPage> PostAsync(string path, string name, params (string, string)[] fields)

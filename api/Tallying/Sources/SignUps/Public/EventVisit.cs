@@ -15,6 +15,9 @@ public sealed record EventVisit(
     /// <summary>The generation of the sign-up link that was opened. The links on its page have the same.</summary>
     public string LinkGeneration { get; init; } = "";
 
+    /// <summary>Whether another website shows the page in a frame. Browsers say so only to secure origins.</summary>
+    public bool IsEmbedded { get; init; }
+
     public string EventPath => SignUpPageRules.GetPagePath(Event.Slug);
 
     public string ResendPath => $"{EventPath}/lost-ticket";

@@ -43,6 +43,9 @@ internal sealed class EventVisitLoader(
 
         var context = await tickets.FindContextAsync(slug) ?? throw new ProblemException(Problem.NotFound);
         var language = http.GetPublicLanguage();
-        return new(found, context, language, time.GetUtcNow(), SignUpPageRules.GetPagePath(slug));
+        return new(found, context, language, time.GetUtcNow(), SignUpPageRules.GetPagePath(slug))
+        {
+            IsEmbedded = http.Request.Headers["Sec-Fetch-Dest"] == "iframe",
+        };
     }
 }

@@ -14,6 +14,9 @@ public sealed record SessionMenu(
 {
     public const string DayFormat = "yyyy-MM-dd";
 
+    /// <summary>Whether it shows sessions, and none of them has a place or a waiting list.</summary>
+    public bool IsUnavailable => Choices.Count > 0 && !Choices.Any(choice => choice.CanBeChosen);
+
     public static string Format(DateOnly day) => day.ToString(DayFormat, CultureInfo.InvariantCulture);
 }
 
