@@ -34,6 +34,7 @@ internal sealed class UnknownSenderReplies(
         }
 
         var language = organisation.Current.DefaultLanguage;
+        var link = organisation.Current.PublicUrl is { } site ? $"\n\n{site}/print" : "";
         var reply = new OutgoingMail(
             $"{PrintingMailKinds.UnknownSender.IdPrefix}{id:N}",
             [new(sender)],
@@ -41,7 +42,7 @@ internal sealed class UnknownSenderReplies(
             language.L(
                 "Your files were not accepted, because this email address is not linked to a printer. Confirm the "
                     + "address on the print page, then send your files again."
-            )
+            ) + link
         )
         {
             Language = language.Code,

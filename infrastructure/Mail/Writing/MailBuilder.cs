@@ -39,14 +39,15 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
 
     /// <summary>Sets the heading on the organisation's colour. The plain text has none.</summary>
     /// <param name="label">The words above the title, or an empty string.</param>
-    /// <param name="facts">The line below the title. Missing values are left out.</param>
+    /// <param name="facts">The lines below the title. Missing values are left out.</param>
     public MailBuilder SetBanner(string label, string title, params string?[] facts)
     {
+        var lines = facts.Where(fact => !string.IsNullOrEmpty(fact)).Select(fact => EncodeValue(fact!));
         _banner = $"""
             <div>{Encode(label)}</div>
             <h1 lang="{organisation.DefaultLanguage.Code}"
             style="margin:2px 0 6px;font-size:26px;line-height:1.15;color:#ffffff">{EncodeValue(title)}</h1>
-            <div>{EncodeValue(BidiText.Join(" · ", facts))}</div>
+            <div>{string.Join("<br>\n", lines)}</div>
             """;
         return this;
     }
@@ -69,12 +70,15 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
     public MailBuilder AddRemark(string text) =>
         Add(text, $"<p style=\"margin:16px 0 12px;color:{Colours.InkSoft}\">{Encode(text)}</p>");
 
-    /// <summary>Adds small print that ends with a link.</summary>
-    public MailBuilder AddFootnote(string text, MailLink link) =>
-        Add(
-            $"{text}\n\n{FormatLink(link)}",
-            $"<p style=\"font-size:13px;color:{Colours.InkSoft}\">{Encode(text)} {RenderLink(link)}</p>"
+    /// <summary>Adds small print, which can end with a link.</summary>
+    public MailBuilder AddFootnote(string text, MailLink? link = null)
+    {
+        var html = link is null ? Encode(text) : $"{Encode(text)} {RenderLink(link)}";
+        return Add(
+            link is null ? text : $"{text}\n\n{FormatLink(link)}",
+            $"<p style=\"font-size:13px;color:{Colours.InkSoft}\">{html}</p>"
         );
+    }
 
     /// <param name="plainLabel">The label in the plain text, or null for that of the button.</param>
     public MailBuilder AddButton(MailLink link, string? plainLabel = null) =>
@@ -83,12 +87,19 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
             $"<p style=\"margin:20px 0\">{RenderButton(link)}</p>"
         );
 
-    /// <summary>Adds a row of links, the first of which is a button. Without links, it adds nothing.</summary>
-    public MailBuilder AddActions(IReadOnlyList<MailLink> links)
+    /// <summary>Adds a row of links. Without links, it adds nothing.</summary>
+    /// <param name="isPrimary">Whether the first link is a button. An email should have only one.</param>
+    public MailBuilder AddActions(IReadOnlyList<MailLink> links, bool isPrimary = true)
     {
         if (links.Count == 0)
         {
             return this;
+        }
+
+        var text = string.Join("\n\n", links.Select(FormatLink));
+        if (!isPrimary)
+        {
+            return Add(text, $"<div style=\"line-height:1.8\">{string.Join(" · ", links.Select(RenderLink))}</div>");
         }
 
         var others = string.Join(" · ", links.Skip(1).Select(RenderLink));
@@ -96,7 +107,7 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
             <div><span style="display:inline-block;margin-{EndSide}:16px">{RenderButton(links[0])}</span>
             <span style="display:inline-block;padding:10px 0">{others}</span></div>
             """;
-        return Add(string.Join("\n\n", links.Select(FormatLink)), html);
+        return Add(text, html);
     }
 
     /// <summary>Adds a heading with one line for each item.</summary>

@@ -164,7 +164,9 @@ public sealed class TicketMailTests(MailFixture shared) : IClassFixture<MailFixt
         Assert.StartsWith("Confirmez", (string?)confirmation["subject"], StringComparison.Ordinal);
         Assert.Contains("expire le", (string?)confirmation["text"], StringComparison.Ordinal);
         Assert.DoesNotContain(form.Name, confirmation.ToJsonString(), StringComparison.Ordinal);
-        var lines = ((string)confirmation["text"]!).Split('\n', StringSplitOptions.TrimEntries);
+        Assert.DoesNotContain("/emails?", (string?)confirmation["text"], StringComparison.Ordinal);
+        await grain.SubmitAsync(form with { Id = Guid.NewGuid() });
+        var lines = ((string)(await shared.ReadMailAsync())["text"]!).Split('\n', StringSplitOptions.TrimEntries);
         var reset = new Uri(lines.Single(line => line.Contains("/emails?", StringComparison.Ordinal)));
         Assert.Equal("town.example", reset.Host);
         await campaign.AnonymousClient.GetStringAsync(reset.PathAndQuery.ToUri(), Cancellation);

@@ -6,7 +6,7 @@ namespace Actors.Tallying.Tests.Simulation;
 /// <summary>What each person was told by email and has in a calendar, with the invariants of messages.</summary>
 internal sealed partial class Inboxes(FairWorld world)
 {
-    public const string Confirmation = "Confirm your email address";
+    public const string Confirmation = "Confirm your sign-up";
     public const string Waiting = "You are on the waiting list";
     public const string Offer = "A place is available for you";
 

@@ -10,6 +10,8 @@ internal sealed class EventMail(
     TimeProvider time
 )
 {
+    private const int MaxListedSessions = 8;
+
     public Language GetLanguage(AttendeeMailTemplate template) =>
         organisations.Current.ChooseLanguage(template.Language);
 
@@ -72,7 +74,14 @@ internal sealed class EventMail(
     {
         var ticket = bundle.Summarise(time.GetUtcNow());
         var body = new MailBuilder(organisations.Current, language);
-        return body.SetBanner(label, ticket.EventName, ticket.FormatDates(language), ticket.Venue);
+        var sessions = new SessionListTexts(language, ticket.SummarisedSessions, ticket.Event);
+        if (ticket.SummarisedSessions.Length > MaxListedSessions || !sessions.SharesHours)
+        {
+            return body.SetBanner(label, ticket.EventName, ticket.FormatDates(language), ticket.Venue);
+        }
+
+        var hours = $"{sessions.Shared} ({language.Isolate(ticket.Event.TimeZone)})";
+        return body.SetBanner(label, ticket.EventName, sessions.ListLines()[0], hours, ticket.Venue);
     }
 
     public OutgoingMail Frame(OutgoingMail mail, TicketBundle bundle) =>

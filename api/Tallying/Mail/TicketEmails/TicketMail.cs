@@ -31,12 +31,7 @@ internal sealed class TicketMail(
         if (bundle.HasNewTimes)
         {
             subject = language.L("New date, time or place – {subject}", subject);
-            body.AddNotice(
-                language.L(
-                    "The date, time or place has changed. Please check it below, and update your calendar. "
-                        + "The QR codes that you already have still work, unless a ticket was replaced or cancelled."
-                )
-            );
+            body.AddNotice(language.L("The date, time or place has changed."));
         }
 
         if (bundle.Explanation.Length > 0)
@@ -44,11 +39,20 @@ internal sealed class TicketMail(
             body.AddText(bundle.Explanation);
         }
 
-        var hasDefaultText = template.Text == DefaultTicketMail.GetText(language);
-        body.AddText(text, hasDefaultText ? language : Languages.Find(wording.WordingLanguage));
-        if (tickets[0].Description is { Length: > 0 } description)
+        if (bundle.HasNewTimes)
         {
-            body.AddText(description, organisations.Current.DefaultLanguage);
+            body.AddText(
+                language.L(
+                    "Please update your calendar. Your QR codes still work, unless a ticket was replaced or cancelled."
+                )
+            );
+        }
+
+        // The default text only introduces tickets, which the recipient of new times already has.
+        var hasDefaultText = template.Text == DefaultTicketMail.GetText(language);
+        if (!hasDefaultText || !bundle.HasNewTimes)
+        {
+            body.AddText(text, hasDefaultText ? language : Languages.Find(wording.WordingLanguage));
         }
 
         if (tickets.Count <= MaxShownTickets)
@@ -58,6 +62,11 @@ internal sealed class TicketMail(
         else
         {
             ListTickets(body, tickets, language);
+        }
+
+        if (tickets[0].Description is { Length: > 0 } description)
+        {
+            body.AddText(description, organisations.Current.DefaultLanguage);
         }
 
         return eventMail.Frame(body.Build(id, bundle.Recipient, subject), bundle);
@@ -71,15 +80,25 @@ internal sealed class TicketMail(
             _ => language.N("Your {count} ticket", "Your {count} tickets", tickets.Count),
         };
 
-    private static MailCodeCard CreateCard(IssuedTicket ticket, Language language)
+    /// <summary>The card leaves out what the banner says. The plain text has no banner.</summary>
+    /// <param name="hasOwnDates">Whether the tickets of the email differ in their dates.</param>
+    private static MailCodeCard CreateCard(IssuedTicket ticket, bool hasOwnDates, Language language)
     {
-        var facts = ticket.ListFacts(language).Select(fact => (fact.Label, fact.Value)).ToList();
+        var dates = ticket.Validity.Session is { } session
+            ? SessionTexts.FormatName(language, session, ticket.Event)
+            : ticket.FormatDates(language);
+        (string Label, string Value)[] facts =
+        [
+            (ticket.GetNameLabel(language), ticket.Name.Full),
+            (language.L("Ticket type"), ticket.TypeName),
+            (language.P("on a ticket", "When"), hasOwnDates ? dates : ""),
+        ];
         var validity = ticket.DescribeValidity(language);
         string[] lines =
         [
             ticket.IsSample ? IssuedTicket.GetSampleNotice(language) : "",
             ticket.EventName,
-            .. facts.Select(fact => fact.Value),
+            .. ticket.ListFacts(language).Select(fact => fact.Value),
             validity,
             language.L("Ticket code: {code}", ticket.Code),
         ];
@@ -87,8 +106,8 @@ internal sealed class TicketMail(
             QrImage.ToPng(ticket.QrText, label: null),
             Description: language.L("Ticket QR code"),
             Caption: ticket.Code,
-            facts,
-            Note: validity,
+            [.. facts.Where(fact => fact.Value.Length > 0)],
+            Note: ticket.Validity.Session is null ? validity : "",
             Text: string.Join('\n', lines.Where(line => line.Length > 0))
         );
     }
@@ -113,9 +132,11 @@ internal sealed class TicketMail(
 
     private void ShowTickets(MailBuilder body, IReadOnlyList<IssuedTicket> tickets, Language language)
     {
+        var hasOwnDates = tickets.DistinctBy(ticket => ticket.Times.Fingerprint, StringComparer.Ordinal).Count() > 1;
         foreach (var ticket in tickets)
         {
-            body.AddCodeCard(CreateCard(ticket, language)).AddActions(ListLinks(ticket, language));
+            body.AddCodeCard(CreateCard(ticket, hasOwnDates, language));
+            body.AddActions(ListLinks(ticket, language), isPrimary: tickets.Count == 1);
         }
 
         body.AddRemark(GetClosing(tickets.Count, language));
@@ -166,7 +187,7 @@ internal sealed class TicketMail(
 
         if (ticket.CanBeCancelled)
         {
-            links.Add(new(language.L("Can’t come? Cancel this ticket"), ticket.Links.Cancellation));
+            links.Add(new(language.L("Cancel this ticket"), ticket.Links.Cancellation));
         }
 
         return links;

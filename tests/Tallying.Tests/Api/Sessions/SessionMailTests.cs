@@ -189,7 +189,10 @@ public sealed class SessionMailTests(MailFixture shared) : IClassFixture<MailFix
             "Not reserved until you confirm: Wednesday 30 January 2036, 14:30–15:30.",
             $"Waiting list only: {FirstDate}."
         );
-        AssertSays(full, "Confirm to join the waiting list.");
+        AssertSays(full, "to join the waiting list.");
+
+        // Each deadline ends with its time zone.
+        Assert.All([mixed, full], mail => Assert.Equal(1, ((string)mail["text"]!).Count('(')));
     }
 
     [Fact]

@@ -119,4 +119,19 @@ public abstract partial class OutboxConformance<THarness>
         Assert.True(await Quota.ResetAsync(key, Cancellation));
         Assert.NotNull(await Quota.TryCountAsync("expo", Owner, "second", Cancellation));
     }
+
+    [Fact]
+    public async Task Quota_UsedUpAfterAFirstEmailWithoutAKey_StillSendsTheOwnerAKey()
+    {
+        const string Owner = "ada@example.org";
+        foreach (var address in (string[])[Owner, "ada+1@example.org", "ada+2@example.org"])
+        {
+            await Quota.TryCountAsync("expo", address, mailId: address, Cancellation);
+        }
+
+        var key = Assert.NotNull(await Quota.TryCountAsync("expo", Owner, "own", Cancellation));
+
+        Assert.Null(await Quota.FindKeyAsync(Owner, mailId: Owner, Cancellation));
+        Assert.Equal(key, await Quota.FindKeyAsync(Owner, "own", Cancellation));
+    }
 }

@@ -2,13 +2,17 @@ namespace Actors.Tallying.Sources;
 
 /// <summary>Limits the emails that strangers can have sent to one mailbox, across all campaigns and silos.</summary>
 /// <remarks>
-/// A stranger who uses up the quota must not lock its owner out. Each sign-up email therefore has a key that resets the
-/// count. One such email a day is reserved for the address without a tag, because tagged ones may never arrive.
+/// A stranger who uses up the quota must not lock its owner out. Each sign-up email after a mailbox's first therefore
+/// has a key that resets the count. One email with a key is reserved each day for the address without a tag, because
+/// tagged ones may never arrive.
 /// </remarks>
 public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
 {
     internal const int MaxPerCampaign = 3;
     internal const int MaxInTotal = 6;
+
+    /// <summary>Marks a mailbox's first sign-up email, which shows no key and so must not use up the reserve.</summary>
+    private const string FirstEmail = "first";
 
     private DateTimeOffset WindowStart => time.GetUtcNow().AddDays(-1);
 
@@ -27,15 +31,24 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
             GetKey(address),
             mailId,
             reserve: isTagged ? "" : Hash("untagged"),
-            cancellationToken
+            cancellationToken,
+            reserveIfFirst: FirstEmail
         );
     }
 
-    /// <summary>Returns the key that an email was counted with, or null if the count has been reset since.</summary>
+    /// <summary>Returns the key for an email to show, or null for the first one and after a reset.</summary>
     internal ValueTask<Guid?> FindKeyAsync(string address, string mailId, CancellationToken cancellationToken) =>
         tables.FindAsync<Guid?>(
-            "SELECT reset_key FROM tally_mailbox_quota WHERE mailbox = @mailbox AND mail = @mail",
-            new { mailbox = GetKey(address), mail = Hash(mailId) },
+            """
+            SELECT reset_key FROM tally_mailbox_quota
+            WHERE mailbox = @mailbox AND mail = @mail AND reserve <> @FirstEmail
+            """,
+            new
+            {
+                mailbox = GetKey(address),
+                mail = Hash(mailId),
+                FirstEmail,
+            },
             cancellationToken
         );
 
@@ -115,12 +128,14 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
         );
 
     /// <param name="reserve">Unless it is empty, the day's first email with this value may exceed the limits.</param>
+    /// <param name="reserveIfFirst">What is stored in its place if the mailbox has had no recent email.</param>
     private async Task<Guid?> TryAddAsync(
         string campaign,
         string mailbox,
         string mailId,
         string reserve,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        string? reserveIfFirst = null
     )
     {
         const string FromRecent = "FROM tally_mailbox_quota WHERE mailbox = @mailbox AND created_at > @WindowStart";
@@ -128,7 +143,8 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
             $"""
             {tables.AdvisoryLockSql(AdvisoryLock.MailboxQuotas)}
             INSERT INTO tally_mailbox_quota (mailbox, mail, campaign, reserve, reset_key, created_at)
-            SELECT @mailbox, @mail, @campaign, @reserve, @key, @now
+            SELECT @mailbox, @mail, @campaign,
+              CASE WHEN EXISTS (SELECT 1 {FromRecent}) THEN @reserve ELSE @reserveIfFirst END, @key, @now
             WHERE EXISTS (SELECT 1 {FromRecent} AND mail = @mail)
               OR (@reserve <> '' AND NOT EXISTS (SELECT 1 {FromRecent} AND reserve = @reserve))
               OR ((SELECT count(*) {FromRecent}) < {MaxInTotal}
@@ -141,6 +157,7 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
                 mail = Hash(mailId),
                 campaign,
                 reserve,
+                reserveIfFirst = reserveIfFirst ?? reserve,
                 key = Guid.NewGuid(),
                 now = time.GetUtcNow(),
                 WindowStart,

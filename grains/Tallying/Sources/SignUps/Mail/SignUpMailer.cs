@@ -152,8 +152,9 @@ internal sealed class SignUpMailer(
     {
         var padding = Task.Delay(s_noticeDuration, TimeProvider.System, cancellationToken);
         var to = notice.Recipient;
-        if (await quota.TryCountAsync(to.Campaign, to.Address, notice.MailId, cancellationToken) is { } key)
+        if (await quota.TryCountAsync(to.Campaign, to.Address, notice.MailId, cancellationToken) is not null)
         {
+            var key = await quota.FindKeyAsync(to.Address, notice.MailId, cancellationToken);
             await EnqueueAsync(notice with { ResetKey = key }, cancellationToken);
         }
 

@@ -10,7 +10,7 @@ internal sealed record SignUpNotice(SignUpNoticeKind Kind, SignUpRecipient Recip
     /// <summary>Tells apart the emails of one kind and sign-up.</summary>
     public long Number { get; init; } = Until.ToUnixTimeSeconds();
 
-    /// <summary>The key that resets the mailbox's quota, or null if the email does not count against it.</summary>
+    /// <summary>The key that resets the mailbox's quota, or null if the email does not offer that.</summary>
     public Guid? ResetKey { get; init; }
 
     /// <summary>When the hold of an unconfirmed sign-up ends, or null if it has none.</summary>

@@ -18,7 +18,8 @@ internal sealed class SignUpNoticeWriter(
             ? [TicketTimes.For(rules, notice.Type, start: null, end: null).Describe(language)]
             : [.. notice.Sessions.Select(session => SessionTexts.FormatName(language, session, rules.Event))];
         var body = new MailBuilder(organisation, language);
-        body.SetBanner(wording.Title, eventName, [.. dates, rules.Event.Venue]);
+        var sessions = SessionListTexts.For(language, notice.Sessions, rules.Event).ListLines();
+        body.SetBanner(wording.Title, eventName, [.. sessions.DefaultIfEmpty(dates[0]), rules.Event.Venue]);
         if (dates is not [""])
         {
             body.AddToPlainText(string.Join('\n', dates));
@@ -38,6 +39,10 @@ internal sealed class SignUpNoticeWriter(
             var resetUrl = $"{site}/events/{recipient.Campaign}/emails?key={key:N}&language={language.Code}";
             body.AddFootnote(note, new(language.L("Allow more emails today"), resetUrl));
         }
+        else if (notice.Kind == SignUpNoticeKind.Confirmation)
+        {
+            body.AddFootnote(language.L("If you did not ask for this email, ignore it."));
+        }
 
         // An address can include a display name, which would be a stranger's text.
         var to = new MailParty(Recipients.Parse(recipient.Address).Address);
@@ -54,10 +59,8 @@ internal sealed class SignUpNoticeWriter(
         return notice.Kind switch
         {
             SignUpNoticeKind.Confirmation => new(
-                language.L("Confirm your email address"),
-                language.L("To complete your sign-up for {event}, confirm it by {time}.", eventName, deadline)
-                    + " "
-                    + DescribeHold(notice, language),
+                language.L("Confirm your sign-up"),
+                DescribeHold(notice, deadline, language),
                 language.L("Review and confirm")
             ),
             SignUpNoticeKind.CalledOff => new(
@@ -100,18 +103,22 @@ internal sealed class SignUpNoticeWriter(
     }
 
     /// <summary>Describes the best prospect of the form's sessions, and names those that have a worse one.</summary>
-    private string DescribeHold(SignUpNotice notice, Language language)
+    /// <remarks>It names one deadline: the end of the hold, or without one the end of the link.</remarks>
+    private string DescribeHold(SignUpNotice notice, string linkDeadline, Language language)
     {
         if (notice is { HeldUntil: null, Unreserved.IsEmpty: true, WaitingOnly.IsEmpty: false })
         {
-            return language.L("There are not enough places at the moment. Confirm to join the waiting list.");
+            return language.L(
+                "There are not enough places at the moment. Confirm by {time} to join the waiting list.",
+                linkDeadline
+            );
         }
 
         List<string> paragraphs = [];
         if (notice.HeldUntil is { } until)
         {
             var deadline = FormatDeadline(notice, until, language);
-            paragraphs.Add(language.L("Do so now, because your reservation ends on {time}.", deadline));
+            paragraphs.Add(language.L("Please confirm now: your reservation ends on {time}.", deadline));
             if (!notice.Unreserved.IsEmpty)
             {
                 paragraphs.Add(language.L("Not reserved until you confirm: {dates}.", ListDates(notice.Unreserved)));
@@ -119,7 +126,9 @@ internal sealed class SignUpNoticeWriter(
         }
         else
         {
-            paragraphs.Add(language.L("No place is reserved for you yet, so it is best to confirm now."));
+            paragraphs.Add(
+                language.L("No place is reserved for you until you confirm. The link works until {time}.", linkDeadline)
+            );
         }
 
         if (!notice.WaitingOnly.IsEmpty)
