@@ -675,13 +675,13 @@ internal sealed partial class MeetingGrain(
         }
     }
 
-    /// <summary>Takes back the hosts' waiting invitations, which name guests, and makes new ones pending.</summary>
+    /// <summary>Takes back the hosts' waiting emails, which name guests, and makes new ones pending.</summary>
     private async Task ReplaceWaitingHostInvitationsAsync()
     {
         foreach (var host in _saved.Links.Where(link => link.Content.Role is MeetingRole.Agent))
         {
             var emails = await outbox.FindWaitingInvitationsAsync(Id, host);
-            if (emails.Ids.Count > 0 && host.Revoked is null)
+            if (emails.Ids.Count > 0 && (host.Revoked is null || emails.IncludesCancellation))
             {
                 await StoreAsync(_saved.WithLink(host.ReplaceInvitation(isFirst: emails.IncludesFirst)));
             }

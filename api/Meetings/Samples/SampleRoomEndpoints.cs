@@ -81,7 +81,12 @@ internal static class SampleRoomEndpoints
     private static PageResult CreateFarewell(HttpContext http, bool hasEnded)
     {
         var language = http.GetPublicLanguage();
-        var title = hasEnded ? language.L("The meeting is over") : language.L("You have left the meeting");
-        return AdvicePage.Create(language, title, language.L("To rejoin, open your link again."));
+        return hasEnded
+            ? AdvicePage.Create(language, language.L("The meeting has ended"), language.L("You can close this page."))
+            : AdvicePage.Create(
+                language,
+                language.L("You have left the meeting"),
+                language.L("To rejoin, open your link again.")
+            );
     }
 }

@@ -16,24 +16,30 @@ internal static class ParticipantNames
         return string.Join(", ", names.Take(MaxGuests)) + (names.Count > MaxGuests ? "…" : "");
     }
 
-    /// <summary>Returns the guests whom a host's invitation names.</summary>
-    public static string ListGuestsForHost(MeetingDefinition meeting, IEnumerable<StoredLink> links) =>
-        ListGuests(meeting, links.Where(MayBeNamed));
+    /// <summary>Returns the guests whom a host's email names.</summary>
+    /// <param name="cancelledAt">When the host's link ended. A cancelled meeting ends all links together.</param>
+    public static string ListGuestsForHost(
+        MeetingDefinition meeting,
+        IEnumerable<StoredLink> links,
+        DateTimeOffset? cancelledAt = null
+    ) =>
+        ListGuests(
+            meeting,
+            links.Where(link => (link.Revoked is null || link.Revoked == cancelledAt) && HasOwnName(link))
+        );
 
     /// <summary>Returns the hosts whom the invitation of a link names.</summary>
     public static string ListHostsFor(StoredLink recipient, MeetingDefinition meeting, IEnumerable<StoredLink> links)
     {
         var names = links
             .Where(link => link is { Content.Role: MeetingRole.Agent, Invited: not null })
-            .Where(host => host.Number != recipient.Number && MayBeNamed(host))
+            .Where(host => host.Number != recipient.Number && host.Revoked is null && HasOwnName(host))
             .Select(host => host.Content.Name)
             .DefaultIfEmpty(meeting.AgentFullName ?? "");
         return string.Join(", ", names);
     }
 
     /// <summary>A person invited without a name is named after their address, which others must not see.</summary>
-    private static bool MayBeNamed(StoredLink link) =>
-        link is { Revoked: null, Content: var person }
-        && person.Name != person.Email
-        && person.Name != person.Email?.Split('@')[0];
+    private static bool HasOwnName(StoredLink link) =>
+        link.Content.Name != link.Content.Email && link.Content.Name != link.Content.Email?.Split('@')[0];
 }

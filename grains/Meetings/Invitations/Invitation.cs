@@ -7,7 +7,7 @@ namespace Actors.Meetings;
 /// <param name="LinkCreatedAt">When the link was created.</param>
 /// <param name="RequestedAt">When the invitation was requested, the meeting changed or the link was revoked.</param>
 /// <param name="IsUpdate">Whether the email announces a change.</param>
-/// <param name="GuestNames">Empty unless the email invites a host.</param>
+/// <param name="GuestNames">Empty unless the email is for a host.</param>
 internal sealed record Invitation(
     Guid Meeting,
     int LinkNumber,

@@ -39,12 +39,15 @@ internal sealed class InvitationOutbox(
         var key = await new MeetingKeys(meetingId, secrets).DeriveLinkKeyAsync(link);
         var site = link.GetSite(meeting, organisations.Current);
         var url = $"{meeting.Content.GetUrl(site, meetingId)}join/link/{key}/";
-        var invitesHost = link is { Content.Role: MeetingRole.Agent, Revoked: null };
+        var isCancelled = link.Revoked is not null;
+
+        // A cancellation names no guest to a host whom the invitation has never reached.
+        var namesGuests = link.Content.Role is MeetingRole.Agent && !(isCancelled && earlier.IncludesFirst);
         var invitation = new Invitation(
             meetingId,
             link.Number,
             link.Sequence,
-            link.Revoked is not null,
+            isCancelled,
             meeting.Content,
             link.Content,
             link.Created,
@@ -52,16 +55,18 @@ internal sealed class InvitationOutbox(
             url,
             IsUpdate: link.Rescheduled is not null && !earlier.IncludesFirst,
             IsOneOfMany: state.Links.Count(other => other.HasToNotify && other.Content.Role == link.Content.Role) > 1,
-            HostNames: ParticipantNames.ListHostsFor(link, meeting.Content, state.Links),
+            HostNames: isCancelled ? "" : ParticipantNames.ListHostsFor(link, meeting.Content, state.Links),
             IsRenewed: link.Renewals > 0,
-            GuestNames: invitesHost ? ParticipantNames.ListGuestsForHost(meeting.Content, state.Links) : ""
+            GuestNames: namesGuests
+                ? ParticipantNames.ListGuestsForHost(meeting.Content, state.Links, link.Revoked)
+                : ""
         );
         await invitations.EnqueueAsync(invitation, CancellationToken.None);
     }
 
-    /// <summary>Returns a link's waiting emails, except its cancellation, which names no other participant.</summary>
+    /// <summary>Returns a link's waiting invitations and cancellation.</summary>
     public Task<WaitingEmails> FindWaitingInvitationsAsync(Guid meetingId, StoredLink link) =>
-        waiting.FindAsync(meetingId, link, link.Revoked is null ? link.Sequence + 1 : link.Sequence);
+        waiting.FindAsync(meetingId, link, link.Sequence + 1);
 
     public Task EraseAsync(WaitingEmails emails) => waiting.EraseAsync(emails);
 }

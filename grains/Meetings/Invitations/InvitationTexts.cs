@@ -23,24 +23,65 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
         );
     }
 
-    internal string GetSubject(Invitation invitation) =>
-        invitation switch
+    /// <summary>The subject has the start, because many meetings have the same name.</summary>
+    internal string GetSubject(Invitation invitation)
+    {
+        var subject = invitation switch
         {
-            { IsCancelled: true } => language.L("Cancelled: {meeting}", invitation.Content.Name),
+            { IsCancelled: true } => language.L("Cancelled: {meeting}", invitation.Title),
             { IsUpdate: true } => language.L("Changed: {meeting}", invitation.Title),
             _ => language.L("Meeting: {meeting}", invitation.Title),
         };
+        if (FindStart(invitation) is not { } start)
+        {
+            return subject;
+        }
+
+        var local = zone.ToLocalTime(start);
+        var day = language.FormatDay(DateOnly.FromDateTime(local));
+        return $"{subject} · {language.JoinDateAndTime(day, language.FormatTime(TimeOnly.FromDateTime(local)))}";
+    }
 
     internal MailBuilder WriteBody(Invitation invitation, OrganisationProfile organisation)
     {
-        var body = new MailBuilder(organisation, language).AddText(string.Join("\n\n", GetParagraphs(invitation)));
-        if (!invitation.IsCancelled)
+        var plan = MeetingPlan.Parse(invitation.Content.Metadata, zone);
+        var name = invitation.Content.Name;
+        var facts = ListFacts(invitation, plan);
+        var body = new MailBuilder(organisation, language)
+            .SetBanner(GetBannerLabel(invitation), name, [.. facts])
+            .AddText(language.L("Hello {name},", invitation.Link.Name));
+        if (DescribeChange(invitation) is { } change)
         {
-            body.AddButton(new(language.L("Join the meeting"), invitation.Url), plainLabel: LinkLabel);
-            body.AddText(GetDoNotShareWarning(invitation));
+            body.AddText(change);
+        }
+        else
+        {
+            body.AddToPlainText(language.L("You are invited to the meeting “{meeting}”.", name));
         }
 
-        return body;
+        if (facts.Count > 0)
+        {
+            body.AddToPlainText(string.Join('\n', facts));
+        }
+
+        if (invitation.IsCancelled)
+        {
+            return body;
+        }
+
+        body.AddText(language.L("This is a video call. Join from a computer or phone with a camera and a microphone."));
+        body.AddButton(new(language.L("Join the meeting"), invitation.Url), plainLabel: LinkLabel);
+        if (!plan.ItemsToPrepare.IsEmpty)
+        {
+            body.AddText(DescribeItemsToPrepare(plan));
+        }
+
+        if (invitation.Content.AllowsRecording())
+        {
+            body.AddText(language.L("The host may record this meeting."));
+        }
+
+        return body.AddRemark(GetDoNotShareWarning(invitation));
     }
 
     internal string GetCalendarDescription(Invitation invitation)
@@ -63,53 +104,52 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
 
     private string LinkLabel => language.L("Your personal link:");
 
-    private IEnumerable<string> GetParagraphs(Invitation invitation)
-    {
-        var plan = MeetingPlan.Parse(invitation.Content.Metadata, zone);
-        yield return language.L("Hello {name},", invitation.Link.Name);
-        if (invitation.IsCancelled)
-        {
-            yield return language.L(
-                "Your invitation to “{meeting}” has been cancelled. Your link no longer works.",
-                invitation.Content.Name
-            );
-            yield break;
-        }
+    private DateTimeOffset? FindStart(Invitation invitation) =>
+        CalendarAttachment.GetTimeRange(invitation.Content, invitation.Link, zone)?.Start;
 
-        var name = invitation.Content.Name;
-        yield return invitation switch
+    private string GetBannerLabel(Invitation invitation) =>
+        invitation switch
         {
-            { IsUpdate: false } => language.L("You are invited to the meeting “{meeting}”.", name),
+            { IsCancelled: true } => language.P("title of a meeting email", "Cancelled"),
+            { IsUpdate: true } => language.P("title of a meeting email", "Changed"),
+            _ => language.P("title of a meeting email", "Invitation"),
+        };
+
+    /// <summary>Returns null for a first invitation.</summary>
+    private string? DescribeChange(Invitation invitation)
+    {
+        var name = invitation.Content.Name;
+        return invitation switch
+        {
+            { IsCancelled: true } => language.L(
+                "Your invitation to “{meeting}” has been cancelled. Your link no longer works.",
+                name
+            ),
+            { IsUpdate: false } => null,
             { IsRenewed: true } => language.L("The meeting “{meeting}” has changed. Use the link below.", name),
             _ => language.L("The meeting “{meeting}” has changed. Your link stays the same.", name),
         };
-        if (CalendarAttachment.GetTimeRange(invitation.Content, invitation.Link, zone) is { } time)
+    }
+
+    private List<string> ListFacts(Invitation invitation, MeetingPlan plan)
+    {
+        List<string> facts = [];
+        if (FindStart(invitation) is { } start)
         {
-            yield return language.L("When: {time}", FormatTime(time.Start));
+            facts.Add(FormatTime(start));
         }
 
         if (invitation.OtherNames.Length > 0)
         {
-            yield return language.L("With: {names}", invitation.OtherNames);
+            facts.Add(language.L("With: {names}", invitation.OtherNames));
         }
 
-        if (plan.Venue is not null)
+        if (plan.Venue is not null && !invitation.IsCancelled)
         {
-            yield return language.L("Where: {place}", plan.Venue);
+            facts.Add(language.L("Where: {place}", plan.Venue));
         }
 
-        if (!plan.ItemsToPrepare.IsEmpty)
-        {
-            yield return DescribeItemsToPrepare(plan);
-        }
-
-        yield return language.L(
-            "This is a video call. Open your link on a computer or phone with a camera and a microphone."
-        );
-        if (invitation.Content.AllowsRecording())
-        {
-            yield return language.L("The host may record this meeting.");
-        }
+        return facts;
     }
 
     private string DescribeItemsToPrepare(MeetingPlan plan) =>

@@ -14,18 +14,20 @@ internal sealed class WaitingInvitations(MailStore mails, TimeProvider time)
         var prefix = InvitationSender.GetMailIdPrefix(meetingId, link.Number, link.Created);
         var ids = new List<string>();
         var wasAnySent = false;
+        var hasCancellation = false;
         for (var sequence = 0; sequence < beforeSequence; sequence++)
         {
             var id = $"{prefix}{sequence}>{MailAddresses.GetKey(email)}";
-            var state = (await mails.ReadAsync(id, CancellationToken.None))?.State;
-            wasAnySent |= state is MailState.Sent;
-            if (state is MailState.Queued)
+            var row = await mails.ReadAsync(id, CancellationToken.None);
+            wasAnySent |= row?.State is MailState.Sent;
+            if (row?.State is MailState.Queued)
             {
                 ids.Add(id);
+                hasCancellation |= row.ReadMail()?.Calendar is { Method: MailCalendar.Cancel };
             }
         }
 
-        return new(ids, IncludesFirst: ids.Count > 0 && !wasAnySent);
+        return new(ids, IncludesFirst: ids.Count > 0 && !wasAnySent, hasCancellation);
     }
 
     /// <summary>Deletes emails that name an erased person at once, without waiting for their review.</summary>
@@ -35,7 +37,7 @@ internal sealed class WaitingInvitations(MailStore mails, TimeProvider time)
 
 /// <summary>The rows of the mail queue that wait for one link's holder.</summary>
 /// <param name="IncludesFirst">Whether no other email is known to have reached the holder.</param>
-internal sealed record WaitingEmails(IReadOnlyCollection<string> Ids, bool IncludesFirst)
+internal sealed record WaitingEmails(IReadOnlyCollection<string> Ids, bool IncludesFirst, bool IncludesCancellation)
 {
-    public static WaitingEmails None { get; } = new([], IncludesFirst: false);
+    public static WaitingEmails None { get; } = new([], IncludesFirst: false, IncludesCancellation: false);
 }

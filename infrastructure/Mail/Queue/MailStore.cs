@@ -382,20 +382,8 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds,
         } while (page.Length == EraseBatchSize);
     }
 
-    private async Task<OutgoingMail?> ReadContentAsync(string id, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await ReadAsync(id, cancellationToken) is { } row
-                ? JsonSerializer.Deserialize<MailPayload>(row.Payload)?.Mail
-                : null;
-        }
-        catch (JsonException)
-        {
-            // The email has been sent since, or is damaged. Its address must still be found.
-            return null;
-        }
-    }
+    private async Task<OutgoingMail?> ReadContentAsync(string id, CancellationToken cancellationToken) =>
+        (await ReadAsync(id, cancellationToken))?.ReadMail();
 
     private async Task ReplaceWithTombstonesAsync(
         IReadOnlyCollection<string> ids,

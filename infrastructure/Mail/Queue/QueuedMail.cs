@@ -15,4 +15,18 @@ public sealed record QueuedMail(
     string? LastError,
     string Mailing,
     int Faults
-);
+)
+{
+    /// <summary>Returns the email, or null if it has been sent, has failed or is damaged.</summary>
+    public OutgoingMail? ReadMail()
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<MailPayload>(Payload)?.Mail;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}

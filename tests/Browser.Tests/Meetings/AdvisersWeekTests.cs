@@ -35,7 +35,11 @@ public sealed class AdvisersWeekTests
         var booked = await ReceiveAsync(smtp, count: 2);
 
         // Hosts are invited in the organisation's language.
-        Assert.Equal("Rendez-vous\u00a0: Housing advice – Marie Dupont", (string?)booked[GetEmail(Anna)]["subject"]);
+        Assert.StartsWith(
+            "Rendez-vous\u00a0: Housing advice – Marie Dupont",
+            (string?)booked[GetEmail(Anna)]["subject"],
+            StringComparison.Ordinal
+        );
         await Expect(anna.Row("Housing advice")).ToHaveCountAsync(20);
         await anna.Page.AssertAccessibleAndResponsiveAsync("meetings-week", savesWholePage: true);
         await anna.ClickAsync("Mine");

@@ -28,7 +28,7 @@ public sealed class SampleMeetingTests
         await Expect(agent.Page.Locator("#people")).ToContainTextAsync("Zoé <b>");
         await agent.SaveScreenshotAsync("sample-room-agent");
         await agent.Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "End for all" }).ClickAsync();
-        await Expect(agent.Page.Locator("h1")).ToHaveTextAsync("The meeting is over");
+        await Expect(agent.Page.Locator("h1")).ToHaveTextAsync("The meeting has ended");
         await Expect(user.Page.Locator("h1")).ToHaveTextAsync("Le rendez-vous est terminé");
         await user.SaveScreenshotAsync("sample-ended");
         await agent.Page.GotoAsync(links["host"]);

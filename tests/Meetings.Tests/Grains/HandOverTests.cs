@@ -80,6 +80,28 @@ public sealed class HandOverTests
     }
 
     [Fact]
+    public async Task HostsCancellation_NamesTheGuests_AndIsReplacedIfOneIsErased()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        await world.AddLinkAsync(s_guest with { Id = "Marie", Name = "Marie" });
+        await world.AddLinkAsync(s_guest with { Id = "Omar", Name = "Omar" });
+        await world.Meeting.AssignHostAsync(await AddColleagueAsync(world, "Anna"));
+        await world.DequeueInvitationMailsAsync();
+        await world.Meeting.CancelAsync();
+        var services = world.Cluster.Services;
+        var handler = services.GetServices<IPersonalDataHandler>().OfType<ParticipantDataHandler>().First();
+
+        await handler.EraseAsync(Assert.Single(await handler.FindAsync(new("Marie"), Cancellation)).Id, Cancellation);
+
+        var waiting = await services
+            .GetRequiredService<MailStore>()
+            .ClaimDueAsync(world.Now, world.Now.AddYears(1), 10, Cancellation);
+        var mail = Assert.Single(waiting).ReadMail()!;
+        Assert.Equal(MailCalendar.Cancel, mail.Calendar!.Method);
+        Assert.Contains(" – Omar · ", mail.Subject, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Meeting_ListedByTheLastRelease_GetsItsHostFromTheAddressOfALink()
     {
         await using var world = await MeetingWorld.StartAsync();

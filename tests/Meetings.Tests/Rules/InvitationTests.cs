@@ -38,7 +38,7 @@ public sealed class InvitationTests : IDisposable
     {
         var mail = await SendAsync(CreateInvitation(s_metadata) with { HostNames = "Karim" });
 
-        Assert.Equal("Rendez-vous\u00a0: " + s_meetingName, (string)mail["subject"]!);
+        Assert.Equal($"Rendez-vous\u00a0: {s_meetingName} · 28 mars, 03:30", (string)mail["subject"]!);
         var (text, html) = ((string)mail["text"]!, (string)mail["html"]!);
         Assert.All([text, html], body =>
             Assert.Contains("https://counter.example.org/bbb/visio/", body, StringComparison.Ordinal)
@@ -82,6 +82,7 @@ public sealed class InvitationTests : IDisposable
         var cancelled = await SendAsync(CreateInvitation(s_metadata) with { Sequence = 1, IsCancelled = true });
 
         Assert.StartsWith("Annulé\u00a0: ", (string)cancelled["subject"]!, StringComparison.Ordinal);
+        Assert.Contains("28 mars 2027 à 03:30", (string)cancelled["text"]!, StringComparison.Ordinal);
         Assert.DoesNotContain("https://", (string)cancelled["text"]!, StringComparison.Ordinal);
         var appointment = cancelled["appointments"]![0]!;
         Assert.NotEqual((string?)invited["location"], (string?)appointment["location"]);
@@ -130,7 +131,7 @@ public sealed class InvitationTests : IDisposable
 
         var mail = await SendAsync(invitation with { Link = invitation.Link with { Locale = "de" } });
 
-        Assert.Equal("Termin: " + s_meetingName, (string)mail["subject"]!);
+        Assert.StartsWith($"Termin: {s_meetingName} · 28. März", (string)mail["subject"]!, StringComparison.Ordinal);
         Assert.Contains("Sonntag, 28. März 2027 um 03:30 Uhr", (string)mail["text"]!, StringComparison.Ordinal);
         Assert.Contains("<html lang=\"de\">", (string)mail["html"]!, StringComparison.Ordinal);
     }
