@@ -63,10 +63,10 @@ public sealed class ConferenceTests
         await lounge.ScanAndExpectRefusalAsync(dan.QrText, "VIP tickets only", "conference-vip-only");
         await lounge.OpenOccupancyAsync();
         await lounge.ExpectTextAsync("#counter-zone", "VIP lounge");
-        await lounge.ExpectTextAsync("#counter-body", "Inside: 1");
+        await lounge.ExpectTextAsync("#counter-body", "Present: 1");
 
         // The side door goes offline and stays so until day 2.
-        await side.ExpectTextAsync("#counter", "Inside: 3");
+        await side.ExpectTextAsync("#counter", "Present: 3");
         sideNetwork.RefuseConnections();
         await sidePhone.Browser.SetOfflineAsync(true);
         await side.ExpectTextAsync("#link", "Offline");
@@ -74,7 +74,7 @@ public sealed class ConferenceTests
         await side.ScanAsync(anna.QrText, "duplicate");
         await side.ScanAsync(firstDayOnly.QrText, "admitted");
         await side.ScanAndExpectRefusalAsync(secondDayOnly.QrText, "Valid tomorrow only", "conference-offline");
-        await side.ExpectTextAsync("#counter", "Inside: about 5 (");
+        await side.ExpectTextAsync("#counter", "Present: about 5 (");
 
         // The workshop's phones lose the API, and count its two seats together.
         workshopNetwork.RefuseConnections();
@@ -100,7 +100,7 @@ public sealed class ConferenceTests
 
         // Day 2.
         await side.ScanAsync(anna.QrText, "admitted");
-        await side.ExpectTextAsync("#counter", "Inside: about 1 (");
+        await side.ExpectTextAsync("#counter", "Present: about 1 (");
         await side.ScanAndExpectRefusalAsync(firstDayOnly.QrText, "Valid yesterday only", "conference-yesterday");
         await side.ScanAsync(secondDayOnly.QrText, "admitted");
         await side.ExpectTextAsync("#pending", "7 scans to sync");
@@ -109,8 +109,8 @@ public sealed class ConferenceTests
         sideNetwork.RestoreTraffic();
         await sidePhone.Browser.SetOfflineAsync(false);
         await side.ExpectTextAsync("#pending", "All scans sent");
-        await side.ExpectTextAsync("#counter", "Inside: 3");
-        await front.ExpectTextAsync("#counter", "Inside: 3");
+        await side.ExpectTextAsync("#counter", "Present: 3");
+        await front.ExpectTextAsync("#counter", "Present: 3");
 
         // Sign in again, because a console session does not outlast the night.
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, CampaignPath);

@@ -147,7 +147,7 @@ public sealed class DeskTests : IAsyncLifetime
     private async Task UndoLastScanAsync()
     {
         await Expect(_desk.RecentScans).ToContainTextAsync(["Anna Costa"]);
-        await _desk.ExpectTextAsync("#status", "1 inside");
+        await _desk.ExpectTextAsync("#status", "1 present");
         await CheckScreenAsync("desk-scanning");
         await Page.GetByRole(AriaRole.Button, new() { Name = "Undo, Anna Costa" }).ClickAsync();
         await Expect(_desk.RecentScans).ToContainTextAsync(["Scan undone"]);

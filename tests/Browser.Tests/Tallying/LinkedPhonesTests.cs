@@ -36,7 +36,7 @@ public sealed class LinkedPhonesTests
                 StringComparison.Ordinal
             );
             await api.KillAsync();
-            await Task.WhenAll(doors.Select(phone => phone.ExpectTextAsync("counter", $"Inside: about {door + 1} ")));
+            await Task.WhenAll(doors.Select(phone => phone.ExpectTextAsync("counter", $"Present: about {door + 1} ")));
             foreach (var other in doors.Where(phone => phone != doors[door]))
             {
                 Assert.Matches(
@@ -69,7 +69,7 @@ public sealed class LinkedPhonesTests
         await api.RestartAsync(Cancellation);
         await c.TapInDetailsAsync("sync");
         await c.ExpectTextAsync("pending", "All scans sent");
-        await c.ExpectTextAsync("counter", "Inside: 2");
+        await c.ExpectTextAsync("counter", "Present: 2");
         string[] all =
         [
             "Door A seen first",
@@ -83,7 +83,7 @@ public sealed class LinkedPhonesTests
 
         await a.RestartAsync();
         await a.ExpectTextAsync("pending", "All scans sent");
-        await a.ExpectTextAsync("counter", "Inside: 2");
+        await a.ExpectTextAsync("counter", "Present: 2");
         Assert.Equal(all, await venue.ReadScanLogAsync());
     }
 

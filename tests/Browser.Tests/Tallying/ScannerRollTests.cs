@@ -55,7 +55,9 @@ public sealed class ScannerRollTests
         await phone.Page.Context.SetOfflineAsync(false);
         await page.OpenAsync(await door.AddReaderAsync("Without names", Cancellation));
         await page.WaitUntilReadyForOfflineUseAsync();
-        await Expect(phone.Page.Locator("#open-roll")).ToBeHiddenAsync();
+        await TapAsync("#open-roll");
+        await page.ExpectTextAsync("#roll-status", "does not store the attendees’ names");
+        await Expect(names).ToHaveCountAsync(0);
 
         Task TapAsync(string selector) => phone.Page.Locator(selector).ClickAsync();
 

@@ -1,3 +1,5 @@
+import { L } from '../i18n';
+
 /**
  * The formats that have several file extensions. For any other format, such as `pdf`, the name is the
  * extension.
@@ -55,3 +57,13 @@ export async function sniffPhotoFormat(file: Blob): Promise<string | null> {
 }
 
 export const joinFormatNames = (formats: readonly string[]): string => formats.join(', ').toUpperCase();
+
+/** Names the kinds of files if the usual formats of each are accepted. A refused file gets the whole list. */
+export function summariseFormats(formats: readonly string[]): string {
+  if (!['pdf', 'jpeg', 'png'].every((format) => formats.includes(format))) return joinFormatNames(formats);
+  if (officeFormats.every((format) => formats.includes(format)))
+    return L('PDFs, photos and office documents');
+  return officeFormats.some((format) => formats.includes(format))
+    ? joinFormatNames(formats)
+    : L('PDFs and photos');
+}

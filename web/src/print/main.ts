@@ -8,7 +8,7 @@ import { byId, create, setPageTitle, setText } from '../ui/dom';
 import { offerInstallWhenAvailable } from '../ui/install-offer';
 import { clearDeviceStorage, loadSavedFiles, loadOwner, saveOwner } from './device-storage';
 import { FileCard } from './file-card';
-import { getAcceptedTypes, joinFormatNames } from './formats';
+import { getAcceptedTypes, summariseFormats } from './formats';
 import { isGuestKeySaved } from './guest-key';
 import { PrintApi, type FileOwner } from './print-api';
 import { parseQrTokenFromHash, PrintDialog } from './print-dialog';
@@ -81,7 +81,7 @@ function showOwnerAndLimits(): void {
 }
 
 function describeLimits(configuration: PrintConfiguration): string {
-  const formats = joinFormatNames(configuration.formats);
+  const formats = summariseFormats(configuration.formats);
   const size = toMegabytes(configuration.maxSize);
   const dailySheets = isGuest() ? getGuestSheets() : null;
   return N(

@@ -10,6 +10,7 @@ import {
   explainRefusal,
   formatShortTime,
   isReplacedByTicketType,
+  isToday,
   type RefusalContext,
 } from './refusal-texts';
 import { createIcon, createRowText, getDisplayName, type RowStatus } from './ticket-rows';
@@ -18,11 +19,12 @@ import { createTicketTypeLabel } from './ticket-type-label';
 /**
  * Creates a search result: the attendee's name, ticket type and status, and a button that scans the ticket.
  * @param direction The direction of that scan, or null if the reader only verifies tickets.
+ * @param readerContext Its `knownSession` is left out, because the list's heading names it.
  */
 export function createAttendeeRow(
   attendee: FoundAttendee,
   direction: Direction | null,
-  readerContext: RefusalContext,
+  readerContext: RefusalContext & { readonly knownSession?: string | undefined },
   onChosen: () => void,
   name = getDisplayName(attendee.certificate),
 ): HTMLElement {
@@ -34,7 +36,7 @@ export function createAttendeeRow(
   const values = new Set([...fields, ...Object.entries(certificate.details ?? {})].map(formatDetail));
   const { tone, icon, text } = describeAttendee(attendee, direction, context);
   const session = describeSession(context);
-  if (session && session !== text) values.add(session);
+  if (session && session !== text && session !== readerContext.knownSession) values.add(session);
   const parts = [...createTicketTypeLabel(context.rules, certificate), ...values];
   const details = create(
     'p',
@@ -88,7 +90,10 @@ function describeAttendee(
   if (nextVisit) return { tone: 'warning', icon: 'duplicate', text: nextVisit };
   if (isInside && lastEntryAt !== null) {
     const time = formatShortTime(lastEntryAt, context);
-    return { tone: 'success', icon: 'admitted', text: L('Checked in at {time}', { time }) };
+    const text = isToday(lastEntryAt, context)
+      ? L('Checked in at {time}', { time })
+      : L('Checked in on {time}', { time });
+    return { tone: 'success', icon: 'admitted', text };
   }
   if (answer === 'duplicate')
     return { tone: 'warning', icon: 'duplicate', text: P('scan result', 'No entries left') };
@@ -100,5 +105,8 @@ function describeAttendee(
   if (lastExitAt === null || lastExitAt < lastEntryAt)
     return { tone: 'neutral', icon: null, text: P('attendee status', 'No exit recorded') };
   const time = formatShortTime(lastExitAt, context);
-  return { tone: 'neutral', icon: 'left', text: L('Checked out at {time}', { time }) };
+  const text = isToday(lastExitAt, context)
+    ? L('Checked out at {time}', { time })
+    : L('Checked out on {time}', { time });
+  return { tone: 'neutral', icon: 'left', text };
 }

@@ -62,13 +62,13 @@ export class OccupancyView {
     if (this.dialog.open) this.renderDialog();
   }
 
-  /** Returns the text for the status line, such as "521 inside", or an empty string if there is nothing to count. */
+  /** Returns the text for the status line, such as "521 present", or an empty string if there is nothing to count. */
   getSummary(): string {
     if (!this.counters || this.button.hidden) return '';
     const { inside, limit } = this.counters;
-    if (this.isEstimate) return N('About {count} inside', 'About {count} inside', inside);
-    if (limit === null) return N('{count} inside', '{count} inside', inside);
-    return N('{count} of {limit} inside', '{count} of {limit} inside', inside, {
+    if (this.isEstimate) return N('About {count} present', 'About {count} present', inside);
+    if (limit === null) return N('{count} present', '{count} present', inside);
+    return N('{count} of {limit} present', '{count} of {limit} present', inside, {
       limit: formatNumber(limit),
     });
   }
@@ -79,7 +79,7 @@ export class OccupancyView {
   }
 
   private describeFullCapacity(): string {
-    return L('At capacity: {inside} of {limit} inside.', {
+    return L('At capacity: {inside} of {limit} present.', {
       inside: formatNumber(this.counters?.inside ?? 0),
       limit: formatNumber(this.counters?.limit ?? 0),
     });
@@ -152,11 +152,11 @@ export function formatOccupancy(counters: KnownCounters, age: number | null): st
   const limit = counters.limit === null ? null : formatNumber(counters.limit);
   if (age === null) {
     return limit === null
-      ? L('Inside: {inside}', { inside })
-      : L('Inside: {inside} of {limit}', { inside, limit });
+      ? L('Present: {inside}', { inside })
+      : L('Present: {inside} of {limit}', { inside, limit });
   }
   const ago = formatAgo(age);
   return limit === null
-    ? L('Inside: about {inside} (other doors: {ago})', { inside, ago })
-    : L('Inside: about {inside} of {limit} (other doors: {ago})', { inside, limit, ago });
+    ? L('Present: about {inside} (other doors: {ago})', { inside, ago })
+    : L('Present: about {inside} of {limit} (other doors: {ago})', { inside, limit, ago });
 }

@@ -272,9 +272,12 @@ export const formatEventTime = (time: number, { rules, now }: RefusalContext): s
 export const formatEventEnd = (time: number, { rules, now }: RefusalContext): string =>
   formatEnd(time, new Date(now * 1000), getDisplayTimeZone(rules));
 
+export const isToday = (time: number, context: RefusalContext): boolean =>
+  countDaysFromToday(time, context) === 0;
+
 /** Formats a Unix time for a row in a list: without seconds, and with a short date unless it is today. */
 export function formatShortTime(time: number, context: RefusalContext): string {
-  if (countDaysFromToday(time, context) === 0) return formatClock(time, context);
+  if (isToday(time, context)) return formatClock(time, context);
   return format(time, context, { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' });
 }
 

@@ -41,9 +41,9 @@ describe('the occupancy of a zone while offline', () => {
 describe('the counter', () => {
   it('shows the age of its counts', () => {
     const counters = { inside: 812, entries: 900, exits: 88, limit: 1000, gates: [], heardAt: 100 };
-    expect(formatOccupancy(counters, null)).toBe('Inside: 812 of 1,000');
-    expect(formatOccupancy(counters, 300)).toBe('Inside: about 812 of 1,000 (other doors: 5 minutes ago)');
-    expect(formatOccupancy({ ...counters, limit: null }, null)).toBe('Inside: 812');
+    expect(formatOccupancy(counters, null)).toBe('Present: 812 of 1,000');
+    expect(formatOccupancy(counters, 300)).toBe('Present: about 812 of 1,000 (other doors: 5 minutes ago)');
+    expect(formatOccupancy({ ...counters, limit: null }, null)).toBe('Present: 812');
   });
 
   it('ignores malformed counters', () => {

@@ -11,7 +11,7 @@ import type { ReaderSession } from '../reader-session';
 import { isAcceptedScan, type ScanResult } from '../scan-result';
 import { getDisplayName, updateRows } from '../ticket-rows';
 import type { RollLine } from './roll-loader';
-import { describeLastSeen } from './roll-texts';
+import { describeDueSessions, describeLastSeen } from './roll-texts';
 
 const doubleTapMs = 500;
 
@@ -128,10 +128,12 @@ export class RollList {
     const { certificate } = attendee.certificate;
     const tick = this.ticks.get(certificate);
     const direction = tick?.direction ?? this.getDirection(attendee);
+    const sessions = describeDueSessions(reader, now);
+    const knownSession = sessions.length === 1 ? sessions[0] : undefined;
     const row = createAttendeeRow(
       tick ? applyTick(attendee, tick) : attendee,
       direction,
-      { rules: reader.rules, zone: reader.zone, now },
+      { rules: reader.rules, zone: reader.zone, now, knownSession },
       () =>
         this.handleTap(
           certificate,
@@ -144,6 +146,9 @@ export class RollList {
       if (isRefusal(attendee.answer)) status.after(lastSeen);
       else status.replaceWith(lastSeen);
     }
+    // The list's name already says this about everyone on it.
+    const isOnlyMissing = !this.isHeadCount && attendee.lastEntryAt === null && !isRefusal(attendee.answer);
+    row.classList.toggle('only-missing', isOnlyMissing && !tick && line?.state === 'missing');
     const action = row.querySelector('button')!;
     const mayScan = reader.direction === 'both' || reader.direction === direction;
     row.dataset.direction = direction;

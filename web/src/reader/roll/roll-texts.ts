@@ -40,12 +40,17 @@ function describeCutOffDoors(doors: readonly Door[], now: number): string {
 }
 
 /** Names the zone and the session, if the event has several. */
-export function describePlace({ rules, zone }: StoredReader, now: number): string {
+export function describePlace(reader: StoredReader, now: number): string {
+  const { rules, zone } = reader;
   const parts = rules.zones.size > 1 ? [getZoneName(rules, zone)] : [];
+  const sessions = describeDueSessions(reader, now);
+  if (sessions.length === 0 && rules.hasSessions) parts.push(L('No session is running'));
+  return joinFacts(...parts, ...sessions);
+}
+
+export function describeDueSessions({ rules, zone }: StoredReader, now: number): string[] {
   const starts = new Set(listDueSessions(rules, now).map(({ start }) => start));
-  for (const start of starts) parts.push(describeSessionStart(start, { rules, zone, now }));
-  if (starts.size === 0 && rules.hasSessions) parts.push(L('No session is running'));
-  return joinFacts(...parts);
+  return [...starts].map((start) => describeSessionStart(start, { rules, zone, now }));
 }
 
 /** Says where a head count should look for an attendee. Only for one who is away does an exit mean more than that. */

@@ -76,16 +76,17 @@ export class RollView {
   /** Called every second. It also starts the background loads. */
   render(knowledge: RollKnowledge): void {
     const { reader, now, connectivity } = this.session;
-    const isAvailable = reader.holdsNames && reader.tally;
-    byId('open-roll').hidden = !isAvailable;
-    if (!isAvailable) this.sheets.close(this.panel);
+    byId('open-roll').hidden = !reader.tally;
+    if (!reader.tally) this.sheets.close(this.panel);
     this.hasAllData = knowledge.syncedAt !== null;
+    this.panel.classList.toggle('roll-without-names', !reader.holdsNames);
     if (this.panel.hidden) return;
+    if (!reader.holdsNames) return this.explainMissingNames();
 
     const age = describeAge(knowledge, connectivity.status === 'online', now);
     setText(byId('roll-place'), describePlace(reader, now));
     setText(byId('roll-age'), age.text);
-    byId('roll-age').className = age.isWarning ? 'note' : 'row-detail';
+    byId('roll-age').className = age.isWarning ? 'row-detail roll-outdated' : 'row-detail';
     const isDue = performance.now() - this.loadedAt >= (this.isOutdated ? this.pauseMs : maxPauseMs);
     if (this.getScope() !== this.scope || getLanguage() !== this.language) this.reset();
     else if (isDue && !this.loading) this.reload();
@@ -114,6 +115,16 @@ export class RollView {
     else this.reload();
   }
 
+  private explainMissingNames(): void {
+    if (this.getScope() !== this.scope) this.reset();
+    setText(
+      byId('roll-status'),
+      L(
+        'This scanner does not store the attendees’ names. For a list, ask the organiser to set its “Search by name” to “Online and offline”.',
+      ),
+    );
+  }
+
   private get isHeadCount(): boolean {
     const { rules, zone } = this.session.reader;
     return getZone(rules, zone).headCount === true;
@@ -121,15 +132,14 @@ export class RollView {
 
   private getScope(): string {
     const { reader, now } = this.session;
-    return [reader.zone, this.isHeadCount, ...listDueSessions(reader.rules, now).map(({ id }) => id)].join(
-      ' ',
-    );
+    const sessions = listDueSessions(reader.rules, now).map(({ id }) => id);
+    return [reader.zone, reader.holdsNames, this.isHeadCount, ...sessions].join(' ');
   }
 
   private reload(): void {
     this.isRefreshPending = false;
     this.loading?.abort();
-    this.loading = this.panel.hidden ? null : new AbortController();
+    this.loading = this.panel.hidden || !this.session.reader.holdsNames ? null : new AbortController();
     if (this.loading) void this.load(this.loading.signal);
   }
 
