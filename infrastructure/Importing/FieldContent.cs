@@ -8,4 +8,10 @@ public enum FieldContent
     GivenName,
     Surname,
     Email,
+
+    /// <summary>The surname or the whole name of a person, or the name of an organisation.</summary>
+    Holder,
+    HolderGivenName,
+    FirstDay,
+    LastDay,
 }

@@ -34,6 +34,9 @@ public sealed record ImportField(string Name, LocalizableText Label, string Head
 
     public bool IsPartOfName => Content is FieldContent.Name or FieldContent.GivenName or FieldContent.Surname;
 
+    /// <summary>Whether the field helps to name a holder, who can be a person or an organisation.</summary>
+    public bool NamesHolder => Content is FieldContent.Holder or FieldContent.HolderGivenName || ReplacesName;
+
     /// <summary>Hashes only the name, because a field is looked up for every cell and its headers are long.</summary>
     public override int GetHashCode() => _hashCode;
 

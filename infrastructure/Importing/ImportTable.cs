@@ -31,7 +31,7 @@ public sealed partial record ImportTable(
     /// <summary>The <see cref="Columns"/> before the user changed any.</summary>
     public ImmutableDictionary<ImportField, int> DetectedColumns { get; } = Columns;
 
-    /// <summary>The columns as their headers alone name them, without what the values suggest.</summary>
+    /// <summary>The columns that their headers name, without those that only the values suggest.</summary>
     public ImmutableDictionary<ImportField, int> RecognisedColumns { get; private init; } = Columns;
 
     /// <summary>The rows that the user leaves out, or null.</summary>
@@ -253,17 +253,17 @@ public sealed partial record ImportTable(
         var filled = names.Select(
             (name, index) => rows.Count == 0 || rows.Exists(row => row[index + 1].Length > 0) ? name : ""
         );
-        var recognised = MapFieldsToColumns(filled, fields);
+        var finder = new ColumnFinder(names, rows, MapFieldsToColumns(filled, fields));
 
         return new ImportTable(
             sheet.Name,
             headerLine,
             [.. names.Select((name, index) => name.Length > 0 ? ColumnText.Truncate(name) : GetColumnName(index + 1))],
             rows,
-            new ColumnFinder(names, rows, recognised).Complete()
+            finder.Complete()
         )
         {
-            RecognisedColumns = recognised,
+            RecognisedColumns = finder.Recognised,
             PossibleHeader = possibleHeader,
             TitleRowCount = sheet.Rows.Count(row => row.Line < headerLine),
         };

@@ -54,10 +54,9 @@ public static class ImportEndpoints
         // Columns that no header names are only guessed. Do not mix those guesses with the caller's own mapping.
         var mapped = Split(query.Columns).Select(ParseMapping).ToList();
         var replacesGuesses = mapped.Exists(pair => table.HeaderLine == 0 || pair.Key.IsPartOfName);
-        var detected = replacesGuesses ? table.RecognisedColumns : table.Columns;
         var configured = table with
         {
-            Columns = detected.SetItems(mapped),
+            Columns = replacesGuesses ? table.RecognisedColumns.SetItems(mapped) : table.ApplyChosen(mapped),
             MetadataColumns = [.. Split(query.Keep).Select(text => ParseColumn("keep", text))],
             LeftOut = string.IsNullOrEmpty(query.LeaveOut) ? null : ParseFilter(query.LeaveOut),
             Dates = Enum.TryParse<DateOrder>(query.Dates, ignoreCase: true, out var order) ? order : DateOrder.Unknown,

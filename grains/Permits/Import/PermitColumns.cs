@@ -11,14 +11,17 @@ public static class PermitColumns
         "surname, last name, family name, nom de famille, nom, nom d’usage, nom de naissance, nom du "
             + "titulaire, titulaire, bénéficiaire, nom complet, nom et prénom, nom prénom, holder, holder name, "
             + "permit holder, licence holder, license holder, licensee, full name, name, owner, owner name, "
-            + "propriétaire, applicant, demandeur"
-    );
+            + "propriétaire, applicant, demandeur, nachname, familienname"
+    )
+    {
+        Content = FieldContent.Holder,
+    };
 
     public static readonly ImportField Organisation = new(
         "organisation",
         Translatable("Organisation, for rows without a last name"),
         "organisation, organization, company, company name, business name, raison sociale, dénomination, "
-            + "organisme, entreprise, société, association"
+            + "organisme, entreprise, société, association, firma"
     )
     {
         ReplacesName = true,
@@ -27,14 +30,17 @@ public static class PermitColumns
     public static readonly ImportField FirstName = new(
         "firstName",
         Translatable("First name"),
-        "first name, first names, given name, given names, forename, prénom, prénoms, prénom du titulaire"
-    );
+        "first name, first names, given name, given names, forename, prénom, prénoms, prénom du titulaire, vorname"
+    )
+    {
+        Content = FieldContent.HolderGivenName,
+    };
 
     public static readonly ImportField BirthDate = new(
         "birthDate",
         Translatable("Date of birth"),
         "date of birth, birth date, dob, born, born on, birthday, date de naissance, naissance, né le, né(e) "
-            + "le, ddn",
+            + "le, ddn, geburtsdatum",
         IsDate: true
     );
 
@@ -55,9 +61,12 @@ public static class PermitColumns
         Translatable("First day of the permit"),
         "starts, start, start date, valid from, from, first day, date de début, date de début APT, début, "
             + "début de validité, date de début de validité, date d’effet, valable du, valide du, valable à partir "
-            + "du, premier jour, du",
+            + "du, premier jour, du, gültig ab, gültig von",
         IsDate: true
-    );
+    )
+    {
+        Content = FieldContent.FirstDay,
+    };
 
     public static readonly ImportField Ends = new(
         "ends",
@@ -65,15 +74,19 @@ public static class PermitColumns
         "ends, end, end date, valid until, valid to, until, to, expires, expiry, expiry date, expiration "
             + "date, last day, date de fin, date de fin APT, fin, fin de validité, date de fin de validité, date "
             + "d’expiration, expiration, expire le, échéance, valable jusqu’au, valide jusqu’au, jusqu’au, au, "
-            + "dernier jour",
+            + "dernier jour, gültig bis",
         IsDate: true
-    );
+    )
+    {
+        Content = FieldContent.LastDay,
+    };
 
     public static readonly ImportField Number = new(
         "number",
         Translatable("Permit number"),
         "permit number, n° d’autorisation, n° de permis, n° APT, dossier number, n° de dossier, ds_id, "
-            + "licence number, license number, n° de licence, number, permit, autorisation, dossier"
+            + "licence number, license number, n° de licence, number, permit, autorisation, dossier, "
+            + "permit_number, licence_number, license_number, genehmigungsnummer, aktenzeichen"
     );
 
     public static readonly ImportField Purpose = new(
@@ -108,7 +121,7 @@ public static class PermitColumns
 
         // An unreadable date must be refused, and not be taken for an empty cell.
         var birthText = table.GetCell(row, BirthDate);
-        var birthDate = PermitDates.Parse(birthText, table.Dates, today.Year) ?? DateOnly.MinValue;
+        var birthDate = WrittenDates.Parse(birthText, table.Dates, today.Year) ?? DateOnly.MinValue;
 
         // A person whose surname is missing must not get the name of an employer.
         var isPerson = table.GetCell(row, LastName).Length > 0 || table.GetCell(row, FirstName).Length > 0;
@@ -122,8 +135,8 @@ public static class PermitColumns
             BirthDate = birthText.Length == 0 ? null : birthDate,
             Email = PermitRequestRules.IsValidEmail(email) ? email : null,
             Locale = Languages.FindByTagOrName(table.GetCell(row, Locale))?.Code,
-            Starts = PermitDates.Parse(table.GetCell(row, Starts), table.Dates, latestStartYear),
-            Ends = PermitDates.Parse(table.GetCell(row, Ends), table.Dates, today.Year + MaxYearsAhead),
+            Starts = WrittenDates.Parse(table.GetCell(row, Starts), table.Dates, latestStartYear),
+            Ends = WrittenDates.Parse(table.GetCell(row, Ends), table.Dates, today.Year + MaxYearsAhead),
             Purpose = table.GetCell(row, Purpose),
             Details = DetailColumns.Read(table, row),
             Siret = table.GetCell(row, Siret),

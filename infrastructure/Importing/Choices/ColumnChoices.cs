@@ -17,6 +17,20 @@ public static class ColumnChoices
         };
     }
 
+    /// <summary>Applies columns that were chosen for a script or an earlier file.</summary>
+    /// <remarks>A proposed holder gives way to a chosen one, so that a list keeps naming the same holders.</remarks>
+    public static ImmutableDictionary<ImportField, int> ApplyChosen(
+        this ImportTable table,
+        IReadOnlyCollection<KeyValuePair<ImportField, int>> chosen
+    )
+    {
+        var choosesHolder = chosen.Any(pair => pair.Key.NamesHolder);
+        var withoutProposals = table.RecognisedColumns.Where(pair =>
+            choosesHolder && pair.Key.Content is FieldContent.Holder or FieldContent.HolderGivenName
+        );
+        return table.Columns.SetItems(withoutProposals).SetItems(chosen);
+    }
+
     /// <summary>Returns whether a column holds names, or something that can stand in for them.</summary>
     public static bool IdentifiesRows(this ImportTable table, ImportField name) =>
         table.Columns.Any(pair => pair.Value > 0 && Identifies(pair.Key, name));

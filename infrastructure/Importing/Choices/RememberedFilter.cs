@@ -36,7 +36,12 @@ public sealed record RememberedFilter(int Column, string[] Hashes, bool IsIncomp
     {
         var isPersonalField = table.Columns.Any(pair =>
             pair.Value == column
-            && (pair.Key.Content is not FieldContent.Other || pair.Key.ReplacesName || pair.Key.IsSecret)
+            && (
+                pair.Key.IsPartOfName
+                || pair.Key.NamesHolder
+                || pair.Key.IsSecret
+                || pair.Key.Content is FieldContent.Email
+            )
         );
         var cells = table.Rows.Select(row => row[column]).Where(cell => cell.Length > 0).ToList();
         var repeated = cells.CountBy(cell => cell, RowFilter.Comparer).Where(count => count.Value > 1).ToList();

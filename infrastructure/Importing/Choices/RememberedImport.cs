@@ -29,9 +29,16 @@ public sealed record RememberedImport(
         RememberedImport? previous = null
     )
     {
-        var columns = table
-            .Columns.Select(pair => new RememberedColumn(pair.Key.Name, table.DetectedColumns[pair.Key], pair.Value))
-            .Where(column => column.Chosen != column.Detected);
+        // The holder's columns are one choice, so a proposal that the user kept beside a change is stored too.
+        var changed = table.Columns.Where(pair => pair.Value != table.DetectedColumns[pair.Key]).ToList();
+        var keptProposals = table.Columns.Where(pair =>
+            pair.Key.Content is FieldContent.Holder or FieldContent.HolderGivenName
+            && pair.Value != table.RecognisedColumns[pair.Key]
+            && changed.Exists(change => change.Key.NamesHolder)
+        );
+        var columns = changed
+            .Union(keptProposals)
+            .Select(pair => new RememberedColumn(pair.Key.Name, table.DetectedColumns[pair.Key], pair.Value));
         var answers = questions
             .Where(question => question is { HoldsForNextFile: true, Answer: not (null or CreateAnswer) })
             .Select(question => question.Id)
@@ -78,7 +85,7 @@ public sealed record RememberedImport(
             .ToDictionary(pair => pair.field, pair => Locate(pair.column.Chosen));
         var recalled = table with
         {
-            Columns = table.Columns.SetItems(columns),
+            Columns = table.ApplyChosen(columns),
             MetadataColumns = [.. Kept.Select(Locate).Where(column => column > 0)],
             LeftOut = LeftOut?.ToFilter(table, Locate(LeftOut.Column)),
             Answers = Answers

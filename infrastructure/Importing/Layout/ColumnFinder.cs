@@ -2,28 +2,46 @@ using static Actors.Importing.CellKinds;
 
 namespace Actors.Importing;
 
-/// <summary>Finds the names and addresses that the headers do not give away, by the values below them.</summary>
+/// <summary>Finds the names, addresses and dates that the headers do not give away, by the values below them.</summary>
 /// <remarks>It runs with and without a header row, so that confirming the header does not lose the names.</remarks>
-/// <param name="headers">The headers, which are empty if the file has none.</param>
-/// <param name="recognised">The columns whose whole header is known. They are never used for another field.</param>
-internal sealed class ColumnFinder(
-    ImmutableArray<string> headers,
-    IReadOnlyList<SheetRow> rows,
-    ImmutableDictionary<ImportField, int> recognised
-)
+internal sealed class ColumnFinder
 {
     private const int SampleRows = 50;
 
-    private readonly List<SheetRow> _sample = [.. rows.Take(SampleRows)];
-    private readonly List<int> _free = [.. Enumerable.Range(1, headers.Length).Except(recognised.Values)];
+    private readonly ImmutableArray<string> _headers;
+    private readonly IReadOnlyList<SheetRow> _rows;
+    private readonly List<SheetRow> _sample;
+    private readonly List<int> _free;
+    private readonly Dictionary<int, ColumnValues> _values = [];
+
+    /// <param name="headers">The headers, which are empty if the file has none.</param>
+    /// <param name="named">The columns whose whole header is known.</param>
+    public ColumnFinder(
+        ImmutableArray<string> headers,
+        IReadOnlyList<SheetRow> rows,
+        ImmutableDictionary<ImportField, int> named
+    )
+    {
+        _headers = headers;
+        _rows = rows;
+        _sample = [.. rows.Take(SampleRows)];
+        var contradicted = named.Where(pair => pair.Value > 0 && IsContradicted(pair.Key, pair.Value));
+        Recognised = named.SetItems(contradicted.Select(pair => KeyValuePair.Create(pair.Key, 0)));
+        _free = [.. Enumerable.Range(1, headers.Length).Except(Recognised.Values)];
+    }
+
+    /// <summary>The columns whose known header fits their values. They are never used for another field.</summary>
+    public ImmutableDictionary<ImportField, int> Recognised { get; }
 
     /// <summary>Returns the column of every field, or 0 where there is none.</summary>
     public ImmutableDictionary<ImportField, int> Complete()
     {
         var names = FindNames();
+        var holder = FindHolder();
+        var period = FindPeriod();
         var email =
-            _free.Count == headers.Length ? _free.Find(column => Mostly(column, IsEmail)) : Get(FieldContent.Email);
-        return recognised.ToImmutableDictionary(
+            _free.Count == _headers.Length ? _free.Find(column => Mostly(column, IsEmail)) : Get(FieldContent.Email);
+        return Recognised.ToImmutableDictionary(
             pair => pair.Key,
             pair =>
                 pair.Key.Content switch
@@ -32,17 +50,57 @@ internal sealed class ColumnFinder(
                     FieldContent.GivenName => names.Given,
                     FieldContent.Surname => names.Surname,
                     FieldContent.Email => email,
-                    _ => pair.Value,
+                    _ when pair.Value > 0 => pair.Value,
+                    FieldContent.Holder => holder.Name,
+                    FieldContent.HolderGivenName => holder.GivenName,
+                    FieldContent.FirstDay => period.Start,
+                    FieldContent.LastDay => period.End,
+                    _ => 0,
                 }
         );
     }
 
     private static bool IsSingleWord(string cell) => IsText(cell) && !cell.Contains(' ', StringComparison.Ordinal);
 
+    /// <summary>Returns whether the values show another meaning, as streets under "From" and "To" do.</summary>
+    private bool IsContradicted(ImportField field, int column) =>
+        field switch
+        {
+            { IsStatus: true } => GetValues(column).Kind is ValueKind.Date or ValueKind.Amount,
+            { Content: FieldContent.FirstDay or FieldContent.LastDay } => Mostly(column, cell =>
+                cell.Any(char.IsLetter)
+            ) && !_sample.Exists(row => IsDate(row[column])),
+            _ => false,
+        };
+
+    private (int Name, int GivenName) FindHolder()
+    {
+        var hasOrganisation = Recognised.Any(pair => pair.Value > 0 && pair.Key.ReplacesName);
+        return Lacks(FieldContent.Holder) && !hasOrganisation ? HolderFinder.Find(_free.Select(GetValues)) : (0, 0);
+    }
+
+    private (int Start, int End) FindPeriod() =>
+        Lacks(FieldContent.FirstDay) || Lacks(FieldContent.LastDay)
+            ? PeriodFinder.Find(_rows, _free.Select(GetValues), (Get(FieldContent.FirstDay), Get(FieldContent.LastDay)))
+            : (0, 0);
+
+    private bool Lacks(FieldContent content) => Recognised.Any(pair => pair.Key.Content == content && pair.Value == 0);
+
+    private ColumnValues GetValues(int column)
+    {
+        if (!_values.TryGetValue(column, out var values))
+        {
+            values = new ColumnValues(ColumnText.Truncate(_headers[column - 1]), _rows, column);
+            _values.Add(column, values);
+        }
+
+        return values;
+    }
+
     private NameLayout FindNames()
     {
         var known = new NameLayout(Get(FieldContent.Name), Get(FieldContent.GivenName), Get(FieldContent.Surname));
-        var needsNames = !recognised.Any(pair => pair.Value > 0 && (pair.Key.IsSecret || pair.Key.ReplacesName));
+        var needsNames = !Recognised.Any(pair => pair.Value > 0 && (pair.Key.IsSecret || pair.Key.ReplacesName));
         return known switch
         {
             (0, 0, 0) when needsNames => FindByValues(),
@@ -80,7 +138,7 @@ internal sealed class ColumnFinder(
             }
 
             // Under headers that name no given name, the second column could as well be an allergy.
-            if (IsPartOfName(column) && IsPartOfName(column + 1) && headers[column].Length == 0)
+            if (IsPartOfName(column) && IsPartOfName(column + 1) && _headers[column].Length == 0)
             {
                 return new(0, column, column + 1);
             }
@@ -124,8 +182,8 @@ internal sealed class ColumnFinder(
     /// <summary>Returns whether a column's header contains a known one.</summary>
     private bool Mentions(int column, FieldContent content)
     {
-        var header = NameKey.From(headers[column - 1]);
-        return recognised
+        var header = NameKey.From(_headers[column - 1]);
+        return Recognised
             .Keys.Where(field => field.Content == content)
             .SelectMany(field => field.GetKnownHeaders().Select(NameKey.From))
             .Any(key => header.Contains(key, StringComparison.Ordinal));
@@ -147,9 +205,9 @@ internal sealed class ColumnFinder(
     private int CountValues(int column) => _sample.DistinctBy(row => row[column]).Count();
 
     /// <summary>"Parent first name" is too long to be about the same person as "Name".</summary>
-    private int CountWords(int column) => headers[column - 1].Split(' ').Length;
+    private int CountWords(int column) => _headers[column - 1].Split(' ').Length;
 
-    private int Get(FieldContent content) => recognised.FirstOrDefault(pair => pair.Key.Content == content).Value;
+    private int Get(FieldContent content) => Recognised.FirstOrDefault(pair => pair.Key.Content == content).Value;
 
     private bool Mostly(int column, Func<string, bool> test) =>
         _sample.Count(row => test(row[column])) * 2 > _sample.Count;

@@ -60,6 +60,11 @@ internal static class HeaderFinder
     private static int Compare(string cell, IEnumerable<string> column)
     {
         var values = column.Where(value => value.Length > 0).ToList();
+        if (IsText(cell) && !IsBlank(cell) && ValueKinds.Decide(values) is ValueKind.Date or ValueKind.Amount)
+        {
+            return 1;
+        }
+
         if (cell.Length == 0 || values.Count < MinRowsForPattern)
         {
             return 0;

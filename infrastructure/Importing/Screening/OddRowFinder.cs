@@ -9,7 +9,6 @@ internal static class OddRowFinder
     private const int MinRowsForPattern = 4;
     private const int MaxFooterRows = 3;
     private const int MinRecordCells = 3;
-    private const int MinDateDigits = 4;
 
     private static readonly SearchValues<char> s_digits = SearchValues.Create("0123456789");
 
@@ -51,15 +50,17 @@ internal static class OddRowFinder
         }
     }
 
-    /// <summary>A row with several values is a record, even if incomplete, if it has its date or a full name.</summary>
+    /// <summary>An incomplete row is a record if it has both names, or several values with its date or name.</summary>
     private static bool IsRecord(ImportTable table, SheetRow row)
     {
         var mapped = table.Columns.Where(pair => pair.Value > 0).OrderBy(pair => pair.Value).ToList();
-        var name = string.Join(' ', mapped.Where(pair => pair.Key.IsPartOfName).Select(pair => row[pair.Value]));
-        var isDated = mapped.Exists(pair =>
-            pair.Key.IsDate && row[pair.Value].Count(char.IsAsciiDigit) >= MinDateDigits
-        );
-        return row.FilledCount >= MinRecordCells && (isDated || CellKinds.IsFullName(name));
+        var parts = mapped.Where(pair => pair.Key.IsPartOfName).Select(pair => row[pair.Value]).ToList();
+        var hasFullName = CellKinds.IsFullName(string.Join(' ', parts));
+        var isDated = mapped.Exists(pair => pair.Key.IsDate && CellKinds.IsDate(row[pair.Value]));
+        var hasBothNames = hasFullName && parts.Count > 1 && parts.TrueForAll(IsOneName);
+        return hasBothNames || (row.FilledCount >= MinRecordCells && (isDated || hasFullName));
+
+        static bool IsOneName(string part) => part.Length > 0 && !part.AsSpan().ContainsAny(' ', ':');
     }
 
     /// <summary>Returns the lone cells below an empty row, such as "Waiting list".</summary>

@@ -42,7 +42,8 @@ public sealed class RowScreening
         _show = show;
         AskAboutSheet();
         AskAboutHeader();
-        _sections = new SectionHeadings(table, BeginsWithTotal);
+        var loneNames = LoneNames.FindLines(table);
+        _sections = new SectionHeadings(table, row => BeginsWithTotal(row) || loneNames.Contains(row.Line));
         var headings = _sections.Ask(questions, choices, Quote);
         foreach (var (line, status) in headings)
         {
@@ -54,7 +55,7 @@ public sealed class RowScreening
             _excludedLines.TryAdd(row.Line, (RowStatus.Skipped, RowMark.LeftOut));
         }
 
-        AskAboutMarkedRows();
+        AskAboutMarkedRows(loneNames);
         var remainingRows = table.Rows.Where(row => !IsSkipped(row) && !headings.ContainsKey(row.Line));
         var remaining = table with { Rows = [.. remainingRows] };
         _statuses = new StatusScreening(remaining, questions, choices, show);
@@ -150,10 +151,10 @@ public sealed class RowScreening
         );
     }
 
-    private void AskAboutMarkedRows()
+    private void AskAboutMarkedRows(HashSet<int> loneNames)
     {
         var oddLines = OddRowFinder.FindLines(_table);
-        oddLines.ExceptWith(_sections.CandidateLines);
+        oddLines.ExceptWith(_sections.CandidateLines.Concat(loneNames));
         var marked = _table
             .Rows.Where(row => !_excludedLines.ContainsKey(row.Line))
             .ToLookup(row => GetMark(row, oddLines.Contains(row.Line)));

@@ -19,11 +19,11 @@ internal sealed class SectionHeadings
     /// <summary>Whether the whole list is in groups, such as classes, with no evidence of a status.</summary>
     private readonly bool _onlyGroups;
 
-    /// <param name="isTotal">Returns whether a row is a total, which does not begin a section.</param>
-    public SectionHeadings(ImportTable table, Func<SheetRow, bool> isTotal)
+    /// <param name="isExcluded">Returns whether a row is a total or a person, which begin no section.</param>
+    public SectionHeadings(ImportTable table, Func<SheetRow, bool> isExcluded)
     {
         _rows = table.Rows;
-        var indexes = FindIndexes(table).FindAll(index => !isTotal(table.Rows[index]));
+        var indexes = FindIndexes(table).FindAll(index => !isExcluded(table.Rows[index]));
         var ends = indexes.Skip(1).Append(_rows.Count);
         _candidates = [.. indexes.Zip(ends, CreateHeading)];
         _onlyGroups =

@@ -18,10 +18,9 @@ internal static class ShopExports
 
     /// <summary>The usual columns of an export. This list need not grow: any other joins the shared question.</summary>
     private static readonly string[] s_standardHeaders = StatusWords.ToKeys(
-        "id, title, job title, gender, city, ville, stadt, country, pays, land, language, langue, locale, currency, "
-            + "devise, price, prix, preis, total, total paid, seat, workshop, dietary needs, product id, event id, "
-            + "checked in, checked out, automatically checked in, requires special attention, created date, "
-            + "last updated date, ticket first name, ticket last name, position id"
+        "id, title, job title, gender, country, pays, land, language, langue, locale, currency, devise, seat, "
+            + "workshop, dietary needs, product id, event id, checked in, checked out, automatically checked in, "
+            + "requires special attention, position id"
     );
 
     public static bool IsStandardHeader(string header) => s_standardHeaders.Contains(NameKey.From(header));

@@ -15,8 +15,13 @@ internal sealed class StatusColumn(
     private readonly Dictionary<string, RowStatus> _statuses = new(StringComparer.Ordinal);
     private RowStatus _statusOfOtherValues;
 
-    private LocalizableText Topic =>
-        Translatable("Column {letter}, “{name}”", ImportTable.GetColumnName(values.Column), values.Header);
+    private LocalizableText Topic => GetTopic(values);
+
+    public static LocalizableText GetTopic(ColumnValues about) =>
+        Translatable("Column {letter}, “{name}”", ImportTable.GetColumnName(about.Column), about.Header);
+
+    public static string GetValueQuestionId(int column, string value) =>
+        QuestionList.CreateId($"status-{column}", value);
 
     /// <summary>Returns the ID under which the user says whether a column is a status.</summary>
     public static string GetQuestionId(int column) => $"column-{column}";
@@ -39,7 +44,10 @@ internal sealed class StatusColumn(
         }
 
         var listed = ListValuesToAsk();
-        listed.ForEach(AskAbout);
+
+        // A file in which every row is plainly valid leaves nothing to decide.
+        var isSettled = values.All.TrueForAll(IsPlainlyValid);
+        listed.ForEach(value => AskAbout(value, isSettled ? StatusChoices.Valid : null));
         var otherCount = values.RowCount - listed.Sum(value => value.Count);
         if (otherCount > 0)
         {
@@ -53,15 +61,15 @@ internal sealed class StatusColumn(
         return true;
     }
 
-    /// <summary>Asks only about cells such as "cancelled" among remarks. The other rows are valid.</summary>
-    public void AskAboutRefusals()
+    /// <summary>Asks only about some cells, such as "cancelled" among remarks. The other rows are valid.</summary>
+    public void AskAboutSome(List<CellValue> asked)
     {
-        foreach (var value in values.Refusals.Take(MaxListedValues))
+        foreach (var value in asked.Take(MaxListedValues))
         {
-            AskAbout(value);
+            AskAbout(value, defaultAnswer: null);
         }
 
-        var others = values.Refusals.Skip(MaxListedValues).ToList();
+        var others = asked.Skip(MaxListedValues).ToList();
         if (others.Count > 0)
         {
             var text = Translatable("“{name}” has another value like “{value}”", values.Header, show(others[0]));
@@ -73,16 +81,28 @@ internal sealed class StatusColumn(
         }
     }
 
-    private void AskAbout(CellValue value)
+    /// <summary>A letter such as "p" is only a guess, unless the header gives it a meaning.</summary>
+    private bool IsPlainlyValid(CellValue value) =>
+        StatusWords.Suggest(values.Header, value.Text) is RowStatus.Valid
+        && (StatusWords.ReadValue(value.Text) ?? StatusWords.ReadHeader(values.Header)) is not null;
+
+    private void AskAbout(CellValue value, string? defaultAnswer)
     {
         var shown = show(value);
         var text =
             shown.Length > 0
                 ? Translatable("“{name}” is “{value}”", values.Header, shown)
                 : Translatable("“{name}” is empty", values.Header);
-        var id = QuestionList.CreateId($"status-{values.Column}", value.Text);
+        var id = GetValueQuestionId(values.Column, value.Text);
         var suggestion = choices.ToAnswer(StatusWords.Suggest(values.Header, value.Text));
-        var answer = Ask(new(id, Topic, text, value.Count, choices.All) { Value = shown, Suggestion = suggestion });
+        var answer = Ask(
+            new(id, Topic, text, value.Count, choices.All)
+            {
+                Value = shown,
+                Suggestion = suggestion,
+                Answer = defaultAnswer,
+            }
+        );
         _statuses[value.Text] = StatusChoices.ToStatus(answer);
     }
 

@@ -4,7 +4,8 @@ namespace Actors.Importing;
 /// <remarks>
 /// The evidence is the column's header, or several known statuses in it. Having few values is none, and neither is one
 /// odd value. Only a shop's export must be expected to hide cancelled orders behind words that no list knows, so it
-/// gets one more question, for all its doubtful columns together.
+/// gets one more question, for all its doubtful columns together. Dates, amounts, names and addresses are never
+/// statuses (ADR 170), and <see cref="ImpliedStatuses"/> covers what their presence can mean.
 /// </remarks>
 internal sealed class StatusScreening
 {
@@ -12,11 +13,18 @@ internal sealed class StatusScreening
     private const int MaxStatusColumns = 40;
     private const int MaxExamples = 3;
 
+    /// <summary>Dates that only some orders have, for reasons other than their validity.</summary>
+    private static readonly string[] s_routineDateStems = StatusWords.ToKeys(
+        "check, scan, scanned, arriv, print, sent, creat, modif, updat, birth, born, dob, naissance, compost, "
+            + "mise à jour, geburt, einlass, erstell, geändert"
+    );
+
     private readonly QuestionList _questions;
     private readonly StatusChoices _choices;
     private readonly Func<SheetRow, string, string> _show;
     private readonly List<StatusColumn> _columns = [];
     private readonly List<ColumnValues> _unasked = [];
+    private readonly ImpliedStatuses _implied;
 
     /// <param name="show">Returns the text that may be shown for a cell of a row.</param>
     public StatusScreening(
@@ -30,9 +38,12 @@ internal sealed class StatusScreening
         _choices = choices;
         _show = show;
         var isShopExport = ShopExports.IsOne(table);
+        var candidates = ReadCandidates(table).ToList();
+        var nonStatuses = candidates.FindAll(values => values.Kind is not ValueKind.Text && !IsChosen(table, values));
+        _implied = new ImpliedStatuses(table, nonStatuses, isShopExport);
         var others = new List<ColumnValues>();
         var doubtful = new List<ColumnValues>();
-        foreach (var values in ReadCandidates(table))
+        foreach (var values in candidates)
         {
             var isStatus = IsStatus(table, values, isShopExport);
             if (isStatus && _columns.Count < MaxStatusColumns)
@@ -46,10 +57,7 @@ internal sealed class StatusScreening
             }
 
             others.Add(values);
-            var isRecognised =
-                ShopExports.IsStandardHeader(values.Header)
-                || table.RecognisedColumns.Any(pair => pair.Value == values.Column && !pair.Key.IsStatus);
-            if (isStatus || (isShopExport && values.HasFewValues && !isRecognised))
+            if (isStatus || (isShopExport && IsDoubtful(table, values)))
             {
                 doubtful.Add(values);
             }
@@ -58,20 +66,22 @@ internal sealed class StatusScreening
         var chosen = AskWhichAreStatuses(doubtful);
         foreach (var values in others.Except(chosen))
         {
-            var hasEvidence = isShopExport ? values.Refusals.Count > 0 : values.HasSeveralStatuses;
-            if (hasEvidence && _columns.Count < MaxStatusColumns)
+            var asked = ListValuesToAsk(table, values, isShopExport);
+            if (asked.Count > 0 && _columns.Count < MaxStatusColumns)
             {
-                Add(values).AskAboutRefusals();
+                Add(values).AskAboutSome(asked);
             }
             else
             {
                 _unasked.Add(values);
             }
         }
+
+        _implied.Ask(questions, choices, GetStatedStatus);
     }
 
     public RowStatus GetStatus(SheetRow row) =>
-        _columns.Count == 0 ? RowStatus.Valid : _columns.Max(column => column.GetStatus(row));
+        (RowStatus)Math.Max((int)GetStatedStatus(row), (int)_implied.GetStatus(row));
 
     /// <summary>Returns a warning if a row has a value such as "cancelled" that no question covers.</summary>
     public ImportProblem? FindWarning(SheetRow row)
@@ -91,7 +101,7 @@ internal sealed class StatusScreening
             }
         }
 
-        return null;
+        return _implied.FindWarning(row);
     }
 
     /// <summary>Returns the columns that have values, and are not stored as a field.</summary>
@@ -99,24 +109,69 @@ internal sealed class StatusScreening
         Enumerable
             .Range(1, table.Headers.Length)
             .Except(table.Columns.Where(pair => !pair.Key.IsStatus).Select(pair => pair.Value))
-            .Select(column => new ColumnValues(table, column))
+            .Select(column => new ColumnValues(table.Headers[column - 1], table.Rows, column))
             .Where(values => values.Filled.Count > 0);
+
+    private static bool IsChosen(ImportTable table, ColumnValues values) =>
+        table.Columns.ContainsValue(values.Column)
+        || table.Answers.ContainsKey(StatusColumn.GetQuestionId(values.Column));
 
     private static bool IsStatus(ImportTable table, ColumnValues values, bool isShopExport)
     {
-        var isChosen =
-            table.Columns.ContainsValue(values.Column)
-            || table.Answers.ContainsKey(StatusColumn.GetQuestionId(values.Column));
-
         // In a shop's export, "Order paid" is about the ticket. In a club's list, "Subs paid" is not.
         var confirmsRows = isShopExport
             ? StatusWords.ReadHeader(values.Header) is not null && !ShopExports.IsStandardHeader(values.Header)
             : StatusWords.IsEvidence(values.Header);
-        return isChosen
-            || StatusWords.IsStatusHeader(values.Header)
-            || (confirmsRows && !values.HasFigureInEveryRow)
-            || values.ConsistsOfStatuses;
+        var hasEvidence = confirmsRows || StatusWords.IsStatusHeader(values.Header) || values.ConsistsOfStatuses;
+        return IsChosen(table, values) || (values.Kind is ValueKind.Text && hasEvidence);
     }
+
+    /// <summary>Returns the values that an answer for an earlier file refuses, such as 0.00 under "Paid".</summary>
+    private static IEnumerable<CellValue> ListRefusedByAnswers(ImportTable table, ColumnValues values)
+    {
+        var refusals = table
+            .Answers.Where(answer => answer.Key.StartsWith($"status-{values.Column}-", StringComparison.Ordinal))
+            .Where(answer => answer.Value is StatusChoices.OnHold or StatusChoices.Invalid)
+            .Select(answer => answer.Key)
+            .ToHashSet(StringComparer.Ordinal);
+        return refusals.Count == 0
+            ? []
+            : values.All.Where(value => refusals.Contains(StatusColumn.GetValueQuestionId(values.Column, value.Text)));
+    }
+
+    /// <summary>Returns whether a column of a shop's export could mark cancellations in an unknown language.</summary>
+    private bool IsDoubtful(ImportTable table, ColumnValues values)
+    {
+        var isRecognised =
+            ShopExports.IsStandardHeader(values.Header)
+            || table.RecognisedColumns.Any(pair => pair.Value == values.Column && !pair.Key.IsStatus);
+        return values.Kind switch
+        {
+            _ when isRecognised => false,
+            ValueKind.Text => values.HasFewValues,
+            ValueKind.Date => values.All.Exists(value => CellKinds.IsBlank(value.Text))
+                && !_implied.Covers(values)
+                && !values.Words.Mentions(s_routineDateStems),
+            _ => false,
+        };
+    }
+
+    /// <summary>Returns the cells that need an answer in a column that is no status.</summary>
+    private List<CellValue> ListValuesToAsk(ImportTable table, ColumnValues values, bool isShopExport)
+    {
+        var refusals = isShopExport || values.HasSeveralStatuses ? values.Refusals : [];
+        if (values.Kind is ValueKind.Text)
+        {
+            return refusals;
+        }
+
+        var isAboutValidity = _implied.Covers(values) || StatusWords.MentionsStatus(values.Header);
+        var strays = isAboutValidity ? values.Refusals.Union(values.ListStrayValues()) : [];
+        return [.. refusals.Union(strays).Union(ListRefusedByAnswers(table, values))];
+    }
+
+    private RowStatus GetStatedStatus(SheetRow row) =>
+        _columns.Count == 0 ? RowStatus.Valid : _columns.Max(column => column.GetStatus(row));
 
     /// <summary>Asks one question for all columns. After a column is chosen, the user may choose another.</summary>
     private List<ColumnValues> AskWhichAreStatuses(List<ColumnValues> doubtful)

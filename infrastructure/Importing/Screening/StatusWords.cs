@@ -13,6 +13,7 @@ public static partial class StatusWords
 
     private static readonly string[] s_yes = ToKeys("yes, y, oui, ja, sí, sim, tak, да, true, vrai, wahr, 1, x");
     private static readonly string[] s_no = ToKeys("no, n, non, nein, nee, nej, nie, não, нет, false, faux, falsch");
+    private static readonly string[] s_free = ToKeys("free, gratuit, offert, gratis, kostenlos, kostenfrei");
     private static readonly string[] s_negations = ToKeys("not, no, non, pas, sans, nicht, kein, keine, ohne");
 
     private static readonly string[] s_nothing = ToKeys(
@@ -46,10 +47,11 @@ public static partial class StatusWords
     private static readonly string[] s_ambiguousWords = ToKeys("void, checked in, inside, left, expected");
 
     /// <summary>Returns whether a header announces a status, as "Order status" and "Cancelled on" do.</summary>
-    public static bool IsStatusHeader(string header) =>
+    public static bool IsStatusHeader(string header) => MentionsStatus(header) || ReadHeader(header) > RowStatus.Valid;
+
+    public static bool MentionsStatus(string header) =>
         GetWords(header)
-            .Exists(word => word.EndsWith("STATUS", StringComparison.Ordinal) || s_statusHeaders.Contains(word))
-        || ReadHeader(header) > RowStatus.Valid;
+            .Exists(word => word.EndsWith("STATUS", StringComparison.Ordinal) || s_statusHeaders.Contains(word));
 
     /// <summary>Returns whether a text is a status wherever it stands.</summary>
     public static bool IsEvidence(string text) =>
@@ -58,6 +60,11 @@ public static partial class StatusWords
         && !s_ambiguousWords.Contains(NameKey.From(text));
 
     public static bool IsNo(string value) => s_no.Contains(NameKey.From(value));
+
+    public static bool IsYesOrNo(string value) => IsNo(value) || s_yes.Contains(NameKey.From(value));
+
+    /// <summary>Returns whether a word stands for a price of 0.</summary>
+    public static bool IsFree(string value) => s_free.Contains(NameKey.From(value));
 
     /// <summary>Returns the status that a word of a header names, or null.</summary>
     public static RowStatus? ReadHeader(string header) => GetWords(header).Append(header).Select(ReadValue).Max();

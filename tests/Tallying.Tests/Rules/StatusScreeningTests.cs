@@ -44,10 +44,11 @@ public sealed class StatusScreeningTests
 
     [Theory]
     [InlineData("Zahlungsstatus", "offen,erledigt", "offen,erledigt")]
-    [InlineData("Paid", "25.00,25.00,0.00", "25.00,0.00")]
+    [InlineData("Paid", "1,1,0", "1,0")]
+    [InlineData("Paid", "1.0,0.0", "1.0,0.0")]
+    [InlineData("Status", "Payment Received,Card Failed,No Show", "Payment Received,Card Failed,No Show")]
     [InlineData("Note", "void,,void,,", "void")]
     [InlineData("Paid?", "yes,no", "yes,no")]
-    [InlineData("Cancelled on", ",2026-01-02", ",2026-01-02")]
     [InlineData("Réponse", "ok,ok,annulée,annulée", "ok,annulée")]
     [InlineData("Outcome", "Confirmed,CancelledByUser", "Confirmed,CancelledByUser")]
     [InlineData("Remarks", "Row 1,Cancelled 3/6,,waiting list,Has a dog", "Cancelled 3/6,waiting list")]

@@ -2,10 +2,11 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Importing;
 
-/// <summary>The different values in a column, and the evidence that they give of a status.</summary>
+/// <summary>The different values in a column, their kind, and the evidence that they give of a status.</summary>
 internal sealed partial class ColumnValues
 {
-    private const int MaxFewValues = 12;
+    public const int MaxFewValues = 12;
+
     private const int MaxCodeLength = 3;
 
     /// <summary>The number of different values that are searched for known words.</summary>
@@ -13,19 +14,21 @@ internal sealed partial class ColumnValues
 
     private readonly int _knownCount;
 
-    public ColumnValues(ImportTable table, int column)
+    public ColumnValues(string header, IReadOnlyList<SheetRow> allRows, int column)
     {
         Column = column;
-        Header = table.Headers[column - 1];
-        RowCount = table.Rows.Count;
+        Header = header;
+        Words = new HeaderWords(header);
+        RowCount = allRows.Count;
         All =
         [
-            .. table
-                .Rows.GroupBy(row => row[column], StringComparer.Ordinal)
+            .. allRows
+                .GroupBy(row => row[column], StringComparer.Ordinal)
                 .Select(rows => new CellValue(rows.Key, rows.Count(), rows.First()))
                 .OrderByDescending(value => value.Count),
         ];
         Filled = All.FindAll(value => value.Text.Length > 0);
+        Kind = ValueKinds.Decide(header, Filled.Select(value => (value.Text, value.Count)));
         var known = Filled.Take(MaxSearchedValues).Where(value => IsKnown(value.Text)).ToList();
         _knownCount = CountRows(known);
         Refusals = known.FindAll(value => StatusWords.ReadValue(value.Text) > RowStatus.Valid);
@@ -35,7 +38,13 @@ internal sealed partial class ColumnValues
 
     public string Header { get; }
 
+    public HeaderWords Words { get; }
+
+    public ValueKind Kind { get; }
+
     public int RowCount { get; }
+
+    public bool IsMostlyFilled => CountRows(Filled) * 2 > RowCount;
 
     /// <summary>The values, most frequent first. An empty cell is a value too.</summary>
     public List<CellValue> All { get; }
@@ -52,19 +61,11 @@ internal sealed partial class ColumnValues
     public bool ConsistsOfStatuses =>
         HasSeveralStatuses && (_knownCount * 2 > RowCount || (Filled.Count == All.Count && Splits));
 
-    /// <summary>Whether every row has a date or an amount above 0, so that "Paid" excludes no row.</summary>
-    public bool HasFigureInEveryRow => All.TrueForAll(value => IsFigure(value.Text));
-
-    /// <summary>Whether a few words or codes fill most rows, or only some rows have a date.</summary>
+    /// <summary>Whether a few words or codes fill most rows.</summary>
     public bool HasFewValues
     {
         get
         {
-            if (HasOnlyDates)
-            {
-                return Filled.Count < All.Count;
-            }
-
             var common = All.Take(MaxFewValues).ToList();
             var isRepetitive = All.Count <= MaxFewValues || All[0].Count > 1;
             var labels = CountRows(Filled.Take(MaxFewValues).Where(value => IsLabel(value.Text)));
@@ -74,18 +75,29 @@ internal sealed partial class ColumnValues
 
     /// <summary>Whether the column divides the rows into a few groups, one of which could be the cancelled.</summary>
     public bool Splits =>
-        HasFewValues && (HasOnlyDates ? CountRows(Filled) * 2 <= RowCount : All.Count is > 1 and <= MaxFewValues);
+        Kind is ValueKind.Date ? !IsMostlyFilled : HasFewValues && All.Count is > 1 and <= MaxFewValues;
 
     /// <summary>A text that is the same for a later export, unless the column gains or loses a kind of value.</summary>
     public string Signature =>
-        HasOnlyDates ? "dates" : string.Join('|', Filled.Select(value => value.Text).Order(StringComparer.Ordinal));
+        Kind is ValueKind.Date
+            ? "dates"
+            : string.Join('|', Filled.Select(value => value.Text).Order(StringComparer.Ordinal));
 
-    private bool HasOnlyDates => Filled.TrueForAll(value => DateRegex().IsMatch(value.Text));
+    /// <summary>Returns the words among dates or amounts, such as "pending" or "waived".</summary>
+    public IEnumerable<CellValue> ListStrayValues() =>
+        Kind switch
+        {
+            ValueKind.Date => ListOtherThan(CellKinds.IsDate),
+            ValueKind.Amount => ListOtherThan(CellKinds.IsAmount),
+            _ => [],
+        };
 
     private static int CountRows(IEnumerable<CellValue> values) => values.Sum(value => value.Count);
 
-    private static bool IsFigure(string text) =>
-        text.AsSpan().ContainsAnyInRange('1', '9') && !WordRegex().IsMatch(text);
+    private IEnumerable<CellValue> ListOtherThan(Func<string, bool> isOfKind) =>
+        Filled.Where(value =>
+            !isOfKind(value.Text) && !CellKinds.IsBlank(value.Text) && !StatusWords.IsFree(value.Text)
+        );
 
     /// <summary>An ambiguous word, such as "void", counts where it is the only mark in its column.</summary>
     private bool IsKnown(string text) =>
@@ -104,9 +116,6 @@ internal sealed partial class ColumnValues
 
     [GeneratedRegex(@"(^|\s)\p{L}{3,}[,.:;]?(\s|$)", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex WordRegex();
-
-    [GeneratedRegex(@"^\d{1,4}[-/.]\d\d?[-/.]\d", RegexOptions.NonBacktracking)]
-    private static partial Regex DateRegex();
 }
 
 /// <summary>A value in a column, with the number of rows that have it.</summary>

@@ -1,16 +1,16 @@
 using System.Text.RegularExpressions;
-using Actors.Importing;
 
-namespace Actors.Permits;
+namespace Actors.Importing;
 
-/// <summary>Reads the dates in a list of permits, written in figures or with a French or English month.</summary>
-internal static partial class PermitDates
+/// <summary>Reads dates that are written in figures, or with an English, French or German month.</summary>
+public static partial class WrittenDates
 {
     private const int MinMonthNameLength = 3;
 
     private static readonly string[] s_months = (
         "JANUARY FEBRUARY MARCH APRIL MAY JUNE JULY AUGUST SEPTEMBER OCTOBER NOVEMBER DECEMBER "
-        + "JANVIER FEVRIER MARS AVRIL MAI JUIN JUILLET AOUT SEPTEMBRE OCTOBRE NOVEMBRE DECEMBRE"
+        + "JANVIER FEVRIER MARS AVRIL MAI JUIN JUILLET AOUT SEPTEMBRE OCTOBRE NOVEMBRE DECEMBRE "
+        + "JANUAR FEBRUAR MARZ APRIL MAI JUNI JULI AUGUST SEPTEMBER OKTOBER NOVEMBER DEZEMBER"
     ).Split(' ');
 
     /// <summary>Returns the date without its time, or null if it is invalid or its order is unknown.</summary>
@@ -61,7 +61,7 @@ internal static partial class PermitDates
 
     [GeneratedRegex(
         @"^(?<first>\d+|\p{L}+)(er|st|nd|rd|th)?[-/.\s]+(?<second>\d+|\p{L}+)(st|nd|rd|th)?[-/.,\s]+(?<third>\d+)"
-            + @"([T,\s]+(à )?\d\d?[:hH].*)?$",
+            + @"([T,\s]+(à |at |um )?\d\d?[:hH].*)?$",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
     )]
     private static partial Regex DateRegex();

@@ -2,7 +2,7 @@ using Actors.Importing;
 
 namespace Actors.Permits.Tests.Rules;
 
-public sealed class PermitDatesTests
+public sealed class WrittenDatesTests
 {
     [Theory]
     [InlineData("1965-02-03 10:00:00", DateOrder.Unknown, "1965-02-03")]
@@ -12,10 +12,11 @@ public sealed class PermitDatesTests
     [InlineData("3 févr. 1990", DateOrder.MonthFirst, "1990-02-03")]
     [InlineData("August 3rd, 1990", DateOrder.DayFirst, "1990-08-03")]
     [InlineData("03-Jul-90", DateOrder.Unknown, "1990-07-03")]
+    [InlineData("3. März 1990", DateOrder.Unknown, "1990-03-03")]
     [InlineData("03/02/1965", DateOrder.Unknown, "")]
     [InlineData("31.02.1990", DateOrder.DayFirst, "")]
     [InlineData("3 jui 1990", DateOrder.DayFirst, "")]
     [InlineData("", DateOrder.DayFirst, "")]
-    public void Parse_ReadsFrenchAndEnglishDatesWithoutGuessing(string text, DateOrder order, string expected) =>
-        Assert.Equal(expected, $"{PermitDates.Parse(text, order, latestYear: 2026):O}");
+    public void Parse_DateInFiguresOrWords_IsReadWithoutGuessing(string text, DateOrder order, string expected) =>
+        Assert.Equal(expected, $"{WrittenDates.Parse(text, order, latestYear: 2026):O}");
 }
