@@ -1,6 +1,6 @@
 using Xunit.v3;
 
-namespace Actors.Tallying.Tests.Rules;
+namespace Actors.ApiKit;
 
 /// <summary>The recorded import plans, in one text file per test class. An empty line separates the plans.</summary>
 internal static class GoldenPlanFile
@@ -14,7 +14,9 @@ internal static class GoldenPlanFile
     public static void Verify(int number, string plan)
     {
         var test = (IXunitTest)TestContext.Current.Test!;
-        var file = $"tests/Tallying.Tests/Rules/Import/Plans/{test.TestMethod.TestClass.Class.Name}.txt";
+        var testClass = test.TestMethod.TestClass.Class;
+        var project = testClass.Assembly.GetName().Name!["Actors.".Length..];
+        var file = $"tests/{project}/Rules/Import/Plans/{testClass.Name}.txt";
         var arguments = TextHash.ToHex(JsonSerializer.Serialize(test.TestMethodArguments), bytes: 3);
         var theoryCase = test.TestMethodArguments.Length == 0 ? "" : $", case {arguments}";
         var heading = $"# {test.TestMethod.MethodName}{theoryCase}, import {number}";
