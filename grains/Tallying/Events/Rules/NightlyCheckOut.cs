@@ -5,10 +5,12 @@ public static class NightlyCheckOut
 {
     /// <summary>
     /// Returns whether attendees come back on another day. An event that runs without a break is like one session,
-    /// within which no default ends a stay.
+    /// within which no default ends a stay. So is an event with one date, even if it ends the next morning.
     /// </summary>
     public static bool IsDefault(EntryRules rules) =>
-        new EventCalendar(rules).HasSeveralDays && !new EventHours(rules).IsContinuous;
+        rules.Event.EndDate > rules.Event.StartDate
+        && new EventCalendar(rules).HasSeveralDays
+        && !new EventHours(rules).IsContinuous;
 
     /// <summary>Turns the check-out on where a change calls for it, unless the organiser chose otherwise.</summary>
     /// <remarks>A zone that already lacked it in an event of several days is left alone, as after an upgrade.</remarks>

@@ -8,6 +8,9 @@ public sealed class NightlyCheckOutTests
 
     [Theory]
     [InlineData(1, "09:00", "18:00", null)]
+    [InlineData(1, "19:00", "09:00", null)]
+    [InlineData(1, "12:00", "12:00", null)]
+    [InlineData(2, "19:00", "09:00", null)]
     [InlineData(2, "22:00", "06:00", null)]
     [InlineData(3, "18:00", "16:00", null)]
     [InlineData(2, "09:00", "18:00", "04:00")]
