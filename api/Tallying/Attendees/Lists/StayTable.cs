@@ -58,8 +58,14 @@ internal sealed class StayTable(
             stay.Exit - stay.Entry is { } time ? $"{(int)time.TotalHours}:{time.Minutes:00}:{time.Seconds:00}" : null,
             attendee.Certificate.Id,
             .. SelectSessionColumns(FormatSession(attendee.Certificate)),
-            AttendanceLabels.GetStatusLabel(stay.Presence, language),
+            GetStatus(stay),
         ];
+
+    /// <summary>No one checks out of a head count, so its lack of an exit says nothing.</summary>
+    private string GetStatus(AttendeeStay stay) =>
+        stay.Exit is null && rules.FindZone(stay.Zone) is { HeadCount: true }
+            ? language.P("attendee status", "Counted")
+            : AttendanceLabels.GetStatusLabel(stay.Presence, language);
 
     private string?[] SelectSessionColumns(string? column) => rules.Event.HasSessions ? [column] : [];
 

@@ -57,7 +57,7 @@ internal sealed class RollSql
         {
             { State: null } => "1 = 1",
             { State: RollStates.Present, IsForEvacuation: true, IsHeadCount: false } => Attendees.AwaitsExit,
-            { State: RollStates.Present } => Attendees.IsInside,
+            { State: RollStates.Present, IsHeadCount: false } => Attendees.IsInside,
             _ => $"{State} = @state",
         };
         var hasType = roll.Type switch
@@ -109,7 +109,7 @@ internal sealed class RollSql
         Attendees.Parameters["admitted"] = ColumnTypes.ToJson(roll.Zone.Types ?? []);
         var isAdmitted = roll.Zone.Types is null ? "1 = 1" : $"a.ticket_type IN {tables.JsonValuesSql("@admitted")}";
         return $"""
-            CASE WHEN {Attendees.IsInside} THEN '{RollStates.Present}'
+            CASE WHEN {Attendees.IsInside} AND NOT {hasLeft} THEN '{RollStates.Present}'
               WHEN a.inside_until > @lapsed AND {isAdmitted} AND NOT {hasLeft}
                 THEN CASE WHEN a.inside_until > @now THEN '{RollStates.Missing}' ELSE '{RollStates.NotCheckedOut}' END
               WHEN {isDue} THEN '{RollStates.Away}' END

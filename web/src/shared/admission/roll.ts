@@ -54,6 +54,7 @@ export function createRollRule(
   const awaitsExit = ({ exitDeadline }: Stay) => now < exitDeadline;
   return (ticket, stays) => {
     const here = stays.find((stay) => stay.zone === zone);
+    if (headCount && hasLeftGroup(rules, stays)) return isExpected(ticket) ? 'away' : null;
     if (here && isInside(here)) return 'present';
     if (!headCount) {
       if (here && awaitsExit(here)) return 'not-checked-out';
@@ -61,8 +62,7 @@ export function createRollRule(
     }
     // Any ticket can be with the group, as any ticket can be present.
     const isAdmitted = !types || types.includes(ticket.type ?? '');
-    if (isAdmitted && stays.some(awaitsExit) && !hasLeftGroup(rules, stays))
-      return stays.some(isInside) ? 'missing' : 'not-checked-out';
+    if (isAdmitted && stays.some(awaitsExit)) return stays.some(isInside) ? 'missing' : 'not-checked-out';
     return isExpected(ticket) ? 'away' : null;
   };
 }
