@@ -120,7 +120,7 @@ export class RollList {
     if (this.state !== 'not-checked-out' || this.isHeadCount)
       return this.state === 'present' ? 'exit' : 'entry';
     // On the next day of an event, an attendee who was not checked out is more likely to arrive than to leave.
-    return answer === 'admitted' && this.session.reader.direction !== 'exit' ? 'entry' : 'exit';
+    return answer === 'admitted' && this.session.direction !== 'exit' ? 'entry' : 'exit';
   }
 
   private createRow({ attendee, line }: RollRow): HTMLElement {
