@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying.Attendees;
 internal sealed class SessionChoiceService(
     IGrainFactory grains,
     EventSessionStore sessions,
+    SessionAttendanceStore attendance,
     TicketCountStore ticketCounts,
     EntryRulesLookup rules,
     CampaignActions actions,
@@ -59,21 +60,28 @@ internal sealed class SessionChoiceService(
         return new(details, withChosen, isPartial, chosen, tickets.GetValueOrDefault(chosen.Id) + promised);
     }
 
-    /// <summary>Returns the day of the current or next session if many sessions have passed, or else null.</summary>
+    /// <summary>Returns the first day from today on that has a session, or null if a list can show all days.</summary>
     public async Task<DateOnly?> FindDefaultDayAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var now = time.GetUtcNow();
-        if (await sessions.ListNextAsync(slug, now, limit: 1, cancellationToken) is not [var next])
+        var current = await rules.GetCurrentAsync(slug);
+        var today = ZoneDays.GetDay(current, current.Zones[0], now);
+        var morning = ZoneDays.GetPeriod(current, current.Zones[0], today).From;
+        if (await sessions.ListNextAsync(slug, morning, limit: 1, cancellationToken) is not [var next])
         {
             return null;
         }
 
-        var current = await rules.GetCurrentAsync(slug);
-        var day = ZoneDays.GetDay(current, current.Zones[0], next.Start);
+        var day = next.Start < morning ? today : ZoneDays.GetDay(current, current.Zones[0], next.Start);
         var before = new TimeWindow(DateTimeOffset.UnixEpoch, ZoneDays.GetPeriod(current, current.Zones[0], day).From);
         var earlier = await sessions.ListAsync(slug, before, MaxListed + 1, cancellationToken);
-        return earlier.Length > MaxListed ? day : null;
+
+        // Without a day, a ticket for all dates would count as arrived for good after its first session.
+        var needsDay =
+            earlier.Length > MaxListed
+            || (earlier.Length > 0 && await attendance.HasTicketsForAllDatesAsync(slug, now, cancellationToken));
+        return needsDay ? day : null;
     }
 }
 

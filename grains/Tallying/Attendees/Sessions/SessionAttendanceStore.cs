@@ -29,6 +29,18 @@ public sealed class SessionAttendanceStore(Tables tables, EventSessionStore sess
         return Create(session, counts[0].Expected, counts[0].Came, now);
     }
 
+    /// <summary>Returns whether any usable ticket has no session. The figures of one session leave those out.</summary>
+    public async Task<bool> HasTicketsForAllDatesAsync(
+        string campaign,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.FindAsync<bool>(
+            $"SELECT EXISTS ({AttendeeFilterSql.SelectTicketsSince} AND session_id IS NULL AND NOT revoked AND NOT blocked)",
+            new { campaign, since = now },
+            cancellationToken
+        );
+
     /// <summary>Returns the register's figures for a page of the sessions that overlap a window.</summary>
     public async Task<ListPage<SessionAttendance>> PageAsync(
         string campaign,

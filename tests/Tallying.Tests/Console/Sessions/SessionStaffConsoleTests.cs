@@ -34,6 +34,30 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task SecondWeek_WithADropIn_ExpectsTheTicketForAllDatesAgain()
+    {
+        const string Campaign = "/api/campaigns/staff-course";
+        await SampleCampaign.CreateAsync(host, "staff-course");
+        var now = TimeProvider.System.GetUtcNow();
+        await AddDropInAsync("Cy Last-Week", now.AddDays(-7));
+        await AddDropInAsync("Bob", now);
+
+        await using var live = await host.OpenPageAsync("/console/campaigns/staff-course");
+        await using var list = await host.OpenPageAsync("/console/campaigns/staff-course/people");
+
+        await live.WaitUntilAsync(() => live.ShowsText("of 2 expected"));
+        list.ShouldHaveRow("Ada Lovelace");
+        list.ShouldHaveNoRow("Cy Last-Week");
+
+        async Task AddDropInAsync(string name, DateTimeOffset start)
+        {
+            var added = await host.PostAsync($"{Campaign}/sessions", new { start, end = start.AddHours(1) });
+            var sessionId = (string?)added["items"]![0]!["id"];
+            await host.PutAsync($"{Campaign}/certificates/{Guid.NewGuid()}", new { data = new { name }, sessionId });
+        }
+    }
+
+    [Fact]
     public async Task Booking_ForASessionOfALongSeries_WarnsOfOverbookingAndIsReported()
     {
         const string Late = "Wednesday 2 January 2132, 14:00–16:00";

@@ -32,6 +32,8 @@ public abstract partial class AttendanceConformance<THarness>
         Assert.Equal((2, 1, noShows ?? 0), (day.Expected, day.Came, day.NoShows));
         Assert.Equal([new(session, 3, 2, noShows), new(next, 2, 0, NoShows: null)], page.Items);
         Assert.Equal(noShows is null ? new(session, 2, 1, null) : new SessionAttendance(next, 1, 0, null), shown);
+        Assert.True(await figures.HasTicketsForAllDatesAsync("expo", now, Cancellation));
+        Assert.False(await figures.HasTicketsForAllDatesAsync("other", now, Cancellation));
         Assert.Equal([session, session], export.Read(Cancellation).Select(line => line.Session));
     }
 
