@@ -1,4 +1,5 @@
 import { formatNumber, L, N } from '../i18n';
+import { getZone } from '../shared/admission/rules';
 import type { Occupancy } from '../shared/tally/counters';
 import { byId, create, setText } from '../ui/dom';
 import { playFeedback } from './feedback';
@@ -66,6 +67,9 @@ export class OccupancyView {
   getSummary(): string {
     if (!this.counters || this.button.hidden) return '';
     const { inside, limit } = this.counters;
+    const { rules, zone } = this.session.reader;
+    // Those who were counted here may have moved on or left since.
+    if (getZone(rules, zone).headCount) return N('{count} counted', '{count} counted', inside);
     if (this.isEstimate) return N('About {count} present', 'About {count} present', inside);
     if (limit === null) return N('{count} present', '{count} present', inside);
     return N('{count} of {limit} present', '{count} of {limit} present', inside, {
