@@ -85,16 +85,7 @@ internal sealed class ImpliedStatuses
         _answered.Where(answer => answer.Sign.Matches(row)).Select(answer => answer.Status).DefaultIfEmpty().Max();
 
     /// <summary>Returns a warning if a row has a sign that no question covers.</summary>
-    public ImportProblem? FindWarning(SheetRow row)
-    {
-        if (_signs.Find(sign => sign.Matches(row)) is not { } found)
-        {
-            return null;
-        }
-
-        var text = Translatable("{reason} in some rows. They are imported unless you leave them out.", found.Text);
-        return new("status_ignored", text) { IsAboutFile = true };
-    }
+    public ImportProblem? FindWarning(SheetRow row) => _signs.Find(sign => sign.Matches(row))?.Warning;
 
     private static bool Refuses(ColumnValues values) => values.Words.Meaning > RowStatus.Valid;
 
@@ -185,5 +176,15 @@ internal sealed class ImpliedStatuses
     )
     {
         public bool NeedsAnswer { get; init; } = true;
+
+        /// <summary>All rows share this instance, so that the console shows it once.</summary>
+        public ImportProblem Warning { get; } =
+            new(
+                "status_ignored",
+                Translatable("{reason} in some rows. They are imported unless you leave them out.", Text)
+            )
+            {
+                IsAboutFile = true,
+            };
     }
 }

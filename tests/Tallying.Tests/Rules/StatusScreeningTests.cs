@@ -69,6 +69,15 @@ public sealed class StatusScreeningTests
     }
 
     [Fact]
+    public void PaymentsOfZero_WithoutAPrice_ShareOneWarning()
+    {
+        var table = Read(("Paid", "25.00,0.00,0.00"));
+        var screening = new RowScreening(table, new(table), StatusChoices.ForTickets, (_, text) => text);
+
+        Assert.Single(table.Rows.Select(screening.FindWarning).OfType<ImportProblem>().Distinct());
+    }
+
+    [Fact]
     public void Cancellations_InAColumnThatTheUserIgnores_AreWarnings()
     {
         var table = Read(("Remark", "cancelled,,cancelled"), ("Order #", "1,2,3"));
