@@ -53,6 +53,20 @@ public sealed class BulkProgressConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Undo_ThatKeepsATicket_SaysWhatToDoNowOnceItIsDone()
+    {
+        var ada = await ImportAsync("undo-kept");
+        await host.PostAsync($"/api/campaigns/undo-kept/certificates/{ada}/check-in", new { eventId = Guid.NewGuid() });
+        await using var page = await host.OpenPageAsync("/console/campaigns/undo-kept/import/undo");
+        await page.RefreshUntilAsync(() => page.ShowsText("After the undo"));
+
+        await page.SubmitAsync();
+
+        page.ShouldShow("Select them to revoke or delete them.");
+        Assert.False(page.ShowsText("After the undo"));
+    }
+
+    [Fact]
     public async Task Revoke_BySearchWithACorruptTicket_FailsAndNamesItWithoutStoringTheName()
     {
         Broken.Corrupt(await ImportAsync("bulk-corrupt"));
