@@ -15,7 +15,7 @@ public sealed record Today(
 
     public bool HasActivity => Summaries.Any(summary => summary.HasActivity);
 
-    /// <summary>Whether the checklist shows that there is real data. It is then folded, and samples are not offered.</summary>
+    /// <summary>Whether there is real data. The checklist is then folded, and samples are not offered.</summary>
     public bool IsPastFirstSteps => SetupSteps.Any(step => step is { AddsData: true, IsDone: true });
 
     /// <summary>Returns a module's summary, or null if the module is off or the user lacks its scope.</summary>

@@ -34,7 +34,7 @@ internal sealed class SessionNames
     /// <summary>What the names leave out, for a line above the list, or null.</summary>
     public string? Shared { get; }
 
-    /// <summary>Returns a name such as "Wed 13 Jan, 14:30", which tells one session of an event from the others.</summary>
+    /// <summary>Returns a name such as "Wed 13 Jan, 14:30", which is enough within one event.</summary>
     public static string FormatStart(Language language, EventSession session, EventDetails details, DateOnly today)
     {
         var start = TimeOnly.FromDateTime(TimeZones.Find(details.TimeZone).ToLocalTime(session.Start));
