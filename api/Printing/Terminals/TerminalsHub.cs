@@ -79,13 +79,18 @@ internal sealed class TerminalsHub(
     /// <summary>
     /// Queues the file whose PIN was typed at this kiosk. The kiosk then receives it as a normal job.
     /// </summary>
-    public async Task<QueuedJob> Print(string pin)
+    public async Task<QueuedJob> Print(string? pin)
     {
-        pin = TypedCode.Normalize(pin);
+        if (pin is null)
+        {
+            throw HubProblems.CreateException(Problem.Invalid);
+        }
+
+        var code = TypedCode.Normalize(pin);
         var result = await limiter.RunRateLimitedLookupAsync(
             limiter.GetTerminalRateLimitKey(Session.TerminalId),
             surname: null,
-            surname => service.PrintAsync(Session.TerminalId, token: null, [pin], surname, Context.ConnectionAborted),
+            surname => service.PrintAsync(Session.TerminalId, token: null, [code], surname, Context.ConnectionAborted),
             static result => result.IsWrongPin,
             Context.ConnectionAborted
         );

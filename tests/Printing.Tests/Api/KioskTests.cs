@@ -100,6 +100,17 @@ public sealed class KioskTests(PrintApi api)
     }
 
     [Fact]
+    public async Task Print_WithANullPin_IsRefusedAsInvalid()
+    {
+        var (_, token) = await api.NewTerminalAsync();
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
+
+        var problem = await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin: null!));
+
+        Assert.StartsWith("invalid", problem.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Reconnect_RedeliversOnlyUnacknowledgedJobs()
     {
         var (id, token) = await api.NewTerminalAsync();
