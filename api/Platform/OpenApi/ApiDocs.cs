@@ -15,6 +15,9 @@ internal static class ApiDocs
     /// <summary>The name of the part of our own API that belongs to no module. The other parts have their modules'.</summary>
     private const string Platform = "platform";
 
+    /// <summary>The logo takes its colours from an inline style that our policy blocks, so it would be black on black.</summary>
+    private const string Style = ".swagger-ui .topbar .link{visibility:hidden}";
+
     public static void AddApiDocs(this IServiceCollection services, IReadOnlyList<IApiModule> modules)
     {
         services.AddSingleton<ApiDocumentCache>();
@@ -34,17 +37,31 @@ internal static class ApiDocs
     public static void MapApiDocs(this IEndpointRouteBuilder app) =>
         app.MapGet("/openapi/{documentName}.json", GetDocumentAsync).ExcludeFromDescription();
 
-    public static void UseDocsPage(this IApplicationBuilder app, IReadOnlyList<IApiModule> modules) =>
+    public static void UseDocsPage(this IApplicationBuilder app, IReadOnlyList<IApiModule> modules)
+    {
+        var policy = SecurityHeaders.GetPolicyWithInlineStyle(Style);
+        app.Use(
+            (context, next) =>
+            {
+                if (context.Request.Path == "/docs/index.html")
+                {
+                    context.Response.Headers.ContentSecurityPolicy = policy;
+                }
+
+                return next(context);
+            }
+        );
         app.UseSwaggerUI(ui =>
         {
             ui.RoutePrefix = "docs";
             ui.DocumentTitle = "API documentation";
-            ui.HeadContent = """<link rel="icon" href="/brand/icon-192.png">""";
+            ui.HeadContent = $"""<link rel="icon" href="/brand/icon-192.png"><style>{Style}</style>""";
             foreach (var name in ListDocuments(modules))
             {
                 ui.SwaggerEndpoint($"/openapi/{name}.json", GetTitle(name));
             }
         });
+    }
 
     /// <remarks>Swagger UI opens the first. The whole API is last, because it takes long to display.</remarks>
     private static string[] ListDocuments(IReadOnlyList<IApiModule> modules) =>

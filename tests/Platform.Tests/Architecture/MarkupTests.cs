@@ -7,7 +7,7 @@ public sealed partial class MarkupTests
 {
     private static readonly (string File, string Reason)[] s_allowed =
     [
-        ("api/Platform/OpenApi/ApiDocs.cs", "Swagger UI takes the constant link to our icon as a string."),
+        ("api/Platform/OpenApi/ApiDocs.cs", "Swagger UI takes our constant icon link and style as a string."),
         ("api/Platform/Pages/PublicStartPage.cs", "It searches the built start page for a comment."),
         (
             "infrastructure/Mail/Writing/MailBuilder.cs",
