@@ -13,8 +13,11 @@ internal static class PermitTexts
         return group.Id.Length > 0 ? group.Id : state.L("No department");
     }
 
-    public static string DescribeAlertCause(this ConsoleState state, AlertCode code) =>
-        $"{(int)code} · " + state.PageLanguage.Translate(AlertTexts.Describe(code));
+    public static string DescribeAlertCause(this ConsoleState state, AlertCode code)
+    {
+        var cause = state.PageLanguage.Translate(AlertTexts.Describe(code));
+        return char.ToUpper(cause[0], state.PageLanguage.Culture) + cause[1..];
+    }
 
     public static string GetFilterName(this Language language, PermitFilter filter) =>
         filter switch

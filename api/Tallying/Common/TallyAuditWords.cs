@@ -12,6 +12,15 @@ public static class TallyAuditWords
     public static readonly AuditDetails Archived = AuditDetails.Words(TranslatableIn("audit subject", "archived"));
     public static readonly AuditDetails Unarchived = AuditDetails.Words(TranslatableIn("audit subject", "unarchived"));
 
+    /// <summary>Says whether staff added or edited a ticket. The text for the API is only its UUID.</summary>
+    public static AuditDetails SavedTicket(string uuid, bool isNew)
+    {
+        var shown = isNew
+            ? TranslatableIn("audit subject", "ticket added")
+            : TranslatableIn("audit subject", "ticket edited");
+        return AuditDetails.Words(uuid, shown);
+    }
+
     public static AuditDetails ImportedRows(ImportOutcome outcome, int count)
     {
         var word = outcome switch

@@ -38,10 +38,10 @@ public sealed class AccessConsoleTests
         var key = desk.MainContent.Locator(".list[aria-label='API keys'] tbody tr");
         await Expect(key).ToContainTextAsync(["Signed in"]);
         await Expect(key).ToContainTextAsync(["31 Jan 2999 00:00"]);
-        await Expect(key).ToContainTextAsync(["admin ("]);
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-tokens");
 
         await desk.ClickAsync("Zoé Auditor");
+        await Expect(desk.DetailValue("Created")).ToContainTextAsync("admin (");
         await Expect(desk.MainContent).ToContainTextAsync("POST /console/sign-in");
         await desk.ClickAsync("Revoke");
         await desk.SubmitDialogAsync();

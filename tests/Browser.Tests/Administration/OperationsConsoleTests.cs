@@ -90,7 +90,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Servers site)
         await mails.MarkFailedAsync("late", "451", now.AddHours(1), Cancellation);
 
         await using var desk = await ConsoleBrowser.OpenAsync(site.Api.BaseAddress, "/console/status", locale: "fr-FR");
-        await Expect(desk.MainContent.Locator(".note"))
+        await Expect(desk.MainContent.Locator(".note p"))
             .ToContainTextAsync(["relancez-le", "Envoyez un e-mail de test", "Aucune sauvegarde"]);
         await Expect(desk.DetailValue("E-mails")).ToHaveTextAsync("1 en attente, 1 à réessayer");
         await Expect(desk.DetailValue("Espace libre")).ToContainTextAsync("Go");

@@ -35,11 +35,11 @@ public sealed class SignInTests
 
         await Expect(desk.Page.Locator("#menu a")).ToHaveTextAsync(["Home", "Events", "Audit log"]);
         await Expect(desk.Row("Mallory")).ToContainTextAsync("Refused");
-        await using var admin = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/tokens");
+        await using var admin = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/team");
         await admin.Row("oidc:id-Ada").Locator(".row-link").ClickAsync();
         await admin.ClickAsync("End session");
         await admin.SubmitDialogAsync();
-        await Expect(admin.MainContent.Locator(".list[aria-label='Active sessions']")).ToBeFocusedAsync();
+        await Expect(admin.MainContent.Locator(".list[aria-label='Sign-in sessions']")).ToBeFocusedAsync();
         await Expect(desk.MainContent).ToContainTextAsync("Sign in to the console");
 
         async Task SignInAsync(string name, string roles)

@@ -184,6 +184,7 @@ public sealed class AdvisersWeekTests
 
     private static async Task PreviewAsync(ConsoleBrowser desk, string from, string to)
     {
+        await desk.ClickAsync("More actions");
         await desk.ClickAsync("Hand over meetings");
         await desk.Field("Current host").SelectOptionAsync(from);
         await desk.Field("New host").SelectOptionAsync(to);

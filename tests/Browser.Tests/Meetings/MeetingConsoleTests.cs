@@ -51,6 +51,7 @@ public sealed class MeetingConsoleTests
         await desk.SubmitDialogAsync();
         await Expect(desk.DetailValue("Status")).ToHaveTextAsync("Planned");
         Assert.Empty(bbb.Conferences);
+        await desk.ClickAsync("More actions");
         await desk.ClickAsync("Cancel meeting");
         await desk.SubmitDialogAsync();
         await Expect(desk.DetailValue("Status")).ToHaveTextAsync("Cancelled");

@@ -19,7 +19,7 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
         await desk.Field("User IDs").FillAsync("ada\ngrace\nomar");
         await desk.SubmitDialogAsync();
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-push-groups");
-        await desk.ClickAsync("View members", desk.Row("Parents 6/B"));
+        await desk.ClickAsync("Parents 6/B");
         await desk.ClickAsync("omar");
         await desk.ClickAsync("Remove");
         await desk.SubmitDialogAsync();

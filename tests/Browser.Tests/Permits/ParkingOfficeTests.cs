@@ -37,6 +37,7 @@ public sealed partial class ParkingOfficeTests
         Assert.Equal(sheet, await OpenPermitAsync(desk, "TV 48 CNH", "Grace Okafor"));
         await Expect(desk.MainContent.Locator(".facts")).Not.ToContainTextAsync("Last day");
         await desk.Page.AssertAccessibleAndResponsiveAsync("parking-permit", savesWholePage: true);
+        await desk.ClickAsync("More actions");
         await desk.ClickAsync("Withdraw the permit");
         await desk.SubmitDialogAsync();
         await ExpectCheckAsync(resident, sheet, "invalid");

@@ -44,6 +44,7 @@ public sealed class PermitsConsoleTests
         );
         await Expect(reader.Row()).ToContainTextAsync(["permit start date missing", "more than 12 months"]);
         await Expect(reader.Row().Locator("button")).ToHaveCountAsync(0);
+        await reader.ClickAsync("Options");
         await reader.ClickAsync("Schedules");
         await Expect(reader.MainContent).ToContainTextAsync("Monthly reports");
         await Expect(reader.MainContent.Locator("button")).ToHaveCountAsync(0);
@@ -118,12 +119,14 @@ public sealed class PermitsConsoleTests
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-permit");
         Assert.Equal("%PDF"u8.ToArray(), (await desk.DownloadAsync("Télécharger la fiche (PDF)"))[..4]);
 
+        await desk.ClickAsync("Autres actions");
         await desk.ClickAsync("Retirer l’autorisation");
         await desk.SubmitDialogAsync();
         await desk.ClickAsync("Toutes les autorisations");
         await Expect(desk.Row("Lefèvre")).ToContainTextAsync("Retirée");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-list");
 
+        await desk.ClickAsync("Autres actions");
         await desk.ClickAsync("Importer des autorisations");
         await Expect(desk.MainContent).ToContainTextAsync("une ligne par autorisation");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-import");
@@ -132,6 +135,7 @@ public sealed class PermitsConsoleTests
 
     private static async Task ReadReportsAsync(ConsoleBrowser desk, DateOnly lastMonth)
     {
+        await desk.ClickAsync("Options");
         await desk.ClickAsync("Tâches planifiées");
         var schedule = desk.MainContent.GetByLabel("Rapports mensuels");
         await desk.ClickAsync("Exécuter maintenant", schedule);
@@ -166,6 +170,8 @@ public sealed class PermitsConsoleTests
         await Expect(alert.GetByText("Marquer comme non traitée")).ToBeFocusedAsync();
         await desk.Page.Keyboard.PressAsync("Tab");
         await desk.Page.Keyboard.PressAsync("Enter");
+        await desk.Page.Keyboard.PressAsync("Tab");
+        await desk.Page.Keyboard.PressAsync("Enter");
         await desk.Field("Commentaire interne").FillAsync("Vu avec l’agent <b>lundi</b>");
         await desk.SubmitDialogAsync();
         await Expect(alert).ToContainTextAsync("Vu avec l’agent <b>lundi</b>");
@@ -173,12 +179,14 @@ public sealed class PermitsConsoleTests
 
         await desk.Field("Cause").SelectOptionAsync(nameof(AlertCode.StartMissing));
         await Expect(desk.Row()).ToHaveCountAsync(1);
+        await desk.ClickAsync("Autres actions pour 123-378401");
         await desk.ClickAsync("Reporter");
         await desk.SubmitDialogAsync();
         await Expect(desk.Row()).ToHaveCountAsync(0);
         await desk.Field("Inclure les alertes reportées (1)").CheckAsync();
+        await desk.ClickAsync("Autres actions pour 123-378401");
         await desk.ClickAsync("Annuler le report");
-        await desk.Field("Inclure les alertes reportées (0)").UncheckAsync();
+        await desk.Field("Inclure les alertes reportées (0)").ClickAsync();
 
         await office.AddAcceptedDossierAsync(378401, s_nord, office.Today, office.Today.AddDays(60));
         await desk.ClickAsync("Fermées");

@@ -26,7 +26,8 @@ public sealed class PaidPrintingTests
         await desk.ClickAsync("Set general limit");
         await desk.Field("Sheets a day").FillAsync("10");
         await desk.SubmitDialogAsync();
-        await Expect(desk.Row("IVANOV")).ToContainTextAsync("10 a day");
+        await Expect(desk.MainContent).ToContainTextAsync("10 a day");
+        await Expect(desk.Row("IVANOV")).ToContainTextAsync("10 sheets left");
         await desk.Page.AssertAccessibleAndResponsiveAsync("paid-print-limit");
 
         await using var kiosk = await Phone.CreateAsync();

@@ -140,7 +140,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-print-members-ru");
         await desk.ClickAsync("Файлы");
         await Expect(desk.Row("cv.pdf").First)
-            .ToContainTextAsync(new Regex(@"\d\d\.\d\d\.\d{4}", RegexOptions.None, TimeSpan.FromSeconds(1)));
+            .ToContainTextAsync(new Regex(@"\d\d:\d\d", RegexOptions.None, TimeSpan.FromSeconds(1)));
         // Pages that are not offered in Russian use the browser's language.
         await desk.ClickMenuAsync("Journal d’audit");
         await Expect(desk.MainContent).ToHaveAttributeAsync("lang", "fr");
@@ -151,6 +151,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.ClickMenuAsync("Печать");
         await desk.ClickAsync("Пользователи");
         await desk.Row("9000017").Locator(".row-link").ClickAsync();
+        await desk.ClickAsync("Другие действия");
         await desk.ClickAsync("Удалить");
         await desk.SubmitDialogAsync();
         Assert.False(
@@ -174,6 +175,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.Field("Name").FillAsync("Lobby");
         await desk.SubmitDialogAsync();
 
+        await desk.ClickAsync("More actions");
         await desk.ClickAsync("Add with an API key");
         await desk.Field("Name").FillAsync("Basement");
         await desk.SubmitDialogAsync();
@@ -206,9 +208,11 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.ClickAsync("Update");
         await desk.SubmitDialogAsync();
         await Expect(kiosk.Page.Locator("#name")).ToHaveTextAsync("East wing");
+        await desk.ClickAsync("More actions", desk.MainContent.Locator(".panel"));
         await desk.ClickAsync("Reboot");
         await desk.SubmitDialogAsync();
         await kiosk.Page.WaitForFunctionAsync("() => actorsLauncher({ printer: null, job: null }).reboot");
+        await desk.ClickAsync("More actions", desk.MainContent.Locator(".panel"));
         await desk.ClickAsync("Remove");
         await desk.SubmitDialogAsync();
 

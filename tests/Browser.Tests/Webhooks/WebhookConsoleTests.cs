@@ -42,9 +42,11 @@ public sealed class WebhookConsoleTests
         await desk.ClickAsync("Renvoyer", desk.Row("Alerte ouverte"));
         await Expect(desk.DetailValue("En attente")).ToHaveTextAsync("1");
         await using var other = await WebhookReceiver.StartAsync();
+        await desk.ClickAsync("Autres actions");
         await desk.ClickAsync("Modifier");
         await desk.Field("Adresse").FillAsync(other.Url);
         await desk.SubmitDialogAsync();
+        await desk.ClickAsync("Autres actions");
         await desk.ClickAsync("Remplacer le secret");
         await desk.Field("Chevauchement en heures").FillAsync("0");
         await desk.SubmitDialogAsync();
@@ -56,6 +58,7 @@ public sealed class WebhookConsoleTests
             resent.IsSignedWith(await desk.MainContent.Locator(".copyable code").InnerTextAsync())
                 && !resent.IsSignedWith(secret)
         );
+        await desk.ClickAsync("Autres actions");
         await desk.ClickAsync("Supprimer");
         await desk.SubmitDialogAsync();
         await Expect(desk.MainContent).ToContainTextAsync("Aucun webhook.");

@@ -289,12 +289,17 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await page.SubmitExpectingErrorAsync("This group already exists.");
         await page.ClickAsync("Cancel");
 
-        await page.ClickAsync("View members", within: "Parents 6/B");
+        await page.ClickAsync("Parents 6/B");
         await page.ClickAsync("omar");
         await page.ClickAndConfirmAsync("Remove", "Remove omar from the group Parents 6/B?");
 
         Assert.Equal(["ada", "grace"], page.GetTexts("tbody .row-link").Order(StringComparer.Ordinal));
         Assert.Equal(2, (int?)Assert.Single(await host.ListItemsAsync("/api/groups?search=Parents"))["members"]);
+
+        await page.ClickAndConfirmAsync("Delete", "Delete the group Parents 6/B?");
+
+        Assert.Equal("/console/notifications/groups", page.Path);
+        Assert.Empty(await host.ListItemsAsync("/api/groups?search=Parents"));
 
         async Task FillNewGroupAsync()
         {

@@ -15,7 +15,7 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
 
         await page.FillAsync("Search", "lovelace 730001");
         page.ShouldHaveRow("730001", "Ada Lovelace", "Valid");
-        await page.ClickAsync("730001");
+        await page.ClickAsync("Ada Lovelace");
 
         page.ShouldShow("/permit#730001/1990-12-10");
         Assert.False(page.ShowsText("Correct the permit"));
@@ -116,7 +116,7 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
         await page.ClickAndConfirmAsync("Undo the renewal", "Remove the new terms?");
         Assert.Empty(await host.ListItemsAsync(Valid));
 
-        await page.ClickAsync("730101");
+        await page.ClickAsync("Finch");
         await page.ClickAsync("Renew the permit");
         page.ShouldShow("The permit is not valid from");
         await page.SubmitAsync();

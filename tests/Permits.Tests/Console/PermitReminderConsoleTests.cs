@@ -31,7 +31,7 @@ public sealed class PermitReminderConsoleTests(ConsoleHost host)
         await host.AdminClient.GetUntilAsync("/api/permits/manual_740001", permit =>
             (string?)permit["reminder"]!["state"] == "queued"
         );
-        await page.ClickAsync("740001");
+        await page.ClickAsync("Quill");
         page.ShouldShow("quill@example.org");
         Assert.Equal("de", (string?)(await host.GetAsync("/api/permits/manual_740001"))["locale"]);
         page.ShouldShow("Waiting to be sent");

@@ -57,6 +57,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
 
         page.ShouldHaveRow(key, "permit start date missing");
         Assert.Empty(page.GetTexts("tbody button"));
+        await page.ClickAsync("Options");
         await page.ClickAsync("Schedules");
         page.ShouldShow("Monthly reports");
         Assert.Empty(page.GetTexts("main button"));

@@ -78,8 +78,9 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
         await using var log = await host.OpenPageAsync("/console/audit", user: auditor);
         Assert.Equal(["Home", "Audit log"], log.GetTexts("#menu a"));
         await log.FillAsync("Search", "created an API key Zoé");
-        log.ShouldHaveRow("admin", "Created an API key", "Zoé Auditor", "Done");
+        log.ShouldHaveRow("admin", "Created an API key", "Zoé Auditor");
         await log.ClickAsync("Created an API key");
+        Assert.Equal("Done", log.GetDefinitionValue("Outcome"));
         Assert.Equal("Create /console/tokens", log.GetDefinitionValue("Action"));
 
         await page.ClickAsync("Zoé Auditor");

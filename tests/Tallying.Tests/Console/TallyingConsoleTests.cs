@@ -59,6 +59,10 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
             "Grace Hopper",
             (string?)Assert.Single(await host.ListItemsAsync("/api/campaigns/by-hand/certificates"))["name"]
         );
+
+        await using var audit = await host.OpenPageAsync("/console/audit");
+        await audit.FillAsync("Search", "by-hand");
+        audit.ShouldHaveRow("Saved a ticket", "By hand · ticket added");
     }
 
     [Fact]

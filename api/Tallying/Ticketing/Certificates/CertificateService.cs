@@ -26,7 +26,10 @@ internal sealed class CertificateService(
             TallyAudit.SaveCertificate,
             campaign,
             Needs.Write | Needs.LateCheck,
-            uuid,
+            // An API client's save can be either.
+            caller.IsConsole
+                ? TallyAuditWords.SavedTicket(uuid, isNew: expected is null)
+                : uuid,
             async access =>
             {
                 RouteValues.ThrowIfInvalidSlug(campaign);
