@@ -142,6 +142,8 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<MovePlanner>()
             .AddSingleton<ImportBaselineStore>()
             .AddSingleton<ImportProgressStore>()
+            .AddSingleton<ImportTicketStore>()
+            .AddSingleton<ImportTicketLoader>()
             .AddSingleton<ImportPlanLoader>()
             .AddSingleton<ImportWriter>()
             .AddSingleton<ImportJournal>()

@@ -73,6 +73,7 @@ internal static class Schema
             "text COLLATE \"C\"",
             "uuid",
             "bytea",
+            "json",
             [.. scripts],
             LoadConversions(modules)
         );
@@ -201,6 +202,7 @@ internal static class Schema
                 "text",
                 "blob",
                 "blob",
+                "text",
                 [.. scripts],
                 conversions
             );
@@ -232,6 +234,7 @@ internal static class Schema
     /// <param name="key">The SQL type that replaces <c>$key$</c>.</param>
     /// <param name="uuid">The SQL type that replaces <c>$uuid$</c>.</param>
     /// <param name="bytes">The SQL type that replaces <c>$bytes$</c>.</param>
+    /// <param name="json">The SQL type that replaces <c>$json$</c>.</param>
     /// <param name="scripts">All scripts of this version. They run in name order.</param>
     private static void RunPendingScripts(
         UpgradeEngineBuilder target,
@@ -239,6 +242,7 @@ internal static class Schema
         string key,
         string uuid,
         string bytes,
+        string json,
         SqlScript[] scripts,
         ConversionScripts conversions
     )
@@ -250,6 +254,7 @@ internal static class Schema
             .WithVariable("key", key)
             .WithVariable("uuid", uuid)
             .WithVariable("bytes", bytes)
+            .WithVariable("json", json)
             .WithTransactionPerScript()
             .WithExecutionTimeout(s_scriptTimeout)
             .LogToNowhere()

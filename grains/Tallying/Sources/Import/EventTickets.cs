@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Sources;
 
 /// <summary>Everything that an import needs to know about a campaign.</summary>
-/// <param name="Tickets">All certificates, including revoked, erased and deleted ones.</param>
+/// <param name="Tickets">The certificates in the order of their last changes, even revoked and erased ones.</param>
 /// <param name="Baselines">The result of <see cref="ImportBaselineStore.ListAsync"/>.</param>
 public sealed record EventTickets(
     CertificateSecret Secret,
@@ -10,6 +10,12 @@ public sealed record EventTickets(
     IReadOnlyDictionary<Guid, string> Baselines
 )
 {
+    /// <summary>Null if <see cref="Tickets"/> is complete. Otherwise, it lacks tickets of past sessions.</summary>
+    public TicketLookups? Lookups { get; init; }
+
+    /// <summary>Whether the campaign is known to have no tickets.</summary>
+    public bool IsEmpty => Tickets.Count == 0 && Lookups is null;
+
     /// <summary>The certificates that readers added, and the replacements of those that were lost.</summary>
     public IReadOnlySet<Guid> WalkIns { get; init; } = ImmutableHashSet<Guid>.Empty;
 

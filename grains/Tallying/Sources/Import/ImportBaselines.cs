@@ -13,6 +13,7 @@ public sealed class ImportBaselines
     private readonly CertificateSecret _secret;
     private readonly IReadOnlyList<CertificateInfo> _tickets;
     private readonly IReadOnlyDictionary<Guid, string> _stored;
+    private readonly TicketLookups? _lookups;
     private readonly Dictionary<Guid, string> _inherited = [];
     private readonly Dictionary<Guid, string?> _identities = [];
     private readonly Dictionary<string, string> _sharedHashes = new(StringComparer.Ordinal);
@@ -23,6 +24,7 @@ public sealed class ImportBaselines
         _secret = known.Secret;
         _stored = known.Baselines;
         _tickets = known.Tickets;
+        _lookups = known.Lookups;
 
         // The replacement of a lost ticket continues its history.
         foreach (var chain in new TicketChains(known.Tickets).All)
@@ -44,13 +46,18 @@ public sealed class ImportBaselines
 
     private string NoTypeHash => field ??= Hash(ImportedValue.TypeKey, "");
 
-    internal string HashIdentity(string identity) => Hash(IdentityKey, identity);
+    internal string HashIdentity(string identity)
+    {
+        var hash = Hash(IdentityKey, identity);
+        _lookups?.Identities.Add(hash);
+        return hash;
+    }
 
-    internal string HashIdentity(PlannedRow row) => Hash(IdentityKey, row.Identity);
+    internal string HashIdentity(PlannedRow row) => HashIdentity(row.Identity);
 
     /// <summary>Returns the hash that a row would have had in a file without ticket numbers and barcodes.</summary>
     internal string HashNameAndEmail(PlannedRow row) =>
-        Hash(IdentityKey, row.Incoming.AddSession((row.Key with { TicketNumber = "" }).Identity));
+        HashIdentity(row.Incoming.AddSession((row.Key with { TicketNumber = "" }).Identity));
 
     /// <summary>Returns the hashed identity of a ticket's row in the last import, or null.</summary>
     internal string? FindIdentity(Guid certificate)

@@ -6,8 +6,7 @@ namespace Actors.Tallying.Sources;
 public sealed class ImportPlanLoader(
     IGrainFactory grains,
     Tickets tickets,
-    TicketStore ticketStore,
-    ImportBaselineStore baselines,
+    ImportTicketLoader ticketLoader,
     TicketUsageStore usages,
     EventSessionStore sessions,
     SignUpStore signUps,
@@ -32,7 +31,7 @@ public sealed class ImportPlanLoader(
             return null;
         }
 
-        var plan = await CreatePlanAsync(slug, table, await LoadAsync(), cancellationToken);
+        var plan = await CreatePlanAsync(slug, table, await LoadEventAsync(), cancellationToken);
 
         // A ticket whose transfer was interrupted looks revoked until its replacement exists.
         var resumed = await FanOut.RunAndCountAsync(
@@ -41,26 +40,25 @@ public sealed class ImportPlanLoader(
             row => tickets.FinishReplacementAsync(slug, row.CertificateId),
             cancellationToken
         );
-        return resumed == 0 ? plan : await CreatePlanAsync(slug, table, await LoadAsync(), cancellationToken);
+        return resumed == 0 ? plan : await CreatePlanAsync(slug, table, await LoadEventAsync(), cancellationToken);
 
-        async Task<EventTickets> LoadAsync()
+        async Task<EventTickets> LoadEventAsync()
         {
-            var found = await ticketStore.ListPrintableAsync(slug, since: null, cancellationToken);
-            var known = found.Select(ticket => ticket.Certificate).ToList();
-            var stored = await baselines.ListAsync(slug, cancellationToken);
             var all = await sessions.ListAsync(
                 slug,
                 Entitlements.Always,
                 EventSession.MaxPerCampaign,
                 cancellationToken
             );
-            var needsAnswers = mayShowTickets && !table.MetadataColumns.IsEmpty;
-            return new(secret, await grains.GetEntryRulesGrain(slug).GetAsync(), known, stored)
+            return new(
+                secret,
+                await grains.GetEntryRulesGrain(slug).GetAsync(),
+                [],
+                ImmutableDictionary<Guid, string>.Empty
+            )
             {
-                WalkIns = found.Where(ticket => ticket.IsWalkIn).Select(ticket => ticket.Certificate.Id).ToHashSet(),
                 MayBeShown = mayShowTickets,
                 Sessions = all.ToDictionary(session => session.Id),
-                SignUpAnswers = needsAnswers ? await signUps.ListAnswersAsync(slug, cancellationToken) : [],
                 Now = time.GetUtcNow(),
             };
         }
@@ -69,12 +67,11 @@ public sealed class ImportPlanLoader(
     private async Task<ImportPlan> CreatePlanAsync(
         string slug,
         ImportTable table,
-        EventTickets known,
+        EventTickets withoutTickets,
         CancellationToken cancellationToken
     )
     {
-        var file = AttendeeFileReader.Read(table, known);
-        var plan = ImportPlanner.Plan(file, known);
+        var (plan, known) = await ticketLoader.LoadAndPlanAsync(slug, table, withoutTickets, cancellationToken);
 
         // Passages are costly to read, and only the plan shows for which few tickets they matter.
         var used = new HashSet<Guid>();
@@ -86,9 +83,12 @@ public sealed class ImportPlanLoader(
         }
 
         var promised = await CountPromisedAsync(slug, plan, known);
-        return used.Count + promised.Count == 0
+        var bookings = plan.Rows.Select(row => row.Ticket?.Booking?.Id).OfType<Guid>();
+        var needsAnswers = known.MayBeShown && !table.MetadataColumns.IsEmpty;
+        var answers = needsAnswers ? await signUps.ListAnswersAsync(slug, bookings, cancellationToken) : [];
+        return used.Count + promised.Count + answers.Count == 0
             ? plan
-            : ImportPlanner.Plan(file, known with { Used = used, Promised = promised });
+            : ImportPlanner.Plan(plan.File, known with { Used = used, Promised = promised, SignUpAnswers = answers });
     }
 
     private async Task<Dictionary<Guid, int>> CountPromisedAsync(string slug, ImportPlan plan, EventTickets known)

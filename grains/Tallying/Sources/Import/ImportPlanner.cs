@@ -72,9 +72,9 @@ public static class ImportPlanner
     {
         var baselines = new ImportBaselines(known);
         var questions = new QuestionList(file.Context.Table);
-        var rows = RepeatedRows.Resolve(file.Rows, questions, known.Tickets, baselines);
+        var rows = RepeatedRows.Resolve(file.Rows, questions, known, baselines);
         var draft = new PlanDraft(file.Context, rows, known, baselines, questions);
-        if (known.Tickets.Count > 0)
+        if (!known.IsEmpty)
         {
             draft.Apply(s_matchingRules);
         }

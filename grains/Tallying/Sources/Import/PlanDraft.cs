@@ -32,7 +32,7 @@ internal sealed class PlanDraft
         Tickets = new TicketIndex(known, baselines);
         Ids = new DerivedIds(Tickets, known.Secret);
         BarcodeOwners = new BarcodeOwners(_rows, Tickets, known.Secret);
-        PersonalNumbers = PersonalNumbers.Find(Table, [.. Rows], known.Tickets);
+        PersonalNumbers = PersonalNumbers.Find(Table, [.. Rows], known);
         Differences = new(context, known.Rules.GetCurrent(), known.Sessions, known.SignUpAnswers, known.MayBeShown);
         _free = [.. Tickets.Current];
     }

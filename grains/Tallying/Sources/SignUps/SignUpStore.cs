@@ -134,12 +134,16 @@ public sealed class SignUpStore(Tables tables, SignUpWriter writer)
     /// <summary>Returns the answers of a campaign's sign-ups, by booking.</summary>
     internal async Task<Dictionary<Guid, ImmutableArray<TextPair>>> ListAnswersAsync(
         string campaign,
+        IEnumerable<Guid> bookings,
         CancellationToken cancellationToken
     )
     {
         var rows = await tables.ListAsync<AnswersRow>(
-            "SELECT booking, answers FROM tally_sign_up WHERE campaign = @campaign AND answers <> '[]'",
-            new { campaign },
+            $"""
+            SELECT booking, answers FROM tally_sign_up WHERE campaign = @campaign AND answers <> '[]'
+              AND booking IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
+            """,
+            new { campaign, ids = ColumnTypes.ToJson(bookings.Distinct().Select(wanted => new { wanted })) },
             cancellationToken
         );
         return rows.ToDictionary(

@@ -14,11 +14,12 @@ public sealed class ImportBaselineStore(Tables tables, TimeProvider time)
         baseline is not null && ColumnTypes.FromJson<Dictionary<string, string>>(baseline).ContainsKey(BlockedKey);
 
     /// <summary>Returns the SQL for what an erasure keeps: the hash with which imports recognise the row.</summary>
-    internal static string GetErasedSql(Tables database)
-    {
-        var baseline = $"CAST(tally_certificate.import_baseline AS {(database.IsPostgres ? "json" : "text")})";
-        return $$"""'{"{{IdentityKey}}":"' || ({{baseline}} ->> '{{IdentityKey}}') || '"}'""";
-    }
+    internal static string GetErasedSql(Tables database) =>
+        $$"""'{"{{IdentityKey}}":"' || {{GetIdentitySql(database)}} || '"}'""";
+
+    /// <summary>Returns the hashed identity, as the index <c>tally_certificate_identity</c> has it.</summary>
+    internal static string GetIdentitySql(Tables database) =>
+        $"(CAST(tally_certificate.import_baseline AS {(database.IsPostgres ? "json" : "text")}) ->> '{IdentityKey}')";
 
     /// <summary>Returns the baselines of a campaign, by certificate.</summary>
     public async Task<Dictionary<Guid, string>> ListAsync(string campaign, CancellationToken cancellationToken)

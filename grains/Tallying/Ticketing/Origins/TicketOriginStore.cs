@@ -46,7 +46,8 @@ public sealed class TicketOriginStore(Tables tables)
     ) =>
         tables.FindAsync<bool>(
             $"""
-            SELECT 1 FROM tally_certificate c WHERE (c.campaign, {TicketStore.RecipientKeySql}) = (
+            SELECT 1 FROM tally_certificate c WHERE {TicketStore.RecipientKeySql} IS NOT NULL
+              AND (c.campaign, {TicketStore.RecipientKeySql}) = (
                 SELECT c.campaign, {TicketStore.RecipientKeySql}
                 FROM tally_certificate c WHERE c.certificate = @certificate)
               AND c.blocked AND NOT c.revoked AND (c.validity_end IS NULL OR c.validity_end > @now) LIMIT 1

@@ -78,6 +78,9 @@ public sealed record Installation(string Folder, string? Database)
             DROP INDEX tally_session_series;
             DROP INDEX tally_sign_up_unpublished;
             DROP INDEX tally_certificate_ticket;
+            DROP INDEX tally_certificate_identity;
+            DROP INDEX tally_certificate_no_recipient;
+            DROP INDEX tally_attendee_reference;
             CREATE TABLE tally_replacement (certificate blob NOT NULL PRIMARY KEY, replacement blob, last_held blob);
             WITH chain AS (
               SELECT certificate, ordinal, coalesce(ticket_id, certificate) AS ticket,

@@ -142,7 +142,8 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         var form = await SignUps.ListFormAsync(Campaign, id, Cancellation);
         Assert.Equal([SignUpState.Waiting, SignUpState.Issuing], form.Select(signUp => signUp.State));
         Assert.All(form, signUp => Assert.Equal("Vegan", Assert.Single(signUp.Answers).Value));
-        Assert.Equal("Vegan", (await SignUps.ListAnswersAsync(Campaign, Cancellation))[form[1].Booking][0].Value);
+        var answers = await SignUps.ListAnswersAsync(Campaign, [form[1].Booking], Cancellation);
+        Assert.Equal("Vegan", Assert.Single(answers).Value[0].Value);
         Assert.Equal(1, await SignUps.GetPositionAsync(await FindAsync(later), Cancellation));
         Assert.Equal(free.Id, Assert.Single((await ReadAsync(scope: PlaceScope.ForSignUp(later))).Tickets.Sessions));
     }

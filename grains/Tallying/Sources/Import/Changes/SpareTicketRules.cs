@@ -8,7 +8,7 @@ internal static class SpareTicketRules
     /// <summary>Adds a cancelled row for each ticket that a higher quantity created earlier.</summary>
     public static IEnumerable<PlannedRow> CancelAboveQuantity(PlanDraft draft)
     {
-        if (draft.Table.Columns[AttendeeFields.Quantity] == 0 || draft.Known.Tickets.Count == 0)
+        if (draft.Table.Columns[AttendeeFields.Quantity] == 0 || draft.Known.IsEmpty)
         {
             return [];
         }

@@ -40,6 +40,10 @@ internal static class WarningRules
             return [];
         }
 
+        draft.Known.Lookups?.Names.UnionWith(skipped.Select(row => row.Key.Name));
+        draft.Known.Lookups?.Addresses.UnionWith(
+            skipped.Where(row => row.Key is { Name: "", Email: not "" }).Select(row => row.Key.Email)
+        );
         var valid = draft
             .FreeTickets.Where(ticket => ticket is { Revoked: false, Blocked: false })
             .SelectMany(ticket => ListKeys(draft.Tickets.GetKey(ticket), ticket.Barcodes ?? []))

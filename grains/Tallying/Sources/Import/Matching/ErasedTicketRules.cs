@@ -85,5 +85,5 @@ internal static class ErasedTicketRules
 
     /// <summary>These rules hash every row, which a campaign without erased tickets is spared.</summary>
     private static IEnumerable<PlannedRow> ListRows(PlanDraft draft) =>
-        draft.Tickets.HasErased ? draft.UnmatchedRows : [];
+        draft.Tickets.MayHaveErased ? draft.UnmatchedRows : [];
 }

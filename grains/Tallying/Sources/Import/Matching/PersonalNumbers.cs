@@ -11,22 +11,35 @@ internal sealed class PersonalNumbers(int column, string key)
     public string Header => key;
 
     /// <summary>Returns the column that confirms the most names. If there is none, all numbers are empty.</summary>
-    public static PersonalNumbers Find(ImportTable table, List<PlannedRow> rows, IReadOnlyList<CertificateInfo> tickets)
+    public static PersonalNumbers Find(ImportTable table, List<PlannedRow> rows, EventTickets known)
     {
-        var stored = tickets
-            .SelectMany(ticket => ticket.Metadata, (_, entry) => entry.Key)
+        var stored = known
+            .Tickets.SelectMany(ticket => ticket.Metadata, (_, entry) => entry.Key)
             .ToHashSet(StringComparer.Ordinal);
         var fields = table.Columns.Where(pair => pair.Key != AttendeeFields.TicketNumber).Select(pair => pair.Value);
-        return Enumerable
+        var candidates = Enumerable
             .Range(1, table.Headers.Length)
             .Except(fields)
             .Select(number => new PersonalNumbers(number, AttendeeFields.GetMetadataKey(table, number)))
-            .Where(numbers => stored.Contains(numbers.Header) && numbers.HasShapeOfNumbers(rows))
-            .Select(numbers => (Numbers: numbers, Score: numbers.Score(rows, tickets)))
+            .Where(numbers => known.Lookups is not null || stored.Contains(numbers.Header))
+            .Where(numbers => numbers.HasShapeOfNumbers(rows))
+            .ToList();
+        var (best, score) = candidates
+            .Where(numbers => stored.Contains(numbers.Header))
+            .Select(numbers => (Numbers: numbers, Score: numbers.Score(rows, known.Tickets)))
             .Where(candidate => candidate.Score >= 0)
             .OrderByDescending(candidate => candidate.Score)
-            .Select(candidate => candidate.Numbers)
-            .FirstOrDefault(s_none);
+            .FirstOrDefault((s_none, 0));
+        if (known.Lookups is { } lookups && candidates.Count > 0)
+        {
+            lookups.Names.UnionWith(rows.Select(row => row.Key.Name));
+
+            // An earlier column wins a tie if any ticket has it, whatever that ticket's name.
+            var earlier = candidates.Take(candidates.IndexOf(best));
+            lookups.NeedsAllTickets |= score == 0 && earlier.Any(numbers => !stored.Contains(numbers.Header));
+        }
+
+        return best;
     }
 
     public string Read(PlannedRow row) => PersonKey.NormalizeNumber(row.Result.Source[column]);

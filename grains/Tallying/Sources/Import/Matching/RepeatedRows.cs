@@ -12,7 +12,7 @@ internal static class RepeatedRows
     public static PlannedRow[] Resolve(
         IReadOnlyList<IncomingTicket> incoming,
         QuestionList questions,
-        IReadOnlyList<CertificateInfo> known,
+        EventTickets known,
         ImportBaselines baselines
     )
     {
@@ -51,7 +51,7 @@ internal static class RepeatedRows
     private static IEnumerable<PlannedRow> AskAboutRepetitions(
         List<PlannedRow> rows,
         QuestionList questions,
-        IReadOnlyList<CertificateInfo> known,
+        EventTickets known,
         ImportBaselines baselines
     )
     {
@@ -121,15 +121,12 @@ internal static class RepeatedRows
     /// Returns whether a repeated row was never imported although its attendee has a ticket. Answers are not stored, so
     /// suggesting a ticket for it could reverse an earlier decision to leave it out.
     /// </summary>
-    private static bool MayHaveBeenSkipped(
-        List<PlannedRow> repeated,
-        IReadOnlyList<CertificateInfo> known,
-        ImportBaselines baselines
-    )
+    private static bool MayHaveBeenSkipped(List<PlannedRow> repeated, EventTickets known, ImportBaselines baselines)
     {
-        var imported = known.Select(ticket => baselines.FindIdentity(ticket.Id)).ToHashSet();
+        known.Lookups?.Names.UnionWith(repeated.Select(row => row.Key.Name));
+        var imported = known.Tickets.Select(ticket => baselines.FindIdentity(ticket.Id)).ToHashSet();
         var ticketCounts = known
-            .Where(ticket => !ticket.Revoked)
+            .Tickets.Where(ticket => !ticket.Revoked)
             .CountBy(ticket => PersonKey.From(ticket).Identity)
             .ToDictionary();
         return repeated

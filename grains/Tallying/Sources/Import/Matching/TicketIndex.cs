@@ -6,6 +6,7 @@ internal sealed class TicketIndex
     private readonly TicketChains _chains;
     private readonly Dictionary<Guid, CertificateInfo> _byId;
     private readonly Dictionary<Guid, PersonKey> _keys;
+    private readonly TicketLookups? _lookups;
 
     public TicketIndex(EventTickets known, ImportBaselines baselines)
     {
@@ -14,7 +15,8 @@ internal sealed class TicketIndex
         All = [.. known.Tickets.Where(ticket => !WalkIns.Contains(ticket.Id))];
         _byId = All.ToDictionary(ticket => ticket.Id);
         _keys = known.Tickets.ToDictionary(ticket => ticket.Id, PersonKey.From);
-        HasErased = known.Tickets.Any(ticket => ticket is { Erased: true, Deleted: false });
+        _lookups = known.Lookups;
+        MayHaveErased = _lookups is not null || known.Tickets.Any(ticket => ticket is { Erased: true, Deleted: false });
     }
 
     /// <summary>Creates an index that lists only some certificates, but still finds all of them by UUID.</summary>
@@ -23,8 +25,9 @@ internal sealed class TicketIndex
         _chains = whole._chains;
         _byId = whole._byId;
         _keys = whole._keys;
+        _lookups = whole._lookups;
         WalkIns = whole.WalkIns;
-        HasErased = whole.HasErased;
+        MayHaveErased = whole.MayHaveErased;
         All = [.. listed];
     }
 
@@ -45,13 +48,17 @@ internal sealed class TicketIndex
     public IReadOnlyList<CertificateInfo> Current =>
         field ??= [.. Candidates.Where(ticket => !ticket.Erased && !IsReplaced(ticket))];
 
-    public bool HasErased { get; }
+    public bool MayHaveErased { get; }
 
     public static bool HasBarcode(CertificateInfo? ticket) => ticket?.Barcodes is { Length: > 0 };
 
     public static bool HasBookingReference(CertificateInfo ticket) => ticket.Booking is { Reference: not "" };
 
-    public CertificateInfo? Find(Guid id) => _byId.GetValueOrDefault(id);
+    public CertificateInfo? Find(Guid id)
+    {
+        _lookups?.Certificates.Add(id);
+        return _byId.GetValueOrDefault(id);
+    }
 
     public PersonKey GetKey(CertificateInfo ticket) => _keys[ticket.Id];
 

@@ -12,7 +12,7 @@ public static class AttendeeFileReader
         var exported = new ExportedTickets(table, known.Tickets);
         table = table with { IsOwnExport = table.Rows.Any(row => exported.Find(row) is not null) };
         var barcodeColumn = table.Columns[AttendeeFields.Barcode];
-        var detector = new BarcodeDetector(table.Rows.Select(row => row[barcodeColumn]), known.Tickets, known.Secret);
+        var detector = new BarcodeDetector(table.Rows.Select(row => row[barcodeColumn]), known);
         var zone = TimeZones.Find(known.Rules.GetCurrent().Event.TimeZone);
         var context = new ImportContext(table, zone, detector, known.Secret);
 
@@ -21,7 +21,7 @@ public static class AttendeeFileReader
         GroupRowScreening.Ask(table, questions, screening);
         var types = new TicketTypeMatcher(known.Rules, hasBalances: table.Columns[AttendeeFields.EntriesLeft] > 0);
         types.Ask(questions, table.Columns[AttendeeFields.Type], ListTypeLabels(table, screening, detector));
-        var names = new NameColumns(table, questions, known.Tickets);
+        var names = new NameColumns(table, questions, known);
 
         var reader = new AttendeeRowReader(context, screening, types, names, exported);
         var rows = BookingColumns.ShareBuyers([.. table.Rows.Select(reader.Read)]);

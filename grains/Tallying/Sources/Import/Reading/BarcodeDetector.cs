@@ -18,33 +18,33 @@ public sealed partial class BarcodeDetector
 
     /// <summary>The hashes of the campaign's barcodes that the file does not list.</summary>
     private readonly HashSet<string> _otherHashes;
+    private readonly TicketLookups? _lookups;
 
-    public BarcodeDetector(
-        IEnumerable<string> barcodesInFile,
-        IEnumerable<CertificateInfo> known,
-        CertificateSecret secret
-    )
+    public BarcodeDetector(IEnumerable<string> barcodesInFile, EventTickets known)
     {
-        _secret = secret;
+        _secret = known.Secret;
+        _lookups = known.Lookups;
         _barcodesInFile = barcodesInFile
             .Where(Barcodes.IsValid)
             .Select(Barcodes.Normalize)
             .ToHashSet(StringComparer.Ordinal);
         _otherHashes = known
-            .SelectMany(ticket => ticket.Barcodes ?? [])
+            .Tickets.SelectMany(ticket => ticket.Barcodes ?? [])
             .Select(barcode => barcode.Value)
             .ToHashSet(StringComparer.Ordinal);
         if (_otherHashes.Count > 0)
         {
-            _otherHashes.ExceptWith(_barcodesInFile.Select(barcode => secret.HashBarcode(barcode).Value));
+            _otherHashes.ExceptWith(_barcodesInFile.Select(barcode => _secret.HashBarcode(barcode).Value));
         }
     }
+
+    private bool MayHaveOthers => _otherHashes.Count > 0 || _lookups is not null;
 
     /// <summary>Returns whether a text contains its row's barcode, or a distinctive barcode of any ticket.</summary>
     /// <param name="ownBarcode">The barcode cell of the text's row, which may be empty.</param>
     public bool ContainsBarcode(string text, string ownBarcode)
     {
-        if (text.Length == 0 || (_barcodesInFile.Count == 0 && _otherHashes.Count == 0))
+        if (text.Length == 0 || (_barcodesInFile.Count == 0 && !MayHaveOthers))
         {
             return false;
         }
@@ -88,8 +88,14 @@ public sealed partial class BarcodeDetector
         text.Split(s_separators).Append(text).Where(part => part.Length >= MinDistinctiveLength).Any(IsBarcode);
 
     private bool IsBarcode(string text) =>
-        _barcodesInFile.Contains(Barcodes.Normalize(text))
-        || (_otherHashes.Count > 0 && _otherHashes.Contains(_secret.HashBarcode(text).Value));
+        _barcodesInFile.Contains(Barcodes.Normalize(text)) || (MayHaveOthers && IsOtherBarcode(text));
+
+    private bool IsOtherBarcode(string text)
+    {
+        var hash = _secret.HashBarcode(text).Value;
+        _lookups?.AddBarcode(hash);
+        return _otherHashes.Contains(hash);
+    }
 
     [GeneratedRegex(@"[\p{L}\p{N}]+", RegexOptions.NonBacktracking)]
     private static partial Regex WordRegex();

@@ -16,7 +16,7 @@ internal sealed class InvertedNames
 
     /// <summary>Decides for the column as a whole, and lets the user decide otherwise.</summary>
     /// <param name="column">The only column with names, or 0 if there is none.</param>
-    public InvertedNames(ImportTable table, int column, QuestionList questions, IReadOnlyList<CertificateInfo> known)
+    public InvertedNames(ImportTable table, int column, QuestionList questions, EventTickets known)
     {
         var cells = table.Rows.Select(row => row[column]).Where(cell => cell.Length > 0).ToList();
         foreach (var cell in cells)
@@ -33,7 +33,12 @@ internal sealed class InvertedNames
         }
 
         // Attendees are recognised by name, so reading a list differently from last time would duplicate them.
-        var knownKeys = known.Select(ticket => NameKey.From(ticket.NameOrEmpty)).ToHashSet(StringComparer.Ordinal);
+        known.Lookups?.Names.UnionWith(
+            _names.Keys.Concat(_names.Values.Select(name => name.Full)).Select(NameKey.From)
+        );
+        var knownKeys = known
+            .Tickets.Select(ticket => NameKey.From(ticket.NameOrEmpty))
+            .ToHashSet(StringComparer.Ordinal);
         var knownAsWritten = _names.Keys.Where(cell => knownKeys.Contains(NameKey.From(cell))).ToList();
         var knownInvertedCount = _names.Values.Count(name => knownKeys.Contains(NameKey.From(name.Full)));
         var count = cells.Count(_names.ContainsKey);

@@ -18,7 +18,7 @@ public sealed class NameColumns
     private readonly bool _hasFullNames;
     private readonly InvertedNames _inverted;
 
-    public NameColumns(ImportTable table, QuestionList questions, IReadOnlyList<CertificateInfo> known)
+    public NameColumns(ImportTable table, QuestionList questions, EventTickets known)
     {
         _nameColumn = table.Columns[AttendeeFields.Name];
         _givenColumn = table.Columns[AttendeeFields.GivenName];
