@@ -11,6 +11,9 @@ public static partial class MailAddresses
     /// <summary>Up to this length, neither the local part nor a label of the domain can be too long.</summary>
     private const int MaxPlainLength = 64;
 
+    /// <summary>An address that is valid as it is. PostgreSQL reads this pattern too.</summary>
+    private const string PlainPattern = "[A-Za-z0-9]+([._+-][A-Za-z0-9]+)*@[A-Za-z0-9]+([.-][A-Za-z0-9]+)*";
+
     private static readonly ParserOptions s_strictParserOptions = new()
     {
         AddressParserComplianceMode = RfcComplianceMode.Strict,
@@ -32,14 +35,25 @@ public static partial class MailAddresses
     public static bool IsValid(string text) => IsPlain(text) || TryParse(text) is not null;
 
     /// <summary>Returns what all spellings of an address have in common. An invalid one only loses its case.</summary>
-    public static string GetKey(string text) => (TryParse(text.Trim())?.Address ?? text.Trim()).ToLowerInvariant();
+    public static string GetKey(string text)
+    {
+        text = text.Trim();
+        var address = IsPlain(text) ? text : TryParse(text)?.Address;
+        return (address ?? text).ToLowerInvariant();
+    }
 
     /// <summary>Splits a list of addresses that are separated by commas or semicolons.</summary>
     public static string[] Split(string? addresses) =>
         addresses?.Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
 
+    /// <summary>Returns the SQL condition that a text is a valid address as it is. Others need the parser.</summary>
+    public static string IsPlainSql(Tables tables, string text) =>
+        tables.IsPostgres
+            ? $"(length({text}) <= {MaxPlainLength} AND {text} ~ '^{PlainPattern}$')"
+            : $"is_plain_address({text})";
+
     /// <summary>Most addresses need no parser, which matters when an import checks 100,000 of them.</summary>
-    private static bool IsPlain(string text) => text.Length <= MaxPlainLength && PlainAddressRegex().IsMatch(text);
+    internal static bool IsPlain(string text) => text.Length <= MaxPlainLength && PlainAddressRegex().IsMatch(text);
 
     private static MailParty? TryParse(string text) =>
         TryParseMailbox(text) is { } parsed
@@ -117,9 +131,6 @@ public static partial class MailAddresses
     private static ArgumentException CreateInvalidAddressException(string text) =>
         new($"'{text.ReplaceLineEndings(" ")}' is not a valid email address.", nameof(text));
 
-    [GeneratedRegex(
-        @"^[A-Za-z0-9]+([._+-][A-Za-z0-9]+)*@[A-Za-z0-9]+([.-][A-Za-z0-9]+)*\z",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
-    )]
+    [GeneratedRegex($@"^{PlainPattern}\z", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex PlainAddressRegex();
 }

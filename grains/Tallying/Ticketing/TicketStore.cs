@@ -9,6 +9,14 @@ public sealed class TicketStore(Tables tables)
     /// <summary>The indexed form of a ticket's address. PostgreSQL limits the size of an index entry.</summary>
     internal const string RecipientKeySql = $"lower(substr({CertificateRow.RecipientSql}, 1, 254))";
 
+    /// <summary>Selects the tickets that can be issued and have an address, from an index alone.</summary>
+    internal const string WithRecipientSql = $"{IssuableSql} AND {RecipientKeySql} IS NOT NULL";
+
+    /// <summary>Selects the other tickets that can be issued, from another index.</summary>
+    internal const string WithoutRecipientSql = $"{IssuableSql} AND {RecipientKeySql} IS NULL";
+
+    private const string IssuableSql = $"FROM tally_certificate c WHERE c.campaign = @campaign AND {CanBeIssuedSql}";
+
     private const string OneSql = "FROM tally_certificate c WHERE campaign = @campaign AND certificate = @certificate";
 
     private const int RowsPerRead = 2_000;
@@ -38,48 +46,27 @@ public sealed class TicketStore(Tables tables)
         );
 
     /// <summary>Returns a campaign's certificates, including revoked ones.</summary>
-    /// <param name="since">
-    /// Restricts the result to certificates created or changed since this time, if not null.
-    /// </param>
+    /// <param name="since">Leaves out the tickets of the sessions before this time, if not null.</param>
     public async Task<IReadOnlyList<CertificateInfo>> ListAsync(
         string campaign,
         DateTimeOffset? since,
         CancellationToken cancellationToken
-    ) => [.. (await ListPrintableAsync(campaign, since, cancellationToken)).Select(ticket => ticket.Certificate)];
+    ) =>
+        [
+            .. (await ReadAllAsync(campaign, changedSince: null, since, cancellationToken)).Select(ticket =>
+                ticket.Certificate
+            ),
+        ];
 
-    /// <inheritdoc cref="ListAsync"/>
-    public async Task<IReadOnlyList<PrintableTicket>> ListPrintableAsync(
+    /// <summary>Returns a campaign's certificates, including revoked ones.</summary>
+    /// <param name="since">
+    /// Restricts the result to certificates created or changed since this time, if not null.
+    /// </param>
+    public Task<IReadOnlyList<PrintableTicket>> ListPrintableAsync(
         string campaign,
         DateTimeOffset? since,
         CancellationToken cancellationToken
-    )
-    {
-        // A certificate that changes between two pages is read twice, so deduplicate by ID.
-        var all = new Dictionary<Guid, PrintableTicket>();
-        var after = ToPosition(since);
-        while (true)
-        {
-            var page = await tables.ListAsync(
-                $"""
-                SELECT {PrintableTicketRow.PrintableColumns} FROM tally_certificate c
-                WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {RowsPerRead}
-                """,
-                new { campaign, after },
-                (PrintableTicketRow row) => row.ToPrintable(),
-                cancellationToken
-            );
-            foreach (var ticket in page)
-            {
-                all[ticket.Certificate.Id] = ticket;
-                after = ticket.Change;
-            }
-
-            if (page.Length < RowsPerRead)
-            {
-                return [.. all.Values];
-            }
-        }
-    }
+    ) => ReadAllAsync(campaign, since, signedAfter: null, cancellationToken);
 
     /// <summary>Returns the tickets that may be sent to an address, as many as fit in one email.</summary>
     internal ValueTask<ImmutableArray<CertificateInfo>> ListByRecipientAsync(
@@ -153,13 +140,56 @@ public sealed class TicketStore(Tables tables)
     /// <summary>Counts the printable certificates, optionally only those created or changed since a time.</summary>
     public ValueTask<int> CountAsync(string campaign, DateTimeOffset? since, CancellationToken cancellationToken) =>
         tables.FindAsync<int>(
-            $"SELECT count(*) FROM tally_certificate c WHERE campaign = @campaign AND change > @after AND {CanBeIssuedSql}",
+            since is null
+                ? $"SELECT (SELECT count(*) {WithRecipientSql}) + (SELECT count(*) {WithoutRecipientSql})"
+                : $"SELECT count(*) {IssuableSql} AND change > @after",
             new { campaign, after = ToPosition(since) },
             cancellationToken
         );
 
     private static long ToPosition(DateTimeOffset? time) =>
         LogPositionCounter.GetPositionAt(time ?? DateTimeOffset.UnixEpoch);
+
+    /// <remarks>The addition keeps the query on the index that has its order.</remarks>
+    private async Task<IReadOnlyList<PrintableTicket>> ReadAllAsync(
+        string campaign,
+        DateTimeOffset? changedSince,
+        DateTimeOffset? signedAfter,
+        CancellationToken cancellationToken
+    )
+    {
+        // A certificate that changes between two pages is read twice, so deduplicate by ID.
+        var all = new Dictionary<Guid, PrintableTicket>();
+        var after = ToPosition(changedSince);
+        while (true)
+        {
+            var page = await tables.ListAsync(
+                $"""
+                SELECT {PrintableTicketRow.PrintableColumns} FROM tally_certificate c
+                WHERE campaign = @campaign AND change > @after AND signed_until + 0 > @signedAfter
+                ORDER BY change LIMIT {RowsPerRead}
+                """,
+                new
+                {
+                    campaign,
+                    after,
+                    signedAfter = signedAfter ?? DateTimeOffset.MinValue,
+                },
+                (PrintableTicketRow row) => row.ToPrintable(),
+                cancellationToken
+            );
+            foreach (var ticket in page)
+            {
+                all[ticket.Certificate.Id] = ticket;
+                after = ticket.Change;
+            }
+
+            if (page.Length < RowsPerRead)
+            {
+                return [.. all.Values];
+            }
+        }
+    }
 
     private ValueTask<bool> SatisfiesAsync(Guid certificate, string condition, CancellationToken cancellationToken) =>
         tables.FindAsync<bool>(

@@ -264,6 +264,11 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
         {
             var connection = new CachingSqliteConnection(connectionString);
             connection.CreateFunction<string, string?, bool>("regexp", SearchWord.IsRegexMatch, isDeterministic: true);
+            connection.CreateFunction<string?, bool>(
+                "is_plain_address",
+                text => text is not null && Mail.MailAddresses.IsPlain(text),
+                isDeterministic: true
+            );
             return connection;
         }
 

@@ -18,9 +18,20 @@ internal sealed class AudienceService(
         CancellationToken cancellationToken
     )
     {
-        var all = await ListAsync(caller, slug, audience, cancellationToken);
-        var reached = all.Select(addressee => addressee.Recipient).Where(key => key.Length > 0).ToList();
-        return new(reached.Count, reached.Distinct(StringComparer.Ordinal).Count(), all.Count - reached.Count);
+        AudienceCount count;
+        if (audience.Status == MessageAudience.WaitingStatus || !string.IsNullOrWhiteSpace(audience.Search))
+        {
+            count = AudienceCount.Of(await ListAsync(caller, slug, audience, cancellationToken));
+        }
+        else
+        {
+            await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists);
+            var filter = await CreateFilterAsync(caller, slug, audience);
+            await lists.WaitUntilCurrentAsync(slug, cancellationToken);
+            count = await audiences.CountAsync(slug, filter, cancellationToken);
+        }
+
+        return new(count.Reached, count.Addresses, count.WithoutAddress);
     }
 
     public async Task<IReadOnlyList<Addressee>> ListAsync(
@@ -43,15 +54,20 @@ internal sealed class AudienceService(
                 );
         }
 
+        var filter = await CreateFilterAsync(caller, slug, audience);
+        var exact = await codes.FindExactMatchAsync(slug, audience.Search, includeCodes: true, cancellationToken);
+        await lists.WaitUntilCurrentAsync(slug, cancellationToken);
+        var search = exact is null ? audience.Search : null;
+        return await audiences.ListAddresseesAsync(slug, filter, search, exact, cancellationToken);
+    }
+
+    private async Task<AttendeeFilter> CreateFilterAsync(Caller caller, string slug, MessageAudience audience)
+    {
         var query = new AttendeeQuery(audience.Status, audience.Zone, audience.Day, audience.Type)
         {
             SessionId = audience.SessionId,
         };
         var filter = query.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow());
-        filter = await lists.NarrowToFindingAsync(caller, slug, filter, audience.Finding);
-        var exact = await codes.FindExactMatchAsync(slug, audience.Search, includeCodes: true, cancellationToken);
-        await lists.WaitUntilCurrentAsync(slug, cancellationToken);
-        var search = exact is null ? audience.Search : null;
-        return await audiences.ListAddresseesAsync(slug, filter, search, exact, cancellationToken);
+        return await lists.NarrowToFindingAsync(caller, slug, filter, audience.Finding);
     }
 }

@@ -6,6 +6,7 @@ internal sealed class TicketMailService(
     TicketStore ticketStore,
     TicketMailStore mails,
     TicketMailCounter counter,
+    AttendanceStore attendees,
     TicketLookup lookup,
     Tickets tickets,
     EventSites sites,
@@ -21,7 +22,12 @@ internal sealed class TicketMailService(
         Translatable("No mail server is set up. One can be added under Settings › Email.")
     );
 
-    public async Task<TicketMailing> GetMailingAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    public async Task<TicketMailing> GetMailingAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken,
+        bool skipPastSessions = false
+    )
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Write);
         var context = await GetContextAsync(slug);
@@ -33,11 +39,19 @@ internal sealed class TicketMailService(
             !mailServer.Current.Enabled,
             template?.Subject,
             template?.Text,
-            await counter.CountAsync(slug, context.Rules, cancellationToken),
+            await counter.CountAsync(slug, context.Rules, cancellationToken, skipPastSessions),
             template?.Language,
             sample.Page,
             sample.Pdf
         );
+    }
+
+    /// <summary>Returns whether the event is a series that is too large for a page to poll all of its emails.</summary>
+    public async Task<bool> IsLongSeriesAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Write);
+        return (await GetContextAsync(slug)).Rules.Event.HasSessions
+            && await attendees.HasMoreThanAsync(slug, PollLifetimes.LargeEventSize, cancellationToken);
     }
 
     /// <summary>Saves the message for later emails, including those that are waiting and those to walk-ins.</summary>
@@ -71,14 +85,15 @@ internal sealed class TicketMailService(
         ListQuery query,
         bool failed,
         MailState? state,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        bool skipPastSessions = false
     )
     {
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Stored);
         await access.RecordReadAsync(TallyAudit.ListMails);
         return state is { } only
-            ? await mails.ListInStateAsync(slug, query, only, cancellationToken)
-            : await mails.ListAsync(slug, query, failed, cancellationToken);
+            ? await mails.ListInStateAsync(slug, query, only, cancellationToken, skipPastSessions)
+            : await mails.ListAsync(slug, query, failed, cancellationToken, skipPastSessions);
     }
 
     /// <summary>
@@ -101,7 +116,7 @@ internal sealed class TicketMailService(
                 await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
                 await mails.SaveTemplateAsync(template, CancellationToken.None);
                 var now = time.GetUtcNow();
-                var people = await ticketStore.ListAsync(slug, since: null, CancellationToken.None);
+                var people = await ticketStore.ListAsync(slug, now, CancellationToken.None);
                 return MailCountResponse.From(
                     await mails.RequestEmailsAsync(
                         slug,

@@ -45,7 +45,7 @@ internal sealed class EventMoveService(
             counts.PastCertificates,
             command.Readers ? counts.Readers : 0,
             command.PostponedUntil is { } until ? EventDays.GetDate(until, moved.Event) : null,
-            (await mails.CountAsync(slug, moved, cancellationToken)).Outdated,
+            (await mails.CountAsync(slug, moved, cancellationToken, skipPastSessions: true)).Outdated,
             [
                 .. texts.ListWarnings(counts.Stranded, time.GetUtcNow()),
                 .. texts.ListRevivals(counts, command),
@@ -96,7 +96,7 @@ internal sealed class EventMoveService(
         }
 
         var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
-        var counts = await mails.CountAsync(slug, rules, cancellationToken);
+        var counts = await mails.CountAsync(slug, rules, cancellationToken, skipPastSessions: true);
         return new MoveProgress(IsRunning: false, counts.Outdated, counts.WithoutAddress);
     }
 

@@ -25,6 +25,9 @@ public sealed class AttendanceStore(Tables tables)
 
     private string WantedIdsSql => tables.JsonRowsSql("@ids", "wanted uuid");
 
+    /// <summary>Rules out most attendees by an indexed column, so that their rows are not read.</summary>
+    private string MayHaveContactSql => $"{(tables.IsPostgres ? "strpos" : "instr")}(a.search_key, @contactPart) > 0";
+
     /// <summary>
     /// Returns the attendees who hold the given certificates. A replaced certificate finds the holder of its
     /// replacement. The result is always up to date, because it is read directly from the certificates and the scan
@@ -102,7 +105,8 @@ public sealed class AttendanceStore(Tables tables)
         tables.ListAsync<Guid>(
             $"""
             SELECT certificate FROM tally_attendee a
-            WHERE campaign = @campaign AND (lower(email) = lower(@contact) OR {BookingStore.HasContactSql}
+            WHERE campaign = @campaign AND {MayHaveContactSql}
+              AND (lower(email) = lower(@contact) OR {BookingStore.HasContactSql}
               OR (reference <> '' AND lower(ltrim(reference, '0')) = lower(ltrim(@contact, '0'))))
             ORDER BY {SessionDistanceSql}, name_key, certificate LIMIT @limit
             """,
@@ -111,6 +115,7 @@ public sealed class AttendanceStore(Tables tables)
                 campaign,
                 contact = text,
                 contactKey = NameKey.From(text),
+                contactPart = NameKey.From(text.TrimStart('0')),
                 now = ColumnTypes.ToTicks(now),
                 limit,
             },
@@ -139,6 +144,8 @@ public sealed class AttendanceStore(Tables tables)
         {
             sql.Parameters["contact"] = contact;
             sql.Parameters["contactKey"] = NameKey.From(contact);
+            sql.Parameters["contactPart"] = sql.Parameters["contactKey"];
+            where += $" AND {MayHaveContactSql}";
             where += $" AND (lower(@contact) IN (lower(a.email), lower(a.reference)) OR {BookingStore.HasContactSql})";
         }
 
@@ -163,6 +170,9 @@ public sealed class AttendanceStore(Tables tables)
             // These callers get only one short page, so the names that are spelt as typed come first.
             var hasName = search.ToSql(tables, "a.name_key");
             query = query with { Search = null };
+
+            // Every match has the words in its search key, which the database tests without reading the row.
+            where += $" AND {search.ToSql(tables, "a.search_key")}";
             list = list with
             {
                 Where = $"{where} AND ({hasName} OR a.certificate IN (SELECT wanted FROM {WantedIdsSql}))",

@@ -16,13 +16,23 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
 
     private string TypeCondition => filter.Type is null ? "" : "AND ticket_type = @type";
 
-    private string SessionCondition =>
+    /// <summary>Selects a zone's entries. Without the campaign, those of a session are found by ticket.</summary>
+    private string EntryCondition =>
         filter.SessionId is null
-            ? ""
+            ? "campaign = @campaign AND zone = @zone"
             : """
-                AND certificate IN (
+                zone = @zone AND certificate IN (
                   SELECT certificate FROM tally_attendee WHERE campaign = @campaign AND session_id = @SessionId)
                 """;
+
+    private string AttendeeCondition =>
+        filter switch
+        {
+            { SessionId: not null } => "campaign = @campaign AND session_id = @SessionId",
+            { Day: not null, Rules.Event.HasSessions: true } =>
+                $"certificate IN ({AttendeeFilterSql.SelectTicketsSince})",
+            _ => "campaign = @campaign",
+        };
 
     /// <summary>Returns the counts that are not zero, ordered by zone, day and ticket type.</summary>
     public async Task<IReadOnlyList<AttendanceCount>> ReadAsync(CancellationToken cancellationToken)
@@ -33,16 +43,20 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
             return [];
         }
 
+        // Tickets that are valid on none of the days count only by their entries.
         var attendees = await tables.ListAsync<Group>(
             $"""
-            SELECT {GroupColumns}, count(*) AS count FROM tally_attendee
-            WHERE campaign = @campaign {TypeCondition} {SessionCondition} GROUP BY {GroupColumns}
+            SELECT {GroupColumns}, count(*) AS count, min(first_entry) AS first_entry FROM tally_attendee
+            WHERE {AttendeeCondition} {TypeCondition} AND valid_until > @since AND valid_from < @until
+            GROUP BY {GroupColumns}
             """,
             new
             {
                 campaign,
                 type = filter.Type,
                 filter.SessionId,
+                since = filter.Zones.Min(zone => ZoneDays.GetPeriod(filter.Rules, zone, days[0]).From),
+                until = filter.Zones.Max(zone => ZoneDays.GetPeriod(filter.Rules, zone, days[^1]).Until),
             },
             cancellationToken
         );
@@ -72,9 +86,8 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         var elapsed = (filter with { Day = day }).GetElapsedPeriod(zone);
         var came = await tables.ListAsync<Group>(
             $"""
-            SELECT {GroupColumns}, count(DISTINCT certificate) AS count FROM tally_entry
-            WHERE campaign = @campaign AND zone = @zone AND time >= @From AND time < @Until {TypeCondition}
-              {SessionCondition}
+            SELECT {GroupColumns}, count(DISTINCT certificate) AS count, min(time) AS first_entry FROM tally_entry
+            WHERE {EntryCondition} AND time >= @From AND time < @Until {TypeCondition}
             GROUP BY {GroupColumns}
             """,
             new
@@ -88,11 +101,17 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
             },
             cancellationToken
         );
-        var usedUp = await ListUsedUpAsync(zone, period, cancellationToken);
+        var usedUp = await ListUsedUpAsync(
+            zone,
+            period,
+            attendeesByType.SelectMany(groups => groups),
+            cancellationToken
+        );
         var notAwaited = came.Concat(usedUp).ToLookup(group => group.TicketType, StringComparer.Ordinal);
         var cameByType = came.ToLookup(group => group.TicketType, StringComparer.Ordinal);
         var counts = new List<AttendanceCount>();
-        foreach (var type in attendeesByType.Select(groups => groups.Key).Order(StringComparer.Ordinal))
+        var types = attendeesByType.Concat(cameByType).Select(groups => groups.Key).Distinct(StringComparer.Ordinal);
+        foreach (var type in types.Order(StringComparer.Ordinal))
         {
             var arrived = cameByType[type].Sum(group => group.Count);
             var expected = arrived + CountAbsent(type, period, except: []);
@@ -126,14 +145,18 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         return [.. sessions.Select(session => session.GetValidity())];
     }
 
-    /// <summary>Returns the attendees who did not come in a period, and had no entries left for it.</summary>
+    /// <summary>Returns the attendees who had a ticket for a period but no entries left, and did not come.</summary>
     private async Task<ImmutableArray<Group>> ListUsedUpAsync(
         Zone zone,
         TimeWindow period,
+        IEnumerable<Group> attendees,
         CancellationToken cancellationToken
     )
     {
-        if (!AllowanceSql.IsLimited(filter.Rules, zone))
+        var since = attendees
+            .Where(group => period.From < group.ValidUntil && group.ValidFrom < period.Until)
+            .Min(group => group.FirstEntry);
+        if (since is null || since >= period.From || !AllowanceSql.IsLimited(filter.Rules, zone))
         {
             return [];
         }
@@ -142,16 +165,19 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         {
             ["campaign"] = campaign,
             ["zone"] = zone.Id,
+            ["type"] = filter.Type ?? "",
             ["SessionId"] = filter.SessionId ?? Guid.Empty,
+            ["since"] = ColumnTypes.ToTicks(since.Value),
             ["from"] = ColumnTypes.ToTicks(period.From),
             ["until"] = ColumnTypes.ToTicks(period.Until),
         };
         var allowance = AllowanceSql.Create(filter.Rules, zone, parameters);
         return await tables.ListAsync<Group>(
             $"""
-            SELECT {GroupColumns}, count(*) AS count FROM (
-              SELECT certificate, {GroupColumns}, count(*) AS entries FROM tally_entry
-              WHERE campaign = @campaign AND zone = @zone AND time < @until {SessionCondition}
+            SELECT {GroupColumns}, count(*) AS count, min(first_entry) AS first_entry FROM (
+              SELECT certificate, {GroupColumns}, count(*) AS entries, min(time) AS first_entry FROM tally_entry
+              WHERE {EntryCondition} AND time >= @since AND time < @until {TypeCondition}
+                AND valid_until > @from AND valid_from < @until
               GROUP BY {GroupColumns}, certificate HAVING max(time) < @from) AS a
             WHERE entries >= {allowance} GROUP BY {GroupColumns}
             """,
@@ -228,6 +254,7 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         DateTimeOffset ValidUntil,
         bool Revoked,
         bool Blocked,
-        long Count
+        long Count,
+        DateTimeOffset? FirstEntry
     );
 }

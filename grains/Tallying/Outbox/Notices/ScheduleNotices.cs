@@ -3,6 +3,13 @@ namespace Actors.Tallying.Outbox;
 /// <summary>Stores a <see cref="ScheduleNotice"/> as a message, which the outbox then delivers (ADR 123).</summary>
 public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages, TimeProvider time)
 {
+    /// <summary>Skips past sessions. The second part finds tickets that have yet to follow a move.</summary>
+    private const string SelectUnendedSql = """
+        SELECT certificate FROM tally_certificate WHERE campaign = @campaign AND signed_until > @now
+        UNION ALL SELECT moved.certificate FROM tally_session unended CROSS JOIN tally_certificate moved
+        WHERE unended.campaign = @campaign AND unended.ends_at > @now AND moved.session_id = unended.id
+        """;
+
     /// <summary>As long as the mail queue retries. A notice that expires is also deleted by retention.</summary>
     private static readonly TimeSpan s_cancellationLifetime = TimeSpan.FromDays(3);
 
@@ -149,7 +156,7 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
     {
         // The concatenation makes the query find its rows by session, not by an index on the campaign.
         var isConcerned = notice.SessionId is null
-            ? "c.campaign = @campaign"
+            ? $"c.certificate IN ({SelectUnendedSql})"
             : "c.session_id = @SessionId AND c.campaign || '' = @campaign";
         return tables.ListAsync(
             $"""

@@ -8,6 +8,10 @@ namespace Actors.Tallying.Outbox;
 /// </summary>
 public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, TimeProvider time)
 {
+    private const string IsOfCurrentTicketSql = """
+        m.certificate IN (SELECT certificate FROM tally_certificate WHERE campaign = @campaign AND signed_until > @now)
+        """;
+
     private const int RowsPerWrite = 1_000;
     private const string InsertTemplateSql =
         "INSERT INTO tally_letter (campaign, subject, body, site, language) "
@@ -183,7 +187,8 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
     )
     {
         var unsent = tickets.Where(ticket => ticket.Mail is null).Select(ticket => ticket.Certificate).ToHashSet();
-        var people = unsent.Count == 0 ? [] : await ticketStore.ListAsync(campaign, since: null, cancellationToken);
+        var people =
+            unsent.Count == 0 ? [] : await ticketStore.ListAsync(campaign, time.GetUtcNow(), cancellationToken);
         var added = await RequestEmailsAsync(
             campaign,
             people.Where(ticket => unsent.Contains(ticket.Id)),
@@ -235,19 +240,34 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
         string campaign,
         ListQuery query,
         bool onlyWithErrors,
-        CancellationToken cancellationToken
-    ) => ListAsync(campaign, query, onlyWithErrors ? "AND m.error IS NOT NULL" : "", cancellationToken);
+        CancellationToken cancellationToken,
+        bool skipPastSessions = false
+    ) =>
+        ListAsync(
+            campaign,
+            query,
+            onlyWithErrors ? "AND m.error IS NOT NULL" : "",
+            skipPastSessions,
+            cancellationToken
+        );
 
     /// <summary>Returns a page of a campaign's ticket emails that are in one state.</summary>
     public Task<ListPage<TicketMailStatus>> ListInStateAsync(
         string campaign,
         ListQuery query,
         MailState state,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        bool skipPastSessions = false
     )
     {
         var first = state is MailState.Queued ? (int)OutboxState.Requested : (int)state;
-        return ListAsync(campaign, query, $"AND m.state BETWEEN {first} AND {(int)state}", cancellationToken);
+        return ListAsync(
+            campaign,
+            query,
+            $"AND m.state BETWEEN {first} AND {(int)state}",
+            skipPastSessions,
+            cancellationToken
+        );
     }
 
     /// <summary>
@@ -311,6 +331,7 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
         string campaign,
         ListQuery query,
         string condition,
+        bool skipPastSessions,
         CancellationToken cancellationToken
     ) =>
         tables.PageAsync(
@@ -321,14 +342,15 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
             )
             {
                 Where =
-                    $"m.campaign = @campaign AND {OutboxSql.IsTicketMail} AND m.state <> {(int)OutboxState.Cancelled} "
+                    $"{(skipPastSessions ? IsOfCurrentTicketSql : "m.campaign = @campaign")} "
+                    + $"AND {OutboxSql.IsTicketMail} AND m.state <> {(int)OutboxState.Cancelled} "
                     + $"AND {TicketStore.CanBeIssuedSql} AND {OutboxSql.IsCurrentAddress} {condition}",
                 NameSearchSql = "m.name_key",
                 TextSearchSql = "m.address",
                 Sorts = { ["name"] = "m.name_key", ["state"] = "m.state" },
             },
             query,
-            new { campaign },
+            new { campaign, now = time.GetUtcNow() },
             (MailRow row) =>
                 new TicketMailStatus(
                     row.Certificate,

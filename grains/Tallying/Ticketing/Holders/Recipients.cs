@@ -10,7 +10,7 @@ public static class Recipients
 
     /// <summary>Returns what all spellings of an address have in common, or an empty string if it is invalid.</summary>
     public static string GetKey(string address) =>
-        MailAddresses.IsValid(address.Trim()) ? Parse(address).Address.ToLowerInvariant() : "";
+        MailAddresses.IsValid(address.Trim()) ? MailAddresses.GetKey(address) : "";
 
     /// <exception cref="ArgumentException">The address is invalid.</exception>
     public static MailParty Parse(string address) => MailAddresses.Parse(address.Trim());

@@ -81,10 +81,10 @@ public abstract partial class AttendanceConformance<THarness>
             '\n',
             [
                 .. plan.Rows.Select(row =>
-                    $"{row.CertificateId} {row.Key} {row.Incoming.HasOmittedCell} {row.Result.Outcome} "
-                    + $"{row.Result.Problem?.Code} "
+                    $"{row.CertificateId} {row.Key} {row.Result.Outcome} {row.Result.Problem?.Code} "
                     + string.Join(' ', row.Result.Warnings.Select(warning => warning.Code))
                 ),
+                .. plan.File.Context.Table.Rows.SelectMany(row => row.Cells, plan.File.Context.ShowCell),
                 .. plan.Questions.Select(question => $"{question.Id} {question.Answer} {question.Suggestion}"),
                 .. plan.Missing!.Select(missing => missing.ToString()),
             ]

@@ -4,6 +4,9 @@ namespace Actors.Tallying.Sources;
 internal sealed class PlaceTicketStore(Tables tables, TimeProvider time)
 {
     private const int MaxChangesToFollow = 500;
+    private const string SelectCountsSql =
+        "SELECT c.session_id, c.ticket_type, count(*) AS count FROM tally_certificate c";
+    private const string GroupBySql = "GROUP BY c.session_id, c.ticket_type";
 
     /// <summary>The condition that the ticket <c>c</c> takes a place that no earlier count can include.</summary>
     private const string IsNewSql = "(coalesce(c.revision, 0) = 1 AND NOT c.revoked AND c.ticket_id IS NULL)";
@@ -20,6 +23,31 @@ internal sealed class PlaceTicketStore(Tables tables, TimeProvider time)
               WHERE later.certificate = e.certificate AND later.id > e.id AND later.type = {(int)
             TallyEventType.Revoked}))
         """;
+
+    private static readonly string s_keepsPlaceIfRevokedSql =
+        $"((c.is_replacement_started AND NOT {TicketSql.IsReplaced("c")}) OR ({s_wasUsedUnnoticedSql}))";
+
+    private static readonly string s_countWithoutSessionSql = $"""
+        {SelectCountsSql} WHERE c.campaign = @campaign AND c.session_id IS NULL
+          AND (c.change <= @Change OR NOT {IsNewSql}) AND (NOT c.revoked OR {s_keepsPlaceIfRevokedSql}) {GroupBySql}
+        """;
+
+    /// <summary>
+    /// A list of sessions can have a year's tickets. An index counts the unrevoked ones, so that only the rows of new
+    /// and revoked tickets are read. CASE keeps the second part off that index.
+    /// </summary>
+    private string CountInSessionsSql =>
+        $"""
+            SELECT session_id, ticket_type, CAST(sum(count) AS integer) AS count FROM (
+              {SelectCountsSql} WHERE c.session_id IS NOT NULL AND c.session_id IN ({WantedSql})
+                AND c.revoked = FALSE {GroupBySql}
+              UNION ALL SELECT c.session_id, c.ticket_type, -1 FROM tally_certificate c
+              WHERE c.campaign = @campaign AND c.change > @Change AND {IsNewSql}
+                AND CASE WHEN c.session_id IN ({WantedSql}) THEN 1 ELSE 0 END = 1
+              UNION ALL {SelectCountsSql} WHERE c.session_id IS NOT NULL AND c.session_id IN ({WantedSql})
+                AND c.revoked = TRUE AND {s_keepsPlaceIfRevokedSql} {GroupBySql}) AS parts
+            GROUP BY session_id, ticket_type HAVING sum(count) > 0
+            """;
 
     private string WantedSql => $"SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")}";
 
@@ -78,17 +106,8 @@ internal sealed class PlaceTicketStore(Tables tables, TimeProvider time)
             return;
         }
 
-        var isWanted = missing is [null]
-            ? "c.campaign = @campaign AND c.session_id IS NULL"
-            : $"c.session_id IS NOT NULL AND c.session_id IN ({WantedSql})";
         var rows = await tables.ListAsync<CountRow>(
-            $"""
-            SELECT c.session_id, c.ticket_type, count(*) AS count FROM tally_certificate c
-            WHERE {isWanted} AND (c.change <= @Change OR NOT {IsNewSql})
-              AND (NOT c.revoked OR (c.is_replacement_started AND NOT {TicketSql.IsReplaced("c")})
-                OR ({s_wasUsedUnnoticedSql}))
-            GROUP BY c.session_id, c.ticket_type
-            """,
+            missing is [null] ? s_countWithoutSessionSql : CountInSessionsSql,
             new
             {
                 campaign,
