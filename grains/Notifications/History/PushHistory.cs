@@ -23,7 +23,10 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
     /// <summary>Lists all messages, except the future dates of series.</summary>
     public Task<ListPage<ListedMessage>> ListMessagesAsync(ListQuery query, CancellationToken cancellationToken) =>
         PageMessagesAsync(
-            "(m.created <= @now OR m.series IS NULL)",
+            // In this form, the total is counted from the index by time alone.
+            """
+            NOT (m.created > @now AND m.id IN (SELECT id FROM push_message WHERE created > @now AND series IS NOT NULL))
+            """,
             "m.created DESC, m.id DESC",
             series: null,
             query,
