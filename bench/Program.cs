@@ -63,8 +63,14 @@ Scenario[] scenarios =
         "CPU time per sign-up in a rush, also for ACTORS_BASELINE (arguments: numbers of people, default 2000 5000)",
         SignUpRush.RunAsync
     ),
-    new("sessions", "the public page, a sign-up and a scanner's download, with and without 5,000 past sessions", _ =>
-        SessionHistory.RunAsync()
+    new(
+        "sessions",
+        "CPU time of each read of an event, with and without past sessions, also for ACTORS_BASELINE (arguments: "
+            + "number of past tickets, default 50000; words that select reads)",
+        SessionHistory.RunAsync
+    ),
+    new("old-records", "CPU time of the other modules' lists, with and without 100,000 old records each", _ =>
+        OldRecords.RunAsync()
     ),
     new("ticket-page", "CPU time per ticket page, also for ACTORS_BASELINE if it is set", _ =>
         TicketPageCost.RunAsync()

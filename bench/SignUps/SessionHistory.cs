@@ -1,154 +1,93 @@
-using Actors.Bench.Tallying;
-
 namespace Actors.Bench.SignUps;
 
 /// <summary>
-/// Compares a museum that has one week of slots with one that also has a year of past slots and tickets. Each has its
-/// own process and database, and they take turns.
+/// Compares the reads of a museum that has one week of slots with those of one that also has months of past slots and
+/// tickets. Each has its own process and database. <c>ACTORS_BASELINE</c> is measured on copies of the same data.
 /// </summary>
-internal sealed class SessionHistory(SignUpSite site)
+internal static class SessionHistory
 {
-    private const string Slug = "museum";
-    private const string Route = $"/api/campaigns/{Slug}";
-    private const int SlotsPerDay = 20;
-    private const int PastDays = 250;
-    private const int TicketsPerSlot = 20;
-    private const int Rounds = 5;
-    private const int PagesPerRound = 200;
-    private const int SignUpsPerRound = 30;
-    private const int DownloadsPerRound = 4;
+    private const int AllowanceMilliseconds = 100;
 
-    private Guid[] _upcoming = [];
-    private string _reader = "";
-    private int _filledSlots;
-    private int _entryLimit = 100;
-
-    public static async Task RunAsync()
+    public static async Task RunAsync(string[] arguments)
     {
-        // Otherwise, creating the past tickets would give one process better code, and recompiling would be measured.
-        Environment.SetEnvironmentVariable("DOTNET_TieredCompilation", "0");
-        await using var weekSite = await SignUpSite.StartAsync();
-        await using var yearSite = await SignUpSite.StartAsync();
-        var week = new SessionHistory(weekSite);
-        var year = new SessionHistory(yearSite);
-        await Task.WhenAll(week.CreateAsync(pastDays: 0), year.CreateAsync(PastDays));
-
-        Console.WriteLine($"{"CPU time in ms", -20} {"one week", 9} {"with past", 9}");
-        await CompareAsync("public page", week.MeasurePageAsync, year.MeasurePageAsync);
-        await CompareAsync("sign-up", week.MeasureSignUpAsync, year.MeasureSignUpAsync);
-        await CompareAsync("scanner's download", week.MeasureDownloadAsync, year.MeasureDownloadAsync);
-    }
-
-    private static async Task CompareAsync(string name, Func<Task<double>> measureWeek, Func<Task<double>> measureYear)
-    {
-        var rounds = new List<(double Week, double Year)>();
-        while (rounds.Count < Rounds)
+        var pastTickets = arguments is [var count, ..] ? int.Parse(count, CultureInfo.InvariantCulture) : 50_000;
+        var reads = EventReads.All.Where(read => IsChosen(read, [.. arguments.Skip(1)])).ToList();
+        var baseline = Environment.GetEnvironmentVariable("ACTORS_BASELINE");
+        var keptData = Environment.GetEnvironmentVariable("ACTORS_DATA");
+        var data = keptData ?? Directory.CreateTempSubdirectory("actors-sessions-").FullName;
+        var museums = new List<Museum>();
+        try
         {
-            rounds.Add((await measureWeek(), await measureYear()));
-        }
+            string[] folders = [await CreateAsync(baseline, 0, data), await CreateAsync(baseline, pastTickets, data)];
 
-        var week = rounds.Select(round => round.Week).Order().ElementAt(Rounds / 2);
-        var year = rounds.Select(round => round.Year).Order().ElementAt(Rounds / 2);
-
-        // The median would hide work that is done once after each start.
-        var first = rounds[0].Year / rounds[0].Week;
-        Console.WriteLine(
-            $"{name, -20} {week, 9:0.00} {year, 9:0.00}  {year / week:0.00} × (first round {first:0.00} ×)"
-        );
-    }
-
-    private async Task CreateAsync(int pastDays)
-    {
-        await using var door = await TallyBenchFixture.CreateCampaignAsync(site.Api, Slug, readerCount: 1);
-        _reader = door.Readers[0];
-        _upcoming = await AddDaysAsync(daysFromNow: 3, days: 7);
-        if (pastDays > 0)
-        {
-            await AddDaysAsync(daysFromNow: -pastDays - 2, pastDays);
-        }
-
-        await site.SendAsync(HttpMethod.Put, $"{Route}/sign-up", new { isPublished = true });
-        await site.RestartAsync();
-    }
-
-    /// <summary>Adds slots with their tickets, and returns the IDs of the slots.</summary>
-    private async Task<Guid[]> AddDaysAsync(int daysFromNow, int days)
-    {
-        var day = TimeProvider.System.GetUtcNow().AddDays(daysFromNow);
-        var series = new
-        {
-            start = $"{day:yyyy-MM-dd}T09:00",
-            end = $"{day:yyyy-MM-dd}T19:00",
-            slotMinutes = 30,
-            places = TicketsPerSlot + SignUpsPerRound,
-            repeat = $"FREQ=DAILY;COUNT={days}",
-        };
-        var added = await site.SendAsync(HttpMethod.Post, $"{Route}/sessions", series);
-        Guid[] slots =
-        [
-            .. added.GetProperty("items").EnumerateArray().Select(slot => slot.GetProperty("id").GetGuid()),
-        ];
-        if (slots.Length != days * SlotsPerDay)
-        {
-            throw new InvalidOperationException($"{days} days have {slots.Length} slots.");
-        }
-
-        var tickets = slots
-            .SelectMany(slot => Enumerable.Repeat(slot, TicketsPerSlot))
-            .Select(sessionId => new
+            // Otherwise, the slower process would get better code, and recompiling would be measured.
+            Environment.SetEnvironmentVariable("DOTNET_TieredCompilation", "0");
+            string?[] versions = baseline is null ? [null] : [null, baseline];
+            foreach (var version in versions)
             {
-                sessionId,
-                data = new { name = "Ada Lovelace" },
-                metadata = new { email = $"{Guid.NewGuid():N}@example.org" },
-            });
-        foreach (var batch in tickets.Chunk(5_000))
-        {
-            await site.SendAsync(HttpMethod.Post, $"{Route}/certificates/batch", batch);
-        }
+                museums.AddRange(await Task.WhenAll(folders.Select(folder => Museum.OpenAsync(version, folder))));
+            }
 
-        var stored = await site.Staff.GetFromJsonAsync<JsonElement>($"{Route}/certificates?limit=1");
-        Console.WriteLine($"Added {slots.Length} sessions. The event has {stored.GetProperty("total")} tickets.");
-        return slots;
+            await CompareAsync(reads, museums);
+        }
+        finally
+        {
+            foreach (var museum in museums)
+            {
+                await museum.DisposeAsync();
+            }
+
+            if (keptData is null)
+            {
+                Directory.Delete(data, recursive: true);
+            }
+        }
     }
 
-    private async Task<double> MeasurePageAsync()
+    private static bool IsChosen(EventRead read, string[] words) =>
+        words.Length == 0 || words.Any(word => read.Name.Contains(word, StringComparison.Ordinal));
+
+    private static async Task<string> CreateAsync(string? publishFolder, int pastTickets, string data)
     {
-        using var visitor = site.Api.CreateClient(admin: false);
-        var page = new Uri($"/events/{Slug}", UriKind.Relative);
-        var total = await site.MeasureAsync(() =>
-            Parallel.ForAsync(0, PagesPerRound, async (_, cancellationToken) =>
-                await visitor.GetByteArrayAsync(page, cancellationToken)
-            )
+        var folder = Path.Combine(data, $"{TimeProvider.System.GetUtcNow():yyyy-MM-dd}-{pastTickets}");
+        if (!Directory.Exists(folder))
+        {
+            await Museum.CreateAsync(publishFolder, pastTickets, folder);
+        }
+
+        return folder;
+    }
+
+    private static async Task CompareAsync(List<EventRead> reads, List<Museum> museums)
+    {
+        // The first pass compiles the code. A pass also outlasts the results that consoles share.
+        foreach (var read in reads)
+        {
+            await Task.WhenAll(museums.Select(read.MeasureAsync));
+        }
+
+        Console.WriteLine($"{"Median CPU time in ms", -52} {"young", 7} {"old", 7}   and the same for the baseline");
+        foreach (var read in reads)
+        {
+            var times = await Task.WhenAll(museums.Select(museum => MeasureAsync(read, museum)));
+            var grows = times[1] > (2 * times[0]) + AllowanceMilliseconds;
+            var cells = string.Join(' ', times.Select(time => $"{time, 7:0}"));
+            Console.WriteLine($"{read.Name, -52} {cells}{(grows ? "  grows" : "")}");
+        }
+
+        Console.WriteLine(
+            $"Goal for the present: at most twice the young event's time plus {AllowanceMilliseconds} ms."
         );
-        return total / PagesPerRound;
     }
 
-    private async Task<double> MeasureSignUpAsync()
+    private static async Task<double?> MeasureAsync(EventRead read, Museum museum)
     {
-        var slot = _upcoming[_filledSlots++];
-        return await site.MeasureAsync(() => site.SignUpAsync(Slug, SignUpsPerRound, slot)) / SignUpsPerRound;
-    }
-
-    private async Task<double> MeasureDownloadAsync()
-    {
-        using var phone = site.Api.CreateClient(admin: false);
-        var total = 0.0;
-        for (var i = 0; i < DownloadsPerRound; i++)
+        var times = new List<double?>();
+        while (times.Count < read.Rounds)
         {
-            // The highest entry limit is part of a snapshot's key, so each download has to build its snapshot.
-            await site.SendAsync(
-                HttpMethod.Put,
-                $"{Route}/ticket-types/card",
-                new
-                {
-                    name = "Card",
-                    policy = "limited",
-                    max = ++_entryLimit,
-                }
-            );
-            total += await site.MeasureAsync(() => OpeningCrowd.OpenAsync(phone, _reader, CancellationToken.None));
+            times.Add(await read.MeasureAsync(museum));
         }
 
-        return total / DownloadsPerRound;
+        return times.Order().ElementAt(read.Rounds / 2);
     }
 }

@@ -25,10 +25,19 @@ internal sealed partial class SignUpSite(ApiProcess api, MailSink mail) : IAsync
         return new(api, mail);
     }
 
-    /// <summary>Empties the process's memory, such as the grains of tickets that were just created.</summary>
-    public async Task RestartAsync()
+    /// <summary>Stops the process, and copies its data to a folder.</summary>
+    public async Task SaveDataAsync(string folder)
+    {
+        await api.StopAsync();
+        Copy(api.DataPath, folder);
+    }
+
+    /// <summary>Restarts the process on a copy of the data in a folder.</summary>
+    public async Task LoadDataAsync(string folder)
     {
         await api.KillAsync();
+        Directory.Delete(api.DataPath, recursive: true);
+        Copy(folder, api.DataPath);
         await api.RestartAsync(CancellationToken.None, mail.Settings);
     }
 
@@ -48,6 +57,18 @@ internal sealed partial class SignUpSite(ApiProcess api, MailSink mail) : IAsync
         return ProcessUsage.Read(api.ProcessId).Since(before).CpuTime.TotalMilliseconds;
     }
 
+    /// <summary>Like <see cref="MeasureAsync"/> for one request. Returns null if it is refused.</summary>
+    public async Task<double?> MeasureGetAsync(string path)
+    {
+        var succeeded = false;
+        var time = await MeasureAsync(async () =>
+        {
+            using var response = await Staff.GetAsync(path);
+            succeeded = response.IsSuccessStatusCode;
+        });
+        return succeeded ? time : null;
+    }
+
     /// <summary>Signs up new people, and waits for each one's ticket or notice of the waiting list.</summary>
     public async Task SignUpAsync(string slug, int people, Guid? session = null)
     {
@@ -64,6 +85,15 @@ internal sealed partial class SignUpSite(ApiProcess api, MailSink mail) : IAsync
         Staff.Dispose();
         await api.DisposeAsync();
         mail.Dispose();
+    }
+
+    private static void Copy(string source, string target)
+    {
+        Directory.CreateDirectory(target);
+        foreach (var file in Directory.EnumerateFiles(source))
+        {
+            File.Copy(file, Path.Combine(target, Path.GetFileName(file)));
+        }
     }
 
     private static async Task OpenAndPostAsync(
