@@ -222,7 +222,7 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
         await using var page = await host.OpenPageAsync("/console/campaigns/closing");
         await page.RefreshUntilAsync(() => page.ShowsText("Check everybody out"));
 
-        await page.ClickAndConfirmAsync("Check everybody out", "Each attendee who is inside now");
+        await page.ClickAndConfirmAsync("Check everybody out", "Each attendee who is present");
 
         Assert.Equal("first", await campaign.ScanAsync());
     }
