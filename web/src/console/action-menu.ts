@@ -4,7 +4,9 @@
 const menuSelector = '.action-menu > [popover]';
 const gap = 4;
 
-export const findOpenMenu = (): HTMLElement | null => document.querySelector(`${menuSelector}:popover-open`);
+/** A browser without popovers rejects the selector, and shows the actions as plain buttons. */
+export const findOpenMenu = (): HTMLElement | null =>
+  'popover' in HTMLElement.prototype ? document.querySelector(`${menuSelector}:popover-open`) : null;
 
 /** Opens the menu towards the middle of the window, where there is most room. */
 function place(menu: HTMLElement): void {
