@@ -56,7 +56,7 @@ public sealed class ScannerRollTests
         await page.OpenAsync(await door.AddReaderAsync("Without names", Cancellation));
         await page.WaitUntilReadyForOfflineUseAsync();
         await TapAsync("#open-roll");
-        await page.ExpectTextAsync("#roll-status", "does not store the attendees’ names");
+        await page.ExpectTextAsync("#roll-status", "ne conserve pas les noms des participants");
         await Expect(names).ToHaveCountAsync(0);
 
         Task TapAsync(string selector) => phone.Page.Locator(selector).ClickAsync();

@@ -58,7 +58,7 @@ public sealed class EmbeddedSignUpTests
         await form.Locator("#name").PressAsync("Enter");
 
         await Expect(form.GetByRole(AriaRole.Heading, new() { Name = "Check your email" })).ToBeVisibleAsync();
-        await Expect(desk.Row("Ada")).ToContainTextAsync("4 January");
+        await Expect(desk.Row("Ada")).ToContainTextAsync("4 Jan");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-sign-up-sessions", savesWholePage: true);
         await desk.Page.GotoAsync(new Uri(api.BaseAddress, "/events/stories").AbsoluteUri);
         await desk.Page.AssertAccessibleAndResponsiveAsync("public-event-questions", savesWholePage: true);
