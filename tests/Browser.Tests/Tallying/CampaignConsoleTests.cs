@@ -33,7 +33,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await Expect(desk.Row("Ada Lovelace")).ToBeVisibleAsync();
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-attendees-plain");
         var list = desk.Page.Url.Split('?')[0];
-        var checkedIn = desk.MainContent.Locator(".segments button", new() { HasText = "Checked in" });
+        var checkedIn = desk.MainContent.Locator(".segments button", new() { HasText = "Present" });
         await checkedIn.ClickAsync();
         await Expect(desk.Page).ToHaveURLAsync($"{list}?status=inside");
         await Expect(checkedIn).ToBeFocusedAsync();
@@ -229,7 +229,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
 
         await desk.ClickMoreAsync("Revoke ticket");
         await desk.SubmitDialogAsync();
-        await Expect(desk.DetailValue("Status").Locator(".tag")).ToHaveTextAsync(["Checked in", "Ticket revoked"]);
+        await Expect(desk.DetailValue("Status").Locator(".tag")).ToHaveTextAsync(["Present", "Ticket revoked"]);
         Assert.Equal("revoked", await _campaign.ScanAsync(reader, (string)typed["certificate"]!, Cancellation));
     }
 
@@ -245,7 +245,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await using var desk = await OpenCampaignPageAsync("/people");
         await Expect(desk.Row()).ToHaveCountAsync(2);
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-people");
-        await desk.ClickAsync("Checked in 1");
+        await desk.ClickAsync("Present 1");
         await Expect(desk.Row().Locator(".row-link")).ToHaveTextAsync(["Zoé Müller"]);
 
         await desk.ClickAsync("Export");

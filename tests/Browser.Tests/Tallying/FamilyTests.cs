@@ -57,7 +57,7 @@ public sealed class FamilyTests
         network.RestoreTraffic();
         await phone.Browser.SetOfflineAsync(false);
         await door.ExpectTextAsync("#pending", "All scans sent");
-        await Expect(organiser.Row().Filter(new() { HasText = "Checked in" })).ToHaveCountAsync(5);
+        await Expect(organiser.Row().Filter(new() { HasText = "Present" })).ToHaveCountAsync(5);
         await ShowAtDeskAsync(organiser, new Uri(api.BaseAddress, "/console/desk/concert"));
     }
 

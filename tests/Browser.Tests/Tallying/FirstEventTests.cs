@@ -52,7 +52,7 @@ public sealed class FirstEventTests
         );
 
         await desk.ClickAsync("Attendees");
-        await desk.ClickAsync("Checked in 2");
+        await desk.ClickAsync("Present 2");
         await Expect(desk.Row().Locator(".row-link")).ToHaveTextAsync(["Zoé Müller 001", "Zoé Müller 499"]);
         await desk.ClickAsync("Export");
         var list = Encoding.UTF8.GetString(await desk.DownloadAsync("Download CSV"));

@@ -9,7 +9,7 @@ public sealed class AddressFilterConsoleTests(ConsoleHost host)
         await SampleCampaign.CreateAsync(host, "bookmarked");
         await using var page = await host.OpenPageAsync("/console/campaigns/bookmarked/people");
         await page.FillAsync("Search", "Lovelace");
-        await page.ClickAsync("Checked in 0");
+        await page.ClickAsync("Present 0");
         Assert.Equal("/console/campaigns/bookmarked/people?status=inside", page.FilteredAddress);
 
         await using var bookmark = await host.OpenPageAsync(page.FilteredAddress);

@@ -57,7 +57,7 @@ public sealed class AttendeeListConsoleTests(ConsoleHost host)
 
         page.ShouldShow("1 attendee checked in. 1 was already checked in. 1 needs your attention.");
         Assert.Equal(["Ticket blocked 1 Alan Turing"], page.GetTexts(".bulk-refusals details"));
-        page.ShouldHaveRow("Grace Hopper", "Checked in");
+        page.ShouldHaveRow("Grace Hopper", "Present");
         page.ShouldHaveRow("Alan Turing", "Blocked");
 
         await page.TickRowAsync(SelectPage);

@@ -53,7 +53,7 @@ public sealed class BookingConsoleTests(ConsoleHost host)
         await desk.SubmitAsync();
 
         desk.ShouldShow("Ada Lovelace · Ticket blocked");
-        desk.ShouldShow("Jo Falk · Checked in");
+        desk.ShouldShow("Jo Falk · Present");
         desk.ShouldShow("Check in others of this booking (1)");
         await desk.SubmitAsync();
         desk.ShouldShow("Check in others of this booking (1)");

@@ -51,7 +51,7 @@ public sealed class CampaignLimitConsoleTests(ConsoleHost host)
         await page.FillAsync("Name, email or ticket number", "lovelace");
         await page.SubmitAsync();
         await page.ClickAsync("Check in", within: "Ada Lovelace");
-        Assert.Equal(["Checked in"], page.GetTexts(".attendee-status"));
+        Assert.Equal(["Present"], page.GetTexts(".attendee-status"));
 
         await page.ClickAsync("Check in", within: "Ada Lovelace");
         page.ShouldShow("Already checked in");

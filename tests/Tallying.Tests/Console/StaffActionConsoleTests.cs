@@ -48,7 +48,7 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
 
         await page.ClickAsync("Check out");
         await page.ClickAsync("Cancel");
-        Assert.Equal(["Checked in"], page.GetTexts(".attendee-status"));
+        Assert.Equal(["Present"], page.GetTexts(".attendee-status"));
         await page.ClickAndConfirmAsync("Check out", Note);
 
         Assert.Equal(["Checked out"], page.GetTexts(".attendee-status"));
@@ -74,7 +74,7 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
         page.ShouldShow("Bo Kern");
         Assert.Equal("revoked", await campaign.ScanAsync());
         await page.ClickAsync("Check in");
-        Assert.Equal("Checked in", page.GetDefinitionValue("Status"));
+        Assert.Equal("Present", page.GetDefinitionValue("Status"));
 
         await using var desk = await host.OpenPageAsync("/console/desk/transfer");
         await desk.FillAsync("Name, email or ticket number", $"{campaign.CertificateId}");
@@ -86,7 +86,7 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
         old.ShouldShow("This code no longer works");
         Assert.Empty(old.GetTexts(".attendee-buttons, code"));
         await old.ClickAsync("Open the current ticket");
-        Assert.Equal("Checked in", old.GetDefinitionValue("Status"));
+        Assert.Equal("Present", old.GetDefinitionValue("Status"));
 
         await old.ClickAndConfirmAsync("Replace ticket", "Give Bo Kern a new ticket?");
         await old.RefreshUntilAsync(() => old.ShowsText("Check-in moved to the new ticket"));

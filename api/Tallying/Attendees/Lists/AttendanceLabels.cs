@@ -43,9 +43,8 @@ internal static class AttendanceLabels
         status switch
         {
             AttendeeStatuses.Expected => language.P("attendee status", "Not arrived"),
-            AttendeeStatuses.Inside => language.P("attendee status", "Checked in"),
             AttendeeStatuses.Left or PresenceStates.CheckedOut => language.P("attendee status", "Checked out"),
-            PresenceStates.Present => language.P("attendee status", "Present"),
+            AttendeeStatuses.Inside or PresenceStates.Present => language.P("attendee status", "Present"),
             PresenceStates.NotCheckedOut => language.P("attendee status", "Not checked out"),
             PresenceStates.NoExitRecorded => language.P("attendee status", "No exit recorded"),
             AttendeeStatuses.Blocked => language.P("attendee status", "Blocked"),
