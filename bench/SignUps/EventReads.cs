@@ -45,8 +45,6 @@ internal static class EventReads
         "latest-scans",
         "events",
         "conflicts",
-        "check-out",
-        "early-scans/void",
         "readers",
         "zones",
         "ticket-types",
@@ -62,7 +60,6 @@ internal static class EventReads
         "/api/campaigns",
         "/api/desks",
         "/events/museum",
-        "/ticket/museum/{ticket}",
         "/pointage/configuration?uuid={reader}",
         "/pointage/readers?uuid={reader}",
     ];
