@@ -148,6 +148,7 @@
         - href: ../bench/reports/meetings.md
         - href: ../bench/reports/memory.md
         - href: ../bench/reports/notifications.md
+        - href: ../bench/reports/old-records.md
         - href: ../bench/reports/permits.md
         - href: ../bench/reports/phones.md
         - href: ../bench/reports/pretix.md
