@@ -16,6 +16,9 @@ public sealed class AttendeeSnapshot : IDisposable
 {
     private const int PageSize = 1_000;
 
+    /// <summary>Up to this many attendees are found by UUID, so that one day's export skips the past tickets.</summary>
+    private const int MaxReadByUuid = 5 * PageSize;
+
     private readonly ImmutableArray<Line> _lines;
     private readonly Dictionary<Guid, FieldsLocation> _locations;
     private readonly Dictionary<Guid, Booking> _bookings = [];
@@ -163,6 +166,11 @@ public sealed class AttendeeSnapshot : IDisposable
         var buffer = new ArrayBufferWriter<byte>();
         var after = 0L;
         var hasMore = !_lines.IsEmpty;
+        var isSmall = _lines.Length <= MaxReadByUuid;
+        var ids = isSmall ? ColumnTypes.ToJson(_lines.Select(line => new { wanted = line.Certificate })) : "[]";
+        var isCandidate = isSmall
+            ? $"certificate IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})"
+            : "campaign = @campaign";
         while (hasMore)
         {
             var page = await tables.ListAsync<CertificateFields>(
@@ -172,9 +180,14 @@ public sealed class AttendeeSnapshot : IDisposable
                     WHERE s.campaign = c.campaign AND s.booking = c.booking LIMIT 1) AS answers,
                   validity_end
                 FROM tally_certificate c
-                WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {PageSize}
+                WHERE {isCandidate} AND change > @after ORDER BY change LIMIT {PageSize}
                 """,
-                new { campaign, after },
+                new
+                {
+                    campaign,
+                    ids,
+                    after,
+                },
                 cancellationToken
             );
             foreach (var fields in page.Where(row => _locations.ContainsKey(row.Certificate)))
