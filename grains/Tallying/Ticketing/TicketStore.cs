@@ -68,6 +68,14 @@ public sealed class TicketStore(Tables tables)
         CancellationToken cancellationToken
     ) => ReadAllAsync(campaign, since, signedAfter: null, cancellationToken);
 
+    /// <summary>Like <see cref="ListPrintableAsync"/>, but without the tickets of sessions that are over.</summary>
+    public Task<IReadOnlyList<PrintableTicket>> ListCurrentAsync(
+        string campaign,
+        DateTimeOffset? since,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) => ReadAllAsync(campaign, since, signedAfter: now, cancellationToken);
+
     /// <summary>Returns the tickets that may be sent to an address, as many as fit in one email.</summary>
     internal ValueTask<ImmutableArray<CertificateInfo>> ListByRecipientAsync(
         string campaign,

@@ -104,6 +104,19 @@ public sealed class RegisterConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task RegisterAndBadges_OfAYearsOldCourse_LeaveOutItsOldestDates()
+    {
+        await CreateCourseAsync("register-old", weeks: 62);
+
+        await using var register = await host.OpenPageAsync("/console/campaigns/register-old/register");
+        await using var badges = await host.OpenPageAsync("/console/campaigns/register-old/badges");
+
+        await register.WaitUntilAsync(() => register.ShowsText("Dates 49–60 of 60"));
+        await badges.WaitUntilAsync(() => badges.GetTexts("[aria-label='Badge for Bob Kahn']").Length == 1);
+        Assert.Empty(badges.GetTexts("[aria-label='Badge for Ada Byron']"));
+    }
+
+    [Fact]
     public async Task CertificateCard_OfACourse_KeepsTheRequiredDatesWhenCertificatesAreAllowed()
     {
         await CreateCourseAsync("register-card", weeks: 2);

@@ -8,7 +8,8 @@ internal sealed class BadgeService(
     BulkLimiter limiter,
     ActionLimiter actionLimiter,
     PollCache cache,
-    CampaignActions actions
+    CampaignActions actions,
+    TimeProvider time
 )
 {
     private static readonly TimeSpan s_largeCountLifetime = TimeSpan.FromSeconds(30);
@@ -144,7 +145,7 @@ internal sealed class BadgeService(
     {
         if (request.Certificates is not { } certificates)
         {
-            var all = await ticketStore.ListPrintableAsync(slug, request.Since, cancellationToken);
+            var all = await ticketStore.ListCurrentAsync(slug, request.Since, time.GetUtcNow(), cancellationToken);
             return EventBadges.Sort(
                 all.Where(ticket => request.Type is null || ticket.Certificate.Type == request.Type)
             );

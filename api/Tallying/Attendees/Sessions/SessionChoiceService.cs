@@ -83,6 +83,18 @@ internal sealed class SessionChoiceService(
             || (earlier.Length > 0 && await attendance.HasTicketsForAllDatesAsync(slug, now, cancellationToken));
         return needsDay ? day : null;
     }
+
+    /// <summary>Returns the day from which the latest sessions fill one list, or null if all past ones fit in it.</summary>
+    public async Task<DateOnly?> FindRecentStartAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        var past = new TimeWindow(DateTimeOffset.UnixEpoch, time.GetUtcNow());
+        var query = new ListQuery(Limit: MaxListed) { Sort = "start", Descending = true };
+        var latest = await sessions.PageAsync(slug, past, query, cancellationToken);
+        return latest.Total > MaxListed
+            ? EventDays.GetDate(latest.Items[^1].Start, (await rules.GetCurrentAsync(slug)).Event)
+            : null;
+    }
 }
 
 /// <param name="IsPartial">Whether the event has too many sessions to list them all.</param>
