@@ -177,7 +177,7 @@ internal static class EventReads
         var time = await museum.Site.MeasureAsync(async () =>
         {
             await browser.Page.EvaluateAsync("path => Blazor.navigateTo(path)", path);
-            await Task.Delay(s_timeOnPage);
+            await Task.Delay(s_timeOnPage, TimeProvider.System);
         });
         return await browser.MainContent.GetByText("Page not found").CountAsync() == 0 ? time : null;
     }
