@@ -50,7 +50,7 @@ export class RollList {
 
   constructor(
     private readonly list: HTMLElement,
-    private readonly session: Pick<ReaderSession, 'reader' | 'now' | 'findCertificate'>,
+    private readonly session: Pick<ReaderSession, 'reader' | 'now' | 'direction' | 'findCertificate'>,
     private readonly actions: RollActions,
   ) {}
 
