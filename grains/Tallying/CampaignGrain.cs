@@ -162,8 +162,7 @@ internal sealed partial class CampaignGrain(
             return null;
         }
 
-        var current = (await rules.GetAsync(Slug)).GetCurrent();
-        await UpdateCountsAsync();
+        var current = await UpdateCountsAsync();
         return occupancy.Counter.GetStatistics(current, _savedState.Capacity, time.GetUtcNow());
     }
 
@@ -174,8 +173,7 @@ internal sealed partial class CampaignGrain(
             return null;
         }
 
-        var current = (await rules.GetAsync(Slug)).GetCurrent();
-        await UpdateCountsAsync();
+        var current = await UpdateCountsAsync();
         return occupancy.GetCounters(Slug, current, _savedState.Capacity);
     }
 
@@ -187,7 +185,7 @@ internal sealed partial class CampaignGrain(
         }
 
         var current = (await rules.GetAsync(Slug)).GetCurrent();
-        await occupancy.CatchUpToAsync(Slug, position);
+        await occupancy.CatchUpToAsync(Slug, position, current);
         OnCountsUpdated();
         return occupancy.GetCounters(Slug, current, _savedState.Capacity);
     }
@@ -264,10 +262,13 @@ internal sealed partial class CampaignGrain(
         return true;
     }
 
-    private async Task UpdateCountsAsync()
+    /// <returns>The rules that are in force.</returns>
+    private async Task<EntryRules> UpdateCountsAsync()
     {
-        await occupancy.CatchUpAsync(Slug);
+        var current = (await rules.GetAsync(Slug)).GetCurrent();
+        await occupancy.CatchUpAsync(Slug, current);
         OnCountsUpdated();
+        return current;
     }
 
     private void OnCountsUpdated()

@@ -70,6 +70,45 @@ public sealed class CounterTests
         }
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(14)]
+    [InlineData(15)]
+    public async Task DoorCounts_AroundTheEndOfADay_CountEachScanForItsOwnDay(int minute)
+    {
+        await using var world = await TallyWorld.StartAsync();
+        await world.SaveZoneAsync(new Zone(Zone.MainId, DayEnds: new(4, minute)));
+        var rules = (await world.Cluster.Grains.GetEntryRulesGrain(world.Slug).GetAsync()).GetCurrent();
+        var door = await world.CreateReaderAsync();
+        var day = ZoneDays.GetDay(rules, rules.Zones[0], world.Now).AddDays(1);
+        world.Advance(ZoneDays.GetPeriod(rules, rules.Zones[0], day).Until.AddSeconds(-30) - world.Now);
+
+        await RefuseAndCheckOutAsync();
+        world.AdvanceSeconds(40);
+        await RefuseAndCheckOutAsync();
+        await RefuseAndCheckOutAsync();
+        await world.CampaignGrain.GetStatisticsAsync();
+        await world.Cluster.DeactivateAllAsync();
+
+        var statistics = (await world.CampaignGrain.GetStatisticsAsync())!;
+        Assert.Equal(new DoorCounts(1, 1), DoorCounts.Find(statistics, rules, day));
+        Assert.Equal(new DoorCounts(2, 2), DoorCounts.Find(statistics, rules, day.AddDays(1)));
+
+        async Task RefuseAndCheckOutAsync()
+        {
+            var forged = world.CreateScan(Guid.Empty) with
+            {
+                Type = TallyEventType.Refused,
+                Answer = ScanAnswer.Forged,
+            };
+            var certificate = await world.CreateCertificateAsync();
+            await world.ScanAsync(door, forged);
+            await world.ScanAsync(door, world.CreateScan(certificate));
+            world.AdvanceSeconds(1);
+            await world.ScanAsync(door, world.CreateScan(certificate) with { Type = TallyEventType.Exit });
+        }
+    }
+
     [Fact]
     public async Task Counters_WhenTheyChange_ArePushedToReaderPages()
     {

@@ -24,7 +24,13 @@ internal sealed record DoorCounts(long Exits, long Refused)
             return null;
         }
 
-        var quarters = kept.Where(quarter => period.From <= quarter.Start && quarter.Start < period.Until).ToList();
-        return new DoorCounts(quarters.Sum(quarter => quarter.Exits), quarters.Sum(quarter => quarter.Refused));
+        var parts = kept.Concat(statistics.DayStarts.Where(part => part.Start == period.From))
+            .Where(part => period.From <= part.Start && part.Start < period.Until)
+            .ToList();
+        var nextDay = statistics.DayStarts.FirstOrDefault(part => part.Start == period.Until);
+        return new DoorCounts(
+            parts.Sum(part => part.Exits) - (nextDay?.Exits ?? 0),
+            parts.Sum(part => part.Refused) - (nextDay?.Refused ?? 0)
+        );
     }
 }

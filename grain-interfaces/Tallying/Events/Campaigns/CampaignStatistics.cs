@@ -10,6 +10,10 @@ namespace Actors.Tallying;
 /// <param name="Quarters">
 /// The counts in 15-minute intervals, by scan time. Only the last 672 intervals that had a scan are kept.
 /// </param>
+/// <param name="DayStarts">
+/// If the main zone's day ends within an interval, the part of that interval's counts that belongs to the new day. It
+/// starts with that day.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.campaign-statistics")]
 public sealed record CampaignStatistics(
     long Cursor,
@@ -19,5 +23,6 @@ public sealed record CampaignStatistics(
     ImmutableArray<ReaderCount> Readers,
     ImmutableArray<HourCount> Hours,
     CampaignCounters Counters,
-    ImmutableArray<QuarterCount> Quarters
+    ImmutableArray<QuarterCount> Quarters,
+    ImmutableArray<QuarterCount> DayStarts
 );

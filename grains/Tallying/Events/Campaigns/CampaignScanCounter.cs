@@ -16,6 +16,7 @@ internal sealed class CampaignScanCounter
     private readonly Dictionary<Guid, ReaderCount> _readers = [];
     private readonly SortedDictionary<DateTimeOffset, HourCount> _hours = [];
     private readonly SortedDictionary<DateTimeOffset, QuarterCount> _quarters = [];
+    private readonly SortedDictionary<DateTimeOffset, QuarterCount> _dayStarts = [];
     private readonly SortedDictionary<string, GateCount> _gates = new(StringComparer.Ordinal);
     private readonly SortedDictionary<DateTimeOffset, long> _insideChanges = [];
     private readonly ZoneCounter _zones;
@@ -41,12 +42,13 @@ internal sealed class CampaignScanCounter
         stored.Readers.ForEach(count => _readers[count.ReaderId] = count);
         stored.Hours.ForEach(count => _hours[count.Start] = count);
         stored.Quarters.ForEach(count => _quarters[count.Start] = count);
+        stored.DayStarts?.ForEach(count => _dayStarts[count.Start] = count);
         stored.Gates.ForEach(count => _gates[count.Gate] = count);
     }
 
     public long Cursor { get; private set; }
 
-    public async Task CatchUpAsync(ITallyLog tallyLog, string campaign, LogSource source)
+    public async Task CatchUpAsync(ITallyLog tallyLog, string campaign, LogSource source, EntryRules rules)
     {
         EventPage page;
         do
@@ -56,7 +58,7 @@ internal sealed class CampaignScanCounter
             // An interleaved call may have counted some of these events meanwhile.
             foreach (var tallyEvent in page.Events.Where(logged => logged.Position > Cursor))
             {
-                CountEvent(tallyEvent);
+                CountEvent(tallyEvent, rules);
             }
 
             Cursor = Math.Max(Cursor, page.Cursor);
@@ -85,7 +87,8 @@ internal sealed class CampaignScanCounter
             [.. _readers.Values.OrderByDescending(count => count.Seen).ThenBy(count => count.ReaderId)],
             [.. _hours.Values],
             GetCounters(rules, capacity, now),
-            [.. GetQuartersWithOccupancy(now)]
+            [.. GetQuartersWithOccupancy(now)],
+            [.. _dayStarts.Values]
         );
 
     /// <summary>Removes the names of the readers, and gives the gates numbers instead of names.</summary>
@@ -113,15 +116,16 @@ internal sealed class CampaignScanCounter
             [.. _gates.Values],
             [.. _quarters.Values],
             [.. _zones.All],
-            new(_insideChanges)
+            new(_insideChanges),
+            [.. _dayStarts.Values]
         );
 
-    private void CountEvent(TallyEvent tallyEvent)
+    private void CountEvent(TallyEvent tallyEvent, EntryRules rules)
     {
         _reservations.Release(tallyEvent.EventId);
         if (tallyEvent.Counts is { } change)
         {
-            CountPassage(tallyEvent, change);
+            CountPassage(tallyEvent, change, rules);
         }
 
         switch (tallyEvent)
@@ -135,20 +139,20 @@ internal sealed class CampaignScanCounter
                 // This passage was only copied from a lost certificate to its replacement. Nothing was scanned.
                 break;
             default:
-                CountScan(tallyEvent);
+                CountScan(tallyEvent, rules);
                 break;
         }
     }
 
-    private void CountPassage(TallyEvent tallyEvent, CountChange change)
+    private void CountPassage(TallyEvent tallyEvent, CountChange change, EntryRules rules)
     {
         _zones.Add(change, tallyEvent.ReceivedAt);
         CountGate(tallyEvent.Gate, change.Entries, change.Exits);
         if (change.Zone == Zone.MainId)
         {
-            var count = GetQuarter(change.PassageTime ?? tallyEvent.Time);
-            SetQuarter(count with { Entries = count.Entries + change.Entries, Exits = count.Exits + change.Exits });
-            CountOccupancy(count.Start, change);
+            var time = change.PassageTime ?? tallyEvent.Time;
+            CountInterval(new(time, Seen: 0, change.Entries, change.Exits, Refused: 0), rules);
+            CountOccupancy(RoundDown(time, s_quarterHour.Ticks), change);
         }
     }
 
@@ -169,7 +173,7 @@ internal sealed class CampaignScanCounter
         DropOldest(_insideChanges, 2 * QuarterCount.MaxKept);
     }
 
-    private void CountScan(TallyEvent tallyEvent)
+    private void CountScan(TallyEvent tallyEvent, EntryRules rules)
     {
         CollectionsMarshal.GetValueRefOrAddDefault(_scans, tallyEvent.Summary, out _)++;
         var isEntryScan = tallyEvent.Type == TallyEventType.Seen;
@@ -182,14 +186,7 @@ internal sealed class CampaignScanCounter
         }
 
         var isRefused = QuarterCount.CountsAsRefused(tallyEvent.Answer);
-        var count = GetQuarter(tallyEvent.Time);
-        SetQuarter(
-            count with
-            {
-                Seen = count.Seen + (isEntryScan ? 1 : 0),
-                Refused = count.Refused + (isRefused ? 1 : 0),
-            }
-        );
+        CountInterval(new(tallyEvent.Time, isEntryScan ? 1 : 0, Entries: 0, Exits: 0, isRefused ? 1 : 0), rules);
     }
 
     /// <summary>Adds the occupancy at the end of each interval, calculated backwards from the current occupancy.</summary>
@@ -244,16 +241,39 @@ internal sealed class CampaignScanCounter
         }
     }
 
-    private QuarterCount GetQuarter(DateTimeOffset time)
+    /// <param name="change">What to add, with the time of the scan as its start.</param>
+    private void CountInterval(QuarterCount change, EntryRules rules)
     {
-        var start = RoundDown(time, s_quarterHour.Ticks);
-        return _quarters.GetValueOrDefault(start) ?? new QuarterCount(start, 0, 0, 0, 0);
+        var quarter = RoundDown(change.Start, s_quarterHour.Ticks);
+        Add(_quarters, quarter, change);
+
+        // UTC offsets are whole quarters, so only such an end of the day divides an interval.
+        var main = rules.Zones[0];
+        if (main.DayEnds.Ticks % s_quarterHour.Ticks != 0)
+        {
+            var day = ZoneDays.GetPeriod(rules, main, ZoneDays.GetDay(rules, main, change.Start));
+            if (day.From > quarter)
+            {
+                Add(_dayStarts, day.From, change);
+            }
+        }
     }
 
-    private void SetQuarter(QuarterCount count)
+    private static void Add(
+        SortedDictionary<DateTimeOffset, QuarterCount> counts,
+        DateTimeOffset start,
+        QuarterCount change
+    )
     {
-        _quarters[count.Start] = count;
-        DropOldest(_quarters, QuarterCount.MaxKept);
+        var count = counts.GetValueOrDefault(start) ?? new QuarterCount(start, 0, 0, 0, 0);
+        counts[start] = new(
+            start,
+            count.Seen + change.Seen,
+            count.Entries + change.Entries,
+            count.Exits + change.Exits,
+            count.Refused + change.Refused
+        );
+        DropOldest(counts, QuarterCount.MaxKept);
     }
 
     private static DateTimeOffset RoundDown(DateTimeOffset time, long intervalTicks) =>

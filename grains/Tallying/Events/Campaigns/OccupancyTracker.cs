@@ -19,7 +19,7 @@ internal sealed partial class OccupancyTracker(
     public void Reset(CampaignCounts? stored) => Counter = new CampaignScanCounter(stored, Reservations);
 
     /// <summary>Adds new scans from the scan log to the counts. Concurrent callers share one update.</summary>
-    public async Task CatchUpAsync(string slug)
+    public async Task CatchUpAsync(string slug, EntryRules rules)
     {
         if (_countsUpdate is { IsCompleted: false } running)
         {
@@ -29,17 +29,17 @@ internal sealed partial class OccupancyTracker(
 
         if (_countsUpdate is null or { IsCompleted: true })
         {
-            _countsUpdate = Counter.CatchUpAsync(tallyLog, slug, LogSource.Cache);
+            _countsUpdate = Counter.CatchUpAsync(tallyLog, slug, LogSource.Cache, rules);
         }
 
         await _countsUpdate;
     }
 
     /// <summary>Adds the scans that this silo knows of, and at least those up to a position.</summary>
-    public Task CatchUpToAsync(string slug, long position)
+    public Task CatchUpToAsync(string slug, long position, EntryRules rules)
     {
         var isCached = position <= tallyLog.GetTail(slug).EndPosition;
-        return Counter.CatchUpAsync(tallyLog, slug, isCached ? LogSource.LocalCache : LogSource.Database);
+        return Counter.CatchUpAsync(tallyLog, slug, isCached ? LogSource.LocalCache : LogSource.Database, rules);
     }
 
     /// <summary>Returns the counters, and reports it if the campaign has become full.</summary>
