@@ -1,13 +1,31 @@
+using System.Text.RegularExpressions;
+
 namespace Actors.Localization;
 
 /// <summary>Keeps the parts of a text in order when it mixes both writing directions (ADR 140).</summary>
 /// <remarks><c>web/src/i18n/bidi.ts</c> does the same for the pages' scripts.</remarks>
-public static class BidiText
+public static partial class BidiText
 {
+    private const int MinPhoneNumberDigits = 7;
+    private const char LeftToRightMark = '\u200e';
     private const char LeftToRightIsolate = '\u2066';
     private const char RightToLeftIsolate = '\u2067';
     private const char FirstStrongIsolate = '\u2068';
     private const char EndOfIsolate = '\u2069';
+
+    /// <summary>
+    /// Digit groups that stand alone in a sentence. A date with hyphens and a range of years are not meant, because they
+    /// are also read from the right. Neither is a number that has been isolated.
+    /// </summary>
+    [GeneratedRegex(
+        """
+            (?<=^|[\s:(\u060c]) (?<![\d)][ :]|\u2066\(?) (?!(?:19|20)\d\d-(?:(?:19|20)\d\d|\d\d-\d\d)\b)
+            (?>(?:\+|\(\+?\d+\)[ -]?)? \d+ (?:(?:[ -]|[ -]?\(\d+\)[ -]?)\d+(?![\d:/]))*) (?![\w@])
+            """,
+        RegexOptions.IgnorePatternWhitespace,
+        matchTimeoutMilliseconds: 1_000
+    )]
+    private static partial Regex DigitGroups { get; }
 
     public static bool HasRightToLeftLetter(string text) => text.Any(IsRightToLeftLetter);
 
@@ -20,8 +38,17 @@ public static class BidiText
         }
 
         // An isolate ends with its line.
-        return string.Join('\n', value.Split('\n').Select(line => IsolateLine(line, isSentenceRightToLeft)));
+        var lines = IsolatePhoneNumbers(value).Split('\n');
+        return string.Join('\n', lines.Select(line => IsolateLine(line, isSentenceRightToLeft)));
     }
+
+    /// <summary>
+    /// Isolates the phone numbers in a text that people wrote. The Unicode algorithm would show their groups from right
+    /// to left. Repeating this changes nothing.
+    /// </summary>
+    /// <param name="isRightToLeft">Whether the text is shown from the right even if it has no such letter.</param>
+    public static string IsolatePhoneNumbers(string text, bool isRightToLeft = false) =>
+        isRightToLeft || HasRightToLeftLetter(text) ? DigitGroups.Replace(text, IsolatePhoneNumber) : text;
 
     /// <summary>Joins values so that none can reorder its neighbour. Missing values are left out.</summary>
     public static string Join(string separator, params IEnumerable<string?> values)
@@ -51,6 +78,21 @@ public static class BidiText
     /// <summary>Removes the invisible direction marks that come along when people copy a value.</summary>
     public static string RemoveMarks(string text) =>
         Ascii.IsValid(text) ? text : string.Concat(text.Where(character => !IsMark(character)));
+
+    private static string IsolatePhoneNumber(Match match)
+    {
+        var number = match.Value;
+        if (number.All(char.IsDigit) || number.Count(char.IsDigit) < MinPhoneNumberDigits)
+        {
+            return number;
+        }
+
+        // Groups of Arabic-Indic digits run from the right even in an isolate, unless a mark separates them.
+        var content = Ascii.IsValid(number)
+            ? number
+            : string.Concat(number.Select(part => char.IsDigit(part) ? $"{part}" : $"{part}{LeftToRightMark}"));
+        return $"{LeftToRightIsolate}{content}{EndOfIsolate}";
+    }
 
     private static string IsolateLine(string line, bool isSentenceRightToLeft)
     {
@@ -99,7 +141,7 @@ public static class BidiText
     private static bool IsMark(char character) =>
         character
             is '\u061c'
-                or '\u200e'
+                or LeftToRightMark
                 or '\u200f'
                 or (>= '\u202a' and <= '\u202e')
                 or (>= LeftToRightIsolate and <= EndOfIsolate);

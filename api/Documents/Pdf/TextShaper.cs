@@ -95,7 +95,7 @@ public sealed class TextShaper(FontLibrary fonts, string language, bool isRightT
     private static string Clean(string text)
     {
         var clean = new StringBuilder();
-        foreach (var character in text.EnumerateRunes())
+        foreach (var character in BidiText.IsolatePhoneNumbers(text).EnumerateRunes())
         {
             if (clean.Length >= MaxLength)
             {

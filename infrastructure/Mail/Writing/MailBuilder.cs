@@ -205,11 +205,12 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
             </body>
             </html>
             """;
-        return mail with { Text = AddSignature(mail.Text, imprint, links), Html = html, Attachments = attachments };
+        var text = AddSignature(BidiText.IsolatePhoneNumbers(mail.Text), imprint, links);
+        return mail with { Text = text, Html = html, Attachments = attachments };
     }
 
 #pragma warning disable RS0030 // Emails are also written in silos, which have no Razor.
-    private static string Encode(string text) => WebUtility.HtmlEncode(text);
+    private static string Encode(string text) => WebUtility.HtmlEncode(BidiText.IsolatePhoneNumbers(text));
 #pragma warning restore RS0030
 
     private static string FormatLink(MailLink link) => link.Url.Length == 0 ? link.Label : $"{link.Label}\n{link.Url}";
@@ -222,7 +223,9 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
 
     private static string RenderParagraphs(string text, Language writtenIn)
     {
-        var paragraphs = text.ReplaceLineEndings("\n")
+        var paragraphs = BidiText
+            .IsolatePhoneNumbers(text, writtenIn.IsRightToLeft)
+            .ReplaceLineEndings("\n")
             .Split("\n\n", StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         return string.Concat(paragraphs.Select(paragraph => RenderParagraph(paragraph, writtenIn)));
     }

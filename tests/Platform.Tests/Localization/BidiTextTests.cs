@@ -46,6 +46,28 @@ public sealed class BidiTextTests
         Assert.Equal($"Hello \u2068{Layla}\u2069, see https://example.org/?for={Layla}", text);
     }
 
+    [Theory]
+    [InlineData("[01 23 45 67 89].")]
+    [InlineData("[+33 (0)1 23 45 67 89]")]
+    [InlineData("[(030) 123-4567], [+33123456789]")]
+    [InlineData("([4412 3456]) 10:00")]
+    [InlineData("[4412 3456] 10:00")]
+    [InlineData("\n[050-123-4567]")]
+    [InlineData("[٠٥٠ \u200e١٢٣ \u200e٤٥٦٧]")]
+    [InlineData("0123456789, 12 13, 10:00-12:00, 2026-2027, 2027-01-04")]
+    [InlineData("https://example.org/01-23-45-67 1234-5678@example.org")]
+    public void IsolatePhoneNumbers_InArabicText_MarksEachOnce(string marked)
+    {
+        var expected = $"{Layla} {marked.Replace('[', '\u2066').Replace(']', '\u2069')}";
+
+        Assert.Equal(expected, BidiText.IsolatePhoneNumbers(BidiText.RemoveMarks(expected)));
+        Assert.Equal(expected, BidiText.IsolatePhoneNumbers(expected));
+    }
+
+    [Fact]
+    public void IsolatePhoneNumbers_InLatinText_AddsNothing() =>
+        Assert.Equal("Call 01 23 45 67 89", BidiText.IsolatePhoneNumbers("Call 01 23 45 67 89"));
+
     [Fact]
     public void Join_WithANumberAfterAnArabicName_IsolatesBoth() =>
         Assert.Equal($"\u2068{Layla}\u2069 · \u2068+33 1\u2069", BidiText.Join(" · ", Layla, null, "", "+33 1"));

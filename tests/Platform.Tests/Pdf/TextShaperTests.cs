@@ -35,6 +35,17 @@ public sealed class TextShaperTests : IDisposable
         Assert.Empty(_shaper.Shape("محمد", s_style).Glyphs.Select(glyph => glyph.Id).Intersect(isolated));
     }
 
+    [Theory]
+    [InlineData("+33 1 23 45 67 89")]
+    [InlineData("050-123-4567")]
+    [InlineData("٠٥٠ ١٢٣ ٤٥٦٧")]
+    public void Shape_PhoneNumberInArabicText_KeepsItsGroupsInOrder(string number)
+    {
+        var glyphs = _shaper.Shape($"هاتف {number}", s_style).Glyphs;
+
+        Assert.StartsWith(number, string.Concat(glyphs.Select(glyph => glyph.Text)), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Shape_WithMixedDirections_OrdersTheGlyphsFromLeftToRight() =>
         Assert.Equal("Dr הרש", string.Concat(_shaper.Shape("Dr שרה", s_style).Glyphs.Select(glyph => glyph.Text)));

@@ -1,3 +1,4 @@
+export { isolatePhoneNumbers } from './bidi';
 export { formatCalendarDate, formatDateTime, getDateFormat } from './dates';
 export { translateElements } from './elements';
 export { getNumberFormat } from './formats';

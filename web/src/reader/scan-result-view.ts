@@ -1,4 +1,4 @@
-import { isolate, L, N, P } from '../i18n';
+import { isolate, isolatePhoneNumbers, L, N, P } from '../i18n';
 import { getZoneFor } from '../shared/admission/rules';
 import type { StoredCertificate, StoredReader } from '../shared/database';
 import { readHolder } from '../shared/ticket-holder';
@@ -145,7 +145,7 @@ export class ScanResultView {
     byId('answer-reason').replaceChildren(...reasons.filter(Boolean).map((line) => create('p', '', line)));
     byId('answer-type').replaceChildren(...createTicketTypeLabel(context.rules, certificate));
     const showsNote = !this.isKioskMode && ['note', 'refused', 'duplicate'].includes(tone);
-    setText(byId('answer-ticket-note'), showsNote ? (certificate?.note ?? '') : '');
+    setText(byId('answer-ticket-note'), showsNote ? isolatePhoneNumbers(certificate?.note ?? '') : '');
     const { name, entries } = readHolder(certificate?.data);
     setText(byId('answer-name'), name);
     const fields = entries.filter((entry) => !isReplacedByTicketType(entry, context));
