@@ -4,6 +4,7 @@ namespace Actors.Permits;
 internal static class PermitsRestoreKinds
 {
     private static readonly ComparedTable s_dossiers = new("permit_case", "key", "withdrawn, starts, ends, transfers");
+    private static readonly ComparedTable s_earlierTerms = new("permit_earlier_term", "key, starts", "ends");
     private static readonly ComparedTable s_permits = new("permit", "key");
     private static readonly ComparedTable s_details = ComparedTable.ForSetting(OfficeDetailStore.SettingName);
 
@@ -48,6 +49,15 @@ internal static class PermitsRestoreKinds
                       LEFT JOIN main.permit_merged m ON m.former_key = p.key)
                     """
                 )
+        )
+        {
+            IsInferred = true,
+        },
+        new(
+            "shortened-permits",
+            Translatable("permits with a removed or shortened term"),
+            [s_dossiers, s_earlierTerms],
+            KeepRemovedDaysAsync
         )
         {
             IsInferred = true,
@@ -127,6 +137,101 @@ internal static class PermitsRestoreKinds
                 : [];
     }
 
+    /// <summary>
+    /// Keeps only the days that a permit has in both databases. One that has none left is withdrawn. A source sends its
+    /// own dates again.
+    /// </summary>
+    private static async Task<int> KeepRemovedDaysAsync(RestoreComparison comparison)
+    {
+        var rows = await comparison.ListAsync<DossierRow>(
+            $"""
+            SELECT key, record FROM main.permit_case
+            WHERE key IN (SELECT key FROM ({SelectTermsSql("main")} EXCEPT {SelectTermsSql("replaced")}))
+              AND key NOT IN (
+                SELECT m.key FROM main.permit_merged m JOIN replaced.permit_case r ON r.key = m.former_key)
+            """
+        );
+        var count = 0;
+        foreach (var row in rows.Where(row => ManualPermits.IsKey(row.Key)))
+        {
+            var document = DossierCodec.Decode<DossierStore.Document>(row.Record);
+            var later = await comparison.ListAsync<TermRow>(
+                $"{SelectTermsSql("replaced")} WHERE key = @Key ORDER BY starts",
+                new { row.Key }
+            );
+            var terms = document.Case.ListTerms();
+            var kept = terms.Clip([.. later.Select(term => term.ToTerm())]);
+            if (later.IsEmpty || kept.SequenceEqual(terms) || (kept.IsEmpty && document.WithdrawnAt is not null))
+            {
+                continue;
+            }
+
+            if (kept.IsEmpty)
+            {
+                await WithdrawAsync(comparison, row);
+            }
+            else
+            {
+                await ReplaceTermsAsync(comparison, document, kept);
+            }
+
+            count++;
+        }
+
+        return count;
+
+        static string SelectTermsSql(string database) =>
+            $"""
+                SELECT key, starts, ends FROM (
+                  SELECT key, starts, ends FROM {database}.permit_case WHERE starts IS NOT NULL AND ends IS NOT NULL
+                  UNION ALL SELECT key, starts, ends FROM {database}.permit_earlier_term)
+                """;
+    }
+
+    /// <summary>
+    /// Does what <see cref="DossierGrain.RemoveTermAsync"/> does. The dossier becomes due, so that its grain updates the
+    /// certificate and the reminder.
+    /// </summary>
+    private static async Task ReplaceTermsAsync(
+        RestoreComparison comparison,
+        DossierStore.Document document,
+        ImmutableArray<PermitTerm> terms
+    )
+    {
+        var record = document.Case.WithTerms(terms);
+        var changed = document with
+        {
+            Case = record,
+            Certificate = document.Certificate is { } certificate ? certificate with { IsStale = true } : null,
+            Imports = null,
+            FormerImports = [.. document.FormerImports, .. (document.Imports ?? []).Select(step => step.ImportId)],
+        };
+        var permit = PermitRules.CreatePermit(record)! with { IsWithdrawn = document.WithdrawnAt is not null };
+        var earlier = record.EarlierTerms.Select(term => new[] { term.Starts.DayNumber, term.Ends.DayNumber });
+        await comparison.ExecuteAsync(
+            $"""
+            {PermitReminderSql.Drop("r.key = @key")}
+            UPDATE permit_case SET starts = @starts, ends = @ends, record = @document, version = version + 1,
+              saved_at = @now, next_look = @now, import_id = NULL, imported_at = NULL
+            WHERE key = @key;
+            UPDATE permit SET ends = @ends, record = @permit WHERE key = @key;
+            DELETE FROM permit_earlier_term WHERE key = @key;
+            INSERT INTO permit_earlier_term (key, starts, ends)
+              SELECT @key, value ->> 0, value ->> 1 FROM json_each(@earlier)
+            """,
+            new
+            {
+                key = record.Key,
+                now = comparison.Now,
+                starts = terms[^1].Starts.DayNumber,
+                ends = terms[^1].Ends.DayNumber,
+                document = DossierCodec.Encode(changed),
+                permit = DossierCodec.Encode(permit),
+                earlier = JsonSerializer.Serialize(earlier),
+            }
+        );
+    }
+
     private static async Task<int> CountChangedTermsAsync(RestoreComparison comparison)
     {
         var counts = await comparison.ListAsync<int>(
@@ -139,46 +244,57 @@ internal static class PermitsRestoreKinds
         return counts[0];
     }
 
-    /// <summary>
-    /// Does what <see cref="DossierGrain.SetWithdrawnAsync"/> does. The dossier becomes due, so that its grain revokes
-    /// a certificate that is still valid.
-    /// </summary>
     private static async Task<int> WithdrawAsync(RestoreComparison comparison, string condition)
     {
-        var now = comparison.Now;
         var rows = await comparison.ListAsync<DossierRow>(
             $"SELECT key, record FROM main.permit_case WHERE NOT withdrawn AND {condition}",
-            new { today = DateOnly.FromDateTime(now.UtcDateTime).DayNumber }
+            new { today = DateOnly.FromDateTime(comparison.Now.UtcDateTime).DayNumber }
         );
-        foreach (var (key, record) in rows)
+        foreach (var row in rows)
         {
-            var document = DossierCodec.Decode<DossierStore.Document>(record);
-            var stale = document.Certificate is { } certificate ? certificate with { IsStale = true } : null;
-            var permits = await comparison.ListAsync<byte[]>(
-                "SELECT record FROM main.permit WHERE key = @key",
-                new { key }
-            );
-            var permit = permits is [var stored] ? DossierCodec.Decode<Permit>(stored) : null;
-            await comparison.ExecuteAsync(
-                $"""
-                {PermitReminderSql.Drop("r.key = @key")}
-                UPDATE permit_case SET withdrawn = TRUE, record = @document, version = version + 1, saved_at = @now,
-                  next_look = @now
-                WHERE key = @key;
-                UPDATE permit SET record = @permit WHERE key = @key
-                """,
-                new
-                {
-                    key,
-                    now,
-                    document = DossierCodec.Encode(document with { WithdrawnAt = now, Certificate = stale }),
-                    permit = permit is null ? null : DossierCodec.Encode(permit with { IsWithdrawn = true }),
-                }
-            );
+            await WithdrawAsync(comparison, row);
         }
 
         return rows.Length;
     }
 
+    /// <summary>
+    /// Does what <see cref="DossierGrain.SetWithdrawnAsync"/> does. The dossier becomes due, so that its grain revokes
+    /// a certificate that is still valid.
+    /// </summary>
+    private static async Task WithdrawAsync(RestoreComparison comparison, DossierRow row)
+    {
+        var (key, record) = row;
+        var now = comparison.Now;
+        var document = DossierCodec.Decode<DossierStore.Document>(record);
+        var stale = document.Certificate is { } certificate ? certificate with { IsStale = true } : null;
+        var permits = await comparison.ListAsync<byte[]>(
+            "SELECT record FROM main.permit WHERE key = @key",
+            new { key }
+        );
+        var permit = permits is [var stored] ? DossierCodec.Decode<Permit>(stored) : null;
+        await comparison.ExecuteAsync(
+            $"""
+            {PermitReminderSql.Drop("r.key = @key")}
+            UPDATE permit_case SET withdrawn = TRUE, record = @document, version = version + 1, saved_at = @now,
+              next_look = @now
+            WHERE key = @key;
+            UPDATE permit SET record = @permit WHERE key = @key
+            """,
+            new
+            {
+                key,
+                now,
+                document = DossierCodec.Encode(document with { WithdrawnAt = now, Certificate = stale }),
+                permit = permit is null ? null : DossierCodec.Encode(permit with { IsWithdrawn = true }),
+            }
+        );
+    }
+
     private sealed record DossierRow(string Key, byte[] Record);
+
+    private sealed record TermRow(string Key, int Starts, int Ends)
+    {
+        public PermitTerm ToTerm() => new(DateOnly.FromDayNumber(Starts), DateOnly.FromDayNumber(Ends));
+    }
 }

@@ -66,6 +66,23 @@ public static class PermitTerms
         return [.. periods];
     }
 
+    /// <summary>Returns the parts of the terms that other terms cover too.</summary>
+    internal static ImmutableArray<PermitTerm> Clip(
+        this ImmutableArray<PermitTerm> terms,
+        ImmutableArray<PermitTerm> others
+    )
+    {
+        var periods = others.JoinAdjacent();
+        var parts = terms
+            .SelectMany(term => periods.Where(term.Overlaps).Select(period => Intersect(term, period)))
+            .Distinct()
+            .ToList();
+        return [.. parts.Where(part => !parts.Exists(other => other != part && Intersect(part, other) == part))];
+
+        static PermitTerm Intersect(PermitTerm one, PermitTerm other) =>
+            new(one.Starts > other.Starts ? one.Starts : other.Starts, one.Ends < other.Ends ? one.Ends : other.Ends);
+    }
+
     /// <summary>Replaces the terms that a term lengthens or shortens. If there are none, adds it.</summary>
     internal static ImmutableArray<PermitTerm> Put(this ImmutableArray<PermitTerm> terms, PermitTerm term) =>
         [.. terms.RemoveAll(term.IsVersionOf).Add(term).OrderBy(other => other.Starts).TakeLast(MaxCount)];

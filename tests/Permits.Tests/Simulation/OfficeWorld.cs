@@ -99,6 +99,8 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
         Codes.RemoveAll(code => !code.HasEnded);
         Sheets.Clear();
         DossierVersions.Clear();
+        var earlier = Permits.Where(permit => permit.Text("id") != DossierId).ToList();
+        Expect(() => earlier.ForEach(CheckThatNoDayWasAdded));
     }
 
     protected override Task<string[]> StartPartnersAsync() =>
@@ -118,5 +120,23 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
         {
             await new Enter(applicant, Term.Current, ConfirmsDuplicate: false).RunAsync(this);
         }
+    }
+
+    private void CheckThatNoDayWasAdded(JsonNode earlier)
+    {
+        if (Permits.Find(permit => permit.Text("id") == earlier.Text("id")) is { } restored)
+        {
+            Invariant.Holds(
+                "withdrawals: a restore gives a permit no day back",
+                restored["withdrawnAt"] is not null || !ListDays(restored).Except(ListDays(earlier)).Any(),
+                $"{earlier["terms"]!.ToJsonString()} became {restored["terms"]!.ToJsonString()}"
+            );
+        }
+
+        static IEnumerable<int> ListDays(JsonNode permit) =>
+            GetTerms(permit)
+                .SelectMany(term =>
+                    Enumerable.Range(term.Starts.DayNumber, term.Ends.DayNumber - term.Starts.DayNumber + 1)
+                );
     }
 }

@@ -90,6 +90,23 @@ public sealed class PermitSimulationTests : SimulationTests
         );
 
     [Theory]
+    [InlineData("RemoveTerm(Ada)")]
+    [InlineData("RemoveTerm(Ada, First: true)")]
+    [InlineData("RemoveTerm(Ada, First: true)\nRenew(Ada)\nRemoveTerm(Ada, First: true)")]
+    public Task Restore_AfterATermWasRemoved_DoesNotBringItBack(string steps) =>
+        ReplayAsync(
+            $"""
+            PermitOffice(MidJune, HasPermits: true, SendsReminders: true)
+            IssueCode(Ada)
+            Renew(Ada)
+            BackUp()
+            {steps}
+            Restore()
+            Wait(ADay)
+            """
+        );
+
+    [Theory]
     [InlineData("NameSuccessor(Ada)")]
     [InlineData("NameSuccessor(Ada, InFile: true)")]
     [InlineData("NameSuccessor(Bob)")]

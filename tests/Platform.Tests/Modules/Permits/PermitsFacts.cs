@@ -126,7 +126,7 @@ internal sealed class PermitsFacts : ModuleFacts
 
     public override string StorageWithoutWithdrawals =>
         """
-            permit_earlier_term permit_merged
+            permit_merged
             permit_alert permit_expired permit_lookup permit_removed_count permit_report permit_run
             permit_source_cursor state:permit-undo-intent state:schedule
             permit_reminder permit_reminder_setting

@@ -340,11 +340,17 @@ public abstract class WithdrawalConformance : IDisposable
             await sample.ListAsync("SELECT id FROM push_message WHERE stopped ORDER BY id")
         );
 
-        foreach (var key in (string[])["1-1", "1-2", "1-3"])
+        var dossiers = services.GetRequiredService<DossierStore>();
+        foreach (var key in (string[])["1-1", "1-2", "1-3", "manual_2"])
         {
-            var dossier = await services.GetRequiredService<DossierStore>().ReadAsync(key, Cancellation);
+            var dossier = await dossiers.ReadAsync(key, Cancellation);
             Assert.True(dossier is { WithdrawnAt: not null, Permit.IsWithdrawn: true });
         }
+
+        var shortened = (await dossiers.ReadAsync("manual_1", Cancellation))!;
+        Assert.Equal([new(new(2026, 3, 1), new(2026, 11, 30))], shortened.Permit!.ListTerms());
+        var lengthened = (await dossiers.ReadAsync("manual_3", Cancellation))!;
+        Assert.Equal([EarlierTerm, new(new(2026, 3, 1), new(2026, 12, 31))], lengthened.Record.ListTerms());
 
         Assert.True((await sample.ReadStateAsync<TerminalState>("terminal", "terminal:hall")).IsRemoved);
         var file = (await sample.ReadStateAsync<PrintFileState>("print-file", "print-file:PIN")).File!;

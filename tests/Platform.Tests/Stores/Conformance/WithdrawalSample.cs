@@ -8,6 +8,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
 {
     public const string Campaign = "expo";
 
+    public static readonly PermitTerm EarlierTerm = new(new(2026, 1, 1), new(2026, 1, 31));
     public static readonly Guid Revoked = Guid.NewGuid();
     public static readonly Guid Blocked = Guid.NewGuid();
     public static readonly Guid Deleted = Guid.NewGuid();
@@ -87,6 +88,15 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             await services
                 .GetRequiredService<DossierStore>()
                 .WriteAsync(dossier with { Permit = dossier.Permit! with { Ends = null } }, Cancellation);
+        }
+
+        foreach (var number in Enumerable.Range(1, 3))
+        {
+            var dossier = PermitSample.CreateFullDossier(ManualPermits.GetKey(number));
+            var record = dossier.Record with { IsIntroduction = false, EarlierTerms = [EarlierTerm] };
+            await services
+                .GetRequiredService<DossierStore>()
+                .WriteAsync(dossier with { Record = record }, Cancellation);
         }
 
         await ExecuteAsync(
@@ -196,6 +206,10 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             UPDATE permit_case SET withdrawn = TRUE WHERE key = '1-1';
             DELETE FROM permit WHERE key = '1-2';
             UPDATE permit_case SET transfers = 1 WHERE key = '1-3';
+            DELETE FROM permit_earlier_term WHERE key IN ('manual_1', 'manual_2');
+            UPDATE permit_case SET ends = ends - 31 WHERE key = 'manual_1';
+            UPDATE permit_case SET starts = starts + 365, ends = ends + 365 WHERE key = 'manual_2';
+            UPDATE permit_case SET ends = ends + 31 WHERE key = 'manual_3';
             UPDATE permit_source SET address = NULL, procedure_number = NULL, token = NULL;
             DELETE FROM print_member WHERE id = 1;
             INSERT INTO print_limit (member, sheets, daily_sheets) VALUES (2, 0, 3);
