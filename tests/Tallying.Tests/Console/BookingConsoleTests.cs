@@ -23,6 +23,28 @@ public sealed class BookingConsoleTests(ConsoleHost host)
         );
     }
 
+    [Theory]
+    [InlineData("buyer-keeps", "", true)]
+    [InlineData("buyer-has-none", "sam@example.org", false)]
+    public async Task EditBooking_WithAnotherBuyer_SaysWhatTheFormerOneKeeps(string slug, string ownEmail, bool warns)
+    {
+        await host.PutAsync($"/api/campaigns/{slug}", new { name = slug });
+        await using var page = await host.OpenPageAsync($"/console/campaigns/{slug}/people");
+        await page.ClickAsync("Add booking");
+        await page.FillAsync("Buyer’s email", "jo@example.org");
+        await page.FillAsync("Number of tickets", "1");
+        await page.FillAsync("Name on ticket 1", "Sam Wirt");
+        await page.FillAsync("Email for ticket 1", ownEmail);
+        await page.SubmitAsync();
+        await page.WaitUntilAsync(() => page.ShowsText("Edit booking"));
+        await page.ClickAsync("Edit booking");
+        Assert.False(page.ShowsText("keep working"));
+
+        await page.FillAsync("Buyer’s email", "bo@example.org");
+
+        Assert.Equal(warns, page.ShowsText("sent to jo@example.org keep working"));
+    }
+
     [Fact]
     public async Task Booking_JoinedByABlockedTicket_GetsAnAnswerForEachTicketAtTheDesk()
     {
@@ -53,7 +75,7 @@ public sealed class BookingConsoleTests(ConsoleHost host)
         await desk.SubmitAsync();
 
         desk.ShouldShow("Ada Lovelace · Ticket blocked");
-        desk.ShouldShow("Jo Falk · Present");
+        desk.ShouldShow("Jo Falk · Checked in");
         desk.ShouldShow("Check in others of this booking (1)");
         await desk.SubmitAsync();
         desk.ShouldShow("Check in others of this booking (1)");

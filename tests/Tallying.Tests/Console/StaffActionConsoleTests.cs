@@ -116,6 +116,47 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
         desk.ShouldShow("Added");
     }
 
+    [Theory]
+    [InlineData("typo", "Grace Hoper", true)]
+    [InlineData("married", "Grace Murray", true)]
+    [InlineData("relative", "Vincent Hopper", false)]
+    public async Task AddMember_WithAKnownAddress_AsksUnlessTheNameIsAnotherPersons(string slug, string name, bool asks)
+    {
+        await SampleCampaign.CreateAsync(host, $"member-{slug}");
+        await host.PutAsync($"/api/campaigns/member-{slug}/ticket-types/card", new { name = "Card", isPass = true });
+        await using var desk = await host.OpenPageAsync($"/console/desk/member-{slug}");
+        await FillAsync("Grace Hopper");
+        await desk.SubmitAsync();
+
+        await FillAsync(name);
+        await (asks ? desk.SubmitExpectingErrorAsync("This name is already on the list") : desk.SubmitAsync());
+
+        Assert.Equal(asks ? 2 : 3, (await host.ListItemsAsync($"/api/campaigns/member-{slug}/certificates")).Count);
+
+        async Task FillAsync(string member)
+        {
+            await desk.ClickAsync("Add member");
+            await desk.FillAsync("Name", member);
+            await desk.FillAsync("Email", "hopper@example.org");
+        }
+    }
+
+    [Fact]
+    public async Task CheckIn_AfterTheAttendeeHasLeft_SaysThatTheTicketIsUsed()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "used-and-left");
+        await host.PutAsync("/api/campaigns/used-and-left/zones/main", new { policy = "once" });
+        await campaign.ScanAsync();
+        await using var desk = await host.OpenPageAsync(
+            $"/console/campaigns/used-and-left/people/{campaign.CertificateId}"
+        );
+        await desk.ClickAsync("Check out");
+
+        await desk.ClickAsync("Check in");
+
+        Assert.Equal(["Ticket already used"], desk.GetTexts("dialog .note"));
+    }
+
     [Fact]
     public async Task TicketTypeAndNote_SetByStaff_AreShown()
     {

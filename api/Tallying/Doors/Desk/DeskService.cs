@@ -74,22 +74,26 @@ internal sealed class DeskService(
         return await attendees.AddDetailsAsync(slug, page, details, cancellationToken);
     }
 
-    /// <summary>Returns the attendees who have this whole name. It counts as a search.</summary>
+    /// <summary>Returns the attendees who may be this person. The name and the address each count as a search.</summary>
     public async Task<IReadOnlyList<DeskAttendee>> FindNamesakesAsync(
         Caller caller,
         string slug,
         string name,
+        string email,
         CancellationToken cancellationToken
     )
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Desk);
-        if (!IsSearchable(name))
-        {
-            return [];
-        }
+        var byName = (await SearchAsync(name)).Where(attendee => NameKey.AreSame(attendee.Name, name));
 
-        var found = await SearchAtDeskAsync(caller, slug, name, cancellationToken);
-        return [.. found.Items.Where(attendee => NameKey.AreSame(attendee.Name, name))];
+        // A family shares an address, so it counts only with a name that can be a variant of this one.
+        var byAddress = (await SearchAsync(email)).Where(attendee =>
+            attendee.Name.Length > 0 && !HolderChangeRules.IsAnotherPerson(new(attendee.Name, email), new(name, email))
+        );
+        return [.. byName.Concat(byAddress).DistinctBy(attendee => attendee.Id)];
+
+        async Task<IReadOnlyList<DeskAttendee>> SearchAsync(string search) =>
+            IsSearchable(search) ? (await SearchAtDeskAsync(caller, slug, search, cancellationToken)).Items : [];
     }
 
     /// <summary>Lists the unrevoked tickets of a booking. It counts as a search.</summary>

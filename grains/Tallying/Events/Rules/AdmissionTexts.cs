@@ -12,8 +12,12 @@ public static class AdmissionTexts
         language.Translate(ScanAnswerTexts.Describe(answer));
 
     /// <param name="isUsedUp">Whether the ticket is a card without entries, which explains a duplicate better.</param>
-    public static string GetAnswerLabel(Language language, ScanAnswer answer, bool isUsedUp) =>
-        isUsedUp && answer == ScanAnswer.Duplicate
-            ? language.P("scan result", "No entries left")
-            : GetAnswerLabel(language, answer);
+    /// <param name="isInside">Whether the attendee is present. "Already checked in" would claim that.</param>
+    public static string GetAnswerLabel(Language language, ScanAnswer answer, bool isUsedUp, bool isInside) =>
+        answer switch
+        {
+            ScanAnswer.Duplicate when isUsedUp => language.P("scan result", "No entries left"),
+            ScanAnswer.Duplicate when !isInside => language.P("scan result", "Ticket already used"),
+            _ => GetAnswerLabel(language, answer),
+        };
 }
