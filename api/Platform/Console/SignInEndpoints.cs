@@ -18,7 +18,7 @@ internal static class SignInEndpoints
         console.MapGet("sign-in", IResult (string? next, string? problem) =>
             new RazorComponentResult<SignInPage>(new { Next = GetSafeReturnUrl(next), Problem = problem })
         );
-        console.MapPost("sign-in", SignInAsync);
+        console.MapPost("sign-in", SignInAsync).WithAuditAction(PlatformAudit.SignIn);
         console.MapGet("oidc", ChallengeAsync);
         console
             .MapPost("oidc/backchannel-logout", BackchannelLogoutAsync)

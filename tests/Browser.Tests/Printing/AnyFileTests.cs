@@ -47,7 +47,7 @@ public sealed class AnyFileTests
         await page.ExpectTextAsync("#selection-words", "2 files");
 
         await page.ChooseFilesAsync(("broken.jpg", [0xFF, 0xD8, 0xFF, 0]));
-        await page.ExpectTextInNewestFileAsync(".problem", "Save it as a PDF");
+        await page.ExpectTextInNewestFileAsync(".problem", "This file is incomplete");
         using var staff = api.CreateClient();
         Assert.Equal(
             2,

@@ -113,7 +113,13 @@ public sealed class OfflineTests
 
         await Expect(page.UnsentScansStatus).ToContainTextAsync("Tout est envoyé");
         var events = await door.ReadEventsAsync(Cancellation);
-        Assert.Single(events, row => row.GetOutcome() == "first");
+
+        // If the answer was slow, the phone has undone its question and admitted the ticket by itself.
+        var effects = events.Select(row => row.GetProperty("effect").GetString()).ToList();
+        Assert.Equal(
+            1,
+            effects.Count(effect => effect is "checkedIn") - effects.Count(effect => effect is "checkInUndone")
+        );
         Assert.Equal(events.Count, events.Select(row => row.GetProperty("id").GetString()).Distinct().Count());
     }
 
