@@ -467,7 +467,8 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
         tables.ListAsync<WaitingParty>(
             $"""
             SELECT m.id AS row_id, m.address, coalesce(s.name, '') AS name, s.ticket_type, m.language,
-              wanted.starts_at AS session_start, wanted.ends_at AS session_end
+              wanted.starts_at AS session_start, wanted.ends_at AS session_end,
+              CASE WHEN s.state = {(int)SignUpState.Offered} THEN s.due_at END AS offer_end
             FROM {OutboxConditions.Rows} LEFT JOIN tally_sign_up s ON s.id = m.certificate
               LEFT JOIN tally_session wanted ON wanted.id = coalesce(l.session_id, s.session_id)
             WHERE m.message = @Message AND m.recipient = @Recipient AND {OutboxSql.IsRequested}

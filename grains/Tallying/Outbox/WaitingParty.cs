@@ -4,6 +4,7 @@ namespace Actors.Tallying.Outbox;
 /// <param name="RowId">The ID of its row in the outbox.</param>
 /// <param name="Name">The name in the form, or an empty string if a call-off has removed the entry.</param>
 /// <param name="Language">The language of the form, or null.</param>
+/// <param name="OfferEnd">When the offer of a place ends, or null if there is none.</param>
 public sealed record WaitingParty(
     long RowId,
     string Address,
@@ -11,7 +12,8 @@ public sealed record WaitingParty(
     string? TicketType,
     string? Language,
     DateTimeOffset? SessionStart,
-    DateTimeOffset? SessionEnd
+    DateTimeOffset? SessionEnd,
+    DateTimeOffset? OfferEnd
 )
 {
     /// <summary>Returns the times of the ticket that the party is waiting for.</summary>

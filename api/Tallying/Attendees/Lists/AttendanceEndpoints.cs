@@ -163,6 +163,7 @@ internal static class AttendanceEndpoints
         Caller caller,
         TimeProvider time,
         AttendanceExportService people,
+        TicketStore tickets,
         string slug,
         string? language,
         HttpResponse response,
@@ -172,7 +173,7 @@ internal static class AttendanceEndpoints
         var file = await people.ExportAttendanceAsync(caller, slug, new(), ParseLanguage(language), cancellationToken);
         response.RegisterForDispose(file);
         return Results.Stream(
-            output => file.WriteStaysCsvAsync(output, slug, time.GetUtcNow(), cancellationToken),
+            output => file.WriteStaysCsvAsync(output, tickets, slug, time.GetUtcNow(), cancellationToken),
             "text/csv; charset=utf-8",
             $"{slug}-stays.csv"
         );

@@ -119,10 +119,16 @@ internal sealed class AttendanceFile(
         WriteRowsAsync(output, ReadRows(cancellationToken).Prepend([.. Header]).ToAsyncEnumerable(), cancellationToken);
 
     /// <summary>Writes the same attendees in the same format, but with one row per stay.</summary>
-    public Task WriteStaysCsvAsync(Stream output, string slug, DateTimeOffset now, CancellationToken cancellationToken)
+    public Task WriteStaysCsvAsync(
+        Stream output,
+        TicketStore tickets,
+        string slug,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
     {
         var ids = attendees.Read(cancellationToken).Select(line => line.Uuid);
-        var rows = new StayTable(store, rules, attendees.Sessions, language, now).ReadAsync(
+        var rows = new StayTable(store, tickets, rules, attendees.Sessions, language, now).ReadAsync(
             slug,
             ids,
             cancellationToken

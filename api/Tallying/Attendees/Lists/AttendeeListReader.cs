@@ -7,6 +7,7 @@ internal sealed class AttendeeListReader(
     AttendanceStore store,
     AttendanceIndex index,
     EntryRulesLookup rules,
+    EventSessionStore sessions,
     ReadinessService readiness,
     PollCache cache,
     IOptions<TallyingOptions> options,
@@ -27,17 +28,17 @@ internal sealed class AttendeeListReader(
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var filter = filters.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow(), defaultStatus);
-        return await NarrowToFindingAsync(caller, slug, filter, filters.Finding);
+        return await NarrowAsync(caller, slug, filter, filters.Finding);
     }
 
-    /// <summary>Limits a filter to the tickets of a readiness finding, if one is given.</summary>
-    public async Task<AttendeeFilter> NarrowToFindingAsync(
-        Caller caller,
-        string slug,
-        AttendeeFilter filter,
-        string? findingId
-    )
+    /// <summary>Limits a filter to its session's entries, and to the tickets of a readiness finding, if given.</summary>
+    public async Task<AttendeeFilter> NarrowAsync(Caller caller, string slug, AttendeeFilter filter, string? findingId)
     {
+        if (await sessions.FindAsync(slug, filter.SessionId, CancellationToken.None) is { } session)
+        {
+            filter = filter with { EntriesFrom = AttendanceRules.GetEarliestEntry(filter.Rules, session) };
+        }
+
         if (string.IsNullOrEmpty(findingId))
         {
             return filter;

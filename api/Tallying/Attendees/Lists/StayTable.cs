@@ -5,6 +5,7 @@ namespace Actors.Api.Tallying.Attendees;
 /// <summary>The rows of the export of check-ins and check-outs, starting with the header.</summary>
 internal sealed class StayTable(
     AttendanceStore store,
+    TicketStore tickets,
     EntryRules rules,
     IReadOnlyDictionary<Guid, EventSession> sessions,
     Language language,
@@ -17,7 +18,7 @@ internal sealed class StayTable(
 
     public async IAsyncEnumerable<object?[]> ReadAsync(
         string slug,
-        IEnumerable<Guid> certificates,
+        IEnumerable<Guid> attendees,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
@@ -35,21 +36,37 @@ internal sealed class StayTable(
             .. SelectSessionColumns(language.L("Session")),
             language.Translate(AttendanceHeaders.Status),
         ];
-        foreach (var ids in certificates.Chunk(AttendeesPerRead))
+        foreach (var ids in attendees.Chunk(AttendeesPerRead))
         {
             var found = await store.FindAsync(slug, ids, cancellationToken);
             var ordered = found.OrderBy(attendee => Array.IndexOf(ids, attendee.Certificate.Id));
-            foreach (var row in ordered.SelectMany(attendee => AttendeeStay.List(attendee, now), CreateRow))
+            foreach (var attendee in ordered)
             {
-                yield return row;
+                var ticket = attendee.Certificate;
+                var stays = AttendeeStay.List(attendee, now).ToList();
+                var certificates = stays.Exists(stay => stay.ShownCertificate is not null)
+                    ? await tickets.ListCertificatesAsync(ticket.TicketId, cancellationToken)
+                    : [];
+                foreach (var stay in stays)
+                {
+                    var holder = stay.ShownCertificate is { } shown ? FindHolder(certificates, shown) : ticket;
+                    yield return CreateRow(attendee, holder, stay);
+                }
             }
         }
     }
 
-    private object?[] CreateRow(Attendee attendee, AttendeeStay stay) =>
+    /// <summary>Returns the last certificate of the person who showed one, because it has their current name.</summary>
+    private static CertificateInfo? FindHolder(ImmutableArray<CertificateInfo> certificates, Guid shown)
+    {
+        var holderId = certificates.FirstOrDefault(certificate => certificate.Id == shown)?.HolderId;
+        return certificates.LastOrDefault(certificate => certificate.HolderId == holderId);
+    }
+
+    private object?[] CreateRow(Attendee attendee, CertificateInfo? holder, AttendeeStay stay) =>
         [
-            attendee.Certificate.ReadHolder() is { HasName: true } holder ? holder.Name.Full : null,
-            attendee.Certificate.Email,
+            holder?.ReadHolder() is { HasName: true } person ? person.Name.Full : null,
+            holder?.Email,
             attendee.Certificate.Reference,
             attendee.Certificate.Type is { } type ? AdmissionTexts.GetTypeName(rules, type) : null,
             AdmissionTexts.GetZoneName(language, rules, stay.Zone),

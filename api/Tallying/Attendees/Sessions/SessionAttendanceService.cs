@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying.Attendees;
 internal sealed class SessionAttendanceService(
     SessionAttendanceStore store,
     AttendeeListReader lists,
+    EntryRulesLookup rules,
     RegisterLimiter limiter,
     TimeProvider time
 )
@@ -19,7 +20,8 @@ internal sealed class SessionAttendanceService(
             slug,
             nameof(FindCurrentOrNextAsync),
             getLifetime: null,
-            cancel => store.FindCurrentOrNextAsync(slug, time.GetUtcNow(), cancel),
+            async cancel =>
+                await store.FindCurrentOrNextAsync(slug, await rules.GetCurrentAsync(slug), time.GetUtcNow(), cancel),
             cancellationToken
         );
 

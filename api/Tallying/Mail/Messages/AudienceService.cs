@@ -68,6 +68,6 @@ internal sealed class AudienceService(
             SessionId = audience.SessionId,
         };
         var filter = query.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow());
-        return await lists.NarrowToFindingAsync(caller, slug, filter, audience.Finding);
+        return await lists.NarrowAsync(caller, slug, filter, audience.Finding);
     }
 }

@@ -31,7 +31,7 @@ internal sealed class NoticeComposer(
             ScheduleNoticeKind.CalledOff => await WriteCallOffAsync(requested, bundle, language, cancellationToken),
             ScheduleNoticeKind.Reminder => WriteReminder(bundle, language),
             ScheduleNoticeKind.Cancelled => await WriteCancellationAsync(bundle, language, cancellationToken),
-            _ when requested.Tickets.IsEmpty => WriteMoveForWaitingList(bundle, language),
+            _ when requested.Tickets.IsEmpty => WriteMoveForWaitingList(requested, context.Rules, bundle, language),
             _ => await WriteMoveAsync(template, bundle, language, cancellationToken),
         };
         return mail with { Mailing = $"messages/{template.Campaign}", ExpiresAt = requested.ExpiresAt };
@@ -99,7 +99,7 @@ internal sealed class NoticeComposer(
             bundle,
             language
         );
-        body.AddText($"{ticket.Name.Full}\n{language.L("Ticket code: {code}", ticket.Code)}".TrimStart());
+        body.AddText($"{ticket.GetOwnName(language)}\n{language.L("Ticket code: {code}", ticket.Code)}".TrimStart());
         var mail = Finish(ScheduleNoticeKind.Cancelled, body, bundle, language);
         return calendars.AttachAsync(mail, [ticket], language, cancellationToken);
     }
@@ -116,10 +116,31 @@ internal sealed class NoticeComposer(
         return calendars.AttachAsync(mail, bundle.Tickets, language, cancellationToken);
     }
 
-    private OutgoingMail WriteMoveForWaitingList(TicketBundle bundle, Language language)
+    private OutgoingMail WriteMoveForWaitingList(
+        RequestedMail requested,
+        EntryRules rules,
+        TicketBundle bundle,
+        Language language
+    )
     {
         var body = Begin(ScheduleNoticeKind.Moved, language.L("The date or time has changed."), bundle, language);
-        body.AddText(language.L("You keep your position on the waiting list."));
+        var offers = requested.Parties.Where(party => party.OfferEnd is not null);
+        if (offers.SelectMany(party => new[] { party.OfferEnd, party.SessionEnd }).Min() is { } end)
+        {
+            var deadline = $"{new RuleSentences(rules, language).FormatDateTime(end)} ({rules.Event.TimeZone})";
+            body.AddText(
+                language.L(
+                    "A place is still offered to you. Accept by {time} with the link in our earlier email, or the "
+                        + "offer goes to the next person.",
+                    deadline
+                )
+            );
+        }
+        else
+        {
+            body.AddText(language.L("You keep your position on the waiting list."));
+        }
+
         return Finish(ScheduleNoticeKind.Moved, body, bundle, language);
     }
 

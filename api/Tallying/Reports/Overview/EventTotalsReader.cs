@@ -58,7 +58,13 @@ internal sealed class EventTotalsReader(
             ? await cache.ReadAsync(
                 caller,
                 (schedule.Slug, nameof(FindSessionAsync)),
-                cancel => sessions.FindCurrentOrNextAsync(schedule.Slug, now, cancel),
+                async cancel =>
+                    await sessions.FindCurrentOrNextAsync(
+                        schedule.Slug,
+                        await rules.GetCurrentAsync(schedule.Slug),
+                        now,
+                        cancel
+                    ),
                 cancellationToken
             )
             : null;

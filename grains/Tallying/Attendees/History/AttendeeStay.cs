@@ -6,16 +6,22 @@ public sealed record AttendeeStay(string Zone, DateTimeOffset? Entry, DateTimeOf
     /// <summary>One of <see cref="PresenceStates"/>.</summary>
     public string Presence { get; init; } = Exit is null ? PresenceStates.NoExitRecorded : PresenceStates.CheckedOut;
 
+    /// <summary>
+    /// For a ticket that was transferred, the certificate that began the stay, or an empty UUID if that is unknown.
+    /// Otherwise null.
+    /// </summary>
+    public Guid? ShownCertificate { get; init; }
+
     /// <summary>Pairs an attendee's scans, in order of time. The end of a stay is not an exit.</summary>
     public static IEnumerable<AttendeeStay> List(Attendee attendee, DateTimeOffset now) =>
         attendee
             .History.GetPassages(attendee.Certificate.Id)
             .OrderBy(scan => (scan.Time, scan.EventId))
             .GroupBy(scan => scan.ZoneId, StringComparer.Ordinal)
-            .SelectMany(passages => Pair(passages, now))
+            .SelectMany(passages => Pair(attendee, passages, now))
             .OrderBy(stay => stay.Entry ?? stay.Exit);
 
-    private static List<AttendeeStay> Pair(IEnumerable<Scan> passages, DateTimeOffset now)
+    private static List<AttendeeStay> Pair(Attendee attendee, IEnumerable<Scan> passages, DateTimeOffset now)
     {
         List<AttendeeStay> stays = [];
         Scan? previous = null;
@@ -23,7 +29,7 @@ public sealed record AttendeeStay(string Zone, DateTimeOffset? Entry, DateTimeOf
         {
             if (scan.Type == TallyEventType.Seen)
             {
-                stays.Add(new(scan.ZoneId, scan.Time, Exit: null));
+                stays.Add(new(scan.ZoneId, scan.Time, Exit: null) { ShownCertificate = FindShown(scan) });
             }
             else if (previous is { Type: TallyEventType.Seen } && IsExitOf(previous, scan))
             {
@@ -31,7 +37,7 @@ public sealed record AttendeeStay(string Zone, DateTimeOffset? Entry, DateTimeOf
             }
             else
             {
-                stays.Add(new(scan.ZoneId, Entry: null, scan.Time));
+                stays.Add(new(scan.ZoneId, Entry: null, scan.Time) { ShownCertificate = FindShown(scan) });
             }
 
             previous = scan;
@@ -46,6 +52,11 @@ public sealed record AttendeeStay(string Zone, DateTimeOffset? Entry, DateTimeOf
         }
 
         return stays;
+
+        Guid? FindShown(Scan scan) =>
+            attendee.Certificate.HolderId == attendee.Certificate.TicketId
+                ? null
+                : attendee.History.GetScannedCertificate(scan.EventId);
     }
 
     /// <remarks>A door can have seen the exit before staff cleared the stay, and have uploaded it afterwards.</remarks>

@@ -107,18 +107,18 @@ internal sealed class AttendeeFilterSql
               ELSE '{PresenceStates.CheckedOut}' END
             """;
 
-    public string FirstEntry => HasZoneOrDay ? SelectFromFirstEntry("time") : "a.first_entry";
+    public string FirstEntry => NarrowsEntries ? SelectFromFirstEntry("time") : "a.first_entry";
 
     /// <summary>The lists' covering indexes lack this column, so it is read only if it can have a value.</summary>
     public string SessionId => _filter.Rules.Event.HasSessions ? "a.session_id" : "NULL";
 
-    public string Gate => HasZoneOrDay ? SelectFromFirstEntry("gate") : "a.gate";
+    public string Gate => NarrowsEntries ? SelectFromFirstEntry("gate") : "a.gate";
 
     /// <summary>The condition that the attendee may enter the zone on the day.</summary>
     public string IsEntitled => $"({IsValid} AND {_isEntitled})";
 
     /// <summary>The condition that the attendee has arrived, or has a valid ticket for the zone and day.</summary>
-    public string IsExpected => HasZoneOrDay ? $"({IsEntitled} OR {HasEntered})" : IsExpectedAtEvent;
+    public string IsExpected => $"({(HasZoneOrDay ? IsEntitled : IsValid)} OR {HasEntered})";
 
     /// <summary>The condition that the attendee could have entered but has not, and any session is over.</summary>
     public string IsNoShow => $"({IsValid} AND NOT {HasEntered} AND {_wasEntitled})";
@@ -126,7 +126,7 @@ internal sealed class AttendeeFilterSql
     /// <summary>The condition that the attendee checked in to the zone on the day.</summary>
     /// <remarks>Today's figures also count those who slept over. In reports, an entry belongs to its own day.</remarks>
     public string HasEntered =>
-        (HasZoneOrDay, _staysOvernight) switch
+        (NarrowsEntries, _staysOvernight) switch
         {
             (false, _) => "(a.first_entry IS NOT NULL)",
             (true, not null) when _filter.IsToday =>
@@ -153,6 +153,8 @@ internal sealed class AttendeeFilterSql
         };
 
     public bool HasZoneOrDay => _filter.ZoneId is not null || _filter.Day is not null;
+
+    private bool NarrowsEntries => HasZoneOrDay || _filter.EntriesFrom is not null;
 
     private string FromEntries => $"FROM tally_entry e WHERE e.certificate = a.certificate AND ({_entryCondition})";
 
@@ -272,6 +274,11 @@ internal sealed class AttendeeFilterSql
         foreach (var (index, zone) in _filter.Zones.Index())
         {
             var period = _filter.GetPeriod(zone);
+            if (_filter is { Day: null, EntriesFrom: { } from })
+            {
+                period = period with { From = from };
+            }
+
             Parameters[$"zone{index}"] = zone.Id;
             Parameters[$"from{index}"] = ColumnTypes.ToTicks(period.From);
             Parameters[$"until{index}"] = ColumnTypes.ToTicks(period.Until);

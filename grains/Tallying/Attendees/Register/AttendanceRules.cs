@@ -35,7 +35,7 @@ public sealed class AttendanceRules
     /// <summary>The sessions that are not called off, in order.</summary>
     public IReadOnlyList<AttendanceDate> HeldSessions => _held;
 
-    /// <summary>Groups tickets into people. Each list has at most one ticket for a session.</summary>
+    /// <summary>Groups tickets into people. Each has at most one ticket for a session, which they may have held twice.</summary>
     /// <remarks>
     /// Namesakes who share an address cannot be told apart across sessions, so their tickets are paired in a fixed
     /// order. Used tickets come first, so that a spare one does not split a person's attendance.
@@ -44,6 +44,7 @@ public sealed class AttendanceRules
     {
         var people = new Dictionary<(string Identity, int Rank), List<RegisterTicket>>();
         var ranks = new Dictionary<(string Identity, Guid? SessionId), int>();
+        var ranksByTicket = new Dictionary<(string Identity, Guid TicketId), int>();
         var separate = new List<List<RegisterTicket>>();
         foreach (var ticket in tickets.OrderBy(ticket => ticket.Marks.Count == 0).ThenBy(ticket => ticket.HolderId))
         {
@@ -53,8 +54,14 @@ public sealed class AttendanceRules
                 continue;
             }
 
-            var rank = ranks.GetValueOrDefault((identity, ticket.SessionId));
-            ranks[(identity, ticket.SessionId)] = rank + 1;
+            var ticketKey = (identity, ticket.TicketId ?? ticket.HolderId);
+            if (!ranksByTicket.TryGetValue(ticketKey, out var rank))
+            {
+                rank = ranks.GetValueOrDefault((identity, ticket.SessionId));
+                ranks[(identity, ticket.SessionId)] = rank + 1;
+                ranksByTicket[ticketKey] = rank;
+            }
+
             if (!people.TryAdd((identity, rank), [ticket]))
             {
                 people[(identity, rank)].Add(ticket);
@@ -71,6 +78,18 @@ public sealed class AttendanceRules
         // This only has to rule out placeholders such as "none". Parsing every address would take seconds.
         var isAddress = recipient.Contains('@', StringComparison.Ordinal);
         return isAddress && ownName.Length > 0 ? $"{recipient.ToLowerInvariant()}\n{NameKey.From(ownName)}" : null;
+    }
+
+    /// <summary>
+    /// Returns the time from which a ticket's entry counts for its own session. An earlier one was made before the
+    /// session was postponed, or the ticket was moved to it.
+    /// </summary>
+    public static DateTimeOffset GetEarliestEntry(EntryRules rules, EventSession session)
+    {
+        var main = rules.Zones[0];
+        var day = ZoneDays.GetPeriod(rules, main, ZoneDays.GetDay(rules, main, session.Start));
+        var doorsOpen = session.GetValidity().From;
+        return day.From < doorsOpen ? day.From : doorsOpen;
     }
 
     /// <summary>Returns the date that an entry counts for.</summary>

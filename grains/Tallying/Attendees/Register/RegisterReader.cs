@@ -47,7 +47,8 @@ public sealed class RegisterReader(
             return null;
         }
 
-        if (own.Identity is not null && rules.Event.HasSessions)
+        // Without sessions, a person has several tickets only if one was transferred back to them.
+        if (own.Identity is not null && (rules.Event.HasSessions || own.HasFormerHolder || !own.IsValid))
         {
             var ofAddress = await store.ListByRecipientAsync(campaign, own.Recipient, cancellationToken);
             foreach (var ticket in ofAddress.Where(ticket => ticket.Identity == own.Identity))
@@ -209,7 +210,7 @@ public sealed class RegisterReader(
         var hasOneHolder = current.HolderId == current.TicketId;
         return history
             .GetEntries(current.Id)
-            .Select(entry => (hasOneHolder ? current.Id : history.GetScannedCertificate(entry), entry));
+            .Select(entry => (hasOneHolder ? current.Id : history.GetScannedCertificate(entry.Scan.EventId), entry));
     }
 
     private sealed record HolderEntry(RegisterTicket Ticket, string Zone, DateTimeOffset Time);

@@ -229,7 +229,7 @@ public sealed class RegisterStore(Tables tables)
                 Type = TicketType,
                 Validity = new OwnValidity(ValidityStart, ValidityEnd).ToWindow(),
                 IsErased = Erased,
-                HasFormerHolder = HolderId != TicketId,
+                TicketId = HolderId == TicketId ? null : TicketId,
             };
         }
 

@@ -34,8 +34,11 @@ public sealed class RegisterTicket
 
     public bool IsErased { get; init; }
 
+    /// <summary>The ID of the ticket's first holder, or null if that is this one.</summary>
+    public Guid? TicketId { get; init; }
+
     /// <summary>Whether the ticket had another holder before, whose entries its certificate has taken over.</summary>
-    public bool HasFormerHolder { get; init; }
+    public bool HasFormerHolder => TicketId is not null;
 
     /// <summary>One mark for each date.</summary>
     public IReadOnlyList<AttendanceMark> Marks => _marks;

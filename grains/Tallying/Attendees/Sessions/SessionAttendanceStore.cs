@@ -7,6 +7,7 @@ public sealed class SessionAttendanceStore(Tables tables, EventSessionStore sess
     /// <remarks>Pages poll this, so it counts only the session's own tickets, as its list does.</remarks>
     public async Task<SessionAttendance?> FindCurrentOrNextAsync(
         string campaign,
+        EntryRules rules,
         DateTimeOffset now,
         CancellationToken cancellationToken
     )
@@ -18,12 +19,18 @@ public sealed class SessionAttendanceStore(Tables tables, EventSessionStore sess
             return null;
         }
 
+        var filter = new AttendeeFilter(rules, now)
+        {
+            SessionId = session.Id,
+            EntriesFrom = AttendanceRules.GetEarliestEntry(rules, session),
+        };
+        var sql = new AttendeeFilterSql(tables, campaign, filter);
         var counts = await tables.ListAsync<CountRow>(
             $"""
-            SELECT count(*) AS expected, count(a.first_entry) AS came FROM tally_attendee a
-            WHERE a.campaign = @campaign AND a.session_id = @Id AND {AttendeeFilterSql.IsExpectedAtEvent}
+            SELECT count(*) AS expected, count(*) FILTER (WHERE {sql.HasEntered}) AS came FROM tally_attendee a
+            WHERE {sql.CampaignAndType} AND {sql.IsExpected}
             """,
-            new { campaign, session.Id },
+            sql.Parameters,
             cancellationToken
         );
         return Create(session, counts[0].Expected, counts[0].Came, now);

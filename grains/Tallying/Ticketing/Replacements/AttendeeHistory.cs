@@ -80,11 +80,11 @@ public sealed class AttendeeHistory
             .Where(row => row.Certificate == current || row.Scan.Terms?.Objection != ScanAnswer.Revoked)
             .Select(row => _passages[row.Scan.EventId]);
 
-    /// <summary>Returns the certificate that was shown for an entry, or an empty UUID if it is unknown.</summary>
-    internal Guid GetScannedCertificate(AttendeeEntry entry)
+    /// <summary>Returns the certificate that was shown for a passage, or an empty UUID if it is unknown.</summary>
+    internal Guid GetScannedCertificate(Guid eventId)
     {
         // Retention can delete the original of a copy.
-        var oldest = _rowsById[GetIdAndOriginals(entry.Scan.EventId).Last()];
+        var oldest = _rowsById[GetIdAndOriginals(eventId).Last()];
         return IsCopy(oldest.Scan) ? Guid.Empty : oldest.Certificate;
     }
 

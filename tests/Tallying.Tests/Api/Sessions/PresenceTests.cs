@@ -39,6 +39,80 @@ public sealed class PresenceTests(SettlingApi api) : IClassFixture<SettlingApi>,
         Assert.Matches($",1:40:00,{ann},.*,Checked out", await ReadCsvAsync("stays.csv"));
     }
 
+    [Theory]
+    [InlineData(14, 1)]
+    [InlineData(24 + 10, 0)]
+    [InlineData((7 * 24) + 10, 0)]
+    public async Task Entry_BeforeItsSessionWasPostponed_CountsForItOnlyOnTheSameDay(int newStart, int arrived)
+    {
+        var session = await AddSessionAsync(10, 11);
+        var ann = await IssueAsync(session);
+        await IssueAsync(session);
+        await ScanAtAsync(10, ann);
+        await ScanAtAsync(10.1, ann, "check-out");
+
+        using var moved = await _campaign.StaffClient.PatchAsJsonAsync(
+            GetUrl($"/sessions/{session}"),
+            new { start = At(newStart), end = At(newStart + 1) },
+            Cancellation
+        );
+        moved.EnsureSuccessStatusCode();
+        await MoveToAsync(newStart + 0.5);
+
+        Assert.Equal(arrived, (await ListAsync($"/certificates?sessionId={session}&status=came")).Count);
+        Assert.Equal(2 - arrived, (await ListAsync($"/certificates?sessionId={session}&status=expected")).Count);
+        Assert.Equal(arrived, (int)(await _campaign.GetAsync($"/attendance?sessionId={session}"))["came"]!);
+        var rules = await api.Services.GetRequiredService<EntryRulesLookup>().GetCurrentAsync(_campaign.Slug);
+        var figures = api.Services.GetRequiredService<SessionAttendanceStore>();
+        var live = await figures.FindCurrentOrNextAsync(_campaign.Slug, rules, At(newStart), Cancellation);
+        var report = await figures.PageAsync(
+            _campaign.Slug,
+            rules,
+            new(At(0), At(200)),
+            new(),
+            At(newStart),
+            Cancellation
+        );
+        Assert.Equal(Assert.Single(report.Items), live);
+    }
+
+    [Fact]
+    public async Task Ticket_TransferredAndBack_KeepsEachStayWithItsPersonAndCountsTwoPeople()
+    {
+        var ticket = $"{Guid.NewGuid()}";
+        var cat = new { data = new { name = "Cat" }, metadata = new { email = "cat@example.org" } };
+        await _campaign.PutAsync($"/certificates/{ticket}", cat);
+        await VisitAsync(10);
+        await TransferAsync("Kim", "kim@example.org");
+        await VisitAsync(24 + 10);
+        await TransferAsync("Cat", "cat@example.org");
+        await VisitAsync(48 + 10);
+
+        var rows = (await ReadCsvAsync("stays.csv")).Split("\r\n", StringSplitOptions.RemoveEmptyEntries).Skip(1);
+        Assert.Equal(["Cat,cat@", "Kim,kim@", "Cat,cat@"], rows.Select(row => row[..8]));
+        var rules = await api.Services.GetRequiredService<EntryRulesLookup>().GetCurrentAsync(_campaign.Slug);
+        var registers = api.Services.GetRequiredService<RegisterReader>();
+        var register = await registers.ReadAsync(_campaign.Slug, rules, Register.AllDays, Cancellation);
+        Assert.Equal([2, 1], Register.SortBySurname(register.People).Select(person => person.Dates.Count()));
+        var person = await registers.FindPersonAsync(_campaign.Slug, rules, Guid.Parse(ticket), Cancellation);
+        Assert.Equal(2, person!.Dates.Count());
+
+        async Task VisitAsync(int hour)
+        {
+            Assert.Equal("admitted", await ScanAtAsync(hour, ticket));
+            await ScanAtAsync(hour + 1, ticket, "check-out");
+        }
+
+        async Task TransferAsync(string name, string email) =>
+            ticket = (string)
+                (
+                    await PostAsync(
+                        $"/certificates/{ticket}/transfer",
+                        new { data = new { name }, metadata = new { email } }
+                    )
+                )["id"]!;
+    }
+
     [Fact]
     public async Task Stay_ClearedOrADayOld_HasNoExitAndNoDuration()
     {

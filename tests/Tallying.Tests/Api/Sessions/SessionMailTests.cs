@@ -105,6 +105,21 @@ public sealed class SessionMailTests(MailFixture shared) : IClassFixture<MailFix
     }
 
     [Fact]
+    public async Task Move_WhileAPlaceIsOffered_RepeatsTheDeadline()
+    {
+        await IssueAsync("ada", _first);
+        await IssueAsync("ada", _first);
+        await SignUpAsync("bob");
+        await Schedule.ChangeAsync(_first, new(Places: new(3)));
+        AssertSays(await shared.ReadMailAsync(), "Accept by");
+
+        await Schedule.ChangeAsync(_first, new(GetTimes(days: 1)));
+
+        var (_, bob) = await ReadTwoMailsAsync();
+        AssertSays(bob, "Thursday 10 January 2036", "A place is still offered to you. Accept by");
+    }
+
+    [Fact]
     public async Task Move_OfAReplacedTicketAndBack_UpdatesTheSameEntryEachTime()
     {
         var ticket = await IssueAsync("ada", _first);

@@ -23,7 +23,7 @@ public abstract partial class AttendanceConformance<THarness>
         var totals = await Store.GetAttendanceAsync("expo", filter, Cancellation);
         var day = Assert.Single(await Store.GetBreakdownAsync("expo", filter, Cancellation));
         var page = await figures.PageAsync("expo", Scans.Rules, new(session.Start, next.End), new(), now, Cancellation);
-        var shown = await figures.FindCurrentOrNextAsync("expo", now, Cancellation);
+        var shown = await figures.FindCurrentOrNextAsync("expo", Scans.Rules, now, Cancellation);
         using var export = await Store.TakeSnapshotAsync("expo", filter, Cancellation);
 
         Assert.Equal([session.Id, session.Id], list.Items.Select(line => line.SessionId));
