@@ -34,7 +34,12 @@ internal static class DeliveryOutcomes
     }
 
     private static DevicePushOutcome Stop(DevicePushOutcome outcome) =>
-        outcome.Fate is PushFate.Waiting or PushFate.QuietHours or PushFate.Retrying or PushFate.Expired
+        outcome.Fate
+            is PushFate.Waiting
+                or PushFate.QuietHours
+                or PushFate.Retrying
+                or PushFate.Expired
+                or PushFate.ExpiredInQuietHours
             ? outcome with
             {
                 Fate = PushFate.Stopped,

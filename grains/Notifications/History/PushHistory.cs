@@ -220,7 +220,12 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
             Where = where,
             NameSearchSql = "m.search_key",
             TextSearchSql = "coalesce(m.user_id, m.group_id, m.topic_name, '')",
-            Sorts = { ["created"] = "m.created", ["summary"] = "m.search_key" },
+            Sorts =
+            {
+                ["created"] = "m.created",
+                ["due"] = "m.due",
+                ["summary"] = "m.search_key",
+            },
         };
         var parameters = new { series, now = time.GetUtcNow() };
         var page = await tables.PageAsync<MessageRow>(list, query, parameters, cancellationToken);
