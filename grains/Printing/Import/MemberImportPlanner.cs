@@ -42,7 +42,13 @@ public static class MemberImportPlanner
             }
 
             var problem = conflicts.GetValueOrDefault(row.Source.Line);
-            return (row.RejectIfProblem(problem), matcher.Find(ReadMember(table, row.Source)));
+            var values = ReadMember(table, row.Source);
+            var holder = matcher.Find(values);
+
+            // A row that gives a member's number to another person does not keep that member on the list.
+            var isOtherPerson =
+                problem is not null && holder is not null && !NameKey.AreSame(holder.Surname, values.Surname);
+            return (row.RejectIfProblem(problem), isOtherPerson ? null : holder);
         }
     }
 
