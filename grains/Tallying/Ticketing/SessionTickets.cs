@@ -28,9 +28,4 @@ internal static class SessionTickets
                 ValidityEnd = validity.Until,
             }
             : ticket;
-
-    /// <summary>Returns whether a session was moved or called off after its ticket was saved.</summary>
-    public static bool IsOutdated(CertificateInfo ticket, EventSession session) =>
-        session.IsCalledOff
-        || new OwnValidity(ticket.ValidityStart, ticket.ValidityEnd).ToWindow() != session.GetValidity();
 }
