@@ -48,7 +48,10 @@ export default defineConfig({
         // Nearly every page needs these small modules, and they compress much better as one file.
         codeSplitting: {
           groups: [
-            { name: 'common', test: /preload-helper|src[\\/](i18n[\\/]|ui[\\/](dom|http|site-data)\.ts)/ },
+            {
+              name: 'common',
+              test: /preload-helper|src[\\/](i18n[\\/]|shared[\\/]hex\.ts|ui[\\/](dom|http|site-data)\.ts)/,
+            },
           ],
         },
         // The API renders the pages that link to this style sheet, so it needs a fixed URL.

@@ -1,3 +1,4 @@
+import { toHex } from '../shared/hex';
 import { localData } from '../ui/site-data';
 
 /** "Clear my details" keeps this key. It names no person, and a new key would reset the daily limit. */
@@ -15,8 +16,7 @@ export function getGuestHeaders(): Readonly<Record<string, string>> {
 /** Gives this device a random key, unless it has one. */
 export function ensureGuestKey(): void {
   if (localData.getItem(storageKey) !== null) return;
-  const bytes = crypto.getRandomValues(new Uint8Array(keyBytes));
-  const key = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+  const key = toHex(crypto.getRandomValues(new Uint8Array(keyBytes)));
   isSaved = localData.setItem(storageKey, key);
 }
 

@@ -1,3 +1,4 @@
+import { toHex } from '../shared/hex';
 import { localData } from '../ui/site-data';
 
 export const kioskStorageKey = 'actors.kiosk';
@@ -70,6 +71,3 @@ async function hashUnlockCode(code: string, salt: string): Promise<string> {
   };
   return toHex(new Uint8Array(await crypto.subtle.deriveBits(parameters, key, 256)));
 }
-
-const toHex = (bytes: Uint8Array): string =>
-  Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');

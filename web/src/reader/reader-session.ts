@@ -8,6 +8,7 @@ import {
   type StoredReader,
   type TallyRecord,
 } from '../shared/database';
+import { toHex } from '../shared/hex';
 import { ReconnectingHub } from '../shared/hub';
 import { hasScansToRelay } from '../shared/relay';
 import {
@@ -327,7 +328,7 @@ export class ReaderSession {
     const digest = new Uint8Array(
       await crypto.subtle.digest('SHA-256', new TextEncoder().encode(scannedText)),
     );
-    const hash = Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('');
+    const hash = toHex(digest);
     const reply = await fetchCertificateMetadata(
       this.reader.campaign.slug,
       this.reader.uuid,

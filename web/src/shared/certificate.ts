@@ -1,4 +1,5 @@
 import { CborTag, decodeCbor, type CborValue } from './cbor';
+import { toHex } from './hex';
 import { normaliseTypedCode } from './typed-code';
 
 /** A public key that verifies a campaign's certificates. `kid` is its key ID. */
@@ -168,8 +169,7 @@ export function decodeClaims(payload: Uint8Array): CertificateClaims | null {
   const data = parseDataClaim(map.get(claimKeys.data));
   if (!(id instanceof Uint8Array) || id.length !== 16) return null;
   if (typeof issuedAt !== 'number' || notBefore === false || expires === false || !data) return null;
-  const hex = Array.from(id, (byte) => byte.toString(16).padStart(2, '0')).join('');
-  const certificate = hex.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
+  const certificate = toHex(id).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
   return { certificate, issuedAt, notBefore, expires, data };
 }
 
