@@ -252,8 +252,20 @@ internal sealed class Doors(FairWorld world)
             var isMissing = isListed && ticket.Presence is not "not-checked-out";
             Invariant.Holds("check-in: a withdrawn ticket is not missing", ticket.IsUsable || !isMissing, $"{ticket}");
 
+            var lastEntry = Passages
+                .FindAll(passage => passage.Chain == ticket.Chain && !passage.IsExit)
+                .MaxBy(entry => entry.At);
+            var isUsedUp =
+                world.Setup.Entrance is Entrance.OnlyOnce && ticket.SessionId.Length == 0 && lastEntry is not null;
+            Invariant.Holds(
+                "check-in: a ticket that was used up days ago is not missing",
+                !isMissing || !isUsedUp || HasUploadedRevoked || world.Now - lastEntry!.At < TimeSpan.FromHours(25),
+                $"{ticket}"
+            );
+
             var isDue =
                 ticket.IsUsable
+                && !isUsedUp
                 && running.Exists(session => ticket.SessionId.Length == 0 || session.Id == ticket.SessionId)
                 && ticket.Covers(world.Now);
             Invariant.Holds(

@@ -27,6 +27,11 @@ internal sealed class RollSql
         var alwaysOpen = roll.Zone with { Windows = null };
         var isInPeriod = Attendees.CreateWindowCondition(tables, "due", [alwaysOpen], _ => roll.Period);
         var isDue = $"{AttendeeFilterSql.IsValid} AND {isInPeriod}";
+        if (AllowanceSql.IsLimited(roll.Rules, roll.Zone))
+        {
+            isDue += $" AND NOT {CreateUsedUpCondition(roll)}";
+        }
+
         IsCandidate = "a.campaign = @campaign";
         if (roll.Rules.Event.HasSessions)
         {
@@ -81,6 +86,19 @@ internal sealed class RollSql
     public string State { get; }
 
     public string SurnameOrder { get; } = "a.surname_key";
+
+    /// <summary>Creates the condition that a ticket without a session was used up before the roll's day.</summary>
+    private string CreateUsedUpCondition(RollFilter roll)
+    {
+        var day = ZoneDays.GetDay(roll.Rules, roll.Zone, roll.Period.From);
+        Attendees.Parameters["rollDay"] = ColumnTypes.ToTicks(ZoneDays.GetPeriod(roll.Rules, roll.Zone, day).From);
+        return $"""
+            ({Attendees.SessionId} IS NULL AND a.first_entry IS NOT NULL AND a.first_entry < @rollDay AND coalesce((
+              SELECT CASE WHEN max(used.time) < @rollDay THEN count(*) END FROM tally_entry used
+              WHERE used.certificate = a.certificate AND used.zone = @zone
+            ) >= {AllowanceSql.Create(roll.Rules, roll.Zone, Attendees.Parameters)}, FALSE))
+            """;
+    }
 
     /// <summary>Skips the tickets of past sessions, except those that staff have recently let in anyway.</summary>
     private string CreateCandidateInSeriesCondition(RollFilter roll)

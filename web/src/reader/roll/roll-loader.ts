@@ -223,6 +223,7 @@ function createEntry(
     type,
     revoked,
     blocked,
+    extraEntries: ticket.extraEntries ?? 0,
     sessionId,
     validityStart,
     validityEnd,

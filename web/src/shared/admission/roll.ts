@@ -2,7 +2,15 @@
 import { splitNameIntoWords } from '../names';
 import { getDayEndAfter } from './days';
 import { getExitDeadline, getInsideUntil, type Visit } from './fold';
-import { findTicketType, getZone, listDueSessions, mainZone, type Rules, type Ticket } from './rules';
+import {
+  findTicketType,
+  getZone,
+  getZoneFor,
+  listDueSessions,
+  mainZone,
+  type Rules,
+  type Ticket,
+} from './rules';
 
 /**
  * An attendee is present while inside the zone, whatever has happened to the ticket since. After a stay that ended
@@ -19,6 +27,7 @@ export interface Stay {
   readonly until: number;
   /** When "not checked out" ends. */
   readonly exitDeadline: number;
+  readonly entries: number;
   readonly enteredAt: number;
   /** The time of the last passage, and whether that is an exit. */
   readonly seenAt: number;
@@ -29,6 +38,7 @@ export const toStay = (zone: string, visit: Visit): Stay => ({
   zone,
   until: getInsideUntil(visit),
   exitDeadline: getExitDeadline(visit),
+  entries: visit.entries,
   enteredAt: visit.lastEntry?.time ?? -Infinity,
   seenAt: visit.last?.time ?? -Infinity,
   isExit: visit.last?.type === 'exit',
@@ -54,16 +64,16 @@ export function createRollRule(
   const awaitsExit = ({ exitDeadline }: Stay) => now < exitDeadline;
   return (ticket, stays) => {
     const here = stays.find((stay) => stay.zone === zone);
-    if (headCount && hasLeftGroup(rules, stays)) return isExpected(ticket) ? 'away' : null;
+    if (headCount && hasLeftGroup(rules, stays)) return isExpected(ticket, here) ? 'away' : null;
     if (here && isInside(here)) return 'present';
     if (!headCount) {
       if (here && awaitsExit(here)) return 'not-checked-out';
-      return isExpected(ticket) ? 'missing' : null;
+      return isExpected(ticket, here) ? 'missing' : null;
     }
     // Any ticket can be with the group, as any ticket can be present.
     const isAdmitted = !types || types.includes(ticket.type ?? '');
     if (isAdmitted && stays.some(awaitsExit)) return stays.some(isInside) ? 'missing' : 'not-checked-out';
-    return isExpected(ticket) ? 'away' : null;
+    return isExpected(ticket, here) ? 'away' : null;
   };
 }
 
@@ -83,12 +93,26 @@ function hasLeftGroup(rules: Rules, stays: readonly Stay[]): boolean {
  * Returns a test of whether a ticket's holder is expected in a zone, and so is missing unless present. The zone's
  * opening times do not count, because the roll matters most after the doors have closed.
  */
-function createExpectation(rules: Rules, zone: string, now: number): (ticket: Ticket) => boolean {
+function createExpectation(
+  rules: Rules,
+  zone: string,
+  now: number,
+): (ticket: Ticket, stay?: Stay) => boolean {
   const { types, dayEnds } = getZone(rules, zone);
   const dayEnd = getDayEndAfter(now, rules.timeZone, dayEnds);
   const sessionIds = new Set(listDueSessions(rules, now).map(({ id }) => id));
-  return (ticket) => {
+  const wasUsedUpBeforeToday = (ticket: Ticket, { entries, enteredAt }: Stay) => {
+    const { policy, max } = getZoneFor(rules, zone, ticket);
+    const allowance = policy === 'once' ? 1 : policy === 'limited' ? max : null;
+    return (
+      entries > 0 &&
+      entries >= (allowance ?? Infinity) &&
+      getDayEndAfter(enteredAt, rules.timeZone, dayEnds) <= now
+    );
+  };
+  return (ticket, stay) => {
     if (ticket.revoked || ticket.blocked) return false;
+    if (stay && !ticket.sessionId && wasUsedUpBeforeToday(ticket, stay)) return false;
     if (ticket.sessionId && !sessionIds.has(ticket.sessionId)) return false;
     if (types && !types.includes(ticket.type ?? '')) return false;
     const from = Math.max(now, ticket.validityStart ?? now);
