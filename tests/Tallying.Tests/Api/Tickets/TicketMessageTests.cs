@@ -244,6 +244,20 @@ public sealed class TicketMessageTests(MailFixture shared) : IClassFixture<MailF
     }
 
     [Fact]
+    public async Task Readiness_AfterAUsedCardWasReplaced_NamesTheUnsentOne()
+    {
+        var lost = await TestTicket.IssueAsync(_campaign, "Ada", "ada@example.org");
+        await PostAsync("mailing", new TicketMessage("Ticket", "Hello", "en"));
+        await shared.ReadMailAsync();
+        Assert.Equal(HttpStatusCode.OK, (await PostAsync($"certificates/{lost.Uuid}/check-in", new { })).Status);
+
+        var (_, replacement) = await PostAsync($"certificates/{lost.Uuid}/replace", new { });
+
+        var list = await _campaign.GetAsync("/certificates?finding=tickets_unsent");
+        Assert.Equal((string?)replacement["id"], (string?)Assert.Single(list["items"]!.AsArray())!["id"]);
+    }
+
+    [Fact]
     public async Task Message_ToASearchAndRepeated_SendsOneEmailWithoutATicket()
     {
         await TestTicket.IssueAsync(_campaign, "Ada Roy", "roy@example.org");
