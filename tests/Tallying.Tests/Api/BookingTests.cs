@@ -1,3 +1,4 @@
+using Actors.ApiKit.Simulation;
 using Actors.Privacy;
 
 namespace Actors.Tallying.Tests.Api;
@@ -188,6 +189,20 @@ public sealed class BookingTests(SharedApiFactory api) : IAsyncLifetime
 
     private IPersonalDataHandler GetHandler(string kind) =>
         api.Services.GetServices<IPersonalDataHandler>().Single(handler => handler.Kind == kind);
+
+    [Fact]
+    public async Task Register_WithANamelessTicket_DoesNotListItAsItsBuyer()
+    {
+        var file = await _campaign.StaffClient.GetByteArrayAsync(
+            $"/api/campaigns/{_campaign.Slug}/register.xlsx".ToUri(),
+            Cancellation
+        );
+
+        Assert.Equal(
+            ["Name", "Booked by Jo Falk", "Sam Wirt", "Total"],
+            Workbooks.ReadRows(file).Select(row => row[0])
+        );
+    }
 
     private Task<string> ExportAsync() =>
         _campaign.StaffClient.GetStringAsync(

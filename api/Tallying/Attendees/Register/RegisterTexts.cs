@@ -3,6 +3,10 @@ namespace Actors.Api.Tallying.Attendees;
 /// <summary>The wording that the register's page, its workbook and the reports share.</summary>
 internal static class RegisterTexts
 {
+    /// <summary>Tells a nameless ticket from its buyer's own, which would otherwise have the same name.</summary>
+    public static string GetName(Language language, string name, bool isOfBuyer) =>
+        isOfBuyer ? language.L("Booked by {name}", name) : name;
+
     /// <summary>Returns an empty string if there is nothing to say, as for a date that is still to come.</summary>
     public static string GetStatus(Language language, RegisterStatus status, bool hasBegun) =>
         status switch

@@ -51,6 +51,7 @@ public sealed record RegisterView(
             new(
                 person.Main.Certificate,
                 person.Main.Name,
+                person.Main.HasBuyerName,
                 person.Main.Recipient,
                 person.Main.IsErased,
                 person.Dates.Count(),
@@ -70,6 +71,7 @@ public sealed record RegisterColumn(AttendanceDate Date, bool HasBegun, int Arri
 public sealed record RegisterRow(
     Guid Certificate,
     string Name,
+    bool HasBuyerName,
     string Recipient,
     bool IsErased,
     int Attended,

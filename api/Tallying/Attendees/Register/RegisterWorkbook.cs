@@ -56,7 +56,10 @@ internal sealed class RegisterWorkbook(Register register, DateTimeOffset now, La
             var types = person.Tickets.Select(ticket => ticket.Type).OfType<string>();
             Cell[] row =
             [
-                Workbook.CreateTextCell(person.Main.Name, text),
+                Workbook.CreateTextCell(
+                    RegisterTexts.GetName(language, person.Main.Name, person.Main.HasBuyerName),
+                    text
+                ),
                 Workbook.CreateTextCell(person.Main.Recipient, text),
                 Workbook.CreateTextCell(Join(person.Tickets.Select(ticket => ticket.Reference)), text),
                 Workbook.CreateTextCell(Join(types.Select(type => AdmissionTexts.GetTypeName(Rules, type))), text),

@@ -220,6 +220,7 @@ public sealed class RegisterStore(Tables tables)
                 HolderId = HolderId,
                 Certificate = Certificate,
                 Name = name,
+                HasBuyerName = !holder.HasName && !string.IsNullOrEmpty(BuyerName),
                 Identity = identity,
                 SessionId = SessionId,
                 IsValid = !Revoked && !Blocked,

@@ -13,6 +13,9 @@ public sealed class RegisterTicket
     /// <summary>The name to show, which can be the buyer's.</summary>
     public string Name { get; init; } = "";
 
+    /// <summary>Whether <see cref="Name"/> is the buyer's, because the ticket has none.</summary>
+    public bool HasBuyerName { get; init; }
+
     /// <inheritdoc cref="AttendanceRules.GetIdentity"/>
     public string? Identity { get; init; }
 
