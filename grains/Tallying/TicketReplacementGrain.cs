@@ -213,6 +213,11 @@ internal sealed class TicketReplacementGrain(
             return SaveCertificateStatus.Changed;
         }
 
+        if (PermitTickets.IsPermit(current))
+        {
+            return SaveCertificateStatus.FollowsPermit;
+        }
+
         var sessionId = newHolder.MergeSession(current.SessionId);
         var session = await sessions.FindAsync(current.Campaign, sessionId, CancellationToken.None);
         if (SessionTickets.Validate(current, newHolder, session) is { } refusal)

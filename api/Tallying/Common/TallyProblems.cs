@@ -90,6 +90,12 @@ public static class TallyProblems
         Translatable("This session or event has been called off.")
     );
 
+    public static readonly Problem TicketFollowsPermit = new(
+        "ticket_follows_permit",
+        409,
+        Translatable("This ticket stands for a permit. Change the dates or the holder of the permit instead.")
+    );
+
     public static readonly Problem CodeUnknown = new("code_unknown", 404, Translatable("No ticket has this code."));
     public static readonly Problem ConflictUnknown = new(
         "conflict_unknown",
@@ -214,6 +220,7 @@ public static class TallyProblems
             SaveCertificateStatus.BarcodeTaken => BarcodeTaken,
             SaveCertificateStatus.UnknownSession => SessionUnknown,
             SaveCertificateStatus.SessionCalledOff => SessionCalledOff,
+            SaveCertificateStatus.FollowsPermit => TicketFollowsPermit,
             _ => null,
         };
 

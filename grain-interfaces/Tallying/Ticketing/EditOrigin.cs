@@ -11,4 +11,7 @@ public enum EditOrigin
 
     /// <summary>It follows from a move of the session or the event, and is no obstacle to an undo.</summary>
     Derived = 2,
+
+    /// <summary>A decision of the permit that the ticket stands for. No other edit can change its validity.</summary>
+    Permit = 3,
 }

@@ -30,4 +30,7 @@ public enum SaveCertificateStatus
 
     /// <summary>The session, or the whole event, has been called off.</summary>
     SessionCalledOff,
+
+    /// <summary>The ticket stands for a permit, which decides its validity and its holder.</summary>
+    FollowsPermit,
 }

@@ -12,7 +12,7 @@ internal sealed class PermitCertificates(
 )
 {
     /// <summary>The metadata key under which a permit's certificate names its dossier.</summary>
-    public const string MetadataKey = "dossier";
+    public const string MetadataKey = PermitTickets.DossierKey;
 
     /// <summary>Returns the permit unless it has been withdrawn or refused. It may have expired.</summary>
     /// <remarks>The record is the source, because a job deletes the stored copy of an expired permit.</remarks>
@@ -72,14 +72,14 @@ internal sealed class PermitCertificates(
 
     private async Task<SaveCertificateStatus> SaveAsync(DossierCertificate certificate, Permit permit)
     {
-        // These keys and the date format are a signed data format, so they are not translated. The scanner and the
-        // attendee list find the holder's name by its keys.
+        // The date is part of a signed data format, so it is not localised. The scanner and the attendee list find the
+        // holder's name by its keys.
         ImmutableArray<TextPair> data =
         [
-            new("Autorisation", $"{permit.Number}"),
-            new("Prénom", PermitRules.MaskName(permit.FirstName)),
-            new("Nom", PermitRules.MaskName(permit.LastName)),
-            new("Naissance", $"{permit.BirthDate:dd/MM/yyyy}"),
+            new(PermitTickets.NumberKey, $"{permit.Number}"),
+            new(PermitTickets.FirstNameKey, PermitRules.MaskName(permit.FirstName)),
+            new(PermitTickets.LastNameKey, PermitRules.MaskName(permit.LastName)),
+            new(PermitTickets.BirthDateKey, $"{permit.BirthDate:dd/MM/yyyy}"),
         ];
         var fields = new TicketFields(permit.BirthDate is null ? data[..^1] : data, [new(MetadataKey, permit.Key)]);
         var period = FindPeriod(permit);
@@ -87,11 +87,13 @@ internal sealed class PermitCertificates(
             period?.Starts is { } starts ? calendar.GetStartOfDay(starts) : null,
             period?.Ends is { } ends ? calendar.GetStartOfDay(ends.AddDays(1)) : null
         );
-        var status = await SaveToCurrentAsync(certificate, new(Fields: fields, Validity: validity));
+        var edit = new TicketEdit(Fields: fields, Validity: validity, SessionId: Guid.Empty, Origin: EditOrigin.Permit);
+        var status = await SaveToCurrentAsync(certificate, edit);
         if (status is SaveCertificateStatus.Revoked)
         {
-            // The dossier is about to forget this ticket, and could then no longer withdraw it from another holder.
-            await tickets.RevokeAsync(certificate.Campaign, certificate.Id);
+            // The dossier is about to forget this ticket. It could then neither withdraw it from another holder, nor
+            // follow a replacement with which staff revive it.
+            await RevokeAsync(certificate);
         }
 
         return status;

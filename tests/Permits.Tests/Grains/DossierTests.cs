@@ -137,6 +137,12 @@ public sealed class DossierTests
         var issued = (await world.GetDossierGrain(dossier).IssueCertificateAsync("permits")).Certificate!;
         var tickets = world.Cluster.Services.GetRequiredService<Actors.Tallying.Ticketing.Tickets>();
         var second = (await tickets.ReplaceAsync("permits", issued.Id))!.Value;
+        if (isTransferred)
+        {
+            // Earlier versions transferred a permit's ticket like any other.
+            await tickets.ChangeAsync("permits", second, new(Fields: new([], []), Origin: EditOrigin.Permit));
+        }
+
         var third = isTransferred
             ? (await tickets.TransferAsync("permits", second, new(Name: "Bo Kern"))).Certificate!.Id
             : (await tickets.ReplaceAsync("permits", second))!.Value;
@@ -150,6 +156,28 @@ public sealed class DossierTests
         Assert.Equal((isRevoked, state is "refused"), (after.Revoked, after.Erased));
         Assert.Equal(!isRevoked, after.ValidityEnd < before.ValidityEnd);
         Assert.Equal(isRevoked ? null : issued, (await world.GetDossierGrain(dossier).GetAsync())!.Certificate);
+    }
+
+    [Fact]
+    public async Task PermitQrCode_RevokedByStaffBeforeThePermitChanged_CannotBeRevived()
+    {
+        await using var world = await PermitWorld.StartAsync();
+        var dossier = new SampleDossier()
+            .WithState("closed", world.Now)
+            .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
+        await world.SaveDossierAsync(dossier);
+        await world.Cluster.Grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
+        var issued = (await world.GetDossierGrain(dossier).IssueCertificateAsync("permits")).Certificate!;
+        var tickets = world.Cluster.Services.GetRequiredService<Actors.Tallying.Ticketing.Tickets>();
+        await tickets.RevokeAsync("permits", issued.Id);
+
+        await world.SaveDossierAsync(
+            dossier
+                .WithState("closed", world.Now.AddSeconds(1))
+                .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(200))
+        );
+
+        Assert.Null(await tickets.ReplaceAsync("permits", issued.Id));
     }
 
     [Fact]

@@ -89,6 +89,20 @@ public sealed class PermitSimulationTests : SimulationTests
             """
         );
 
+    [Fact]
+    public Task QrCode_OfAnExpiredPermit_CannotBeExtendedOrTransferredAtTheEvent() =>
+        ReplayAsync(
+            """
+            PermitOffice(MidJune, HasPermits: true)
+            IssueCode(Ada)
+            Correct(Ada, Past, Usual)
+            OverrideCode(Ada, Renew)
+            OverrideCode(Ada, ChangeValidity)
+            OverrideCode(Ada, Transfer)
+            ScanCode(Ada)
+            """
+        );
+
     [Theory]
     [InlineData("RemoveTerm(Ada)")]
     [InlineData("RemoveTerm(Ada, First: true)")]

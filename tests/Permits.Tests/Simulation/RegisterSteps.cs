@@ -312,6 +312,54 @@ internal sealed record ReplaceCode(Applicant Applicant) : PermitStep(Applicant)
     }
 }
 
+/// <summary>What staff of the event can try on the ticket of a permit.</summary>
+internal enum TicketAction
+{
+    Renew,
+    ChangeValidity,
+    Transfer,
+}
+
+/// <summary>Staff of the event treat a permit's ticket like any other. It must still follow the permit.</summary>
+[Step("QR code", Weight = 6)]
+internal sealed record OverrideCode(Applicant Applicant, TicketAction Action) : PermitStep(Applicant)
+{
+    protected override bool IsPossibleIn(OfficeWorld world) =>
+        base.IsPossibleIn(world)
+        && world.Codes.Exists(code => code.PermitId == world.GetId(Applicant) && !code.HasEnded);
+
+    protected override async Task<Outcome> RunAsync(OfficeWorld world, string id)
+    {
+        var code = world.Codes.Last(code => code.PermitId == id && !code.HasEnded);
+        var path = $"{OfficeWorld.Campaign}/certificates/{code.Id}";
+        var lastDay = world.Today.AddYears(5);
+        var ticket = await world.Staff.GetJsonAsync(path);
+        var reply = Action switch
+        {
+            TicketAction.Renew => await world.Staff.PutAsync(
+                $"{path}/pass/extensions/{Guid.NewGuid()}",
+                new { lastDay }
+            ),
+            TicketAction.ChangeValidity => await world.Staff.PutAsync(
+                path,
+                new
+                {
+                    data = ticket["data"],
+                    metadata = ticket["metadata"],
+                    validityEnd = World.At(lastDay),
+                }
+            ),
+            _ => await world.Staff.PostAsync($"{path}/transfer", new { data = new { name = "Grace Hopper" } }),
+        };
+        Invariant.Holds(
+            "permits: only the permit changes the validity and the holder of its QR code",
+            !reply.IsSuccess && reply.Json.Text("code") is "ticket_follows_permit",
+            $"{reply}"
+        );
+        return reply.Outcome;
+    }
+}
+
 /// <summary>A patrol scans the newest QR code of a permit. A repeat scan does not matter for a permit.</summary>
 [Step("QR code", Weight = 15)]
 internal sealed record ScanCode(Applicant Applicant) : PermitStep(Applicant)

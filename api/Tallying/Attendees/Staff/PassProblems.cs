@@ -57,6 +57,7 @@ internal static class PassProblems
                 Translatable("The validity has changed since this renewal. Take back the later change first.")
             ),
             PassStatus.InSession => InSession,
+            PassStatus.FollowsPermit => TallyProblems.TicketFollowsPermit,
             _ => null,
         };
 }

@@ -22,6 +22,9 @@ public sealed record PassView(
     Guid? SessionId = null
 )
 {
+    /// <summary>Whether a permit sets the validity, so that the ticket cannot be renewed.</summary>
+    internal bool IsPermit { get; init; }
+
     internal static PassView Create(
         CertificateInfo certificate,
         AdmissionState state,
@@ -41,6 +44,9 @@ public sealed record PassView(
             PassPeriods.FindRenewedEnd(certificate, rules, now),
             [.. (certificate.Pass ?? Pass.Empty).Extensions.Reverse()],
             certificate.SessionId
-        );
+        )
+        {
+            IsPermit = PermitTickets.IsPermit(certificate),
+        };
     }
 }

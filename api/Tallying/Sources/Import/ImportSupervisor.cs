@@ -17,6 +17,7 @@ internal sealed class ImportSupervisor(
         AttendeeRowProblems.TicketErased,
         AttendeeRowProblems.EditedDuringImport,
         AttendeeRowProblems.SessionCalledOff,
+        AttendeeRowProblems.FollowsPermit,
         new(TallyProblems.SessionUnknown.Code, TallyProblems.SessionUnknown.Title),
         new(TallyProblems.CampaignUnknown.Code, TallyProblems.CampaignUnknown.Title),
         new(TallyProblems.OtherCampaign.Code, TallyProblems.OtherCampaign.Title),

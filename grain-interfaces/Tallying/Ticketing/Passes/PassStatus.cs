@@ -33,4 +33,7 @@ public enum PassStatus
 
     /// <summary>A session sets the validity, so the certificate cannot be renewed.</summary>
     InSession,
+
+    /// <summary>A permit sets the validity, so the certificate cannot be renewed.</summary>
+    FollowsPermit,
 }

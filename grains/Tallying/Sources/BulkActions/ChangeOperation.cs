@@ -91,13 +91,11 @@ internal sealed class ChangeOperation(
                 saved.Revision == ticket.Revision ? BulkOutcome.Unchanged : BulkOutcome.Done
             ),
             { Status: SaveCertificateStatus.Revoked } => BulkItem.Refuse(ticket.Id, ScanAnswer.Revoked),
-            { Status: SaveCertificateStatus.UnknownSession or SaveCertificateStatus.SessionCalledOff } => new(
-                ticket.Id,
-                BulkOutcome.Refused
-            )
             {
-                Rejection = outcome.Status,
-            },
+                Status: SaveCertificateStatus.UnknownSession
+                    or SaveCertificateStatus.SessionCalledOff
+                    or SaveCertificateStatus.FollowsPermit
+            } => new(ticket.Id, BulkOutcome.Refused) { Rejection = outcome.Status },
             _ => throw new InvalidOperationException($"The edit was rejected: {outcome.Status}."),
         };
     }

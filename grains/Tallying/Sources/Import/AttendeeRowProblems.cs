@@ -51,6 +51,11 @@ public static class AttendeeRowProblems
         Translatable("This session has been called off.")
     );
 
+    public static readonly ImportProblem FollowsPermit = new(
+        "ticket_follows_permit",
+        Translatable("This ticket stands for a permit. Change the dates or the holder of the permit instead.")
+    );
+
     public static readonly ImportProblem EditedDuringImport = new(
         "certificate_changed",
         Translatable("This attendee was edited during the import. Import the file again.")

@@ -82,15 +82,25 @@ internal static class CertificateEdits
             return Reject(SaveCertificateStatus.SessionCalledOff);
         }
 
-        next = PassPeriods.ApplyTo(SessionTickets.ApplyTo(next, session), current, edit, rules, now);
-        if (!isNew && current.HasContent(next.GetContent()))
+        var isFromPermit = edit.Origin is EditOrigin.Permit;
+        next = isFromPermit
+            ? PermitTickets.WithoutPeriod(next)
+            : PassPeriods.ApplyTo(SessionTickets.ApplyTo(next, session), current, edit, rules, now);
+        var keepsContent = !isNew && current.HasContent(next.GetContent());
+        if (!keepsContent && edit.Expected is { } expected && (isNew || !current.HasContent(expected)))
         {
-            // With the same arrays, an edit that changes nothing returns an equal certificate.
-            return new(SaveCertificateStatus.Saved, next with { Data = current.Data, Metadata = current.Metadata });
+            return Reject(SaveCertificateStatus.Changed);
         }
 
-        return edit.Expected is { } expected && (isNew || !current.HasContent(expected))
-            ? Reject(SaveCertificateStatus.Changed)
+        // PassRules has decided an edit that states the pass. It still lets staff take an earlier renewal back.
+        if (!isFromPermit && edit.Pass is null && PermitTickets.OverridesPermit(current, next))
+        {
+            return Reject(SaveCertificateStatus.FollowsPermit);
+        }
+
+        // With the same arrays, an edit that changes nothing returns an equal certificate.
+        return keepsContent
+            ? new(SaveCertificateStatus.Saved, next with { Data = current.Data, Metadata = current.Metadata })
             : new(SaveCertificateStatus.Saved, next with { Version = GetNextVersion(current, now) });
     }
 

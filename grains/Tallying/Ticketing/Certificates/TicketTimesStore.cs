@@ -44,7 +44,7 @@ public sealed class TicketTimesStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns the certificates that have a validity of their own and can still be changed.</summary>
+    /// <summary>Returns the certificates that have a validity of their own, which a move can change.</summary>
     internal async Task<IReadOnlyCollection<DatedTicket>> ListAsync(
         string campaign,
         CancellationToken cancellationToken
@@ -61,6 +61,7 @@ public sealed class TicketTimesStore(Tables tables)
                 FROM tally_certificate
                 WHERE campaign = @campaign AND change > @after AND NOT revoked AND NOT erased
                   AND (validity_start IS NOT NULL OR validity_end IS NOT NULL) AND session_id IS NULL
+                  AND NOT {PermitTickets.IsPermitSql}
                 ORDER BY change LIMIT {PageSize}
                 """,
                 new { campaign, after },

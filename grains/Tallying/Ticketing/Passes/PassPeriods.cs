@@ -63,6 +63,7 @@ public static class PassPeriods
         if (
             certificate.ValidityEnd is not { } end
             || certificate.SessionId is not null
+            || PermitTickets.IsPermit(certificate)
             || EventDays.IsUnlimited(end)
             || rules.FindType(certificate.Type)?.ValidFor is not { } period
         )

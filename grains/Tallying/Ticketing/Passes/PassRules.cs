@@ -52,8 +52,11 @@ public static class PassRules
     {
         var known = certificate.Pass?.Extensions.FirstOrDefault(extension => extension.Id == command.Id);
         var balance = rules.GetZoneFor(Zone.MainId, certificate.GetCurrentTerms()).Max - entriesUsed;
+        var isPermit = PermitTickets.IsPermit(certificate);
         return (command.Action, known) switch
         {
+            (_, null) when command.Renews && isPermit => (PassStatus.FollowsPermit, certificate),
+            (PassAction.ApplyPeriod, _) when isPermit => (PassStatus.Unchanged, certificate),
             (_, null) when command.Renews && certificate.SessionId is not null => (PassStatus.InSession, certificate),
             (PassAction.ApplyPeriod, _) => ApplyPeriod(certificate, rules),
             (PassAction.Undo, null) => (PassStatus.UnknownExtension, certificate),

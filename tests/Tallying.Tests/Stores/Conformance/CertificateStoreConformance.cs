@@ -42,6 +42,8 @@ public abstract partial class CertificateStoreConformance<THarness> : StorageCon
         await Store.SaveAsync(dated, "ABCD1234");
         await Store.SaveAsync(dated with { Id = Guid.NewGuid(), ValidityStart = null }, "ABCD1235");
         await Store.SaveAsync(dated with { Id = Guid.NewGuid(), Revoked = true }, "ABCD1236");
+        var permit = dated with { Data = [new("Autorisation", "7")], Metadata = [new("dossier", "manual_7")] };
+        await Store.SaveAsync(permit with { Id = Guid.NewGuid() }, "ABCD1237");
 
         var listed = Assert.Single(await times.ListAsync("expo", cancellation));
 

@@ -56,7 +56,7 @@ internal static class OutcomeRules
     private static PlannedRow DecideValid(PlannedRow row)
     {
         var edit = row.ToEdit();
-        if ((FindTicketProblem(row) ?? FindEditProblem(edit)) is { } problem)
+        if ((FindTicketProblem(row) ?? FindPermitProblem(row, edit) ?? FindEditProblem(edit)) is { } problem)
         {
             return row.Refuse(problem);
         }
@@ -79,6 +79,13 @@ internal static class OutcomeRules
                 ImportTable.NumberRounded,
             _ => null,
         };
+
+    private static ImportProblem? FindPermitProblem(PlannedRow row, TicketEdit edit) =>
+        row.Ticket is { } known
+        && PermitTickets.IsPermit(known)
+        && (row.IsTransfer || PermitTickets.OverridesPermit(known, edit.ApplyTo(known)))
+            ? AttendeeRowProblems.FollowsPermit
+            : null;
 
     private static ImportProblem? FindEditProblem(TicketEdit edit)
     {
