@@ -17,6 +17,17 @@ internal static class AttendanceLabels
             _ => key,
         };
 
+    /// <summary>Returns the label of a ticket's field. The keys of a permit's ticket are French everywhere.</summary>
+    public static string GetFieldLabel(CertificateInfo ticket, string key, Language language) =>
+        (PermitTickets.IsPermit(ticket), key) switch
+        {
+            (true, PermitTickets.NumberKey) => language.L("Permit number"),
+            (true, PermitTickets.FirstNameKey) => language.L("First name"),
+            (true, PermitTickets.LastNameKey) => language.L("Last name"),
+            (true, PermitTickets.BirthDateKey) => language.L("Date of birth"),
+            _ => GetFieldLabel(key, language),
+        };
+
     /// <summary>Returns a field's header in exports. Spreadsheets match these words, so do not reword them.</summary>
     public static string GetExportedFieldLabel(string key, Language language) =>
         key switch
