@@ -309,6 +309,13 @@ internal sealed partial class TerminalGrain(
 
     public async Task CleanUpAsync(DateTimeOffset queuedBefore)
     {
+        // A terminal that never returns would otherwise hold its members' sheets for as long as the files are kept.
+        var withoutUnreported = _terminal.FinishUnreportedJobs(_lease.IsConnected, time.GetUtcNow());
+        if (withoutUnreported.Items.Length < _terminal.Items.Length)
+        {
+            await StoreAndPropagateAsync(withoutUnreported);
+        }
+
         await CancelJobsAsync(job => job.QueuedAt < queuedBefore);
         if (_lease.IsConnected)
         {

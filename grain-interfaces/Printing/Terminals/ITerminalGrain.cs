@@ -126,7 +126,10 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("report-printer"), Idempotent]
     Task ReportPrinterAsync(Guid connection, PrinterReport report);
 
-    /// <summary>Cancels old jobs, and frees the expired QR tokens of a terminal that is not connected.</summary>
+    /// <summary>
+    /// Cancels old jobs, and ends interrupted ones after a day. Frees the expired QR tokens of a terminal that is not
+    /// connected.
+    /// </summary>
     [Alias("clean-up"), Idempotent]
     Task CleanUpAsync(DateTimeOffset queuedBefore);
 

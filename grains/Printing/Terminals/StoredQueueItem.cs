@@ -31,6 +31,8 @@ internal sealed record StoredQueueItem(
     /// <summary>Returns whether this is a badge that the terminal has acknowledged, but not reported on.</summary>
     public bool IsUnstartedBadge() => IsTaken && Progress.State is PrintState.Taken && BadgeJob.IsBadge(Item);
 
+    public StoredQueueItem AsInterrupted() => this with { Progress = Progress with { State = PrintState.Unknown } };
+
     /// <summary>
     /// Returns a copy with a terminal's report. Only a failed job keeps the number of printed sheets, which cannot
     /// exceed the sheets that were reserved.

@@ -304,21 +304,19 @@ internal sealed record TerminalState
     public TerminalState Disconnect(DateTimeOffset now)
     {
         var items = Items.Select(item =>
-            item.IsTaken && !item.IsUnstartedBadge()
-                ? item with
-                {
-                    Progress = item.Progress with { State = PrintState.Unknown },
-                }
-                : item with
-                {
-                    IsPlain = false,
-                }
+            item.IsTaken && !item.IsUnstartedBadge() ? item.AsInterrupted() : item with { IsPlain = false }
         );
-        var lost = this with { Items = [.. items] };
-        return lost
-            .Items.Where(item => item.TakenAt + s_reportTimeout < now)
-            .Aggregate(lost, static (next, item) => next.FinishItem(item));
+        return (this with { Items = [.. items] }).FinishUnreportedJobs(isConnected: false, now);
     }
+
+    /// <summary>Ends the interrupted jobs that were acknowledged more than a day ago, without a charge.</summary>
+    /// <param name="isConnected">If true, only jobs whose state is unknown count as interrupted.</param>
+    public TerminalState FinishUnreportedJobs(bool isConnected, DateTimeOffset now) =>
+        Items
+            .Where(item => item.TakenAt + s_reportTimeout < now)
+            .Where(item => !isConnected || item.Progress.State is PrintState.Unknown)
+            .Select(item => item.IsUnstartedBadge() ? item : item.AsInterrupted())
+            .Aggregate(this, static (next, item) => next.FinishItem(item));
 
     /// <summary>Returns a copy without this member's entries in <see cref="Releases"/>.</summary>
     public TerminalState RemovePendingReleases(long member) =>

@@ -188,6 +188,33 @@ public sealed class TerminalOutcomeTests
         Assert.Equal(file.Sheets - 2, await world.Quota.GetReservedSheetsAsync());
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task CleanUp_ADayAfterATerminalVanishedMidJob_FreesTheSheets(bool isNoticed)
+    {
+        await using var world = await PrintWorld.StartAsync();
+        var job = world.CreatePrintRequest();
+        await SubmitAsync(world, job);
+        await ConnectAsync(world, s_kiosk);
+        Assert.True(await world.Terminal.AcknowledgeAsync(_connection, job.Id));
+        if (isNoticed)
+        {
+            await world.Terminal.DisconnectAsync(_connection);
+        }
+
+        await world.Cluster.DeactivateAllAsync();
+        world.Cluster.Clock.Advance(TimeSpan.FromHours(23));
+        await world.Terminal.CleanUpAsync(queuedBefore: DateTimeOffset.MinValue);
+        Assert.Equal(PrintWorld.SheetsInFile, await world.Quota.GetReservedSheetsAsync());
+
+        world.Cluster.Clock.Advance(TimeSpan.FromHours(2));
+        await world.Terminal.CleanUpAsync(queuedBefore: DateTimeOffset.MinValue);
+
+        Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());
+        Assert.Equal(PrintState.Unknown, await GetStateAsync(world.Terminal, job));
+    }
+
     private static async Task<PrintState> GetStateAsync(ITerminalGrain terminal, QueuePrintJob job) =>
         (await terminal.GetJobAsync(job.Id))!.Progress.State;
 

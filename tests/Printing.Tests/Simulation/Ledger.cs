@@ -56,6 +56,9 @@ internal sealed record Order(string? Job, string Upload, Terminal Terminal, int 
     /// <summary>Whether the Windows terminal has downloaded it, which is all that it tells.</summary>
     public bool IsDownloaded { get; init; }
 
+    /// <summary>When the kiosk was allowed to print it.</summary>
+    public DateTimeOffset? TakenAt { get; init; }
+
     /// <summary>The sheets that the kiosk has reported.</summary>
     public int Printed { get; init; }
 

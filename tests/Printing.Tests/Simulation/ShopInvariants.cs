@@ -123,6 +123,11 @@ internal sealed class ShopInvariants(ShopWorld world)
         {
             var job = jobs.Find(job => job.Text("id") == orders.Key);
             var isOpen = job?.Flag("isOpen") is true;
+            Invariant.Holds(
+                "printing: an interrupted job holds its sheets for a day at most",
+                !isOpen || !orders.Any(IsAbandoned),
+                $"{orders.First()}: {job}"
+            );
             if (!isOpen && orders.Any(order => order.IsOpen))
             {
                 Invariant.Holds(
@@ -153,6 +158,10 @@ internal sealed class ShopInvariants(ShopWorld world)
     /// <summary>A job waits as long as its files exist. A terminal has a day to say how one ended.</summary>
     private bool MayBeGivenUp(Order order) =>
         order.IsWaiting ? !world.IsLive(Ledger.Get(order.Upload)) : world.Now - order.At > TimeSpan.FromDays(1);
+
+    /// <summary>The hourly clean-up has run since the day that an absent terminal has for its report.</summary>
+    private bool IsAbandoned(Order order) =>
+        !world.GetDevice(order.Terminal).IsConnected && world.Now - order.TakenAt > TimeSpan.FromHours(26);
 
     private void CheckMember(JsonNode member, Limits general)
     {

@@ -73,7 +73,7 @@ internal sealed record WorkOnJob(Progress Progress) : Step<ShopWorld>
         if (isWanted)
         {
             world.Kiosk.Acknowledged.Add(id);
-            world.Ledger.SetState(id, "taken");
+            orders.ForEach(order => world.Ledger.Update(order, order with { State = "taken", TakenAt = world.Now }));
             await world.Kiosk.DownloadAsync(job);
         }
 
