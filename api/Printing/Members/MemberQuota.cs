@@ -10,7 +10,7 @@ namespace Actors.Api.Printing;
 /// The sheets that both limits leave, or null if there is no limit. Negative if a limit was lowered below the usage.
 /// </param>
 /// <param name="DailySheets">The member's individual daily limit, or else the general one. Null if unlimited.</param>
-/// <param name="Released">The printed sheets that staff released beyond the limits.</param>
+/// <param name="Released">The printed sheets that staff released beyond the limits, without refunded prints.</param>
 public sealed record MemberQuota(
     long Id,
     string Surname,

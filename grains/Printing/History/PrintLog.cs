@@ -8,6 +8,9 @@ namespace Actors.Printing;
 /// </summary>
 public sealed class PrintLog(Tables tables)
 {
+    /// <summary>The sheets of a row that every view shows as released. A refund returns them to the release.</summary>
+    internal const string ReleasedSql = "CASE WHEN is_refunded THEN 0 ELSE released END";
+
     private const string PeriodSql = "at >= @since AND at < @until";
 
     /// <summary>
@@ -94,7 +97,7 @@ public sealed class PrintLog(Tables tables)
         var sums = await tables.ListAsync<PrintTotals>(
             $"""
             SELECT CAST({key} AS text) AS key, count(*) AS prints, CAST(sum(sheets) AS bigint) AS sheets,
-              CAST(sum(CASE WHEN is_refunded THEN 0 ELSE released END) AS bigint) AS released
+              CAST(sum({ReleasedSql}) AS bigint) AS released
             FROM print_fact WHERE {PeriodSql} GROUP BY {key} ORDER BY {key} NULLS FIRST LIMIT @limit
             """,
             new

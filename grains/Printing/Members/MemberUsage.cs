@@ -4,7 +4,8 @@ namespace Actors.Printing;
 /// <param name="OwnLimit">The member's individual monthly limit, or null if the general limit applies.</param>
 /// <param name="Granted">The sheets that staff added or refunded this month, minus those that they deducted.</param>
 /// <param name="GeneralLimit">The limit that staff set, or null if <c>Print:MonthlySheets</c> applies.</param>
-/// <param name="Released">The part of <paramref name="Printed"/> that staff released beyond the limits.</param>
+/// <param name="Released">The part of <paramref name="Printed"/> that staff released, without refunded prints.</param>
+/// <param name="UsedThisMonth">The sheets that count towards this month's limit, after its grants.</param>
 /// <param name="UsedToday">The sheets that count towards today's limit, after today's grants.</param>
 public sealed record MemberUsage(
     long Member,
@@ -13,6 +14,7 @@ public sealed record MemberUsage(
     long Printed,
     int? GeneralLimit,
     long Released,
+    long UsedThisMonth,
     long UsedToday,
     int? OwnDailyLimit,
     int? GeneralDailyLimit
@@ -32,7 +34,7 @@ public sealed record MemberUsage(
         var allowances = new List<SheetAllowance>();
         if (GetMonthlyLimit(options) is { } monthly)
         {
-            allowances.Add(new(monthly, monthly + Granted - (Printed - Released) - reservedSheets));
+            allowances.Add(new(monthly, monthly - UsedThisMonth - reservedSheets));
         }
 
         if (GetDailyLimit() is { } daily)

@@ -23,7 +23,9 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
               shared.sheets AS general_limit, shared.daily_sheets AS general_daily_limit,
               {SumSql("sheets", "print_grant", monthSql)} AS granted,
               {SumSql("sheets", "print_fact", monthSql)} AS printed,
-              {SumSql("released", "print_fact", monthSql)} AS released,
+              {SumSql(PrintLog.ReleasedSql, "print_fact", monthSql)} AS released,
+              {SumSql("sheets - released", "print_fact", monthSql)}
+                - {SumSql("sheets", "print_grant", monthSql)} AS used_this_month,
               {SumSql("sheets - released", "print_fact", daySql)}
                 - {SumSql("sheets", "print_grant", daySql)} AS used_today
             FROM {tables.JsonRowsSql("@rows", "id bigint")}

@@ -127,6 +127,33 @@ public sealed class PrintSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Job_KioskVanishedWhilePrinting_IsGivenUpAfterADay() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, None)
+            SetLimit(Ada, SixADay)
+            TypePin(AdasLetter, Kiosk)
+            WorkOnJob(Printing)
+            Unplug(Kiosk)
+            Wait(ADay)
+            Wait(ADay)
+            """
+        );
+
+    [Fact]
+    public Task Refund_OfAReleasedPrint_LowersTheReleasedSheetsInEveryView() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, None)
+            SetLimit(Ada, Zero)
+            Release(AdasLetter)
+            TypePin(AdasLetter, Kiosk)
+            WorkOnJob(Done)
+            Refund(AdasLetter)
+            """
+        );
+
+    [Fact]
     public Task UndoImport_BlockLiftedAndSetAgain_KeepsIt() =>
         ReplayAsync(
             """

@@ -36,6 +36,10 @@ internal sealed class ShopInvariants(ShopWorld world)
         return _facts;
     }
 
+    /// <summary>The list of members and the statistics must both show this figure.</summary>
+    private static int CountReleased(IEnumerable<Printout> printouts) =>
+        printouts.Where(printout => !printout.IsRefunded).Sum(printout => printout.Released);
+
     private void CheckDecisions(Limits general)
     {
         var values = new Dictionary<ValueKey, string>
@@ -191,16 +195,7 @@ internal sealed class ShopInvariants(ShopWorld world)
         Invariant.Agree(
             Charges,
             $"{person}: printed, released, granted, held, left",
-            (
-                "the paper",
-                (
-                    printouts.Sum(printout => printout.Sheets),
-                    printouts.Sum(printout => printout.Released),
-                    granted,
-                    held,
-                    left
-                )
-            ),
+            ("the paper", (printouts.Sum(printout => printout.Sheets), CountReleased(printouts), granted, held, left)),
             (
                 "the list",
                 (
@@ -246,11 +241,7 @@ internal sealed class ShopInvariants(ShopWorld world)
             .Select(row => $"{row["key"]}: {row["prints"]}, {row["sheets"]}, {row["released"]}");
         var printed = Ledger
             .Printouts.GroupBy(getKey)
-            .Select(row =>
-            {
-                var released = row.Where(printout => !printout.IsRefunded).Sum(printout => printout.Released);
-                return $"{row.Key}: {row.Count()}, {row.Sum(printout => printout.Sheets)}, {released}";
-            });
+            .Select(row => $"{row.Key}: {row.Count()}, {row.Sum(printout => printout.Sheets)}, {CountReleased(row)}");
         Invariant.Agree(
             Charges,
             $"prints, sheets and released sheets by {by}",

@@ -77,8 +77,8 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         Assert.False(await quotas.HasGrantAsync(grant, member: 2, Cancellation));
         Assert.Equal(
             [
-                new(1, 10, -3, 6, null, Released: 0, UsedToday: 5, null, null),
-                new(3, null, 5, 0, null, Released: 0, UsedToday: -5, null, null),
+                new(1, 10, -3, 6, null, Released: 0, UsedThisMonth: 9, UsedToday: 5, null, null),
+                new(3, null, 5, 0, null, Released: 0, UsedThisMonth: -5, UsedToday: -5, null, null),
             ],
             await quotas.ListUsageAsync([1, 3], paris, Cancellation)
         );
@@ -141,6 +141,21 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
             Cancellation
         );
         Assert.Equal(new("7", Prints: 2, Sheets: 6, Released: 1), Assert.Single(totals));
+    }
+
+    [Fact]
+    public async Task ListUsage_AfterAReleasedPrintWasRefunded_CountsItNeitherAsReleasedNorAsUsed()
+    {
+        var quotas = Storage.GetService<QuotaStore>();
+        var now = Storage.Clock.GetUtcNow();
+        var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), Member: 7, "hall", now, Sheets: 3);
+        await Storage.GetService<JobReleaseStore>().SetAsync(print.File, sheets: 2, heldUntil: now, Cancellation);
+        await PrintLog.AddAsync(print, Cancellation);
+
+        await quotas.GrantAsync(print.Id, member: 7, sheets: 1, Cancellation);
+
+        var usage = Assert.Single(await quotas.ListUsageAsync([7], TimeZoneInfo.Utc, Cancellation));
+        Assert.Equal((3L, 0L, 0L), (usage.Printed, usage.Released, usage.UsedThisMonth));
     }
 
     [Fact]
