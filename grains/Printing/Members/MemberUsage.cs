@@ -26,7 +26,7 @@ public sealed record MemberUsage(
 
     /// <summary>
     /// Returns the limit that leaves the fewest sheets, or null if there is no limit. The sheets left are negative if
-    /// usage exceeds the limit.
+    /// usage exceeds a limit.
     /// </summary>
     public SheetAllowance? GetAllowance(PrintingOptions options, long reservedSheets)
     {
@@ -42,6 +42,9 @@ public sealed record MemberUsage(
             allowances.Add(new(daily, daily - UsedToday - reservedSheets, IsDaily: true));
         }
 
-        return allowances.MinBy(allowance => allowance.Left);
+        // A limit of 0 is named even if the other one leaves less, because no later day or month lifts it.
+        var tightest = allowances.MinBy(allowance => allowance.Left);
+        var block = allowances.Find(allowance => allowance is { Limit: 0, Left: <= 0 });
+        return block is null ? tightest : block with { Left = tightest!.Left };
     }
 }

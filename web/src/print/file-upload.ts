@@ -76,6 +76,8 @@ export class FileUpload {
   isLimitDaily = false;
   onChange: () => void = () => undefined;
   private pageCount = 0;
+  /** Whether the sender is a member whose limit is 0, and who has no added sheets. */
+  private isBlocked = false;
   private sheetsLeft: number | null = null;
   private sniffedFormat: string | null = null;
   private savedOptions: PrintOptions = this.options;
@@ -163,9 +165,9 @@ export class FileUpload {
     return createProblem(this.context.getOwner() ? 'sent-as-guest' : 'guest-file-too-long', { sheets });
   }
 
-  /** The sheets that the member has left. Null for a guest, or if there is no limit. */
+  /** The sheets that the member has left. Null for a guest or a blocked member, or without a limit. */
   get memberSheetsLeft(): number | null {
-    return this.isGuestFile ? null : this.sheetsLeft;
+    return this.isGuestFile || this.isBlocked ? null : this.sheetsLeft;
   }
 
   /** A warning that too few sheets are left for the next print, or null. The PIN may still work later. */
@@ -175,6 +177,7 @@ export class FileUpload {
     if (!isToBePrinted || sheetsLeft === null || this.countedSheets <= sheetsLeft) return null;
     if (this.releasedSheets > 0)
       return createProblem('released-quota', { sheets: Math.max(0, sheetsLeft) + this.releasedSheets });
+    if (this.isBlocked) return createProblem('blocked');
     if (!this.isGuestFile) return createProblem(this.isLimitDaily ? 'daily-quota' : 'quota', { sheetsLeft });
     return createProblem(this.context.getOwner() ? 'sent-as-guest' : 'guest-quota', { sheetsLeft });
   }
@@ -339,6 +342,7 @@ export class FileUpload {
     this.sheetsLeft = info.allowance?.left ?? null;
     this.releasedSheets = info.allowance?.released ?? 0;
     this.isLimitDaily = info.allowance?.isDaily ?? false;
+    this.isBlocked = !this.isGuestFile && info.allowance?.limit === 0 && info.allowance.left <= 0;
     // Staff may have changed the limit since the page was loaded.
     const { configuration } = this.context;
     if (this.isGuestFile && info.allowance && configuration.guestSheets)

@@ -1,5 +1,10 @@
 import { L, N } from '../i18n';
-import { describeDailyQuota, describeGuestQuota, describeQuota } from '../printing/quota-messages';
+import {
+  describeBlock,
+  describeDailyQuota,
+  describeGuestQuota,
+  describeQuota,
+} from '../printing/quota-messages';
 
 /** An error to display. It is translated each time it is shown, because the language can change. */
 export interface Problem {
@@ -105,6 +110,7 @@ const messages = {
     L('Nothing was printed. Sample files need the sample terminal, and other files need a real one.'),
   'terminal-full': () => L('This terminal’s queue is full. Wait a few minutes or use another terminal.'),
   quota: ({ sheetsLeft = null }) => describeQuota(sheetsLeft),
+  blocked: describeBlock,
   'daily-quota': ({ sheetsLeft = 0 }) => describeDailyQuota(sheetsLeft),
   'guest-quota': ({ sheetsLeft = 0 }) => describeGuestQuota(sheetsLeft),
   'released-quota': ({ sheets = 0 }) =>

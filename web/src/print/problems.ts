@@ -1,4 +1,4 @@
-import { isDailyLimit, parseSheetsLeft } from '../printing/quota-messages';
+import { isBlocked, isDailyLimit, parseSheetsLeft } from '../printing/quota-messages';
 import type { ApiResult, ErrorResponse } from '../ui/http';
 import { joinFormatNames } from './formats';
 import type { Problem, ProblemKey, ProblemValues } from './problem-messages';
@@ -105,6 +105,7 @@ function getProblemKey(operation: PrintOperation, { status, code, message }: Err
   if (message.includes('too many files')) return 'too-much-kept';
   if (message.includes('sample terminal')) return 'sample-mismatch';
   if (message.includes('limit for guests')) return 'guest-quota';
+  if (isBlocked(message)) return 'blocked';
   if (isDailyLimit(message)) return 'daily-quota';
   if (operation === 'upload' && message.includes('count of page')) return 'too-many-sheets';
   if (operation === 'upload' && message.includes('password-protected')) return 'password-protected';

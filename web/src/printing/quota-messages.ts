@@ -11,6 +11,15 @@ export function isDailyLimit(message: string): boolean {
   return message.includes('sheets a day');
 }
 
+/** Whether a refusal is for a member whose limit is 0, and who has no added sheets. Waiting does not help. */
+export function isBlocked(message: string): boolean {
+  return /\b0 sheets a (day|month)/.test(message) && !parseSheetsLeft(message);
+}
+
+export function describeBlock(): string {
+  return L('Printing is blocked for your account. Ask a member of staff.');
+}
+
 export function describeGuestQuota(sheetsLeft: number | null): string {
   if (!sheetsLeft) return L('You cannot print any more as a guest today. Ask a member of staff.');
   return describeDailyQuota(sheetsLeft);

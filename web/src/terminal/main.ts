@@ -3,7 +3,7 @@ import { getLanguage, L } from '../i18n';
 import { isRightToLeft } from '../i18n/bidi';
 import { getOfferedLanguages, preloadCatalogs, setLanguage, setUpLanguage } from '../i18n/page';
 import type { PrintConfiguration } from '../printing/jobs';
-import { isDailyLimit, parseSheetsLeft } from '../printing/quota-messages';
+import { isBlocked, isDailyLimit, parseSheetsLeft } from '../printing/quota-messages';
 import { request, getUntilSuccessful, sleep } from '../ui/http';
 import { button, byId, setPageTitle, setText } from '../ui/dom';
 import { CatalogRecovery } from './catalog-recovery';
@@ -217,13 +217,14 @@ async function printByPin(hub: TerminalHub, typed: string): Promise<void> {
     pinView?.showAccepted();
     if (job.isSingleSidedInstead) pinView?.showMessage('single_sided');
   } catch (error) {
-    pinView?.showError(
-      isDailyLimit(String(error))
-        ? 'daily_quota'
-        : getErrorCode(error).replace('files_unknown', 'pin_unknown'),
-      parseSheetsLeft(String(error)),
-    );
+    pinView?.showError(getPinErrorCode(error), parseSheetsLeft(String(error)));
   }
+}
+
+function getPinErrorCode(error: unknown): string {
+  if (isBlocked(String(error))) return 'blocked';
+  if (isDailyLimit(String(error))) return 'daily_quota';
+  return getErrorCode(error).replace('files_unknown', 'pin_unknown');
 }
 
 /** @param isBadge A badge waits out a restart of the API, because there is no PIN to print it again. */

@@ -1,6 +1,11 @@
 import { L } from '../i18n';
 import type { PrintConfiguration } from '../printing/jobs';
-import { describeDailyQuota, describeGuestQuota, describeQuota } from '../printing/quota-messages';
+import {
+  describeBlock,
+  describeDailyQuota,
+  describeGuestQuota,
+  describeQuota,
+} from '../printing/quota-messages';
 import { normaliseTypedCode } from '../shared/typed-code';
 import { button, byId, create, setText } from '../ui/dom';
 import { IdleTimer } from './idle-timer';
@@ -23,6 +28,7 @@ const messages = {
   file_queued: () => L('This file is already in the queue. You do not need to enter its PIN again.'),
   quota_exceeded: describeQuota,
   daily_quota: describeDailyQuota,
+  blocked: describeBlock,
   guest_quota_exceeded: describeGuestQuota,
   too_many_misses: () => L('Too many wrong PINs. Try again in a few minutes.'),
   offline: () => L('No connection. Nothing was printed. Try again.'),
@@ -34,6 +40,7 @@ const errorsOfValidPins = [
   'file_too_long',
   'quota_exceeded',
   'daily_quota',
+  'blocked',
   'guest_quota_exceeded',
 ];
 

@@ -156,6 +156,14 @@ describe('counting sheets', () => {
     expect(file.memberSheetsLeft).toBe(93);
   });
 
+  it('does not suggest another month to a blocked member', async () => {
+    server.allowance = { limit: 0, left: 0 };
+    const file = chosen();
+    await file.upload();
+    expect(file.quotaWarning?.key).toBe('blocked');
+    expect(file.memberSheetsLeft).toBeNull();
+  });
+
   it('counts one sheet per page if the terminal cannot print double-sided', async () => {
     const file = chosen();
     await file.upload();

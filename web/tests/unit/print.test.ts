@@ -104,6 +104,10 @@ describe('an error response', () => {
     expect(told('print', refused(403, '5 sheets a month are allowed, 0 are left'))).toContain(
       'no sheets left',
     );
+    expect(told('print', refused(403, '0 sheets a month are allowed, 0 are left'))).toContain('is blocked');
+    expect(told('print', refused(403, '0 sheets a day are allowed'))).toContain('is blocked');
+    expect(told('print', refused(403, '0 sheets a month are allowed, 2 are left'))).toContain('only 2 more');
+    expect(told('print', refused(403, '10 sheets a day are allowed, 0 are left'))).toContain('left today');
     expect(told('print', refused(403))).toContain('not have enough sheets');
     expect(told('upload', refused(413, 'Content too large'))).toContain('larger than 25 MB');
     expect(told('upload', refused(413))).toContain('the proxy’s upload limit');
