@@ -20,6 +20,9 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
     /// <summary>The stored records that the file does not list, or null if they are not reported.</summary>
     public IReadOnlyList<ExistingRecord>? Missing { get; init; }
 
+    /// <summary>The number of stored records that are blocked because the file does not list them.</summary>
+    public int BlockedWithoutRow { get; init; }
+
     /// <summary>The questions that the file raises, with their answers.</summary>
     public IReadOnlyList<ImportQuestion> Questions { get; init; } = [];
 

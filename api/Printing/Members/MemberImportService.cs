@@ -23,7 +23,7 @@ internal sealed class MemberImportService(
         // The preview shows the stored names and numbers of the members that the file changes or omits.
         await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync(PrintAudit.PreviewImport);
         var plan = MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(cancellationToken));
-        return new ImportResult(table, plan.Rows) { Questions = plan.Questions };
+        return ToResult(table, plan);
     }
 
     /// <summary>Stores the valid rows in batches. The import continues if the caller disconnects.</summary>
@@ -41,7 +41,7 @@ internal sealed class MemberImportService(
         var save = WithAudit(PrintAudit.ImportMembers, listed, () => SaveAsync(plan, progress));
         save = limited > 0 ? WithAudit(PrintAudit.SetMemberLimits, limited, save) : save;
         save = removed > 0 ? WithAudit(PrintAudit.RemoveUnusedMembers, removed, save) : save;
-        return new ImportResult(table, plan.Rows) { Id = await save(), Questions = plan.Questions };
+        return ToResult(table, plan) with { Id = await save() };
 
         Func<Task<Guid?>> WithAudit(AuditAction action, int count, Func<Task<Guid?>> operation) =>
             () => actions.RunAsync(caller, action, PrintScopes.UserCreate, PrintAuditWords.Members(count), operation);
@@ -120,6 +120,9 @@ internal sealed class MemberImportService(
         Authorize(caller);
         return await grains.GetMemberUndoGrain(id).FindProgressAsync();
     }
+
+    private static ImportResult ToResult(ImportTable table, MemberImportPlan plan) =>
+        new(table, plan.Rows) { Questions = plan.Questions, BlockedWithoutRow = plan.BlockedWithoutRow };
 
     private void Authorize(Caller caller)
     {

@@ -5,11 +5,13 @@ namespace Actors.Printing;
 /// <summary>What an import of members will do.</summary>
 /// <param name="Changes">The changes, ordered by unit.</param>
 /// <param name="ListedIds">The stored members who are in the file, which counts as activity for retention.</param>
+/// <param name="BlockedWithoutRow">The number of members who are blocked because they are not in the file.</param>
 public sealed record MemberImportPlan(
     IReadOnlyList<ImportRow> Rows,
     IReadOnlyList<ImportQuestion> Questions,
     IReadOnlyList<MemberChange> Changes,
-    IReadOnlyList<long> ListedIds
+    IReadOnlyList<long> ListedIds,
+    int BlockedWithoutRow
 )
 {
     /// <summary>Returns whether the question's answer removes its members.</summary>

@@ -27,11 +27,13 @@ public static class MemberImportPlanner
 
         var listed = replaced.ToDictionary(match => match.Value.Id, match => members[match.Key]);
         var added = members.Where(row => !replaced.ContainsKey(row.Key)).Select(row => row.Value).ToList();
+        var changes = ListChanges(known, listed, added, review);
         return new MemberImportPlan(
             matches.ConvertAll(match => review.Describe(match.Row, match.Member)),
             questions.Questions,
-            MemberChangeUnits.Assign(ListChanges(known, listed, added, review)),
-            [.. listed.Keys]
+            MemberChangeUnits.Assign(changes),
+            [.. listed.Keys],
+            changes.Count(change => change is { Member: { } id, NewLimit: 0 } && review.Absent.Contains(id))
         );
 
         (ImportRow Row, PrintOwner? Member) Match(ImportRow row)

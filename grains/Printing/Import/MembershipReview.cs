@@ -3,9 +3,9 @@ using Actors.Importing;
 namespace Actors.Printing;
 
 /// <summary>
-/// Asks whether an import blocks the members who have left, and unblocks those who are back. Blocking sets the member's
-/// limit to 0, so it erases nothing. It also offers to remove unused members who are not in the file.
-/// Without an answer, nothing changes.
+/// Asks whether an import blocks the members who have left, and unblocks those who are back. Blocking replaces the
+/// member's own monthly limit with 0. Only an undo restores it, and unblocking gives the general limit. The review also
+/// offers to remove unused members who are not in the file. Without an answer, nothing changes.
 /// </summary>
 /// <param name="blocked">The IDs of the members whose limit is 0 before the import.</param>
 /// <param name="unused">The IDs of the members who have no files, prints or personal printers.</param>
@@ -15,7 +15,10 @@ internal sealed class MembershipReview(QuestionList questions, HashSet<long> blo
     private const int MaxNames = 20;
 
     private static readonly ImportChoice s_keep = new("keep", Translatable("Change nothing"));
-    private static readonly ImportChoice s_block = new("block", Translatable("Block them (limit of 0 sheets)"));
+    private static readonly ImportChoice s_block = new(
+        "block",
+        Translatable("Block them (replaces their own limit with 0)")
+    );
     private static readonly ImportChoice s_unblock = new("unblock", Translatable("Give them the general limit"));
     private static readonly ImportChoice s_remove = new("remove", Translatable("Remove them from the list"));
 
@@ -23,6 +26,9 @@ internal sealed class MembershipReview(QuestionList questions, HashSet<long> blo
 
     /// <summary>The new individual limits, by member ID.</summary>
     public Dictionary<long, int?> Limits { get; } = [];
+
+    /// <summary>The IDs of the members who have no row in the file.</summary>
+    public HashSet<long> Absent { get; } = [];
 
     /// <summary>The IDs of the members to remove.</summary>
     public HashSet<long> Removals { get; } = [];
@@ -41,6 +47,7 @@ internal sealed class MembershipReview(QuestionList questions, HashSet<long> blo
             .Except(leftOut)
             .Where(member => !SampleIds.IsSample(member.UnionNumber))
             .ToList();
+        Absent.UnionWith(absent.Select(member => member.Id));
         AskAbout("leftOut", leftOut, s_block, names => Translatable("Members whose rows are left out: {names}", names));
         AskAbout("absent", absent, s_block, names => Translatable("Members who are not in the file: {names}", names));
         AskAboutUnused(absent.FindAll(member => unused.Contains(member.Id)));

@@ -25,6 +25,37 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
     }
 
     [Theory]
+    [InlineData("surname:other", 1)]
+    [InlineData("surname:same", null)]
+    public async Task Plan_KnownNumberWithAnotherSurname_AsksAboutItsMemberUnlessTheSamePerson(
+        string answer,
+        int? absent
+    )
+    {
+        await Imports.ImportAsync("AUBRY;1; CARON;3;");
+
+        var plan = await Imports.PlanAsync("BLANC;1; CARON;3;", answer);
+
+        Assert.Equal(absent, plan.Questions.SingleOrDefault(question => question.Id == "absent")?.Count);
+    }
+
+    [Theory]
+    [InlineData("absent:keep", "unused:keep", 0)]
+    [InlineData("absent:block", "unused:keep", 2)]
+    [InlineData("absent:block", "unused:remove", 1)]
+    public async Task Plan_WithAbsentMembers_CountsThoseThatItBlocks(string absent, string unused, int expected)
+    {
+        await Imports.ImportAsync("AUBRY;1; BLANC;2; CARON;3; DURAND;4;");
+        var stored = await Members.ListAllAsync(Cancellation);
+        await Quotas.SetLimitAsync(stored[0].Id, new(Monthly: 0), Cancellation);
+        await UploadAsync(stored[1]);
+
+        var plan = await Imports.PlanAsync("DURAND;4;", absent, unused);
+
+        Assert.Equal(expected, plan.BlockedWithoutRow);
+    }
+
+    [Theory]
     [InlineData("ZOLA;9; WEBER;;19", "absent:keep", "AUBRY;1;11;5 BLANC;2;12;0 AUBRY;;13; ZOLA;9;; WEBER;;19;")]
     [InlineData("AUBREY;1;19", "surname:same", "AUBREY;1;19;5 BLANC;2;12;0 AUBRY;;13;")]
     [InlineData("AUBRY;1;12 BLANC;2;11", "blocked:unblock", "AUBRY;1;12;5 BLANC;2;11; AUBRY;;13;")]
