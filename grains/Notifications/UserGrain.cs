@@ -41,6 +41,7 @@ internal sealed class UserGrain(
     {
         await Registration.RecordActivityAsync();
         await this.StoreAsync(state, state.State with { Preferences = preferences });
+        await Devices.RescheduleHeldDeliveriesAsync();
     }
 
     public async Task<ImmutableArray<string>> NotifyAsync(NotifyUser command)

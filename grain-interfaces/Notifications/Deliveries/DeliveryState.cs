@@ -4,7 +4,7 @@ namespace Actors.Notifications;
 [GenerateSerializer, Alias("actors.notifications.delivery-state")]
 public enum DeliveryState
 {
-    /// <summary>The delivery is queued and has not been attempted.</summary>
+    /// <summary>The delivery waits for its first attempt, or for the end of quiet hours.</summary>
     Pending = 0,
 
     /// <summary>At least one attempt has failed and a retry is scheduled.</summary>

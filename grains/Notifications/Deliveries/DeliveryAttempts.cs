@@ -31,22 +31,8 @@ internal sealed partial class DeliveryAttempts(
             var wantedFrom = await FindWantedTimeAsync(due);
             var now = time.GetUtcNow();
             var pausedUntil = circuitBreaker.GetDevicePausedUntil(delivery.Target.Endpoint);
-            var sendAt = new[] { now, pausedUntil, wantedFrom ?? delivery.ExpiresAt }.Max();
-            var isExpired = sendAt >= delivery.ExpiresAt;
-            if (isExpired || sendAt > now)
+            if (DeliveryRules.GetResultWithoutAttempt(delivery, wantedFrom, pausedUntil, now) is { } unsent)
             {
-                var isUntried = due.Attempts == 0 && pausedUntil <= now;
-                var waiting = isUntried ? DeliveryState.Pending : DeliveryState.Retrying;
-                var unsent = new DeliveryResult(
-                    delivery.Notification,
-                    delivery.Device,
-                    delivery.Kind,
-                    isExpired ? DeliveryState.Expired : waiting,
-                    WasAttempted: false,
-                    Status: 0,
-                    now,
-                    isExpired ? now : sendAt
-                );
                 _unsavedResults.Add((due, unsent, default));
                 return;
             }

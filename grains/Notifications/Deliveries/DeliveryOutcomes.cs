@@ -13,6 +13,7 @@ internal static class DeliveryOutcomes
         IReadOnlyList<NotifiedDevice> devices,
         IEnumerable<DeliveryDetails> deliveries,
         DateTimeOffset? readAt,
+        DateTimeOffset now,
         bool isStopped = false
     )
     {
@@ -21,7 +22,7 @@ internal static class DeliveryOutcomes
         {
             var delivery = deliveries.FirstOrDefault(candidate => candidate.Info.Device == device.Id);
             outcomes.Add(
-                delivery is null ? GetOutcomeWithoutDelivery(device) : GetDeliveryOutcome(device, delivery, readAt)
+                delivery is null ? GetOutcomeWithoutDelivery(device) : GetDeliveryOutcome(device, delivery, readAt, now)
             );
         }
 
@@ -53,11 +54,12 @@ internal static class DeliveryOutcomes
     private static DevicePushOutcome GetDeliveryOutcome(
         NotifiedDevice device,
         DeliveryDetails delivery,
-        DateTimeOffset? readAt
+        DateTimeOffset? readAt,
+        DateTimeOffset now
     )
     {
         var info = delivery.Info;
-        var isDeferredByQuietHours = device.Hold is PushFate.QuietHours && info.Attempts == 0;
+        var isHeldUntilExpiry = delivery.DueAt == delivery.ExpiresAt;
         (PushFate Fate, DateTimeOffset? At) result = info.State switch
         {
             _ when info.Shown is not null => (PushFate.Shown, info.Shown),
@@ -66,13 +68,11 @@ internal static class DeliveryOutcomes
             DeliveryState.Failed => (PushFate.Refused, info.LastAttempt),
             _ when info.LastStatus is 401 or 403 => (PushFate.KeysRefused, info.LastAttempt),
             DeliveryState.Expired when readAt < delivery.ExpiresAt => (PushFate.AlreadyRead, readAt),
-            _ when isDeferredByQuietHours && delivery.DueAt >= delivery.ExpiresAt => (
-                PushFate.ExpiredInQuietHours,
-                delivery.ExpiresAt
-            ),
+            DeliveryState.Expired when isHeldUntilExpiry => (PushFate.ExpiredInQuietHours, delivery.ExpiresAt),
             DeliveryState.Expired => (PushFate.Expired, info.LastAttempt ?? delivery.ExpiresAt),
             DeliveryState.Retrying => (PushFate.Retrying, delivery.DueAt),
-            _ => (isDeferredByQuietHours ? PushFate.QuietHours : PushFate.Waiting, delivery.DueAt),
+            _ when delivery.DueAt > now => (PushFate.QuietHours, isHeldUntilExpiry ? null : delivery.DueAt),
+            _ => (PushFate.Waiting, delivery.DueAt),
         };
         return new(device.Name, result.Fate, result.At, info.LastStatus is 0 ? null : info.LastStatus, info.Reason);
     }

@@ -41,7 +41,7 @@ internal static class DeliveryPlan
                 priority,
                 GetTarget(user, device),
                 now,
-                due.Value,
+                due > now ? DeliveryRules.GetHeldUntil(due.Value, expires) : now,
                 expires
             ),
         ];
@@ -59,8 +59,8 @@ internal static class DeliveryPlan
             : GetQuietHoursEnd(state, device, now);
 
     /// <summary>
-    /// Describes each device for the staff message history, including why its delivery was skipped or deferred. The
-    /// reason cannot be computed later, because the user's preferences may have changed by then.
+    /// Describes each device for the staff message history, including why its delivery was skipped. The reason
+    /// cannot be computed later, because the user's preferences may have changed by then.
     /// </summary>
     public static List<NotifiedDevice> CreateDeviceSnapshots(
         List<StoredDevice> devices,
@@ -69,10 +69,11 @@ internal static class DeliveryPlan
         devices.ConvertAll(device => new NotifiedDevice(
             device.Id,
             device.Name ?? device.Label,
-            plan.FirstOrDefault(delivery => delivery.Device == device.Id) switch
+            device switch
             {
-                null => device.IsOff ? PushFate.DeviceOff : PushFate.Muted,
-                var delivery => delivery.DueAt > delivery.QueuedAt ? PushFate.QuietHours : null,
+                _ when plan.Any(delivery => delivery.Device == device.Id) => null,
+                { IsOff: true } => PushFate.DeviceOff,
+                _ => PushFate.Muted,
             }
         ));
 
@@ -148,7 +149,8 @@ internal static class DeliveryPlan
         );
     }
 
-    private static DateTimeOffset GetQuietHoursEnd(UserState state, StoredDevice device, DateTimeOffset now)
+    /// <summary>Returns the first time from now on that is outside the user's and the device's quiet hours.</summary>
+    public static DateTimeOffset GetQuietHoursEnd(UserState state, StoredDevice device, DateTimeOffset now)
     {
         // The user's quiet hours can end within the device's, and the other way round.
         var userEnd = QuietHoursRules.GetEarliestDeliveryTime(state.Preferences?.Quiet, now);

@@ -5,7 +5,7 @@ namespace Actors.Notifications;
 /// Whether to count this result as an attempt. If false, the stored attempt count and last status stay unchanged.
 /// </param>
 /// <param name="Status">The HTTP status, or 0 if there was no response.</param>
-/// <param name="RetryAt">When to retry, if the state is <see cref="DeliveryState.Retrying"/>.</param>
+/// <param name="RetryAt">The new due time.</param>
 /// <param name="Reason">The push service's reason for a refusal, or null.</param>
 internal sealed record DeliveryResult(
     string Notification,

@@ -53,6 +53,52 @@ internal static class DeliveryRules
         return cappedDelay * (0.5 + random / 2);
     }
 
+    /// <summary>Returns when a delivery that waits for the end of quiet hours is due.</summary>
+    /// <remarks>
+    /// If they outlast it, it waits until it expires, because the user can still shorten them. A due time that equals
+    /// the expiry therefore identifies such a delivery.
+    /// </remarks>
+    public static DateTimeOffset GetHeldUntil(DateTimeOffset quietHoursEnd, DateTimeOffset expiresAt) =>
+        quietHoursEnd < expiresAt ? quietHoursEnd : expiresAt;
+
+    /// <summary>Returns the state of a due delivery that must not be sent now, or null if it can be sent.</summary>
+    /// <param name="wantedFrom">From when the user wants it, or null if its sender is muted.</param>
+    /// <param name="pausedUntil">From when the push service accepts requests for its device.</param>
+    public static DeliveryResult? GetResultWithoutAttempt(
+        QueuedDelivery delivery,
+        DateTimeOffset? wantedFrom,
+        DateTimeOffset pausedUntil,
+        DateTimeOffset now
+    )
+    {
+        if (wantedFrom is null || now >= delivery.ExpiresAt || pausedUntil >= delivery.ExpiresAt)
+        {
+            // Keep the due time, which tells whether quiet hours were the cause.
+            return CreateResult(DeliveryState.Expired, delivery.DueAt);
+        }
+
+        if (pausedUntil > now)
+        {
+            return CreateResult(DeliveryState.Retrying, pausedUntil);
+        }
+
+        return wantedFrom > now
+            ? CreateResult(DeliveryState.Pending, GetHeldUntil(wantedFrom.Value, delivery.ExpiresAt))
+            : null;
+
+        DeliveryResult CreateResult(DeliveryState state, DateTimeOffset next) =>
+            new(
+                delivery.Notification,
+                delivery.Device,
+                delivery.Kind,
+                state,
+                WasAttempted: false,
+                Status: 0,
+                now,
+                next
+            );
+    }
+
     /// <summary>Determines the state of a delivery after an attempt, and when to retry it.</summary>
     public static DeliveryResult GetAttemptResult(
         DueDelivery due,

@@ -245,6 +245,33 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
+    /// <summary>Moves a device's deliveries that quiet hours are holding to the new end of these hours.</summary>
+    /// <remarks>
+    /// Only quiet hours make a pending delivery due later. The new time is <see cref="DeliveryRules.GetHeldUntil"/>.
+    /// </remarks>
+    internal async ValueTask RescheduleHeldAsync(
+        string user,
+        string device,
+        DateTimeOffset quietHoursEnd,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAndSignalAsync(
+            [SignalName],
+            $"""
+            UPDATE push_delivery SET due = CASE WHEN @quietHoursEnd < expires THEN @quietHoursEnd ELSE expires END
+            WHERE user_id = @user AND device = @device AND state = {(int)DeliveryState.Pending} AND due > @now
+            """,
+            new
+            {
+                user,
+                device,
+                quietHoursEnd,
+                now,
+            },
+            cancellationToken
+        );
+
     /// <summary>Registers a device as the current owner of a push endpoint URL.</summary>
     internal async ValueTask SetEndpointOwnerAsync(
         string user,

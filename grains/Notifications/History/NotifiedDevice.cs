@@ -1,5 +1,5 @@
 namespace Actors.Notifications;
 
 /// <summary>A device that a user had when a notification was created. It is stored for the message history.</summary>
-/// <param name="Hold">Why the delivery was skipped or deferred, or null if it was due immediately.</param>
+/// <param name="Hold">Why the device got no delivery. It has no meaning for a device that got one.</param>
 internal sealed record NotifiedDevice(string Id, string Name, PushFate? Hold = null);

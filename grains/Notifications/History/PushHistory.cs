@@ -260,6 +260,7 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
                 ColumnTypes.FromJson<NotifiedDevice[]>(row.Devices),
                 byNotification[row.Notification],
                 row.MarkedAt,
+                time.GetUtcNow(),
                 row.Stopped
             )
         ));

@@ -75,7 +75,23 @@ internal sealed class UserDevices(
             await deliveries.CancelPendingAsync(userId, device.Id, CancellationToken.None);
         }
 
+        if (command.Preferences is not null)
+        {
+            await RescheduleHeldDeliveriesAsync();
+        }
+
         return (await ListAsync()).Single(changed => changed.Id == command.Id);
+    }
+
+    /// <summary>Applies the current quiet hours to the deliveries that earlier ones are holding.</summary>
+    public async Task RescheduleHeldDeliveriesAsync()
+    {
+        var now = time.GetUtcNow();
+        foreach (var device in state.State.Devices)
+        {
+            var end = DeliveryPlan.GetQuietHoursEnd(state.State, device, now);
+            await deliveries.RescheduleHeldAsync(userId, device.Id, end, now, CancellationToken.None);
+        }
     }
 
     public async Task<int> RemoveAsync(string? device)

@@ -196,6 +196,36 @@ public sealed class DeliveryTimeTests
         );
     }
 
+    [Theory]
+    [InlineData(false, null)]
+    [InlineData(true, null)]
+    [InlineData(false, 9 * 60 + 30)]
+    public async Task QuietHours_RemovedOrShortened_ReleaseThePushThatTheyHold(bool isForDevice, int? newEnd)
+    {
+        await using var world = await NotificationWorld.StartAsync();
+        var device = await world.SubscribeNewDeviceAsync("ada");
+        var started = world.Now;
+        // It is 9:00 in Paris, so the message would expire in the quiet hours.
+        await SetEndAsync(20 * 60);
+        var id = await world.SendAsync("ada", "Calm", content => content with { ValidTo = started.AddHours(8) });
+        await world.AdvanceUntilAsync(async () => await world.GetDeliveriesAsync(id) is [_], s_smallClockStep);
+
+        await SetEndAsync(newEnd);
+
+        await world.AdvanceUntilAcceptedAsync(s_oneSecond * 10, "Calm");
+        var earliest = newEnd is null ? started : started.AddMinutes(30);
+        Assert.InRange(Assert.Single(world.Sender.Attempts).At, earliest, started.AddHours(8));
+
+        Task SetEndAsync(int? end)
+        {
+            var preferences = new PushPreferences([], end is null ? null : new(8 * 60, end.Value, "Europe/Paris"));
+            var user = world.GetUserGrain("ada");
+            return isForDevice
+                ? user.ChangeDeviceAsync(new(device, Name: null, IsOn: null, preferences))
+                : user.SetPreferencesAsync(preferences);
+        }
+    }
+
     [Fact]
     public async Task Message_Scheduled_IsListedAndSentAtItsStartTime()
     {

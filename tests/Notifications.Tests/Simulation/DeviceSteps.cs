@@ -210,3 +210,24 @@ internal sealed record RepairPushService : Step<TownWorld>
         return Task.FromResult(Outcome.Done);
     }
 }
+
+/// <summary>The server does nothing for a day, so every waiting push has expired when it resumes.</summary>
+[Step("operator", Weight = 8, IsIdempotent = false)]
+internal sealed record StayDownForADay : Step<TownWorld>
+{
+    /// <remarks>The ledger does not follow a message that starts late.</remarks>
+    protected override bool IsPossibleIn(TownWorld world) =>
+        world.Ledger.Pushes.Values.Any(push => push.EndedBy is null && push.ExpiresAt > world.Now)
+        && !world.Ledger.Messages.Values.Any(message => message.IsScheduled);
+
+    protected override Task<Outcome> RunInAsync(TownWorld world)
+    {
+        foreach (var (key, push) in world.Ledger.Pushes.Where(push => push.Value.EndedBy is null).ToList())
+        {
+            world.Ledger.Pushes[key] = push with { EndedBy = "its expiry" };
+        }
+
+        world.Clock.JumpTo(world.Now.AddDays(1) + World.Margin);
+        return Task.FromResult(Outcome.Done);
+    }
+}

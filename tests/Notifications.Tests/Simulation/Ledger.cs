@@ -27,7 +27,7 @@ internal sealed record PushKey(string Reference, string Target, bool IsRemoval =
 /// <param name="User">Null for a public subscriber.</param>
 internal sealed record OwedPush(Person? User, DateTimeOffset OwedSince, DateTimeOffset ExpiresAt)
 {
-    /// <summary>The latest end of the quiet hours in which it has waited.</summary>
+    /// <summary>When the quiet hours in which it last waited end, or were removed.</summary>
     public DateTimeOffset HeldUntil { get; init; } = OwedSince;
 
     public bool BeganInQuietHours { get; init; }

@@ -96,6 +96,46 @@ public sealed class NotificationSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task QuietHours_ShortenedAndRemoved_ReleaseThePushes() =>
+        ReplayAsync(
+            """
+            Town(MidJune)
+            SetPreferences(Ada, QuietEvening, None)
+            SetUpDevice(Phone, QuietAtNight)
+            Send(ToAda, Now, Lasting)
+            SetUpDevice(Phone, NotQuiet)
+            Wait(AnHour)
+            SetPreferences(Ada, NeverQuiet, None)
+            """
+        );
+
+    [Fact]
+    public Task QuietHours_RemovedAfterTheyHeldARetry_ReleaseIt() =>
+        ReplayAsync(
+            """
+            Town(MidJune, IsUnreliable: true)
+            Send(ToBob, Now, Lasting)
+            SetPreferences(Bob, QuietEvening, None)
+            Wait(TenMinutes)
+            RepairPushService()
+            Wait(AnHour)
+            Wait(TenMinutes)
+            SetPreferences(Bob, NeverQuiet, None)
+            """
+        );
+
+    [Fact]
+    public Task QuietHours_EndWhileTheServerIsDown_AreNotBlamedForTheExpiry() =>
+        ReplayAsync(
+            """
+            Town(MidJune)
+            SetPreferences(Ada, QuietEvening, None)
+            Send(ToAda, Now, Lasting)
+            StayDownForADay()
+            """
+        );
+
+    [Fact]
     public Task Mute_WhileAPushWaits_DropsIt() =>
         ReplayAsync(
             """

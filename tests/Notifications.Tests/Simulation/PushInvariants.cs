@@ -126,7 +126,7 @@ internal sealed class PushInvariants(TownWorld world)
             {
                 EndedBy = FindEnd(key, push),
                 IsOptional = push.IsOptional || IsMuted(key),
-                HeldUntil = quietEnd > world.Now ? Later(push.HeldUntil, quietEnd) : push.HeldUntil,
+                HeldUntil = quietEnd > world.Now || push.HeldUntil > world.Now ? quietEnd : push.HeldUntil,
             };
         }
     }

@@ -205,8 +205,8 @@ internal sealed class ViewInvariants(TownWorld world)
         var reached = pushes.Count(push => push.IsSent);
         var finished = reached > 0 ? PushMessageStatus.Sent : PushMessageStatus.NotDelivered;
 
-        // The product notices an expiry only when a push's turn comes, which is at the latest after a night.
-        var mayBeWaiting = pushes.Exists(push => push.EndedBy is null && world.Now < push.ExpiresAt.AddHours(12));
+        // The product notices an expiry only when a push's turn comes, which a paused queue can delay.
+        var mayBeWaiting = pushes.Exists(push => push.EndedBy is null && world.Now < push.ExpiresAt.AddHours(2));
 
         // It gives up early if the next attempt would be too late.
         var isWaiting = pushes.Exists(push =>
@@ -333,9 +333,32 @@ internal sealed class ViewInvariants(TownWorld world)
                 receipt.Devices.Count(device => device.Fate is PushFate.Shown)
             );
         Compare("views: staff see what a user was sent and has read", $"{user}", expected, shown);
+        foreach (var receipt in receipts)
+        {
+            CheckExpiry(user, receipt);
+        }
 
         string Describe(string reference, bool isRead, int sentCount, int shownCount) =>
             $"{Name(reference)} read {isRead} sent {sentCount} shown {shownCount}";
+    }
+
+    private void CheckExpiry(Person user, RecipientOutcome receipt)
+    {
+        var fates = receipt.Devices.Select(device => device.Fate).ToList();
+        var pushes = GetPushes(receipt.Message.Reference).FindAll(push => push.User == user);
+        var evidence = $"{Name(receipt.Message.Reference)} is {string.Join(", ", fates)}: {string.Join(", ", pushes)}";
+        Invariant.Holds(
+            "views: quiet hours are blamed only if they outlast the message",
+            fates.Count(fate => fate is PushFate.ExpiredInQuietHours)
+                <= pushes.Count(push => push.HeldUntil >= push.ExpiresAt),
+            evidence
+        );
+        Invariant.Holds(
+            "views: a delivery is not both waiting and expired",
+            receipt.Message is not { User: not null, Done: true, Status: PushMessageStatus.Sending }
+                || fates.Exists(fate => fate is not (PushFate.Expired or PushFate.ExpiredInQuietHours)),
+            evidence
+        );
     }
 
     private async Task CheckInboxAsync(Person user)

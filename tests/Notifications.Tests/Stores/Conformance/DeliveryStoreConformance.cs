@@ -54,6 +54,31 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     }
 
     [Fact]
+    public async Task RescheduleHeld_WithOtherWaitingDeliveries_MovesOnlyTheHeldOneAndNotPastItsExpiry()
+    {
+        var retried = Sample.CreateDelivery("n2", "phone");
+        await AddAsync(
+            Sample.CreateDelivery("n1", "phone", minutes: 60),
+            Sample.CreateDelivery("n1", "pc", minutes: 60)
+        );
+        await AddAsync(retried);
+        await Deliveries.StoreResultsAsync(
+            [Sample.CreateResult(retried, DeliveryState.Retrying, 429, 5)],
+            Cancellation
+        );
+
+        await Deliveries.RescheduleHeldAsync("ada", "phone", Sample.Noon.AddDays(2), Sample.Noon, Cancellation);
+        Assert.Equal(
+            ["phone", "pc"],
+            await ListDevicesWithDueDeliveriesAsync(DeliveryPriority.Direct, 24 * 60 - 1, 10)
+        );
+        Assert.Equal(3, (await ListDevicesWithDueDeliveriesAsync(DeliveryPriority.Direct, 24 * 60, 10)).Count());
+
+        await Deliveries.RescheduleHeldAsync("ada", "phone", Sample.Noon, Sample.Noon, Cancellation);
+        Assert.Equal(["phone"], await ListDevicesWithDueDeliveriesAsync(DeliveryPriority.Direct, 0, 10));
+    }
+
+    [Fact]
     public async Task ListQueues_ReturnsOnlyQueuesWithDueDeliveries()
     {
         var third = new PushQueueKey("https://third.example.org", 7);
