@@ -48,7 +48,7 @@ internal static class PushHistoryEndpoints
             )
             .WithName("listPushMessages")
             .WithAuditAction(PushAudit.ViewNotifications)
-            .WithSummary("Lists the messages of all senders, newest first. Sort by `created` or `summary`.");
+            .WithSummary("Lists the messages of all senders, newest first. Sort by `created`, `due` or `summary`.");
         routes
             .MapGet(
                 "upcoming",

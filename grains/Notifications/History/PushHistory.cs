@@ -58,7 +58,9 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         var notice = MessageSchedule.ExtensionNotice.Ticks;
         var where =
             $"m.series IS NOT NULL AND m.awaits_extension AND m.due BETWEEN @now - {notice} AND @now + {notice}";
-        return PageMessagesAsync(where, "m.due, m.id", series: null, query, cancellationToken);
+
+        // Without the series in the order, SQLite would read the index of all messages instead of that of series.
+        return PageMessagesAsync(where, "m.due, m.series, m.id", series: null, query, cancellationToken);
     }
 
     public async Task<MessageReport?> FindMessageAsync(string reference, CancellationToken cancellationToken)

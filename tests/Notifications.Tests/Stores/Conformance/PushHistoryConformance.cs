@@ -97,4 +97,25 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
             (await history.ListMembersAsync("parents", new("li", "added"), Cancellation)).Items
         );
     }
+
+    [Fact]
+    public async Task ListMessages_WithAScheduledMessage_CanOrderByTheSendingTime()
+    {
+        var history = Storage.GetService<PushHistory>();
+        await AddAsync(Sample.CreateMessage("scheduled") with { Due = Sample.Noon.AddHours(1) });
+        await AddAsync(Sample.CreateMessage("immediate", minutes: 5));
+
+        Assert.Equal(["immediate", "scheduled"], await ListAsync(new()));
+        Assert.Equal(["scheduled", "immediate"], await ListAsync(new(Sort: "due", Descending: true)));
+        Assert.Equal(["scheduled", "immediate"], await ListAsync(new(Sort: "created")));
+
+        async Task AddAsync(StoredMessage message)
+        {
+            var content = Encoding.UTF8.GetBytes($$"""{"origin":"school","summary":"{{message.Id}}","body":""}""");
+            await Storage.GetService<MessageStore>().AddAsync(message with { Content = content }, [], Cancellation);
+        }
+
+        async Task<IEnumerable<string>> ListAsync(ListQuery query) =>
+            (await history.ListMessagesAsync(query, Cancellation)).Items.Select(message => message.Summary);
+    }
 }

@@ -73,6 +73,7 @@ public sealed record Installation(string Folder, string? Database)
             DROP INDEX audit_event_actor;
             CREATE INDEX audit_event_member ON audit_event (id) WHERE substr(about, 1, 7) = 'member ';
             DROP TABLE push_series;
+            DROP INDEX push_message_due;
             DROP TABLE tally_series;
             DROP TABLE tally_tick;
             DROP INDEX tally_session_series;
