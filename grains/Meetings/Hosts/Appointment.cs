@@ -2,7 +2,7 @@ namespace Actors.Meetings;
 
 /// <summary>A listed meeting with the people who meet in it.</summary>
 /// <param name="End">The planned end, or null if the meeting has no start.</param>
-/// <param name="Hosts">The hosts, without those who have left the team.</param>
+/// <param name="Hosts">The hosts, without those who left the team before the meeting was over.</param>
 /// <param name="GuestNames">The names of the first guests, or an empty string.</param>
 /// <param name="GuestLinks">The number of guests who have a personal link.</param>
 public sealed record Appointment(

@@ -1,17 +1,23 @@
 namespace Actors.Meetings;
 
 /// <summary>The hosts and guests of the meetings in <see cref="MeetingList"/>. Their grains write them.</summary>
-public sealed class AppointmentStore(Tables tables)
+public sealed class AppointmentStore(Tables tables, TimeProvider time)
 {
     public const int MaxResults = 1_000;
 
     /// <summary>Omits hosts who have left, as <see cref="HostAccounts"/> does, without waiting for a grain.</summary>
-    internal const string CurrentHostsSql = $"""
+    internal const string CurrentHostsSql = $"{ExistingHostsSql} AND {HasAccessSql}";
+
+    /// <summary>Omits hosts whose account has been erased.</summary>
+    private const string ExistingHostsSql = $"""
         meeting_host host LEFT JOIN staff_account account ON account.id = host.host_key
         WHERE (account.id IS NOT NULL OR host.host_key NOT LIKE '{StaffAccount.IdPrefix}%')
-          AND (account.deactivated_at IS NULL OR account.deactivated_at < host.created)
+        """;
+
+    private const string HasAccessSql = $"""
+        ((account.deactivated_at IS NULL OR account.deactivated_at < host.created)
           AND (account.id IS NULL OR account.roles LIKE '%"role":"{MeetingHost.StaffRole}"%'
-            OR account.roles LIKE '%"role":"{StaffAccount.AdminRole}"%')
+            OR account.roles LIKE '%"role":"{StaffAccount.AdminRole}"%'))
         """;
 
     private const string HostColumns = "link integer, host_key text, name text, created bigint, stands_in_for text";
@@ -27,17 +33,27 @@ public sealed class AppointmentStore(Tables tables)
             return [];
         }
 
-        var parameters = new { ids = ColumnTypes.ToJson(meetings.Select(meeting => meeting.Id)) };
+        var parameters = new
+        {
+            ids = ColumnTypes.ToJson(meetings.Select(meeting => meeting.Id)),
+            now = time.GetUtcNow(),
+        };
         var details = await tables.ListAsync<DetailsRow>(
             $"SELECT number, ends, guest_names, guest_links FROM meeting WHERE id IN {tables.JsonValuesSql("@ids")}",
             parameters,
             cancellationToken
         );
+
+        // Once a meeting is over, its grain alone decides who its hosts were.
         var hostRows = await tables.ListAsync<HostRow>(
             $"""
             SELECT host.meeting, host.link, host.host_key, coalesce(account.name, host.name) AS name, host.created,
                    host.stands_in_for
-            FROM {CurrentHostsSql} AND host.meeting IN {tables.JsonValuesSql("@ids")} ORDER BY host.link
+            FROM {ExistingHostsSql} AND host.meeting IN {tables.JsonValuesSql("@ids")}
+              AND ({HasAccessSql}
+                OR EXISTS (
+                  SELECT 1 FROM meeting m WHERE m.id = host.meeting AND (m.closed IS NOT NULL OR m.ends <= @now)))
+            ORDER BY host.link
             """,
             parameters,
             cancellationToken

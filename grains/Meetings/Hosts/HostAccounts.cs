@@ -70,7 +70,12 @@ internal sealed class HostAccounts(StaffAccountStore accounts, TimeProvider time
 
     /// <summary>Returns a revoked copy of the link if its holder has left, or else the link itself.</summary>
     public async Task<StoredLink> RevokeIfLeftAsync(StoredLink link) =>
-        link.Revoked is null && await FindDepartureAsync(link) is { } left ? link.RevokeSilently(left) : link;
+        link.Revoked is null && await FindDepartureAsync(link) is { } departure
+            ? link.RevokeSilently(departure.Date ?? link.Created) with
+            {
+                HolderLeft = departure.Date ?? time.GetUtcNow(),
+            }
+            : link;
 
     /// <summary>Returns the links, with a revoked copy in place of each whose holder has left.</summary>
     public async Task<List<StoredLink>> RevokeIfLeftAsync(IEnumerable<StoredLink> links)
@@ -84,12 +89,11 @@ internal sealed class HostAccounts(StaffAccountStore accounts, TimeProvider time
         return effective;
     }
 
-    /// <remarks>A deleted account or role leaves no date, so the link's creation stands in for it.</remarks>
-    private async Task<DateTimeOffset?> FindDepartureAsync(StoredLink link) =>
+    private async Task<Departure?> FindDepartureAsync(StoredLink link) =>
         await FindAsync(link.Content, link.Account) switch
         {
-            { DeactivatedAt: { } deactivated } when deactivated >= link.Created => deactivated,
-            var account when link.Account is not null && (account is null || !HasRole(account)) => link.Created,
+            { DeactivatedAt: { } deactivated } when deactivated >= link.Created => new(deactivated),
+            var account when link.Account is not null && (account is null || !HasRole(account)) => new(Date: null),
             _ => null,
         };
 
@@ -102,4 +106,7 @@ internal sealed class HostAccounts(StaffAccountStore accounts, TimeProvider time
             { Email: { } email } => await accounts.FindByEmailAsync(email, CancellationToken.None),
             _ => accountId is null ? null : await accounts.FindAsync(accountId, CancellationToken.None),
         };
+
+    /// <param name="Date">Null for a deleted account or role, which leaves no date.</param>
+    private sealed record Departure(DateTimeOffset? Date);
 }

@@ -24,7 +24,11 @@ internal sealed class HostAssignment(
             return null;
         }
 
-        if (command.ReplacedLink is not null)
+        // A past meeting still lists a host who has left, so staff can choose that host to be replaced.
+        var hasReplacedHostLeft = state.Links.Exists(link =>
+            link.Number == command.ReplacedLink && link.HolderLeft is not null
+        );
+        if (command.ReplacedLink is not null && !hasReplacedHostLeft)
         {
             return LinkStatus.UnknownLink;
         }

@@ -23,9 +23,7 @@ internal static class CalendarAttachment
 
         var appointment = new CalendarEvent
         {
-            Uid = MailCalendar.CreateUid(
-                $"{invitation.Meeting:N}-{invitation.LinkNumber}-{invitation.LinkCreatedAt.ToUnixTimeSeconds()}"
-            ),
+            Uid = MailCalendar.CreateUid($"{invitation.Meeting:N}-{invitation.CalendarId}"),
             Sequence = invitation.Sequence,
             DtStamp = ToUtc(invitation.RequestedAt),
             Start = ToUtc(time.Start),

@@ -2,6 +2,7 @@ namespace Actors.Meetings;
 
 /// <summary>The data for one invitation or cancellation email.</summary>
 /// <param name="LinkNumber">The link's number within the meeting.</param>
+/// <param name="CalendarId">Identifies the calendar event within the meeting.</param>
 /// <param name="Sequence">The revision number of the calendar event (RFC 5545, section 3.8.7.4).</param>
 /// <param name="Link">The personal link, which holds the recipient's name and email address.</param>
 /// <param name="LinkCreatedAt">When the link was created.</param>
@@ -11,6 +12,7 @@ namespace Actors.Meetings;
 internal sealed record Invitation(
     Guid Meeting,
     int LinkNumber,
+    string CalendarId,
     int Sequence,
     bool IsCancelled,
     MeetingDefinition Content,

@@ -46,6 +46,7 @@ internal sealed class InvitationOutbox(
         var invitation = new Invitation(
             meetingId,
             link.Number,
+            link.GetCalendarId(),
             link.Sequence,
             isCancelled,
             meeting.Content,

@@ -47,8 +47,10 @@ internal static class LinkRules
 
     /// <summary>Returns the meeting's next link.</summary>
     /// <param name="account">The ID of the staff account that holds the link, or null.</param>
-    public static StoredLink Create(MeetingState state, AddLink command, string? account, DateTimeOffset now) =>
-        new(
+    public static StoredLink Create(MeetingState state, AddLink command, string? account, DateTimeOffset now)
+    {
+        var ended = FindLinkOfReturningHost(state, command.Content);
+        return new(
             state.LastLink + 1,
             command.Content,
             now,
@@ -56,19 +58,36 @@ internal static class LinkRules
             UsedBy: null,
             Revoked: null,
             command.Invites && command.Content.Email is not null ? now : null,
-            Sequence: 0,
+            Sequence: ended is null ? 0 : ended.Sequence + 1,
             command.Address,
             Mailed: 0,
             Joined: 0,
             IsReminded: false,
-            Account: account
+            Account: account,
+            InheritedCalendarId: ended?.GetCalendarId()
         );
+    }
 
     public static LinkChange Add(MeetingState state, StoredLink added) =>
         new(added, Revoked: [], GetRoleToUpdate(state, [.. state.Links, added]));
 
     public static LinkChange Revoke(MeetingState state, StoredLink revoked) =>
         new(Added: null, [revoked], GetRoleToUpdate(state, state.WithLink(revoked).Links));
+
+    /// <summary>Staff who leave get no cancellation, so a new link must replace the event in their calendar.</summary>
+    private static StoredLink? FindLinkOfReturningHost(MeetingState state, LinkDefinition content)
+    {
+        if (content is not { Role: MeetingRole.Agent, Email: { } email })
+        {
+            return null;
+        }
+
+        var latest = state.Links.FindLast(link =>
+            link.Content.Role is MeetingRole.Agent
+            && email.Equals(link.Content.Email, StringComparison.OrdinalIgnoreCase)
+        );
+        return latest?.HolderLeft is null ? null : latest;
+    }
 
     /// <summary>Hosts get an updated invitation if the guests whom it names change.</summary>
     private static MeetingRole? GetRoleToUpdate(MeetingState state, List<StoredLink> next)

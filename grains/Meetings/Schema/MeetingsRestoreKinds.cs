@@ -88,7 +88,8 @@ internal static class MeetingsRestoreKinds
     /// sequence is lower than one that it has seen.
     /// </summary>
     private static StoredLink KeepSequence(StoredLink link, MeetingState later) =>
-        FindLater(link, later) is { Invited: not null } current
+        later.Links.FindLast(other => other.Invited is not null && other.GetCalendarId() == link.GetCalendarId())
+            is { } current
         && (link.Invited is null || current.Sequence > link.Sequence)
             ? link with
             {
@@ -117,7 +118,7 @@ internal static class MeetingsRestoreKinds
 
         if (current.Revoked is { } revokedAt)
         {
-            return link.RevokeSilently(revokedAt);
+            return link.RevokeSilently(revokedAt) with { HolderLeft = current.HolderLeft };
         }
 
         var isSpentSince = current.Renewals == link.Renewals && current.IsSpent() && !link.IsSpent();

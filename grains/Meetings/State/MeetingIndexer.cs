@@ -36,10 +36,15 @@ internal sealed class MeetingIndexer(
 
         // Cancelling revokes all links, but the list still shows whose meeting it was.
         var links = state.Links.Where(link => link.Revoked is null || link.Revoked == meeting.Closed).ToList();
+
+        // A meeting that is over keeps the hosts who have left since.
+        var end = meeting.GetEndTime(organisation.Value.Zone);
+        var overAt = new[] { end, meeting.Closed }.Min();
+        var pastHostLinks = state.Links.Where(link => link.HolderLeft > overAt);
         await appointments.SaveAsync(
             meetingId,
-            meeting.GetEndTime(organisation.Value.Zone),
-            await hosts.ListAsync(meeting, links),
+            end,
+            await hosts.ListAsync(meeting, [.. links.Union(pastHostLinks)]),
             ParticipantNames.ListGuests(meeting.Content, links),
             links.Count(link => link.Content.Role is MeetingRole.User),
             CancellationToken.None

@@ -24,6 +24,10 @@ namespace Actors.Meetings;
 /// <param name="Renewals">How many times the used key of a single-use link has been replaced.</param>
 /// <param name="RenewalUsed">When the key of the latest renewal was first used, or null.</param>
 /// <param name="StandsInFor">The ID of the staff account from which this host took the meeting over, or null.</param>
+/// <param name="HolderLeft">
+/// If the link ended with its holder's account or role, when that happened or was noticed. Otherwise null.
+/// </param>
+/// <param name="InheritedCalendarId">The ID of an earlier link's calendar event that this one updates, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored-link")]
 internal sealed record StoredLink(
     int Number,
@@ -44,11 +48,16 @@ internal sealed record StoredLink(
     string? Account = null,
     int Renewals = 0,
     DateTimeOffset? RenewalUsed = null,
-    string? StandsInFor = null
+    string? StandsInFor = null,
+    DateTimeOffset? HolderLeft = null,
+    string? InheritedCalendarId = null
 )
 {
     /// <summary>Whether the latest invitation or cancellation still has to be queued.</summary>
     public bool HasToNotify => Invited is not null && Mailed <= Sequence;
+
+    /// <summary>Returns what identifies the holder's calendar event within the meeting.</summary>
+    public string GetCalendarId() => InheritedCalendarId ?? $"{Number}-{Created.ToUnixTimeSeconds()}";
 
     /// <summary>Returns when the current key was first used, or null.</summary>
     public DateTimeOffset? GetKeyUseTime() => Renewals == 0 ? FirstUsed : RenewalUsed;
@@ -131,7 +140,7 @@ internal sealed record StoredLink(
         RenewIfSpent() with
         {
             Invited = now,
-            Sequence = Invited is null ? 0 : Sequence + 1,
+            Sequence = Invited is null ? Sequence : Sequence + 1,
             Address = address ?? Address,
             Rescheduled = null,
         };

@@ -101,6 +101,64 @@ public sealed class HandOverTests
         Assert.Contains(" – Omar · ", mail.Subject, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(true, "Anna")]
+    [InlineData(false, "")]
+    public async Task Meeting_WhoseHostIsDeactivated_KeepsThatHostOnlyIfItWasOver(bool wasOver, string expected)
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var anna = await AddColleagueAsync(world, "Anna");
+        await world.Meeting.AssignHostAsync(anna);
+        world.AdvanceDays(wasOver ? 7 : 0);
+
+        await DeactivateAsync(world, anna);
+        Assert.Equal(expected, (await ReadAsync(world)).HostNames);
+        await world.Meeting.UpdateListAsync();
+        world.AdvanceDays(7);
+        Assert.Equal(expected, (await ReadAsync(world)).HostNames);
+
+        await world.Meeting.RescheduleAsync(new(world.Now.AddDays(1)));
+        world.AdvanceDays(2);
+        Assert.Empty((await ReadAsync(world)).Hosts);
+    }
+
+    [Fact]
+    public async Task AssignHost_InPlaceOfAPastHostWhoHasLeft_AddsTheNewHost()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var anna = await AddColleagueAsync(world, "Anna");
+        await world.Meeting.AssignHostAsync(anna);
+        world.AdvanceDays(7);
+        await DeactivateAsync(world, anna);
+
+        await world.Meeting.AssignHostAsync(await AddColleagueAsync(world, "Karim") with { ReplacedLink = 1 });
+
+        Assert.Equal("Anna, Karim", (await ReadAsync(world)).HostNames);
+    }
+
+    [Fact]
+    public async Task AssignHost_AfterReactivation_UpdatesTheEventInTheHostsCalendar()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var services = world.Cluster.Services;
+        var anna = await AddColleagueAsync(world, "Anna");
+        await world.Meeting.AssignHostAsync(anna);
+        await DeactivateAsync(world, anna);
+        await world.Meeting.UpdateListAsync();
+        await services.GetRequiredService<StaffAccountStore>().ReactivateAsync(anna.Account, Cancellation);
+
+        await world.Meeting.AssignHostAsync(anna);
+
+        var mails = await services
+            .GetRequiredService<MailStore>()
+            .ClaimDueAsync(world.Now, world.Now.AddYears(1), 10, Cancellation);
+        var events = mails
+            .Select(mail => Ical.Net.Calendar.Load(mail.ReadMail()!.Calendar!.Text)!.Events.Single())
+            .ToList();
+        Assert.Equal([0, 1], events.Select(entry => entry.Sequence).Order());
+        Assert.Equal(events[0].Uid, events[1].Uid);
+    }
+
     [Fact]
     public async Task Meeting_ListedByTheLastRelease_GetsItsHostFromTheAddressOfALink()
     {
@@ -129,6 +187,11 @@ public sealed class HandOverTests
             await services.GetRequiredService<AppointmentStore>().DescribeAsync(page.Items, Cancellation)
         );
     }
+
+    private static async Task DeactivateAsync(MeetingWorld world, AssignHost host) =>
+        await world
+            .Cluster.Services.GetRequiredService<StaffAccountStore>()
+            .TryDeactivateAsync(host.Account, allowLastAdmin: true, Cancellation);
 
     private static async Task<AssignHost> AddColleagueAsync(MeetingWorld world, string name) =>
         new(await world.CreateAccountAsync(name), ReplacedLink: null, "en", "https://example.org");

@@ -170,6 +170,7 @@ public sealed class InvitationTests : IDisposable
         new(
             s_meetingId,
             1,
+            CalendarId: "1",
             0,
             IsCancelled: false,
             new MeetingDefinition(

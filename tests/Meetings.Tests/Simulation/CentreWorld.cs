@@ -101,7 +101,7 @@ internal sealed class CentreWorld(AdviceCentre setup) : World(setup.FirstStart.A
             var link in Links.Where(link => link is { IsActive: true, EndsWithRole: true } && !CanHost(link.Person))
         )
         {
-            link.End(Ending.Revoked, Now);
+            link.EndWithAccess(Team[link.Person].RoleEndsAt, Now);
         }
 
         var facts = new Dictionary<string, string>(StringComparer.Ordinal);

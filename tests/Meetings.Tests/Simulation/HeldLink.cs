@@ -42,6 +42,9 @@ internal sealed class HeldLink(Topic topic, Person person, string id)
 
     public DateTimeOffset? EndedAt { get; private set; }
 
+    /// <summary>When its holder lost the account or the role, if that ended it.</summary>
+    public DateTimeOffset? HolderLeftAt { get; private set; }
+
     public bool IsSpent { get; set; }
 
     /// <summary>Whether the current step has promised it a new URL.</summary>
@@ -67,6 +70,12 @@ internal sealed class HeldLink(Topic topic, Person person, string id)
         Ending = ending;
         EndedAt ??= now;
         IsAnnounced = isAnnounced && InvitedAt is not null;
+    }
+
+    public void EndWithAccess(DateTimeOffset leftAt, DateTimeOffset now)
+    {
+        End(Ending.Revoked, now);
+        HolderLeftAt = leftAt;
     }
 
     public void RenewIfSpent()

@@ -170,7 +170,7 @@ internal sealed record Dismiss(Person Person, Departure Departure) : Step<Centre
             world.Team[Person] = colleague with { DeactivatedAt = world.Now };
             world
                 .Links.FindAll(link => link.Person == Person && link.IsActive)
-                .ForEach(link => link.End(Ending.Revoked, world.Now));
+                .ForEach(link => link.EndWithAccess(world.Now, world.Now));
             return (await world.Staff.PostAsync($"/api/staff/{colleague.Id}/deactivate")).Required().Outcome;
         }
 

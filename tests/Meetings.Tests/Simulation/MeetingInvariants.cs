@@ -215,6 +215,19 @@ internal sealed class MeetingInvariants(CentreWorld world, Dictionary<string, st
     private void CheckAppointment(Booking booking, Appointment appointment)
     {
         Invariant.Agree(AsAcknowledged, "the end", ("the history", booking.End), ("the console", appointment.End));
+        var overAt = new[] { booking.End, booking.EndedAt }.Min();
+        var departed = world.Links.FindAll(link =>
+            link.Topic == booking.Topic && link is { Ending: Ending.Revoked, HolderLeftAt: not null }
+        );
+        foreach (var link in departed.Where(link => link.HolderLeftAt > overAt && !link.IsOwn))
+        {
+            Invariant.Holds(
+                "views: a past meeting keeps a host who has left since",
+                appointment.Hosts.Any(host => host.Name == link.Person.GetName()) || world.RestoredAt is not null,
+                $"The console shows {appointment.HostNames} for {link}."
+            );
+        }
+
         if (!booking.IsOpen)
         {
             return;
@@ -243,9 +256,12 @@ internal sealed class MeetingInvariants(CentreWorld world, Dictionary<string, st
         // Staff who only joined from the console are listed if there is no other host.
         var hosts = links.Except(guests).ToList();
         var shown = appointment.Hosts.Select(host => host.Name).ToHashSet(StringComparer.Ordinal);
+        var pastHosts = departed.Where(link =>
+            booking.End <= world.Now && (link.EndedAt + World.Margin > booking.End || world.RestoredAt is not null)
+        );
         var isRight =
             shown.IsSupersetOf(hosts.Where(link => !link.IsOwn).Select(link => link.Person.GetName()))
-            && shown.IsSubsetOf(hosts.Select(link => link.Person.GetName()));
+            && shown.IsSubsetOf(hosts.Concat(pastHosts).Select(link => link.Person.GetName()));
         Invariant.Holds(
             CurrentPeople,
             isRight,

@@ -93,4 +93,31 @@ public sealed class MeetingSimulationTests : SimulationTests
             Close(Housing)
             """
         );
+
+    [Theory]
+    [InlineData("IsDeactivated")]
+    [InlineData("LosesRole")]
+    public Task PastMeeting_AfterItsHostHasLeft_StillNamesThatHost(string departure) =>
+        ReplayAsync(
+            $"""
+            AdviceCentre(KeepsAll)
+            Wait(ADay)
+            Dismiss(Hugo, {departure})
+            Wait(TenMinutes)
+            Reinstate(Hugo)
+            """
+        );
+
+    [Fact]
+    public Task Calendar_OfAHostWhoReturns_HasTheAppointmentOnce() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll)
+            Dismiss(Hugo, IsDeactivated)
+            Reinstate(Hugo)
+            AssignHost(Housing, Hugo)
+            Move(Housing, AnHourLater)
+            Close(Housing)
+            """
+        );
 }

@@ -39,7 +39,7 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
     {
         Invariant.Holds("messages: an email has one calendar entry", email.CalendarEntries.Count == 1, $"{email}");
         var entry = email.CalendarEntries[0];
-        var link = world.Links.Find(held =>
+        var link = world.Links.FindLast(held =>
             entry.IsCancelled ? held.CalendarUid == entry.Uid : held.Urls.Contains(entry.Url, StringComparer.Ordinal)
         );
         var isFirst = link?.CalendarUid is null;
@@ -139,6 +139,21 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
             shown is not null && (shown.Start, shown.End, shown.Url) == (booking.Start, booking.End, link.Url),
             $"{link} is for {booking.Start:u} to {booking.End:u}: {shown}"
         );
+        var previous = world
+            .Links.TakeWhile(other => other != link)
+            .LastOrDefault(other => other.Topic == link.Topic && other.Person == link.Person && !other.IsOwn);
+        if (
+            previous is { Ending: Ending.Revoked, HolderLeftAt: not null, CalendarUid: not null }
+            && world.RestoredAt is null
+        )
+        {
+            Invariant.Holds(
+                "messages: a host who returns has the appointment once",
+                previous.CalendarUid == link.CalendarUid,
+                $"{link}: {shown}"
+            );
+        }
+
         if (!link.Person.IsGuest() && booking.IsOpen && booking.End > world.Now && world.RestoredAt is null)
         {
             CheckGuestsOfHost(link);
