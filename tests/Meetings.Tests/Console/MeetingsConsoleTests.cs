@@ -218,6 +218,40 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task EndConference_AfterAGuestHasJoined_LeavesTheMeetingOpenByDefault()
+    {
+        var meeting = await CreateMeetingAsync("Restarted", start: "2020-05-06T10:00:00Z");
+        var conference = Bbb.Conferences[(string)meeting["id"]!];
+        conference.UserIds["Noor"] = "w_1";
+        conference.Participants.Enqueue(("Noor", "VIEWER"));
+        await using var page = await host.OpenPageAsync("/console/meetings?show=all");
+        await page.ClickAsync("Restarted");
+        await page.RefreshUntilAsync(() => page.ShowsText("Noor") && page.ShowsText("End conference"));
+
+        await page.ClickAsync("End conference");
+        Assert.False(page.FindField("Also close the meeting").HasAttribute("checked"));
+        await page.SubmitAsync();
+
+        await page.RefreshUntilAsync(() => page.GetDefinitionValue("Status") == "No one connected");
+        Assert.Null(Assert.Single(await host.ListItemsAsync("/api/meetings?search=restarted"))["closed"]);
+    }
+
+    [Fact]
+    public async Task AllMeetings_CreatedInAnotherOrder_AreListedByTheirStart()
+    {
+        await CreateMeetingAsync("Surgery in May", start: "2098-05-06T10:00:00Z");
+        await CreateMeetingAsync("Surgery in June", start: "2098-06-06T10:00:00Z");
+        await CreateMeetingAsync("Surgery in April", start: "2098-04-06T10:00:00Z");
+
+        await using var page = await host.OpenPageAsync("/console/meetings?show=all");
+
+        Assert.Equal(
+            ["Surgery in June", "Surgery in May", "Surgery in April"],
+            page.GetTexts("td a").Where(subject => subject.StartsWith("Surgery", StringComparison.Ordinal))
+        );
+    }
+
+    [Fact]
     public async Task PastMeeting_CanBeClosedButNotCancelled()
     {
         var metadata = new { start = "2020-05-06T10:00:00+02:00" };
@@ -330,5 +364,20 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         page.ShouldHaveRow("bbb-2", "Drained");
         await page.ClickAndConfirmAsync("Remove", "Remove bbb-2?");
         Assert.Equal("visio", (string?)Assert.Single(await host.ListItemsAsync("/api/meetings/servers"))["name"]);
+    }
+
+    private async Task<JsonNode> CreateMeetingAsync(string name, string start)
+    {
+        var id = $"{Guid.NewGuid():N}";
+        await host.PostAsync(
+            "/bbb/visio/meeting",
+            new
+            {
+                name,
+                idempotent_id = id,
+                metadata = new { start },
+            }
+        );
+        return Assert.Single(await host.ListItemsAsync($"/api/meetings?search={id}"));
     }
 }
