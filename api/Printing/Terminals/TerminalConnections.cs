@@ -31,6 +31,8 @@ internal sealed partial class TerminalConnections(
     /// <summary>A terminal is pinged after it has been silent for this long.</summary>
     private static readonly TimeSpan s_idleTimeBeforePing = TimeSpan.FromSeconds(20);
 
+    private static readonly TimeSpan s_latePushPeriod = TimeSpan.FromSeconds(5);
+
     private readonly ConcurrentDictionary<Guid, TerminalSession> _sessions = new();
 
     /// <summary>
@@ -98,7 +100,8 @@ internal sealed partial class TerminalConnections(
             LogConnectionUpdateFailed(exception, session.TerminalId);
         }
 
-        grains.DeleteObjectReference<ITerminalObserver>(session.ObserverReference!);
+        session.IgnorePushes();
+        _ = DeleteObserverLaterAsync(session);
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
@@ -111,6 +114,13 @@ internal sealed partial class TerminalConnections(
                 description: "Terminals that are connected to this process."
             );
         return renewals.RunAsync(() => _sessions.Values, RenewAsync, stoppingToken);
+    }
+
+    /// <summary>A push can arrive after the disconnection, and Orleans logs an error if its observer is gone.</summary>
+    private async Task DeleteObserverLaterAsync(TerminalSession session)
+    {
+        await Task.Delay(s_latePushPeriod, time);
+        grains.DeleteObjectReference<ITerminalObserver>(session.ObserverReference!);
     }
 
     private async Task RenewAsync(TerminalSession session)

@@ -22,6 +22,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     private QrToken? _unsentQrToken;
     private DateTimeOffset _latestQrTokenShownUntil;
     private int _sendLoopState;
+    private volatile bool _ignoresPushes;
 
     public string TerminalId => terminal;
 
@@ -68,8 +69,16 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
         }
     }
 
+    /// <summary>Drops all further pushes, because the connection has ended.</summary>
+    public void IgnorePushes() => _ignoresPushes = true;
+
     public Task OnPushAsync(Push push)
     {
+        if (_ignoresPushes)
+        {
+            return Task.CompletedTask;
+        }
+
         switch (push)
         {
             case PingRequestPush:
