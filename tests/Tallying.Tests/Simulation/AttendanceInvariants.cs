@@ -107,6 +107,15 @@ internal sealed class AttendanceInvariants(FairWorld world)
         }
     }
 
+    /// <summary>Namesakes are paired within a period (ADR 164), which shows if one used another date's ticket.</summary>
+    private static bool DependsOnPairing(Register register, AttendanceDate date) =>
+        register
+            .People.Where(person => person.Main.Identity is not null)
+            .GroupBy(person => person.Main.Identity)
+            .Where(rows => rows.Count() > 1)
+            .SelectMany(rows => rows.SelectMany(row => row.Tickets))
+            .Any(ticket => ticket.SessionId != date.Session!.Id && ticket.Marks.Any(mark => mark.Date == date));
+
     private static bool IsDateOf(AttendanceDate date, DateTimeOffset entry)
     {
         var day = DateOnly.FromDateTime(World.Zone.ToLocalTime(entry));
@@ -172,6 +181,11 @@ internal sealed class AttendanceInvariants(FairWorld world)
         foreach (var figures in sessions.Items)
         {
             var date = register.Rules.FindSession(figures.Session.Id)!;
+            if (DependsOnPairing(register, date))
+            {
+                continue;
+            }
+
             Invariant.Agree<(long, long)>(
                 Figures,
                 $"expected and arrived on {date}",

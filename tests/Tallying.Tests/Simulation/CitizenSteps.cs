@@ -46,9 +46,11 @@ internal sealed record SendForm(Person Person, Slot Slot, Party Party, bool AndN
     {
         world.WithErasedChild.ExceptWith(Party is Party.WithChild ? [Person] : []);
         var next = AndNext ? world.FindUpcoming((Slot)(((int)Slot + 1) % 3)) : null;
-        var sessions = new[] { world.FindSession(Slot), next }
-            .OfType<SessionView>()
-            .Where(session => session.Id.Length > 0);
+        var sessions = new[] { world.FindSession(Slot), next }.OfType<SessionView>().ToList();
+        world.WithCompanion.UnionWith(
+            Party is Party.WithCompanion ? sessions.Select(session => ((Person?)Person, session.Id)) : []
+        );
+        sessions.RemoveAll(session => session.Id.Length == 0);
         var reply = await world
             .NewVisitor()
             .PostFormAsync(

@@ -53,6 +53,9 @@ internal sealed class FairWorld : World
     /// <summary>The people whose child has been erased, and has not been named again.</summary>
     public HashSet<Person> WithErasedChild { get; } = [];
 
+    /// <summary>Who has asked for a nameless companion's place, and in which session.</summary>
+    public HashSet<(Person? Person, string SessionId)> WithCompanion { get; } = [];
+
     /// <summary>The ID of each <see cref="Slot"/>. It is empty without sessions.</summary>
     public List<string> SessionIds { get; } = [];
 

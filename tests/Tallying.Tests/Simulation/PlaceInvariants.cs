@@ -29,10 +29,15 @@ internal sealed class PlaceInvariants(FairWorld world)
 
         foreach (var offer in Views.SignUps.Where(signUp => signUp is { State: "offered", Places: 1 }))
         {
+            // A person who has a ticket can still wait for a companion's place, under their own name.
+            var mayBeForCompanion = world.WithCompanion.Contains((offer.Owner, offer.SessionId));
             var hasTicket = Views.LiveTickets.Any(ticket =>
                 ticket.Owner == offer.Owner
                 && ticket.Name == offer.Line.Text("name")
-                && (ticket.SessionId == offer.SessionId || (ticket.IsBlocked && IsUpcoming(ticket.SessionId)))
+                && (
+                    (ticket.SessionId == offer.SessionId && !mayBeForCompanion)
+                    || (ticket.IsBlocked && IsUpcoming(ticket.SessionId))
+                )
             );
             var isNew = !world.Before.SignUps.Exists(earlier => earlier.Id == offer.Id && earlier.State is "offered");
             world.CheckSeparately(() =>
