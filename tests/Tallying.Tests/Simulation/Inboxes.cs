@@ -108,6 +108,10 @@ internal sealed partial class Inboxes(FairWorld world)
             }
         }
 
+        // A calendar entry follows the holder, so it stops at a transfer, even if the ticket comes back (ADR 145).
+        _calendar.RemoveAll(saved =>
+            Views.LiveTickets.Any(ticket => ticket.Chain == saved.Chain && ticket.Owner != saved.Owner)
+        );
         if (world.Mail.IsDown || world.Installation.WasRestored)
         {
             return;
@@ -457,9 +461,10 @@ internal sealed partial class Inboxes(FairWorld world)
             $"{shown}"
         );
         var hasMoved = saved.SessionId.Length > 0 && world.Before.FindSession(session.Id)!.Times != session.Times;
+        var isOver = session.Times.Until <= world.Now;
         Invariant.Holds(
             "messages: a move updates the calendar entry",
-            !hasMoved || (shown.Start, shown.End) == (session.Times.From, session.Times.Until),
+            !hasMoved || isOver || (shown.Start, shown.End) == (session.Times.From, session.Times.Until),
             $"{shown}"
         );
     }
