@@ -35,7 +35,7 @@ public sealed class PostgresWithdrawalTests : WithdrawalConformance
         var counts = await copy.QuerySingleAsync<(int, int, int)>(
             "SELECT count(*), sum(revoked), sum(blocked) FROM replaced.tally_certificate"
         );
-        Assert.Equal((7, 3, 0), counts);
+        Assert.Equal((8, 3, 0), counts);
     }
 
     protected override async Task<Installation> CreateInstallationAsync()

@@ -167,6 +167,21 @@ public sealed class FairSimulationTests : SimulationTests
             """
         );
 
+    [Theory]
+    [InlineData("ChangeOwnDate(Dan, First)")]
+    [InlineData("ChangeSession(Dan, First)")]
+    public Task Restore_OfATicketThatHadLeftACalledOffSession_RevokesIt(string change) =>
+        ReplayAsync(
+            $"""
+            Fair(Daily, DoorsOpen, Empty, DefaultRules)
+            Book(Dan, Second, Alone)
+            BackUp()
+            {change}
+            CallOff(Second)
+            Restore()
+            """
+        );
+
     [Fact]
     public Task Offer_ToAPersonWhoGotATicketMeanwhile_IsMadeOnlyOnceThatIsGone() =>
         ReplayAsync(

@@ -103,6 +103,12 @@ internal static class TallyingRestoreKinds
             """
         ),
         new("called-off-campaigns", Translatable("called-off events"), [Rules], KeepCalledOffEventsAsync),
+        new(
+            "called-off-tickets",
+            Translatable("tickets that return to a called-off session"),
+            [Certificates, s_sessions],
+            TicketWithdrawals.RevokeInCalledOffSessionsAsync
+        ),
         RestoreKind.FromSql(
             "called-off-sessions",
             Translatable("called-off sessions"),

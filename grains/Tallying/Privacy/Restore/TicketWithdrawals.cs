@@ -50,6 +50,19 @@ internal static class TicketWithdrawals
         return revoked + added;
     }
 
+    /// <summary>Revokes the tickets that a later call-off missed, because they had moved to another session.</summary>
+    /// <remarks>It must run before the backup's sessions are called off.</remarks>
+    public static Task<int> RevokeInCalledOffSessionsAsync(RestoreComparison comparison) =>
+        ChangeAsync(
+            comparison,
+            """
+            NOT own.revoked AND own.session_id IN (
+              SELECT id FROM replaced.tally_session WHERE is_called_off
+              EXCEPT SELECT id FROM main.tally_session WHERE is_called_off)
+            """,
+            (ticket, _) => ticket with { Revoked = true }
+        );
+
     public static Task<int> KeepBlocksAsync(RestoreComparison comparison) =>
         ChangeAsync(comparison, "other.blocked AND NOT own.blocked AND NOT own.revoked", (ticket, _) =>
             ticket with

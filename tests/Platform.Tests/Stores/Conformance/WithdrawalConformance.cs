@@ -289,6 +289,7 @@ public abstract class WithdrawalConformance : IDisposable
         Assert.True(await sample.FindTicketAsync(Blocked) is { Blocked: true, Revision: > 7 });
         Assert.True(await sample.FindTicketAsync(Deleted) is { Deleted: true, Revoked: true, Data: [] });
         Assert.True(await sample.FindTicketAsync(Unblocked) is { Blocked: true });
+        Assert.True(await sample.FindTicketAsync(MovedAway) is { Revoked: true });
         Assert.True(await sample.FindTicketAsync(WithBarcodes) is { Barcodes: [{ Value: "kept" }] });
         Assert.Equal(["kept"], await sample.ListAsync("SELECT hash FROM tally_barcode"));
         Assert.Null(await sample.FindTicketAsync(Replacement));

@@ -13,6 +13,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
     public static readonly Guid Blocked = Guid.NewGuid();
     public static readonly Guid Deleted = Guid.NewGuid();
     public static readonly Guid Unblocked = Guid.NewGuid();
+    public static readonly Guid MovedAway = Guid.NewGuid();
     public static readonly Guid WithBarcodes = Guid.NewGuid();
     public static readonly Guid Replacement = Guid.NewGuid();
     public static readonly Guid AddedAndRevoked = Guid.NewGuid();
@@ -21,6 +22,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
     public static readonly Guid AddedAndEndedReader = Guid.NewGuid();
     public static readonly Guid Meeting = Guid.NewGuid();
 
+    private static readonly Guid s_session = Guid.NewGuid();
     private static readonly DateTimeOffset s_now = BackupSample.Now;
     private static readonly DateTimeOffset s_distantFuture = s_now.AddYears(100);
     private static readonly BarcodeHash[] s_barcodes = [new("kept", false), new("lost", false)];
@@ -62,6 +64,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
         }
 
         await SaveAsync(CreateTicket(Unblocked) with { Blocked = true });
+        await SaveAsync(CreateTicket(MovedAway) with { SessionId = s_session });
         await SaveAsync(CreateTicket(WithBarcodes) with { Barcodes = s_barcodes });
         await WriteStateAsync("campaign", $"campaign:{Campaign}", s_campaign);
         await WriteReaderAsync(EndedReader, s_reader);
@@ -106,7 +109,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             INSERT INTO tally_sign_up (id, campaign, state, name, name_key, email, recipient, mailbox, caller, places,
               answers, booking, created_at)
             VALUES (@id, 'expo', 2, '', '', '', '', '', '', 1, '[]', @id, 0);
-            INSERT INTO tally_session (id, campaign, starts_at, ends_at) VALUES (@id, 'expo', 1, 2);
+            INSERT INTO tally_session (id, campaign, starts_at, ends_at) VALUES (@session, 'expo', 1, 2);
             INSERT INTO tally_tick (holder_id, day, session_id, campaign, ticked_at) VALUES (@id, 1, @id, 'expo', 0);
             INSERT INTO tally_shop (campaign, source) VALUES ('expo', 'pretix');
             INSERT INTO bbb_server (name, settings) VALUES ('bbb', '{}');
@@ -142,6 +145,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
         await SaveAsync(CreateTicket(Blocked) with { Blocked = true, Revision = 7 });
         await SaveAsync(CertificateEdits.Delete(CreateTicket(Deleted), s_now) with { Revision = 2 });
         await SaveAsync(CreateTicket(Unblocked) with { Revision = 2 });
+        await SaveAsync(CreateTicket(MovedAway) with { Revision = 2 });
         await SaveAsync(
             CreateTicket(WithBarcodes) with
             {
@@ -251,6 +255,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             new
             {
                 id = Guid.NewGuid(),
+                session = s_session,
                 bytes = new byte[] { 1 },
                 future = s_distantFuture,
             },
