@@ -183,6 +183,17 @@ public sealed class FairSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task ConfirmAgain_WhileWaitingWithAnotherTicket_KeepsThePosition() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, OneWaiting)
+            Import(Bob, Third, Usual)
+            Import(Bob, First, OtherHolder)
+            ConfirmAgain(Cleo)
+            """
+        );
+
+    [Fact]
     public Task Offer_ToAPersonWhoGotATicketMeanwhile_IsMadeOnlyOnceThatIsGone() =>
         ReplayAsync(
             """

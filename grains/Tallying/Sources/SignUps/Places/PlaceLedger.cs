@@ -409,7 +409,8 @@ internal sealed class PlaceLedger
             case ConfirmSignUpStatus.Expired:
                 DeleteAndServe(claim);
                 break;
-            case var refusal when IsOwnersRefusal(refusal):
+            // A waiting party keeps its position, because a block or a ticket can end (ADR 148).
+            case var refusal when IsOwnersRefusal(refusal) && claim.State != SignUpState.Waiting:
                 Release(claim);
                 break;
         }
