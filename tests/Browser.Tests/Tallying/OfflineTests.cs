@@ -114,7 +114,7 @@ public sealed class OfflineTests
         await Expect(page.UnsentScansStatus).ToContainTextAsync("Tout est envoyé");
         var events = await door.ReadEventsAsync(Cancellation);
 
-        // If the answer was slow, the phone has undone its question and admitted the ticket by itself.
+        // A phone that gets no answer in time undoes its online scan and records an offline one, so count the net.
         var effects = events.Select(row => row.GetProperty("effect").GetString()).ToList();
         Assert.Equal(
             1,

@@ -86,7 +86,7 @@ internal sealed class DeskService(
         await actions.AuthorizeAsync(caller, slug, Needs.Desk);
         var byName = (await SearchAsync(name)).Where(attendee => NameKey.AreSame(attendee.Name, name));
 
-        // A family shares an address, so it counts only with a name that can be a variant of this one.
+        // Relatives share an email address, so a match on the address also needs a similar name.
         var byAddress = (await SearchAsync(email)).Where(attendee =>
             attendee.Name.Length > 0 && !HolderChangeRules.IsAnotherPerson(new(attendee.Name, email), new(name, email))
         );
