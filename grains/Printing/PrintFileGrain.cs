@@ -191,9 +191,15 @@ internal sealed class PrintFileGrain(
 
         if (await ListOpenJobsAsync(file) is [var remaining, ..])
         {
-            await StoreAsync(file.WithJob(new PrintJobLocation(remaining.Job.Id, remaining.Terminal)));
-            var progress = FileProgress.From(file.Id, remaining.Terminal, remaining.Job);
-            await fileList.SetProgressAsync([progress], CancellationToken.None);
+            // The phone and the help desk show the latest job. Only a cancelled one makes way for an earlier one.
+            var shown = await GrainFactory.GetTerminalGrain(latest.Terminal).GetJobAsync(latest.Job);
+            if (shown is null or { Progress.State: PrintState.Cancelled })
+            {
+                await StoreAsync(file.WithJob(new PrintJobLocation(remaining.Job.Id, remaining.Terminal)));
+                var progress = FileProgress.From(file.Id, remaining.Terminal, remaining.Job);
+                await fileList.SetProgressAsync([progress], CancellationToken.None);
+            }
+
             return CancelStatus.Taken;
         }
 
