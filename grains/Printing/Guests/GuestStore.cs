@@ -35,7 +35,7 @@ public sealed class GuestStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Returns the records of those files that guests sent.</summary>
+    /// <summary>Returns the unexpired records of those files that guests sent.</summary>
     public ValueTask<ImmutableArray<GuestFile>> ListFilesAsync(
         IEnumerable<Guid> files,
         CancellationToken cancellationToken
@@ -43,9 +43,9 @@ public sealed class GuestStore(Tables tables, TimeProvider time)
         tables.ListAsync<GuestFile>(
             $"""
             SELECT {FileColumns} FROM print_guest_file
-            WHERE file IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id uuid")})
+            WHERE file IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id uuid")}) AND until > @now
             """,
-            new { rows = ColumnTypes.ToJson(files.Select(id => new { id })) },
+            new { rows = ColumnTypes.ToJson(files.Select(id => new { id })), now = time.GetUtcNow() },
             cancellationToken
         );
 
@@ -95,7 +95,7 @@ public sealed class GuestStore(Tables tables, TimeProvider time)
               CAST(sum(fact.sheets - fact.released - coalesce(refund.sheets, 0)) AS bigint) AS amount
             FROM print_fact fact
             LEFT JOIN print_grant refund ON refund.member = fact.member AND refund.id = fact.id
-            LEFT JOIN print_guest_file guest ON guest.file = fact.file
+            LEFT JOIN print_guest_file guest ON guest.file = fact.file AND guest.until > @since
             WHERE fact.member = @account AND fact.at >= @since
             GROUP BY guest.device, guest.address
             """,

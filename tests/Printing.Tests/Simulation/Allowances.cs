@@ -42,20 +42,23 @@ internal sealed class Allowances(ShopWorld world)
     /// <summary>Returns what an account has left after some further orders, or null if it has no limit.</summary>
     public int? GetLeft(string account, params IEnumerable<Order> further)
     {
-        var held = CountHeld(IsOwn, further);
         if (world.Members.Find(member => member.Text("id") == account) is { } listed)
         {
             var monthly = (int?)listed["monthlySheets"] - CountUsed(account, IsThisMonth);
             var daily = (int?)listed["dailySheets"] - CountUsed(account, IsToday);
-            return new[] { monthly, daily }.Min() - held;
+            return new[] { monthly, daily }.Min() - CountHeld(IsOwn, further);
         }
 
         var settings = world.Guests["settings"]!;
-        var onDevice = settings.Number("sheetsPerDevice") - CountUsedByGuests(IsOwn) - held;
+        var onDevice =
+            settings.Number("sheetsPerDevice") - CountUsedByGuests(IsOnDevice) - CountHeld(IsOnDevice, further);
         var usedByAll = CountUsedByGuests(IsGuest) + CountHeld(IsGuest, further);
         return Math.Min(onDevice, settings.Number("sheetsInTotal") - usedByAll);
 
         bool IsOwn(Upload upload) => upload.Account == account;
+
+        // For privacy, a guest's device is forgotten after the day on which the file expires (GuestFile.Until).
+        bool IsOnDevice(Upload upload) => IsOwn(upload) && GetDay(upload.ExpiresAt) >= world.Today;
 
         static bool IsGuest(Upload upload) => upload.IsGuest;
     }

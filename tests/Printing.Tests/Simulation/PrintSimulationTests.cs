@@ -164,4 +164,30 @@ public sealed class PrintSimulationTests : SimulationTests
             UndoImport()
             """
         );
+
+    [Fact]
+    public Task Cancel_EarlierJobRemainsAndTheLatestIsDone_KeepsShowingTheLatest() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, TwelveAMonth)
+            ScanCode(AdasThesis, Windows, WithAnother: true, PowerFails: true)
+            ScanCode(BobsForm, Kiosk, WithAnother: true)
+            WorkOnJob(Done)
+            CancelPrint(AdasLetter)
+            """
+        );
+
+    [Fact]
+    public Task GuestJob_OpenAfterItsFilesLastDay_CountsOnlyForAllGuests() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, TwelveAMonth)
+            Send(GwensPlan, Form, Plain)
+            WaitUntil(JustBefore, SecondBoundary)
+            ScanCode(GwensPlan, Kiosk)
+            WorkOnJob(Taken)
+            WaitUntil(JustAfter, ThirdBoundary)
+            Send(GwensPlan, Form, Plain)
+            """
+        );
 }
