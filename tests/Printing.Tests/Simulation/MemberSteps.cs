@@ -86,10 +86,26 @@ internal sealed record AskIfMember(Person Person, Variation Variation) : Step<Sh
 }
 
 /// <summary>Staff import a list, in which one person's row may differ.</summary>
+/// <param name="ReusesNumber">Whether a row gives the absent member's number to a stranger, and is thus refused.</param>
 [Step("import", "POST /api/print/members/import", Weight = 35)]
-internal sealed record ImportMembers(Roster Roster, Review Review, Person Person, Variation Variation) : Step<ShopWorld>
+internal sealed record ImportMembers(
+    Roster Roster,
+    Review Review,
+    Person Person,
+    Variation Variation,
+    bool ReusesNumber
+) : Step<ShopWorld>
 {
     private Person? Absent => Roster is Roster.Everyone ? null : (Person)(Roster - 1);
+
+    /// <remarks>One answer covers all changed surnames, so the other rows must have none.</remarks>
+    protected override bool IsPossibleIn(ShopWorld world) =>
+        !ReusesNumber
+        || (
+            Absent is { } absent
+            && world.FindMember(absent) is not null
+            && Identity.Of(Person, Variation).Surname == world.GetIdentity(Person).Surname
+        );
 
     protected override async Task<Outcome> RunInAsync(ShopWorld world)
     {
@@ -97,7 +113,9 @@ internal sealed record ImportMembers(Roster Roster, Review Review, Person Person
             .Where(person => person != Absent)
             .Select(person => person == Person ? Identity.Of(person, Variation) : world.GetIdentity(person))
             .ToList();
+        string[] strangers = ReusesNumber ? [$"STRANGER;{world.GetIdentity(Absent!.Value).UnionNumber};"] : [];
         var lines = rows.Select(row => $"{row.Surname};{row.UnionNumber};{row.StudentNumber}")
+            .Concat(strangers)
             .Prepend("surname;union_number;student_number");
         var answers = Review switch
         {
@@ -106,7 +124,7 @@ internal sealed record ImportMembers(Roster Roster, Review Review, Person Person
             _ => "",
         };
         var reply = await world.Staff.PostAsync(
-            $"/api/print/members/import?answers=surname:same{answers}",
+            $"/api/print/members/import?answers=surname:{(ReusesNumber ? "other" : "same")}{answers}",
             new StringContent(string.Join('\n', lines), null, "text/csv")
         );
         world.Decisions.CanBeUndoneWith((string?)reply.Required().Json["id"]);

@@ -190,4 +190,13 @@ public sealed class PrintSimulationTests : SimulationTests
             Send(GwensPlan, Form, Plain)
             """
         );
+
+    [Fact]
+    public Task Import_GivesAMembersNumberToAStranger_BlocksTheMember() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, None)
+            ImportMembers(WithoutBob, BlockAndUnblock, Ada, Usual, ReusesNumber: true)
+            """
+        );
 }

@@ -59,6 +59,8 @@ internal sealed class AttendanceInvariants(FairWorld world)
             days = CheckHolders(register, entries);
             await CheckSessionsAsync(register);
             await CheckCertificatesAsync(register);
+            await CheckStaysAsync(entries);
+            await CheckSessionListsAsync(entries);
         }
 
         // An entry in the morning counts for the evening before only while a session spans that night.
@@ -82,7 +84,7 @@ internal sealed class AttendanceInvariants(FairWorld world)
         {
             Invariant.Holds(
                 "attendance: two tickets for one session are two people",
-                person.Tickets.DistinctBy(ticket => ticket.SessionId).Count() == person.Tickets.Count,
+                person.Tickets.DistinctBy(ticket => ticket.SessionId).Count() == ListDistinct(person.Tickets).Count(),
                 person.Main.Name
             );
             Invariant.Holds(
@@ -100,12 +102,16 @@ internal sealed class AttendanceInvariants(FairWorld world)
                 .GroupBy(person => (person.Main.Name, person.Main.Recipient))
         )
         {
-            var mostInOneSession = rows.SelectMany(row => row.Tickets)
+            var mostInOneSession = ListDistinct(rows.SelectMany(row => row.Tickets))
                 .CountBy(ticket => $"{ticket.SessionId}")
                 .Max(pair => pair.Value);
             Invariant.Holds("attendance: a person has one row", rows.Count() == mostInOneSession, $"{rows.Key}");
         }
     }
+
+    /// <summary>A ticket that was transferred back to a person has them twice as its holder.</summary>
+    private static IEnumerable<RegisterTicket> ListDistinct(IEnumerable<RegisterTicket> tickets) =>
+        tickets.DistinctBy(ticket => ticket.TicketId ?? ticket.HolderId);
 
     /// <summary>Namesakes are paired within a period (ADR 164), which shows if one used another date's ticket.</summary>
     private static bool DependsOnPairing(Register register, AttendanceDate date) =>
@@ -171,6 +177,52 @@ internal sealed class AttendanceInvariants(FairWorld world)
         }
 
         return string.Join(", ", lines.Distinct().Order(StringComparer.Ordinal));
+    }
+
+    private async Task CheckStaysAsync(List<Passage> entries)
+    {
+        const int nameColumn = 0;
+        const int checkInColumn = 5;
+        var export = (await world.Staff.GetAsync($"{FairWorld.Event}/stays.csv")).Required();
+        var exported = Workbooks
+            .ReadRows(export.Body)
+            .Skip(1)
+            .Where(row => row[checkInColumn].Length > 0)
+            .Select(row => row[nameColumn]);
+        var seen = entries
+            .Where(entry => _holderIds.ContainsKey(entry.Certificate))
+            .Select(entry => world.Views.Tickets.Last(ticket => _holderIds[ticket.Id] == _holderIds[entry.Certificate]))
+            .Select(ticket => ticket.Name);
+        Invariant.Agree(
+            "attendance: the export names the holder who made each stay",
+            "the names",
+            ("the doors", string.Join(", ", seen.Order(StringComparer.Ordinal))),
+            ("the export", string.Join(", ", exported.Order(StringComparer.Ordinal)))
+        );
+    }
+
+    private async Task CheckSessionListsAsync(List<Passage> entries)
+    {
+        var entered = world.Views.LiveTickets.Where(ticket => entries.Exists(entry => entry.Chain == ticket.Chain));
+        foreach (var tickets in entered.Where(ticket => ticket.SessionId != "").GroupBy(ticket => ticket.SessionId))
+        {
+            var came = await world.Staff.ListAsync(
+                $"{FairWorld.Event}/certificates?sessionId={tickets.Key}&status=came"
+            );
+            foreach (var ticket in tickets)
+            {
+                var own = entries.FindAll(entry => entry.Chain == ticket.Chain);
+                var doorsOpen = World.Zone.ToLocalTime(ticket.Page.Time("validityStart")!.Value);
+                var midnight = World.Zone.ToInstant(doorsOpen.Date);
+                Invariant.Holds(
+                    "attendance: a session's list counts its own entries, and none of an earlier day",
+                    came.Exists(line => line.Text("id") == ticket.Id)
+                        ? own.Exists(entry => entry.At >= midnight)
+                        : !own.Exists(entry => ticket.Covers(entry.At)),
+                    $"{ticket} entered at {string.Join(", ", own.Select(entry => entry.At))}"
+                );
+            }
+        }
     }
 
     private async Task CheckSessionsAsync(Register register)

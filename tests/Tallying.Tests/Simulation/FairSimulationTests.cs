@@ -491,4 +491,27 @@ public sealed class FairSimulationTests : SimulationTests
             WaitUntil(JustAfter, NextBoundary)
             """
         );
+
+    [Fact]
+    public Task Transfer_AndBack_KeepsEachStayWithItsPerson() =>
+        ReplayAsync(
+            """
+            Fair(NoSessions, DoorsOpen, OneBooked, DefaultRules)
+            CheckIn(Ada, Scanner)
+            CheckOut(Ada)
+            Transfer(Ada, Bob)
+            CheckIn(Bob, Scanner)
+            Transfer(Bob, Ada)
+            """
+        );
+
+    [Fact]
+    public Task Move_ToTheNextDayAfterAnEntry_ListsNoOneAsArrived() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, OneBooked, DefaultRules)
+            CheckIn(Ada, Scanner)
+            Move(First, ADayLater)
+            """
+        );
 }
