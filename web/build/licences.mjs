@@ -31,7 +31,7 @@ const allowedLicences = new Set([
  */
 const reviewedLicences = new Map([
   ['NGettext@0.6.3', 'MIT'],
-  ['SQLite@3.53.4', 'blessing'],
+  ['SQLite@3.55.0', 'blessing'],
 ]);
 
 const thisFile = 'web/build/licences.mjs';
