@@ -167,7 +167,8 @@ public sealed class PermitImportPlanner
         };
         var endsValidity = !known.IsWithdrawn && CoversToday(known.Terms) && !CoversToday(terms);
         var appliesEarly = term.Starts > _today && CoversToday(terms) && !RenewalMatcher.HasPurpose(known, merged);
-        var needsNewSheet = !isTransfer && old.BirthDate is not null && old.BirthDate != merged.BirthDate;
+        var needsNewSheet =
+            !isTransfer && !known.NeedsCheckCode && old.BirthDate is not null && old.BirthDate != merged.BirthDate;
         var warned = compared
             .WarnIfProblem(isTransfer ? s_newHolder : null)
             .WarnIfProblem(known.IsWithdrawn ? s_staysWithdrawn : null)

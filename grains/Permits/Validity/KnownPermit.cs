@@ -11,6 +11,9 @@ public sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdraw
 
     public ImmutableArray<MergedPermit> Merged { get; init; } = [];
 
+    /// <inheritdoc cref="Dossier.NeedsCheckCode"/>
+    public bool NeedsCheckCode { get; init; }
+
     public ImmutableArray<PermitTerm> Terms => EarlierTerms.Add(Entry.GetTerm());
 
     public static KnownPermit From(RegisteredPermit permit) =>
@@ -18,6 +21,7 @@ public sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdraw
         {
             EarlierTerms = permit.Record.EarlierTerms,
             Merged = permit.Record.Merged,
+            NeedsCheckCode = permit.Record.NeedsCheckCode,
         };
 
     public bool MayBeBornOn(DateOnly? day) => Entry.BirthDate is null || day is null || Entry.BirthDate == day;

@@ -181,7 +181,10 @@ internal sealed class OfficeInvariants(OfficeWorld world)
         {
             var permit = Find(sheet.PermitId);
             var answer = await CheckPubliclyAsync(sheet.Url.Split('#')[1]);
-            if (permit?.Text("checkUrl") != sheet.Url)
+
+            // A check code lasts as long as its holder, also once a new sheet would have the date of birth instead.
+            var hasCode = permit?.Text("checkCode") == sheet.Url.Split('/')[^1] && GetPerson(permit) == sheet.Person;
+            if (permit is null || (permit.Text("checkUrl") != sheet.Url && !hasCode))
             {
                 Invariant.Holds(
                     "messages: a sheet ends only with its permit, its holder or its date of birth",

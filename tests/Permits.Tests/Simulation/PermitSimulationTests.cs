@@ -136,4 +136,15 @@ public sealed class PermitSimulationTests : SimulationTests
             ScanCode(Bob)
             """
         );
+
+    [Fact]
+    public Task Import_ChangesTheBirthDateOfAPermitWithACheckCode_KeepsItsSheet() =>
+        ReplayAsync(
+            """
+            PermitOffice(MidJune, HasPermits: true)
+            NameSuccessor(Ada)
+            Correct(Ada, Current, Usual)
+            Import(Ada, Current, OtherBirthDate)
+            """
+        );
 }

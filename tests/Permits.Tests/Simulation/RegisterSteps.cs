@@ -66,6 +66,12 @@ internal sealed record Import(Applicant Applicant, Term Term, Variation Variatio
             ("the preview", preview.Json.Text("counts")),
             ("the import", reply.Json.Text("counts"))
         );
+        Invariant.Holds(
+            "messages: an import asks for a new sheet only if the old one has the date of birth",
+            reply.Json.Items("warnings").TrueForAll(warning => warning.Text("code") != "needs_new_sheet")
+                || applicants.Any(applicant => world.FindPermit(applicant)?.Flag("needsCheckCode") is not true),
+            $"{reply}"
+        );
         world.Decisions.About(applicants.Cast<object>());
         world.Decisions.CanBeUndoneWith((string?)reply.Json["id"]);
         if (reply.Json["id"] is not null)
