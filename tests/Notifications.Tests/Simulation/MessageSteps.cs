@@ -240,6 +240,12 @@ internal sealed record EraseMessage(Which Which) : Step<TownWorld>
         var title = Find(world)!.Title;
         var outcome = await world.EraseAsync(title, "notification-message");
         Invariant.Holds("views: a search finds a message by its title", outcome is Outcome.Done, title);
+
+        // An extension then goes on from the last date that remains, and must not bring the erased text back.
+        var erased = world.Ledger.FindMessages(message => message.Title == title);
+        world
+            .Series.FindAll(series => erased.Exists(date => date.Series == series.Id))
+            .ForEach(series => series.Rule = null);
         world.NoteErasure(ledger => ledger.DeleteMessages(message => message.Title == title));
         return outcome;
     }

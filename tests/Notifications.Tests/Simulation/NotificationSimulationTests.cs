@@ -188,4 +188,16 @@ public sealed class NotificationSimulationTests : SimulationTests
             Wait(AnHour)
             """
         );
+
+    [Fact]
+    public Task Extend_AfterTheLastDateWasErased_GoesOnFromTheOthers() =>
+        ReplayAsync(
+            """
+            Town(MidJune)
+            WriteSeries(ToGroup, Weekly)
+            EditFollowing(Last, NewText)
+            EraseMessage(Last)
+            Extend()
+            """
+        );
 }

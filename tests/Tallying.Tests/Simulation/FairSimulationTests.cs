@@ -514,4 +514,17 @@ public sealed class FairSimulationTests : SimulationTests
             Move(First, ADayLater)
             """
         );
+
+    [Fact]
+    public Task Offer_PartyBecomesSmaller_NeedsNoSecondEmail() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, OneWaiting, DefaultRules)
+            ChangeOwnDate(Ada, Second)
+            Book(Dan, Second, WithChild)
+            FreePlace(Ada)
+            EraseChild(Dan)
+            Wait(TenMinutes)
+            """
+        );
 }

@@ -50,7 +50,7 @@ internal sealed partial class Inboxes(FairWorld world)
             .Where(link => link.Contains("/sign-ups/", StringComparison.Ordinal));
 
     public IEnumerable<SignUpView> ListUnsentOffers() =>
-        Views.SignUps.Where(signUp => signUp.State is "offered" && !_sentOffers.Contains($"{signUp}"));
+        Views.SignUps.Where(signUp => signUp.State is "offered" && !_sentOffers.Contains(IdentifyOffer(signUp)));
 
     public bool GotOfferSince(Person? person, DateTimeOffset time) =>
         Emails.Any(email =>
@@ -118,8 +118,7 @@ internal sealed partial class Inboxes(FairWorld world)
         }
 
         // An offer that began in the last moments of a step has its minute in the next one.
-        var unsent = ListUnsentOffers()
-            .IntersectBy(world.Before.SignUps.Select(signUp => $"{signUp}"), offer => $"{offer}");
+        var unsent = ListUnsentOffers().IntersectBy(world.Before.SignUps.Select(IdentifyOffer), IdentifyOffer);
         Invariant.Holds("messages: an offer is emailed", !unsent.Any(), string.Join('\n', unsent));
 
         foreach (
@@ -182,6 +181,10 @@ internal sealed partial class Inboxes(FairWorld world)
         );
         _calendar[index] = _calendar[index] with { SessionId = session.Id };
     }
+
+    /// <summary>An offer stays the same one if its party becomes smaller.</summary>
+    private static string IdentifyOffer(SignUpView signUp) =>
+        $"{signUp.Id} {signUp.State} {signUp.SessionId} {signUp.Line["expiresAt"]}";
 
     private static bool Mentions(Email email, DateTimeOffset time) =>
         email.Text.Contains(FairWorld.FormatLocal(time, "HH:mm"), StringComparison.Ordinal);
@@ -251,7 +254,7 @@ internal sealed partial class Inboxes(FairWorld world)
         if (states is ["offered"])
         {
             own.RemoveAll(offer => !Mentions(email, offer.Line.Time("expiresAt")!.Value));
-            _sentOffers.UnionWith(own.Select(offer => $"{offer}"));
+            _sentOffers.UnionWith(own.Select(IdentifyOffer));
         }
 
         Invariant.Holds(

@@ -331,7 +331,7 @@ internal sealed record GivePlace(Person Person) : PersonalStep(Person)
 
         int CountOwn(FairViews views) =>
             views.LiveTickets.Count(ticket =>
-                ticket.Owner == Person
+                ticket.Recipient == signUp.Line.Text("email")
                 && ticket.Name == signUp.Line.Text("name")
                 && ticket.SessionId == signUp.SessionId
             );
