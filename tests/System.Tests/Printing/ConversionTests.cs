@@ -239,7 +239,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
                     ),
                     ("%!PS\n(%pipe%id) (w) file"u8.ToArray(), 415, "file_format"),
                     (SampleFiles.Read("letter.docx")[..2_000], 415, "file_format"),
-                    ([0xFF, 0xD8, 0xFF, .. "push graphic-context"u8], 415, "file_not_converted"),
+                    ([0xFF, 0xD8, 0xFF, .. "push graphic-context"u8], 415, "file_truncated"),
                     (huge, 415, "photo_too_large"),
                     (CreateOdtDocument("<text:p>never closed"), 415, "file_not_converted"),
                     (PdfBuilder.Encrypted(), 415, "file_password_protected"),
