@@ -7,28 +7,19 @@
 ARG BASE_IMAGE=mcr.microsoft.com/dotnet/runtime-deps:10.0
 ARG SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0
 ARG NODE_IMAGE=docker.io/library/node:22-slim
-ARG DEBIAN_IMAGE=docker.io/library/debian:12-slim
+ARG DEBIAN_IMAGE=docker.io/library/debian:13-slim
 
 # The converter opens untrusted files, so run it without a network. Its argument is a socket path or a port.
 FROM $DEBIAN_IMAGE AS converter
 # Liberation, Carlito and Caladea have the same metrics as Microsoft's fonts, which preserves page breaks. Noto and
 # Symbola have the other scripts and emoji. Without LibreOffice Math, formulas are left out of every kind of document.
-# The HDR photos of iOS 18 need libheif 1.18, which Debian 12 has only in its backports. Debian moves those to
-# its archive about a year after a release's regular support ends.
-RUN . /etc/os-release && mkdir -p /usr/share/man/man1 \
-    && use_backports() { \
-        echo "deb $1/debian $VERSION_CODENAME-backports main" >/etc/apt/sources.list.d/backports.list \
-        && apt-get update -qq; \
-    } \
-    && { use_backports http://deb.debian.org || use_backports '[check-valid-until=no] http://archive.debian.org'; } \
-    && export DEBIAN_FRONTEND=noninteractive \
-    && apt-get install -y -qq --no-install-recommends \
+# The HDR photos of iOS 18 need libheif 1.18. Debian 12 has that only in its backports, without security updates.
+RUN mkdir -p /usr/share/man/man1 && apt-get update -qq \
+    && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
         tini socat python3-seccomp libvips-tools img2pdf poppler-utils ghostscript cups-filters-core-drivers \
         libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-math-nogui \
         fonts-dejavu-core fonts-liberation2 fonts-crosextra-carlito fonts-crosextra-caladea \
-        fonts-noto-core fonts-noto-cjk fonts-symbola >/dev/null \
-    && apt-get install -y -qq --no-install-recommends -t "$VERSION_CODENAME-backports" \
-        libheif1 libheif-plugin-libde265 libheif-examples >/dev/null \
+        fonts-noto-core fonts-noto-cjk fonts-symbola libheif-plugin-libde265 libheif-examples >/dev/null \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt && install -d -o 1655 -g 1655 /converter
 COPY api/Printing/convert.sh /
 RUN chmod a+r /convert.sh

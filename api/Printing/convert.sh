@@ -117,6 +117,7 @@ END
 
 # Impress drops a formula that shares its text box with text. PowerPoint also saves a picture of each such box, as the
 # fallback for programs that lack the feature "a14". Removing the first choice makes Impress use that picture.
+# LibreOffice 26.8 needs such a picture for every formula on a slide, but old versions of Impress did not save one.
 use_formula_pictures() {
     python3 -I - <<'END' && mv pictures.zip in
 import re, shutil, zipfile

@@ -5,7 +5,7 @@ namespace Actors.Api.Printing;
 /// <param name="Effect">What users notice.</param>
 /// <param name="Remedy">What the operator must do.</param>
 /// <param name="IsFault">
-/// Whether files that the print page offers to convert fail or come out wrong. Otherwise, it only offers fewer formats,
-/// which an operator may have chosen.
+/// Whether the gap is a warning: files that the print page offers to convert fail or come out wrong, and every
+/// supported system has the remedy. Otherwise it is a note, because an operator may have chosen it.
 /// </param>
 internal sealed record ConverterGap(string Name, LocalizableText Effect, LocalizableText Remedy, bool IsFault);

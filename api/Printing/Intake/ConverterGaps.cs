@@ -87,10 +87,10 @@ internal static class ConverterGaps
                 version?[LibheifVersionPrefix.Length..] ?? "–"
             ),
             Translatable(
-                "Install version 1.18 or newer of {packages}. On Debian 12, use bookworm-backports.",
+                "Install version 1.18 or newer of {packages}, as in Debian 13. Debian 12's backport is not secure.",
                 "libheif1 libheif-plugin-libde265 libheif-examples"
             ),
-            IsFault: true
+            IsFault: false
         );
     }
 

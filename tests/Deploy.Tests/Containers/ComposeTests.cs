@@ -95,6 +95,9 @@ public sealed class ComposeTests(ContainerEngine engine, ITestOutputHelper outpu
             // After this stop, the membership table still lists the old silos as active, and the new silos get
             // different IP addresses. The cluster must recover anyway.
             await engine.RunAsync($"docker stop --time 0 $({ComposeCommand} ps -q)");
+            // The substitute images are in no registry.
+            guide.Replacements["--ignore-buildable"] = "--ignore-buildable --ignore-pull-failures";
+            guide.Replacements["build --pull"] = "build";
             await guide.RunSectionAsync("Upgrade or stop", Cancellation);
             await CheckScansAsync();
             await CheckPrintingAsync();

@@ -9,7 +9,7 @@ run=/run/actors-tests-$(cksum <<<"$dir" | cut -d' ' -f1) # A socket path must be
 variables=(
     PATH="$dir/bin:$dir/tools/bin:$PATH" DOCKER_HOST="unix://$run/engine.sock" DOCKER_BUILDKIT=0
     CONTAINERS_CONF="$dir/containers.conf" CONTAINERS_STORAGE_CONF="$dir/storage.conf" BUILDAH_ISOLATION=chroot BUILDAH_FORMAT=docker
-    BASE_IMAGE=localhost/base DEBIAN_IMAGE=localhost/base SDK_IMAGE=localhost/tools NODE_IMAGE=localhost/tools
+    BASE_IMAGE=localhost/base DEBIAN_IMAGE=localhost/debian SDK_IMAGE=localhost/tools NODE_IMAGE=localhost/tools
     POSTGRES_IMAGE=localhost/postgres REDIS_IMAGE=localhost/redis PROXY_IMAGE=localhost/proxy
 )
 export "${variables[@]}"
@@ -59,14 +59,20 @@ install_tools() { # Debian has neither a recent Compose nor the Kubernetes API s
     micromamba create -qy -p "$dir/tools" -c conda-forge docker-compose etcd kubernetes-client kubernetes-server
 }
 
+# import_debian <image> <release>
+import_debian() {
+    ! podman image exists "localhost/$1" || return 0
+    rm -rf "$dir/debian"
+    debootstrap --variant=minbase --include=ca-certificates,tzdata "$2" "$dir/debian"
+    echo "deb http://deb.debian.org/debian-security $2-security main" >>"$dir/debian/etc/apt/sources.list"
+    tar -C "$dir/debian" -c --exclude=./{dev,usr/share/{doc,info,locale},var/cache/apt,var/lib/apt/lists}/* . |
+        podman import --change 'ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin' - "localhost/$1"
+    rm -rf "$dir/debian"
+}
+
 make_images() {
-    if ! podman image exists base; then
-        rm -rf "$dir/debian"
-        debootstrap --variant=minbase --include=ca-certificates,libssl3,tzdata bookworm "$dir/debian"
-        tar -C "$dir/debian" -c --exclude=./{dev,usr/share/{doc,info,locale},var/cache/apt,var/lib/apt/lists}/* . |
-            podman import --change 'ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin' - localhost/base
-        rm -rf "$dir/debian"
-    fi
+    import_debian base bookworm
+    import_debian debian trixie
 
     local sdk node recipe target
     sdk=$(dirname "$(realpath "$(command -v dotnet)")")

@@ -27,8 +27,6 @@ public sealed class ConverterStatusTests
 
         string[] expected =
         [
-            "has libheif 1.15.1",
-            "bookworm-backports",
             "libreoffice-math-nogui",
             "fonts-noto-cjk",
             "fonts-noto-core",
@@ -53,8 +51,14 @@ public sealed class ConverterStatusTests
     }
 
     [Fact]
-    public void Find_OldLibheifWithoutItsProgram_NamesItOnce() =>
-        Assert.Single(ConverterGaps.Find($"{AllPrograms} libheif:1.15.1 lacks:hdr lacks:hdr".Split(' ')));
+    public void Find_OldLibheifWithoutItsProgram_NamesItOnceWithoutAWarning()
+    {
+        var gap = Assert.Single(ConverterGaps.Find($"{AllPrograms} libheif:1.15.1 lacks:hdr lacks:hdr".Split(' ')));
+
+        Assert.Contains("has libheif 1.15.1", Language.English.Translate(gap.Effect), StringComparison.Ordinal);
+        Assert.Contains("Debian 13", Language.English.Translate(gap.Remedy), StringComparison.Ordinal);
+        Assert.False(gap.IsFault);
+    }
 
     [Fact]
     public void Find_CompleteConverter_ReturnsNothing() =>
