@@ -527,4 +527,28 @@ public sealed class FairSimulationTests : SimulationTests
             Wait(TenMinutes)
             """
         );
+
+    [Fact]
+    public Task UndoImport_OfARevocationAfterACallOff_KeepsItAsThePreviewSaid() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, Empty, DefaultRules)
+            Import(Ada, Third, Usual)
+            Import(Ada, Third, CancelledAndRevoked)
+            CallOff(Third)
+            UndoImport()
+            """
+        );
+
+    [Fact]
+    public Task UndoImport_OfAMoveFromASessionThatWasDeleted_KeepsIt() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, Empty, DefaultRules)
+            Import(Ada, Third, Usual)
+            Import(Ada, Second, Usual)
+            DeleteSession(Third)
+            UndoImport()
+            """
+        );
 }

@@ -120,11 +120,18 @@ internal sealed record UndoImport : Step<FairWorld>
         var codes = world.Views.Tickets.FindAll(other => other.Chain == ticket?.Chain);
         var wasScanned = ticket is not null && world.Doors.FindLast(ticket) is not null;
         var wasMailed = world.Mail.IsDown || codes.Exists(code => world.Inboxes.TicketLinks.ContainsKey(code.Id));
-        if (wasScanned || wasMailed || codes.Count > 1 || reason is "erased")
+        if (wasScanned || wasMailed || codes.Count > 1 || reason is "erased" or "unscheduled")
         {
             world.KeptByUndo.UnionWith(codes.Select(code => $"{code.Owner}"));
         }
 
+        Invariant.Holds(
+            "undo: only a call-off or a deletion unschedules a ticket",
+            reason is not "unscheduled"
+                || world.Views.Sessions.Exists(session => session.IsCalledOff)
+                || (world.Setup.HasSessions && world.Views.Sessions.Count < world.SessionIds.Count),
+            $"{ticket}"
+        );
         var wasEdited = codes.Count > 1 || world.Decisions.WasDecidedSince(importId, $"{ticket?.Owner}");
         var hasMoved = world.Doors.FormerEnds.Count > 0;
         world.CheckSeparately(() =>

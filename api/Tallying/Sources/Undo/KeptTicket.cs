@@ -2,7 +2,9 @@ namespace Actors.Api.Tallying.Sources;
 
 /// <summary>A ticket that an undo leaves as it is.</summary>
 /// <param name="Name">Empty if the attendee was erased, or if the caller may not read attendees.</param>
-/// <param name="Reason">What has happened since the import: scanned, mailed, edited or erased.</param>
+/// <param name="Reason">
+/// What has happened since the import: scanned, mailed, edited, erased, or unscheduled if its date is gone.
+/// </param>
 /// <param name="Added">Whether the import added the ticket. It is false for an erased one.</param>
 public sealed record KeptTicket(Guid CertificateId, string Name, string Reason, bool Added)
 {
@@ -32,6 +34,7 @@ public sealed record KeptTicket(Guid CertificateId, string Name, string Reason, 
             UndoOutcome.Scanned => Translatable("Scanned since the import"),
             UndoOutcome.Mailed => Translatable("Emailed since the import"),
             UndoOutcome.Erased => Translatable("Erased since the import"),
+            UndoOutcome.Unscheduled => Translatable("Its date was called off or deleted"),
             _ => Translatable("Edited or replaced since the import"),
         };
 }

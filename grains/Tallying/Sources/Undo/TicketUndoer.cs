@@ -9,6 +9,7 @@ public sealed class TicketUndoer(
     ImportJournalStore journal,
     TicketUsageStore usages,
     TicketCountStore typeUsages,
+    EventSessionStore sessions,
     TicketDeleter deleter
 )
 {
@@ -136,7 +137,13 @@ public sealed class TicketUndoer(
         var successors = await usages.ListSuccessorsAsync(withdrawn, cancellationToken);
         var later = await usages.ReadAsync(campaign, successors, cancellationToken);
         var replacements = later.Values.ToDictionary(usage => (usage.Ticket.TicketId, usage.Ticket.Ordinal));
-        return [.. found.Values.Select(Plan)];
+        var formerSessions = await sessions.FindManyAsync(
+            campaign,
+            found.Values.Select(now => now.BeforeImport?.Usage.Ticket.SessionId),
+            cancellationToken
+        );
+        var rules = (await grains.GetEntryRulesGrain(campaign).GetAsync()).GetCurrent();
+        return [.. found.Values.Select(Plan).Select(step => UndoRules.KeepIfCalledOff(step, rules, formerSessions))];
 
         UndoStep Plan(TicketUsage now)
         {

@@ -14,4 +14,7 @@ public enum UndoOutcome
     Mailed,
     Edited,
     Erased,
+
+    /// <summary>The ticket would return to an event or a session that was called off or deleted.</summary>
+    Unscheduled,
 }

@@ -54,6 +54,25 @@ public static class UndoRules
         };
     }
 
+    /// <summary>Keeps a ticket as it is if the step would make it valid for a date that is gone.</summary>
+    /// <param name="sessions">The stored sessions among those that the tickets had before the import.</param>
+    public static UndoStep KeepIfCalledOff(
+        UndoStep step,
+        EntryRules rules,
+        IReadOnlyDictionary<Guid, EventSession> sessions
+    )
+    {
+        var isGone = step.Before?.Usage.Ticket.SessionId is { } id
+            ? sessions.GetValueOrDefault(id) is not { IsCalledOff: false }
+            : rules.Event.IsCalledOff;
+        return isGone && step.Outcome is (UndoOutcome.Restored or UndoOutcome.Reissued)
+            ? step with
+            {
+                Outcome = UndoOutcome.Unscheduled,
+            }
+            : step;
+    }
+
     /// <summary>Returns the values to put back: the former ones, on the dates that a move has given since.</summary>
     /// <param name="current">The certificate that the import changed, or created for the new holder.</param>
     public static CertificateInfo GetValuesToRestore(TicketBeforeImport before, CertificateInfo current)
