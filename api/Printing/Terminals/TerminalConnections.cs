@@ -117,9 +117,10 @@ internal sealed partial class TerminalConnections(
     }
 
     /// <summary>A push can arrive after the disconnection, and Orleans logs an error if its observer is gone.</summary>
+    /// <remarks>A message in transit takes real time, whatever the product's clock says.</remarks>
     private async Task DeleteObserverLaterAsync(TerminalSession session)
     {
-        await Task.Delay(s_latePushPeriod, time);
+        await Task.Delay(s_latePushPeriod, TimeProvider.System);
         grains.DeleteObjectReference<ITerminalObserver>(session.ObserverReference!);
     }
 
