@@ -150,7 +150,8 @@ internal sealed class Ledger
         Update(Pushes, (key, own) =>
             own with
             {
-                IsOptional = own.IsOptional || later.Pushes.GetValueOrDefault(key) is not { EndedBy: null },
+                IsOptional =
+                    own.IsOptional || later.Pushes.GetValueOrDefault(key) is not { EndedBy: null, IsOptional: false },
             }
         );
     }

@@ -200,4 +200,19 @@ public sealed class NotificationSimulationTests : SimulationTests
             Extend()
             """
         );
+
+    [Fact]
+    public Task Restore_TwiceAfterAWaitingPushWasMade_OwesItNoMore() =>
+        ReplayAsync(
+            """
+            Town(MidJune, IsUnreliable: true)
+            Send(ToAda, Now, RelevantForTwoHours)
+            RepairPushService()
+            BackUp()
+            WaitUntil(JustAfter, NextBoundary)
+            Wait(TenMinutes)
+            Restore()
+            Restore()
+            """
+        );
 }
