@@ -551,4 +551,16 @@ public sealed class FairSimulationTests : SimulationTests
             UndoImport()
             """
         );
+
+    [Fact]
+    public Task Offer_ForTheCompanionOfABlockedHolderOfATransferredTicket_IsMade() =>
+        ReplayAsync(
+            """
+            Fair(Daily, DoorsOpen, Full, DefaultRules)
+            Transfer(Ada, Cleo)
+            Book(Cleo, Third, WithCompanion, AndNext: true)
+            Block(Cleo)
+            ChangeSession(Cleo, Third)
+            """
+        );
 }

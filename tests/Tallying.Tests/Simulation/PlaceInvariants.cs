@@ -29,21 +29,19 @@ internal sealed class PlaceInvariants(FairWorld world)
 
         foreach (var offer in Views.SignUps.Where(signUp => signUp is { State: "offered", Places: 1 }))
         {
-            // A person who has a ticket can still wait for a companion's place, under their own name.
+            // A person who has a ticket can still wait for a companion's place, under their own name. A block on a
+            // ticket that came from staff concerns only its own name (OwnerRules).
             var mayBeForCompanion = world.WithCompanion.Contains((offer.Owner, offer.SessionId));
             var hasTicket = Views.LiveTickets.Any(ticket =>
                 ticket.Owner == offer.Owner
                 && ticket.Name == offer.Line.Text("name")
-                && (
-                    (ticket.SessionId == offer.SessionId && !mayBeForCompanion)
-                    || (ticket.IsBlocked && IsUpcoming(ticket.SessionId))
-                )
+                && (ticket.SessionId == offer.SessionId || (ticket.IsBlocked && IsUpcoming(ticket.SessionId)))
             );
             var isNew = !world.Before.SignUps.Exists(earlier => earlier.Id == offer.Id && earlier.State is "offered");
             world.CheckSeparately(() =>
                 Invariant.Holds(
                     "check-in: a place is offered only to a person who can accept it",
-                    !(hasTicket && isNew),
+                    !hasTicket || mayBeForCompanion || !isNew,
                     $"{offer}"
                 )
             );
