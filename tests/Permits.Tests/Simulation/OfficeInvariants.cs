@@ -64,6 +64,8 @@ internal sealed class OfficeInvariants(OfficeWorld world)
 
     private void CheckWithdrawals()
     {
+        // A restore loses a permit that is newer than the backup. If staff enter it again, it is a new one.
+        world.Withdrawn.RemoveWhere(id => world.Installation.WasRestored && Find(id) is null);
         foreach (var permit in world.Permits)
         {
             var id = permit.Text("id");

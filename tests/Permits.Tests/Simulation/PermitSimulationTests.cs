@@ -147,4 +147,17 @@ public sealed class PermitSimulationTests : SimulationTests
             Import(Ada, Current, OtherBirthDate)
             """
         );
+
+    [Fact]
+    public Task Restore_LosesAWithdrawnPermit_LetsItBeImportedAnew() =>
+        ReplayAsync(
+            """
+            PermitOffice(MidJune)
+            BackUp()
+            Enter(Ada, Current)
+            Withdraw(Ada)
+            Restore()
+            Import(Ada, Current, Usual)
+            """
+        );
 }
