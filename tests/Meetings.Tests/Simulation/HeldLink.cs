@@ -45,6 +45,9 @@ internal sealed class HeldLink(Topic topic, Person person, string id)
     /// <summary>When its holder lost the account or the role, if that ended it.</summary>
     public DateTimeOffset? HolderLeftAt { get; private set; }
 
+    /// <summary>By when the product has noticed that. Its job cannot run while a wait makes the clock jump.</summary>
+    public DateTimeOffset? NoticedAt { get; set; }
+
     public bool IsSpent { get; set; }
 
     /// <summary>Whether the current step has promised it a new URL.</summary>

@@ -219,6 +219,9 @@ internal sealed class MeetingInvariants(CentreWorld world, Dictionary<string, st
         var departed = world.Links.FindAll(link =>
             link.Topic == booking.Topic && link is { Ending: Ending.Revoked, HolderLeftAt: not null }
         );
+        departed
+            .FindAll(link => link.EndedAt + World.Margin <= world.Now)
+            .ForEach(link => link.NoticedAt ??= world.Now);
         foreach (var link in departed.Where(link => link.HolderLeftAt > overAt && !link.IsOwn))
         {
             Invariant.Holds(
@@ -257,7 +260,7 @@ internal sealed class MeetingInvariants(CentreWorld world, Dictionary<string, st
         var hosts = links.Except(guests).ToList();
         var shown = appointment.Hosts.Select(host => host.Name).ToHashSet(StringComparer.Ordinal);
         var pastHosts = departed.Where(link =>
-            booking.End <= world.Now && (link.EndedAt + World.Margin > booking.End || world.RestoredAt is not null)
+            booking.End <= world.Now && ((link.NoticedAt ?? world.Now) >= booking.End || world.RestoredAt is not null)
         );
         var isRight =
             shown.IsSupersetOf(hosts.Where(link => !link.IsOwn).Select(link => link.Person.GetName()))

@@ -120,4 +120,15 @@ public sealed class MeetingSimulationTests : SimulationTests
             Close(Housing)
             """
         );
+
+    [Fact]
+    public Task Host_LosesTheRoleDuringAMeeting_MayStayItsPastHost() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll)
+            WaitUntil(JustAfter, SecondBoundary)
+            Dismiss(Hugo, LosesRole)
+            WaitUntil(JustAfter, NextBoundary)
+            """
+        );
 }
