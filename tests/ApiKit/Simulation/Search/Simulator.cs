@@ -94,7 +94,7 @@ internal static class Simulator
                 FindChanges(before, after).ForEach(key => trace?.Invoke($"    {key} = {after.GetValueOrDefault(key)}"));
                 if (outcome is Outcome.Refused or Outcome.NoEffect)
                 {
-                    await CheckNoEffectAsync(history, before, after, world.Now);
+                    await CheckNoEffectAsync(history, before, after, world.StepBeganAt, world.Now);
                 }
 
                 before = after;
@@ -116,6 +116,7 @@ internal static class Simulator
         History history,
         Dictionary<string, string> before,
         Dictionary<string, string> after,
+        DateTimeOffset start,
         DateTimeOffset end
     )
     {
@@ -126,7 +127,7 @@ internal static class Simulator
         }
 
         var caused = changes
-            .Except(await FindChangesByTimeAsync(history, end))
+            .Except(await FindChangesByTimeAsync(history, start, end))
             .Select(key =>
                 $"{key}: {before.GetValueOrDefault(key, "none")} became {after.GetValueOrDefault(key, "none")}"
             )
@@ -142,14 +143,20 @@ internal static class Simulator
     /// A step takes a few seconds, in which something else can become due. This control runs the history again with a
     /// wait in place of its last step, and returns what changes even so.
     /// </summary>
-    private static async Task<List<string>> FindChangesByTimeAsync(History history, DateTimeOffset end)
+    private static async Task<List<string>> FindChangesByTimeAsync(
+        History history,
+        DateTimeOffset start,
+        DateTimeOffset end
+    )
     {
         await using var world = history.Setup.CreateWorld();
         await world.StartAsync();
         var before = await ObserveAsync(world, step: null, Outcome.Done);
         foreach (var step in history.Steps.SkipLast(1).Where(step => step.IsPossible(world)))
         {
-            before = await ObserveAsync(world, step, await world.RunAsync(step));
+            // Settling can take one round more than in the first run, and must not hide what became due in it.
+            var facts = await ObserveAsync(world, step, await world.RunAsync(step));
+            before = world.Now <= start ? facts : before;
         }
 
         // An activation or a start may do at once what a reminder would have done within a minute.
