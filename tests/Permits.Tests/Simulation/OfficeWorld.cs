@@ -90,6 +90,19 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
             )
         );
 
+    /// <remarks>
+    /// Failed public checks are answered ever more slowly, so reading the views takes time. It must not span midnight.
+    /// </remarks>
+    public override async Task SettleAsync()
+    {
+        await base.SettleAsync();
+        var soon = Now.AddSeconds(30);
+        if (GetNextBoundaries().Any(boundary => boundary < soon))
+        {
+            await Clock.AdvanceToAsync(soon);
+        }
+    }
+
     public override Task<Dictionary<string, string>> CheckAsync(Step? step, Outcome outcome) =>
         new OfficeInvariants(this).CheckAsync(step);
 
