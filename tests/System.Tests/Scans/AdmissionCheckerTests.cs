@@ -3,6 +3,7 @@ namespace Actors.SystemTests.Scans;
 /// <summary>
 /// Tests that <c>AdmissionChecker</c> accepts correct histories, and finds a planted violation of each entry rule.
 /// </summary>
+[Trait("Category", "Gate")]
 public sealed class AdmissionCheckerTests
 {
     private const int DayEndSecond = 100;
@@ -27,7 +28,7 @@ public sealed class AdmissionCheckerTests
             { "daily", "admitted duplicate left duplicate night admitted duplicate" },
             { "unlimited", "admitted admitted admitted left admitted" },
             { "lounge", "admitted duplicate night admitted duplicate" },
-            { "lounge", "admitted night absent" },
+            { "lounge", "admitted night left absent" },
         };
 
     [Theory]

@@ -44,6 +44,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "memberId",
             "printId",
             "readerId",
+            "sessionId",
             "recordingId",
             "linkId",
             "campaign",
@@ -66,6 +67,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "conflictId",
             "findingId",
             "type",
+            "verb",
             "zone",
         ],
         StringComparer.Ordinal
@@ -122,6 +124,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
     }
 
     [Fact]
+    [Trait("Category", "Gate")]
     public async Task Log_AfterCallingEveryRoute_ContainsNoSecrets()
     {
         const string Secret = "zqvsecretvalue";
