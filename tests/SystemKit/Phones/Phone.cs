@@ -18,10 +18,11 @@ public sealed class Phone : IAsyncDisposable
     /// </summary>
     public const string TypeAsScannerScript = """
         typed => {
-          // as the system stamps real ones, however slow this loop is
+          // The stamps are a scanner's, however slow this loop is. They lie before the page was opened, so that a real
+          // Enter is never taken for the scanner's second line break.
           [...typed, 'Enter'].forEach((key, i) => {
             const stroke = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true });
-            Object.defineProperty(stroke, 'timeStamp', { value: 1_000 + i });
+            Object.defineProperty(stroke, 'timeStamp', { value: i - 100_000 });
             document.activeElement?.dispatchEvent(stroke);
           });
         }
