@@ -19,7 +19,8 @@ _ended() {
 }
 
 _program() { # _program <name> <dll>
-    [ -f "$2" ] || return 0
+    # A container has no .NET, and runs its installed programs, even if it can see the clone.
+    [ -f "$2" ] && hash dotnet 2>/dev/null || return 0
     printf '#!/bin/bash\nexec dotnet %q "$@"\n' "$2" >"$_state/$1"
     chmod +x "$_state/$1"
 }
