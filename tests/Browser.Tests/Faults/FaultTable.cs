@@ -1,0 +1,106 @@
+using static Actors.Browser.Tests.Faults.Fault;
+
+namespace Actors.Browser.Tests.Faults;
+
+/// <summary>
+/// Each page that gives a verdict or a live figure, against each fault that applies to it, with the words that the page
+/// must show. <see cref="PageUnderFault.CheckAsync"/> runs a cell.
+/// </summary>
+/// <remarks>Each row is a test class, so that the rows run in parallel.</remarks>
+public static class FaultTable
+{
+    public sealed class Desk
+    {
+        public static TheoryData<Fault, string> Cells =>
+            [
+                (NetworkSilent, "Check this device’s connection"),
+                (NetworkRefused, "Check this device’s connection"),
+                (ActorsStopped, "Actors is out of service"),
+                (DatabaseStopped, "Actors is out of service"),
+                (SignInExpired, "Sign in to the console"),
+            ];
+
+        [Theory, MemberData(nameof(Cells))]
+        public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) => CheckAsync<DeskPage>(fault, words);
+    }
+
+    public sealed class Live
+    {
+        public static TheoryData<Fault, string> Cells =>
+            [
+                (NetworkSilent, "Check this device’s connection"),
+                (NetworkRefused, "Check this device’s connection"),
+                (ActorsStopped, "Actors is out of service"),
+                (DatabaseStopped, "Actors is out of service"),
+                (SignInExpired, "Sign in to the console"),
+            ];
+
+        [Theory, MemberData(nameof(Cells))]
+        public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) => CheckAsync<LivePage>(fault, words);
+    }
+
+    public sealed class AttendanceList
+    {
+        public static TheoryData<Fault, string> Cells =>
+            [
+                (NetworkSilent, "Check this device’s connection"),
+                (NetworkRefused, "Check this device’s connection"),
+                (ActorsStopped, "Actors is out of service"),
+                (DatabaseStopped, "Actors is out of service"),
+                (SignInExpired, "Sign in to the console"),
+            ];
+
+        [Theory, MemberData(nameof(Cells))]
+        public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) =>
+            CheckAsync<AttendanceListPage>(fault, words);
+    }
+
+    public sealed class Warden
+    {
+        public static TheoryData<Fault, string> Cells =>
+            [
+                (NetworkSilent, "Check this device’s connection"),
+                (NetworkRefused, "Check this device’s connection"),
+                (ActorsStopped, "Actors is out of service"),
+                (DatabaseStopped, "Actors is out of service"),
+                (SignInExpired, "Sign in to the console"),
+            ];
+
+        [Theory, MemberData(nameof(Cells))]
+        public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) =>
+            CheckAsync<WardenPage>(fault, words);
+    }
+
+    // (gap)
+
+    // SCANNER ROW
+
+    // (gap)
+
+    // PUBLIC ROWS
+
+    // (gap)
+
+    /// <summary>The cells that every change waits for. All others run in <c>.ci/run --full</c>.</summary>
+    [Trait("Category", "Gate")]
+    public sealed class Gate
+    {
+        [Fact]
+        public Task Warden_WithASilentNetwork_SaysSoAndRecovers() =>
+            CheckAsync<WardenPage>(NetworkSilent, Warden.Cells);
+
+        [Fact]
+        public Task Live_WhileActorsIsStopped_SaysSoAndRecovers() => CheckAsync<LivePage>(ActorsStopped, Live.Cells);
+    }
+
+    private static Task CheckAsync<TPage>(Fault fault, TheoryData<Fault, string> row)
+        where TPage : PageUnderFault, new() =>
+        CheckAsync<TPage>(fault, row.Single<TheoryDataRow<Fault, string>>(cell => cell.Data.Item1 == fault).Data.Item2);
+
+    private static async Task CheckAsync<TPage>(Fault fault, string words)
+        where TPage : PageUnderFault, new()
+    {
+        await using var page = new TPage();
+        await page.CheckAsync(fault, words);
+    }
+}
