@@ -59,7 +59,14 @@ public sealed partial class ConsoleState(
     /// </summary>
     private const double PollJitter = 0.25;
 
+    /// <summary>How long a load or an action may run before the page says that it is waiting.</summary>
+    private static readonly TimeSpan s_slowAfter = TimeSpan.FromSeconds(3);
+
     private static int s_pollingConsoleCount;
+
+    /// <summary>The timestamps at which the running loads and actions began, oldest first.</summary>
+    private readonly List<long> _runningSince = [];
+    private long? _pollingSince;
     private ClaimsPrincipal _user = new();
     private bool _isConnected;
     private DateTimeOffset _activityRecordedAt;
@@ -111,7 +118,15 @@ public sealed partial class ConsoleState(
     public int OpenDialogCount { get; set; }
 
     /// <summary>The message that reports the result of the last action.</summary>
-    public (string Text, bool IsProblem)? Notice { get; private set; }
+    public Notice? Notice { get; private set; }
+
+    internal DateTimeOffset Now => time.GetUtcNow();
+
+    internal bool IsIdle => _runningSince.Count == 0;
+
+    internal bool IsSlow => _runningSince is [var oldest, ..] && time.GetElapsedTime(oldest) > s_slowAfter;
+
+    internal bool IsPollSlow => _pollingSince is { } started && time.GetElapsedTime(started) > s_slowAfter;
 
     public override async Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
     {
@@ -141,7 +156,9 @@ public sealed partial class ConsoleState(
 
     public override Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken)
     {
+        // Polling pauses without a connection, so the figures are old when it returns.
         _isConnected = true;
+        _ = RefreshDueAsync();
         return Task.CompletedTask;
     }
 
@@ -166,9 +183,12 @@ public sealed partial class ConsoleState(
     /// <summary>Translates a text into the language of the current page.</summary>
     public string L(string english, params object?[] values) => PageLanguage.L(english, values);
 
-    public void ShowNotice(string? text, bool isProblem = false)
+    public void ShowNotice(string? text, bool isProblem = false) =>
+        ShowNotice(text is null ? null : new Notice(text, isProblem ? NoticeTone.Refusal : NoticeTone.Success));
+
+    public void ShowNotice(Notice? notice)
     {
-        Notice = text is null ? null : (text, isProblem);
+        Notice = notice;
         OnChanged?.Invoke();
     }
 
@@ -209,8 +229,9 @@ public sealed partial class ConsoleState(
                 var started = time.GetTimestamp();
                 if (_isConnected)
                 {
-                    var due = LiveComponents.FindAll(live => OpenDialogCount == 0 || live.RefreshesBehindDialogs);
-                    await ReloadAsync(due);
+                    _pollingSince = started;
+                    await RefreshDueAsync();
+                    _pollingSince = null;
                 }
 
                 previousSeconds = lastSeconds;
@@ -223,10 +244,13 @@ public sealed partial class ConsoleState(
         }
     }
 
-    /// <summary>Runs an action. Returns null on success, or an error message in the user's language.</summary>
-    public async Task<string?> RunAndGetErrorAsync(Func<Task> action)
+    /// <summary>Runs a load or an action. Returns null on success, or an error in the user's language.</summary>
+    /// <param name="isChange">Whether it changes data. After an outage, its outcome is then unknown.</param>
+    public async Task<Notice?> RunAsync(Func<Task> action, bool isChange = false)
     {
         const string Operation = "/console";
+        var startedAt = time.GetTimestamp();
+        _runningSince.Add(startedAt);
         try
         {
             await action();
@@ -236,29 +260,67 @@ public sealed partial class ConsoleState(
         catch (ProblemException exception)
         {
             await audit.AddDenialAsync(Caller, exception);
-            return PageLanguage.Translate(exception.Text);
+            var isFault = exception.Problem.Status >= StatusCodes.Status500InternalServerError;
+            return new Notice(
+                PageLanguage.Translate(exception.Text),
+                isFault ? NoticeTone.Warning : NoticeTone.Refusal
+            );
         }
         catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException)
         {
             failures.Record(Operation, hasFailed: exception is not OperationCanceledException);
-            return exception is DatabaseDamagedException
-                ? L("The database is damaged. Tell your administrator, who will find the remedy on the status page.")
-                : L("The service is not responding. Try again in a moment.");
+            return new Notice(DescribeOutage(exception, isChange), NoticeTone.Warning);
         }
         catch (Exception exception)
         {
             failures.Record(Operation, hasFailed: true);
             var reference = TokenSecret.CreateId();
             LogFailure(exception, Caller.MethodAndPath, reference);
-            return L(
+            var text = L(
                 "Something went wrong. The server’s log has the cause, under the reference {reference}.",
                 reference
             );
+            return new Notice(text, NoticeTone.Warning);
         }
+        finally
+        {
+            _runningSince.Remove(startedAt);
+        }
+    }
+
+    /// <summary>Runs a load whose error the component shows itself. Returns null on success.</summary>
+    public async Task<string?> RunAndGetErrorAsync(Func<Task> load) => (await RunAsync(load))?.Text;
+
+    /// <summary>Runs a load or an action, and shows its error as the notice. Returns whether it succeeded.</summary>
+    /// <inheritdoc cref="RunAsync" path="/param"/>
+    public async Task<bool> RunAndShowErrorAsync(Func<Task> action, bool isChange = false)
+    {
+        var problem = await RunAsync(action, isChange);
+        if (problem is not null)
+        {
+            ShowNotice(problem);
+        }
+
+        return problem is null;
     }
 
     private static Task ReloadAsync(List<LiveComponent> components) =>
         Task.WhenAll(components.Select(component => PageVisit.RefreshAsync(component.RefreshAsync)));
+
+    private Task RefreshDueAsync() =>
+        ReloadAsync(LiveComponents.FindAll(live => OpenDialogCount == 0 || live.RefreshesBehindDialogs));
+
+    private string DescribeOutage(Exception exception, bool isChange) =>
+        (exception, isChange) switch
+        {
+            (DatabaseDamagedException, _) => L(
+                "The database is damaged. Tell your administrator, who will find the remedy on the status page."
+            ),
+            (_, true) => L(
+                "Actors is out of service, and could not confirm whether this was done. Check before you repeat it."
+            ),
+            _ => L("Actors is out of service. Try again in a moment. If this lasts, tell your administrator."),
+        };
 
     /// <summary>Every text and number of a render needs these values, so they are computed once per page.</summary>
     private PageContext GetPage()

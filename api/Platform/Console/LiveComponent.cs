@@ -9,7 +9,10 @@ public abstract class LiveComponent : ConsoleComponent
     private Task _loading = Task.CompletedTask;
 
     /// <summary>Why the last load failed, or null.</summary>
-    public string? LoadProblem { get; private set; }
+    public Notice? LoadProblem { get; private set; }
+
+    /// <summary>When the last successful load ended, or null.</summary>
+    public DateTimeOffset? LoadedAt { get; private set; }
 
     /// <summary>Whether the component is too urgent to pause while a dialog is open.</summary>
     public virtual bool RefreshesBehindDialogs => false;
@@ -37,9 +40,14 @@ public abstract class LiveComponent : ConsoleComponent
     /// </summary>
     protected abstract Task LoadAsync();
 
-    protected void SetLoadProblem(string? problem)
+    protected void SetLoadProblem(Notice? problem)
     {
-        if (problem != LoadProblem)
+        if (problem is null)
+        {
+            LoadedAt = State.Now;
+        }
+
+        if (problem?.Text != LoadProblem?.Text)
         {
             LoadProblem = problem;
             State.OnChanged?.Invoke();
@@ -49,7 +57,7 @@ public abstract class LiveComponent : ConsoleComponent
     private async Task LoadAfterAsync(Task previous)
     {
         await previous;
-        SetLoadProblem(await State.RunAndGetErrorAsync(LoadAsync));
+        SetLoadProblem(await State.RunAsync(LoadAsync));
         StateHasChanged();
     }
 }

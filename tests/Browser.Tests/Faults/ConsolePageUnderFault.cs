@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Faults;
@@ -26,13 +27,15 @@ public abstract class ConsolePageUnderFault : PageUnderFault
     {
         Staff = await ConsoleBrowser.OpenAsync(Site.Address, path);
         await Page.SetViewportSizeAsync(360, 740);
+        await Expect(Staff.MainContent).ToBeFocusedAsync();
     }
 
     /// <summary>Types a question into the search field, and submits it.</summary>
     protected async Task AskAsync(string text)
     {
-        await Staff.MainContent.Locator("[type=search]").FillAsync(text);
-        await Page.Keyboard.PressAsync("Enter");
+        var field = Staff.MainContent.Locator("[type=search]");
+        await field.FillAsync(text);
+        await field.PressAsync("Enter");
     }
 
     protected async Task AssertNotShownAsync(string text) =>
@@ -47,7 +50,7 @@ public abstract class ConsolePageUnderFault : PageUnderFault
         }
         else
         {
-            Assert.Matches(@"No updates since .*\d\d:\d\d", await Page.Locator("#connection").InnerTextAsync());
+            await Expect(Page.GetByText(new Regex(@"No updates since .*\d\d:\d\d"))).ToBeVisibleAsync();
         }
     }
 

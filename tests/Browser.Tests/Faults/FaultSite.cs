@@ -85,6 +85,7 @@ public sealed class FaultSite : IAsyncDisposable
             case Fault.DatabaseStopped:
                 await _cluster!.Postgres.StartAgainAsync();
                 await _cluster.WaitUntilHealthyAsync(Cancellation);
+                await Eventually.TrueAsync(async () => await Record.ExceptionAsync(IssueTicketAsync) is null);
                 break;
             default:
                 throw new NotSupportedException($"The page must repair the fault {fault} itself.");
@@ -104,6 +105,13 @@ public sealed class FaultSite : IAsyncDisposable
         {
             await _cluster.DisposeAsync();
         }
+    }
+
+    /// <summary>Writes through each of the silo's pools, whose first write after a restart fails.</summary>
+    private async Task IssueTicketAsync()
+    {
+        using var campaign = await CampaignClient.CreateAsync(CreateClient(), "recovery", Cancellation);
+        await campaign.AddCertificateAsync("Edsger Dijkstra", Cancellation);
     }
 
     /// <summary>Answers as Caddy and nginx do while the API process is not listening.</summary>

@@ -57,7 +57,7 @@ public sealed class ComponentTests(ConsoleHost host)
     }
 
     [Theory]
-    [InlineData(typeof(OperationCanceledException), "The service is not responding.")]
+    [InlineData(typeof(OperationCanceledException), "could not confirm whether this was done.")]
     [InlineData(typeof(InvalidOperationException), "has the cause, under the reference")]
     public async Task FormDialog_WhenItsActionThrows_StaysOpenAndHidesTheException(Type exception, string message)
     {

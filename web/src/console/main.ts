@@ -4,7 +4,8 @@ import { reloadInLanguage, removeSavedLanguageFromUrl } from '../i18n/preference
 import { byId } from '../ui/dom';
 import { startAccountForms } from './account-forms';
 import { startActionMenus } from './action-menu';
-import { startBlazor } from './connection';
+import { hideAnswerOnInput, hideLateAnswers, hidePreviousAnswer } from './answers';
+import { followRender, startBlazor, startHeartbeat, trackAction, updateBanner } from './connection';
 import './console.css';
 import {
   forgetDraft,
@@ -20,7 +21,7 @@ import { checkProxy } from './proxy-check';
 import { hasBlazorMarkers, startRecovery } from './recovery';
 import { closePanelOnEscape, updatePanelFocus } from './side-panel';
 
-export { forgetDraft, markDraftRefused };
+export { forgetDraft, markDraftRefused, startHeartbeat };
 
 /** Loads a page anew after a change to the organisation's look or menu. The saved form must not be restored. */
 export function reloadAt(url: string): void {
@@ -113,6 +114,15 @@ function ignoreSecondClick(event: MouseEvent): void {
   event.stopPropagation();
 }
 
+/** Handles the submission of a form, and a click on a control that changes data. */
+function beginAction(event: Event): void {
+  const selector = event.type === 'submit' ? 'form[data-draft]' : '[data-action]';
+  const control = (event.target as Element).closest(selector);
+  if (!control) return;
+  hidePreviousAnswer(control instanceof HTMLFormElement ? control : null);
+  if (!control.matches('[data-question]')) trackAction(event);
+}
+
 /** Once Blazor has stopped, the browser would submit its forms itself, and put what was typed into the URL. */
 function preventNativeSubmit(event: Event): void {
   if ((event.target as Element).matches('[data-draft]')) event.preventDefault();
@@ -137,6 +147,10 @@ document.addEventListener('click', ({ target }) => {
 
 function startInteractivePage(): void {
   document.addEventListener('input', saveDraft);
+  document.addEventListener('input', hideAnswerOnInput);
+  document.addEventListener('input', updateBanner);
+  document.addEventListener('click', beginAction);
+  document.addEventListener('submit', beginAction);
   document.addEventListener('focusin', rememberFocus);
   document.addEventListener('keydown', closePanelOnEscape);
   window.addEventListener('click', skipToContent, { capture: true });
@@ -149,6 +163,8 @@ function startInteractivePage(): void {
     revealDialogErrors();
     keepFocusInList();
     restoreDrafts();
+    hideLateAnswers();
+    followRender();
   }).observe(document.body, { childList: true, subtree: true });
   startActionMenus();
   startSvgRasterising();

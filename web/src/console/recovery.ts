@@ -4,6 +4,8 @@ import { byId } from '../ui/dom';
 import { sessionData } from '../ui/site-data';
 import { forgetSubmittedDrafts } from './drafts';
 
+type Interruption = 'stopped' | 'interrupted';
+
 const stoppedAtKey = 'console-stopped-at';
 const noticeKey = 'console-recovered';
 /** A page that stops again this soon waits for the user, so that it cannot reload in a loop. */
@@ -12,10 +14,23 @@ const minReloadIntervalMs = 60_000;
 /** Reloads the page when Blazor stops, and then warns against repeating the last action. */
 export function startRecovery(): void {
   const notice = byId('recovered');
-  notice.hidden = sessionData.getItem(noticeKey) === null;
+  showWarning(sessionData.getItem(noticeKey) as Interruption | null);
   sessionData.removeItem(noticeKey);
-  notice.querySelector('button')?.addEventListener('click', () => notice.remove());
+  notice.querySelector('button')?.addEventListener('click', () => showWarning(null));
   new MutationObserver(recover).observe(byId('blazor-error-ui'), { attributeFilter: ['style'] });
+}
+
+/** Warns against repeating the last action, whose outcome is unknown. Null hides the warning. */
+export function showWarning(interruption: Interruption | null): void {
+  const notice = byId('recovered');
+  notice.hidden = interruption === null;
+  for (const cause of notice.querySelectorAll<HTMLElement>('[data-when]'))
+    cause.hidden = cause.dataset['when'] !== interruption;
+}
+
+/** Makes the page show the warning after its next reload. */
+export function rememberWarning(interruption: Interruption): void {
+  sessionData.setItem(noticeKey, interruption);
 }
 
 /** Returns whether the comments from which Blazor starts have arrived. HTML minifiers remove them. */
@@ -39,6 +54,6 @@ function recover(): void {
 
   const isRepeated = Date.now() - Number(sessionData.getItem(stoppedAtKey)) < minReloadIntervalMs;
   const isRemembered = sessionData.setItem(stoppedAtKey, String(Date.now()));
-  sessionData.setItem(noticeKey, 'true');
+  rememberWarning('stopped');
   if (isRemembered && !isRepeated) location.reload();
 }
