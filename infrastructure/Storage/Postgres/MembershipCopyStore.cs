@@ -85,6 +85,7 @@ public sealed class MembershipCopyStore(PostgresDatabase database)
         }
         catch (Npgsql.NpgsqlException exception)
         {
+            database.ReplaceConnectionsIfReadOnly(exception);
             throw PostgresFailure.ToIOException(exception);
         }
     }

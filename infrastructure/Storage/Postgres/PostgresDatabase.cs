@@ -24,7 +24,13 @@ public sealed partial class PostgresDatabase : IDisposable
     private const int BatchTimeoutSeconds = 5;
     private const int BatchBufferBytes = 1 << 20;
 
+    /// <summary>While new connections are read-only too, every failed write would otherwise reopen all pools.</summary>
+    private static readonly TimeSpan s_minReplacementInterval = TimeSpan.FromSeconds(1);
+
     private readonly DatabaseRestoreDetector _guard;
+    private readonly Lock _replacementLock = new();
+    private CancellationTokenSource _replacement = new();
+    private long? _replacedAt;
 
     public PostgresDatabase(PostgresOptions options, ILogger? logger = null)
     {
@@ -89,7 +95,52 @@ public sealed partial class PostgresDatabase : IDisposable
     /// <summary>Wakes <see cref="EpochMonitor"/> on a write, a request's read or a lost connection.</summary>
     internal Signal CheckNeeded { get; } = new();
 
+    /// <summary>Tells the holder of a long-lived connection to return it, so that it can be replaced.</summary>
+    internal CancellationToken ReplacementToken
+    {
+        get
+        {
+            lock (_replacementLock)
+            {
+                return _replacement.Token;
+            }
+        }
+    }
+
+    private NpgsqlDataSource[] Pools => [BatchPool, GrainPool, ListenerPool, MembershipPool, TablePool];
+
     public void ThrowIfReplaced() => _guard.ThrowIfReplaced();
+
+    /// <summary>Replaces every connection if a write failed because its own was read-only.</summary>
+    /// <remarks>
+    /// After a switchover, open connections can stay with the former primary. Those that only read or listen never
+    /// notice, so all pools are cleared. <see cref="DatabaseRestoreDetector"/> checks each new connection.
+    /// </remarks>
+    public void ReplaceConnectionsIfReadOnly(Exception failure)
+    {
+        if (!PostgresFailure.IsReadOnly(failure))
+        {
+            return;
+        }
+
+        lock (_replacementLock)
+        {
+            if (_replacedAt is { } last && TimeProvider.System.GetElapsedTime(last) < s_minReplacementInterval)
+            {
+                return;
+            }
+
+            _replacedAt = TimeProvider.System.GetTimestamp();
+            foreach (var pool in Pools)
+            {
+                pool.Clear();
+            }
+
+            using var previous = _replacement;
+            _replacement = new CancellationTokenSource();
+            previous.Cancel();
+        }
+    }
 
     /// <summary>
     /// Blocks all further reads and writes, starts shutting down the process, and throws <paramref name="exception"/>.
@@ -126,17 +177,19 @@ public sealed partial class PostgresDatabase : IDisposable
                 TablePool.Clear();
             }
 
+            ReplaceConnectionsIfReadOnly(exception);
             throw PostgresFailure.ToIOException(exception);
         }
     }
 
     public void Dispose()
     {
-        BatchPool.Dispose();
-        GrainPool.Dispose();
-        ListenerPool.Dispose();
-        MembershipPool.Dispose();
-        TablePool.Dispose();
+        foreach (var pool in Pools)
+        {
+            pool.Dispose();
+        }
+
+        _replacement.Dispose();
     }
 
     [LoggerMessage(Level = LogLevel.Critical, Message = "This process is shutting down")]

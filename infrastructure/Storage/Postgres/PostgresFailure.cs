@@ -32,6 +32,10 @@ public static class PostgresFailure
         exception is NpgsqlException { InnerException: TimeoutException }
         && exception.Message.StartsWith("The connection pool has been exhausted", StringComparison.Ordinal);
 
+    /// <summary>Returns whether a write was refused because its connection is read-only (SQLSTATE 25006).</summary>
+    public static bool IsReadOnly(Exception exception) =>
+        exception is PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction };
+
     /// <summary>Returns whether a transaction was aborted by a lock timeout or a deadlock. It can be retried.</summary>
     public static bool IsLockConflict(Exception? exception) =>
         exception

@@ -10,6 +10,11 @@ internal sealed class PostgresOrleansDatabase(PostgresDatabase database)
         {
             return await write();
         }
+        catch (Npgsql.NpgsqlException exception)
+        {
+            database.ReplaceConnectionsIfReadOnly(exception);
+            throw;
+        }
         finally
         {
             database.CheckNeeded.RaiseLocally();

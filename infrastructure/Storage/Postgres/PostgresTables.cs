@@ -211,6 +211,7 @@ internal sealed class PostgresTables : Tables, IDisposable
                 _source.Clear();
             }
 
+            _database.ReplaceConnectionsIfReadOnly(exception);
             throw PostgresFailure.ToIOException(exception);
         }
         finally

@@ -105,7 +105,11 @@ internal sealed partial class PostgresSignalRelay : BackgroundService
         {
             try
             {
-                await ReceiveAsync(cancellationToken);
+                using var connectionLifetime = CancellationTokenSource.CreateLinkedTokenSource(
+                    cancellationToken,
+                    _database.ReplacementToken
+                );
+                await ReceiveAsync(connectionLifetime.Token);
             }
             catch (Exception exception) when (exception is not OutOfMemoryException)
             {

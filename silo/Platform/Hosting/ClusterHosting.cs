@@ -197,6 +197,7 @@ public static partial class ClusterHosting
                 new OutageTolerantMembershipTable(
                     table,
                     services.GetRequiredService<ILocalSiloDetails>().SiloAddress,
+                    services.GetRequiredService<PostgresDatabase>().ReplaceConnectionsIfReadOnly,
                     TimeProvider.System,
                     services.GetRequiredService<ILogger<OutageTolerantMembershipTable>>()
                 )

@@ -14,7 +14,13 @@ public sealed class OutageTolerantMembershipTableTests
     private readonly OutageTolerantMembershipTable _table;
 
     public OutageTolerantMembershipTableTests() =>
-        _table = new(_store, _self.SiloAddress, _time, NullLogger<OutageTolerantMembershipTable>.Instance);
+        _table = new(
+            _store,
+            _self.SiloAddress,
+            onFailure: _ => { },
+            _time,
+            NullLogger<OutageTolerantMembershipTable>.Instance
+        );
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 

@@ -20,6 +20,8 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private PostgresServer(string options) => _options = options;
 
+    public IPEndPoint Endpoint => new(IPAddress.Loopback, _port);
+
     private string DataPath => Path.Combine(_folder, "data");
 
     /// <summary>Returns the server that all tests in this process share. Tests must not stop or restart it.</summary>
@@ -114,8 +116,11 @@ public sealed class PostgresServer : IAsyncDisposable
 
         _port = primary._port;
         await StartAgainAsync();
-        await RunAsync(PostgresPrograms.Find("pg_ctl"), "promote", "-D", DataPath, "-w");
+        await PromoteAsync();
     }
+
+    /// <summary>Makes this replica a primary.</summary>
+    public Task PromoteAsync() => RunAsync(PostgresPrograms.Find("pg_ctl"), "promote", "-D", DataPath, "-w");
 
     /// <summary>Takes a file system backup of the stopped server.</summary>
     public Task BackUpAsync() => RunAsync("cp", "-a", DataPath, Path.Combine(_folder, "backup"));

@@ -11,7 +11,6 @@ public sealed class TcpRelay : IDisposable
 
     private readonly Lock _lock = new();
     private readonly Socket _listener = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-    private readonly IPEndPoint _target;
     private readonly List<RelayConnection> _connections = [];
     private Fault _fault = Fault.None;
     private int[] _affectedProcessIds = [];
@@ -19,7 +18,7 @@ public sealed class TcpRelay : IDisposable
 
     private TcpRelay(IPEndPoint target, IPEndPoint endpoint)
     {
-        _target = target;
+        Target = target;
         _listener.Bind(endpoint);
         _listener.Listen(Backlog);
         Endpoint = (IPEndPoint)_listener.LocalEndPoint!;
@@ -28,6 +27,9 @@ public sealed class TcpRelay : IDisposable
 
     /// <summary>The endpoint that clients connect to.</summary>
     public IPEndPoint Endpoint { get; }
+
+    /// <summary>Where new connections are forwarded. A change does not affect those that are open.</summary>
+    public IPEndPoint Target { get; set; }
 
     /// <summary>The number of bytes forwarded so far, in both directions.</summary>
     public long BytesForwarded
@@ -131,7 +133,7 @@ public sealed class TcpRelay : IDisposable
             ApplyFault(link);
         }
 
-        await link.RunAsync(_target);
+        await link.RunAsync(Target);
         lock (_lock)
         {
             _connections.Remove(link);

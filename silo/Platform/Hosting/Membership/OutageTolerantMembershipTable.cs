@@ -5,9 +5,11 @@ namespace Actors.Silo.Hosting;
 /// After exceptions, Orleans backs off for up to a minute before it evicts a dead silo, reads the table, or writes this
 /// silo's status or heartbeat. These delays cannot be configured.
 /// </remarks>
+/// <param name="onFailure">Called with the exception of each call that fails.</param>
 internal sealed partial class OutageTolerantMembershipTable(
     IMembershipTable inner,
     SiloAddress self,
+    Action<Exception> onFailure,
     TimeProvider time,
     ILogger<OutageTolerantMembershipTable> logger
 ) : MembershipTableDecorator(inner)
@@ -97,10 +99,15 @@ internal sealed partial class OutageTolerantMembershipTable(
             _hasFailed = false;
             return result;
         }
-        catch (Exception exception) when (exception is not OperationCanceledException && !_hasFailed)
+        catch (Exception exception) when (exception is not OperationCanceledException)
         {
-            _hasFailed = true;
-            LogUnavailable(logger, exception);
+            onFailure(exception);
+            if (!_hasFailed)
+            {
+                _hasFailed = true;
+                LogUnavailable(logger, exception);
+            }
+
             throw;
         }
         finally
