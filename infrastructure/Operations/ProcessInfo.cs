@@ -29,6 +29,9 @@ public sealed record ProcessInfo(
     /// <summary>The name of the current process.</summary>
     public static string CurrentName { get; } = $"{Environment.MachineName}-{Environment.ProcessId}";
 
+    /// <summary>The version of .NET on which the process runs, or null if it did not report one.</summary>
+    public string? RuntimeVersion { get; init; }
+
     /// <summary>The problems of the process's background jobs, or null if there are none.</summary>
     public IReadOnlyList<JobProblem>? JobProblems { get; init; }
 

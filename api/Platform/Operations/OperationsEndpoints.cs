@@ -16,6 +16,7 @@ public static class OperationsEndpoints
         services.AddSingleton<StatusCheck, EpochStatusCheck>();
         services.AddSingleton<StatusCheck, RedisStatusCheck>();
         services.AddSingleton<StatusCheck, ProcessStatusCheck>();
+        services.AddSingleton<StatusCheck, RuntimeStatusCheck>();
         services.AddSingleton<StatusCheck, MailStatusCheck>();
         services.AddSingleton<StatusCheck, WebhookStatusCheck>();
         services.AddSingleton<StatusCheck, BackupStatusCheck>();

@@ -52,6 +52,7 @@ public sealed partial class ProcessHeartbeat(
             _clockAheadSeconds
         )
         {
+            RuntimeVersion = DotNetRuntime.Current.ToString(),
             JobProblems = FindJobProblems(),
             FailingRequests = requests.ListFailing() is { Count: > 0 } failing ? failing : null,
         };

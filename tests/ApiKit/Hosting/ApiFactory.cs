@@ -137,6 +137,10 @@ public class ApiFactory : IAsyncDisposable
         services.Remove(services.Single(service => service.ImplementationType == typeof(ReadinessDetailLoader)));
         // Tests cause errors on purpose, and must not receive emails about them.
         services.Remove(services.Single(service => service.ImplementationType == typeof(Api.Operations.ErrorAlerts)));
+        // What a test sees must not depend on whether this machine's .NET is up to date.
+        services.Remove(
+            services.Single(service => service.ImplementationType == typeof(Api.Operations.RuntimeStatusCheck))
+        );
         foreach (var module in ModuleDefaults.All)
         {
             module.AddApiServices(services);
