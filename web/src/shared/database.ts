@@ -4,8 +4,6 @@ import type { Rules, Ticket } from './admission/rules';
 import type { Terms } from './admission/terms';
 import type { SigningKey } from './certificate';
 import { DatabaseConnection, type DatabaseOpener, type DatabaseTrouble } from './database-connection';
-import { upgradeToVersion6 } from './migrations/version-6';
-import { upgradeToVersion7 } from './migrations/version-7';
 
 /** The earlier entry that makes a scan a duplicate. */
 export interface FirstScan {
@@ -371,10 +369,13 @@ export type Store<
 export const databaseName = 'actors';
 
 /**
- * A change to the stored form needs a new version, with a conversion in `migrations`. It must not remove a store or an
+ * A change to the stored form needs a new version, with a conversion in `connection`. It must not remove a store or an
  * index, because another tab or the service worker's cache may still have the previous page.
  */
 const databaseVersion = 7;
+
+/** The version of the last release. An older database is from Actors 1.0.0, and starts empty. */
+const oldestKeptVersion = 7;
 
 function createStores(db: ActorsDb): void {
   const tally = db.createObjectStore('pointage', { keyPath: 'event_uuid' });
@@ -414,10 +415,12 @@ function createStores(db: ActorsDb): void {
 const connection = new DatabaseConnection<ActorsSchema>(
   databaseName,
   databaseVersion,
-  async (db, tx, oldVersion) => {
-    if (oldVersion === 0) return createStores(db);
-    if (oldVersion < 6) await upgradeToVersion6(tx, oldVersion, () => createStores(db));
-    upgradeToVersion7(tx);
+  (db, _, oldVersion) => {
+    if (oldVersion < oldestKeptVersion) {
+      for (const name of [...db.objectStoreNames]) db.deleteObjectStore(name);
+      createStores(db);
+    }
+    return Promise.resolve();
   },
 );
 
