@@ -1,4 +1,4 @@
--- Meetings and BigBlueButton servers. platform-100-baseline.sql explains the type variables and the unit of time.
+-- Meetings and BigBlueButton servers. platform-104-baseline.sql explains the type variables and the unit of time.
 
 -- The list of meetings. Their grains hold the rest.
 -- number: identifies the meeting in the console, because its ID grants access.

@@ -20,9 +20,6 @@ public sealed record ComparedTable(string Name, string Key, string Columns = "")
     /// </summary>
     public string Filter { get; init; } = "1 = 1";
 
-    /// <summary>Whether only the last release has the table. Its extract is empty for a newer database.</summary>
-    public bool IsDropped { get; init; }
-
     /// <summary>Whether the last release lacks the table, so that its absence is no damage.</summary>
     public bool IsNew { get; init; }
 

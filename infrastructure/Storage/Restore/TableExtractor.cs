@@ -21,14 +21,13 @@ internal sealed class TableExtractor(
     /// <returns>Whether every row was readable.</returns>
     public bool Extract(CancellationToken cancellationToken)
     {
-        var shape = table.IsDropped ? $"({_columnList})" : $"AS SELECT {_columnList} FROM {table.Source} WHERE FALSE";
         copy.Execute(
             $"""
-            CREATE TABLE replaced.{table.Name} {shape};
+            CREATE TABLE replaced.{table.Name} AS SELECT {_columnList} FROM {table.Source} WHERE FALSE;
             CREATE UNIQUE INDEX replaced.{table.Name}_key ON {table.Name} ({table.Key})
             """
         );
-        if ((table.IsDropped || table.IsNew) && !replaced.HasTable(table.Source))
+        if (table.IsNew && !replaced.HasTable(table.Source))
         {
             return true;
         }
@@ -41,7 +40,7 @@ internal sealed class TableExtractor(
         // Select all columns, because an older version may lack some of the wanted ones.
         var defaults = ReadDefaults();
         return replaced.TryRead(table.Source, $"SELECT * {_fromSql}", _parameters, Insert)
-            || (!table.IsDropped && ExtractByKey(Insert, cancellationToken));
+            || ExtractByKey(Insert, cancellationToken);
 
         void Insert(IDictionary<string, object?> row)
         {

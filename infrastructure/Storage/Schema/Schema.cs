@@ -41,8 +41,7 @@ internal static class Schema
     private static readonly TimeSpan s_lockRetryDelay = TimeSpan.FromMilliseconds(10);
 
     /// <summary>The platform's steps that are written in C#.</summary>
-    public static ModuleSchema Platform { get; } =
-        new("platform", typeof(Schema).Assembly) { Conversions = [AuditConversion.Step] };
+    public static ModuleSchema Platform { get; } = new("platform", typeof(Schema).Assembly);
 
     /// <summary>Migrates the SQLite file with the tables of the platform and the modules.</summary>
     public static void UpgradeTablesFile(string file, IReadOnlyList<ModuleSchema> modules) =>
@@ -169,7 +168,7 @@ internal static class Schema
     private static bool IsOfLastRelease(string tablesFile)
     {
         using var connection = SqliteDatabase.Connect(tablesFile);
-        return LastReleaseJournal.CountSteps(connection) == LastReleaseJournal.StepCount;
+        return LastReleaseJournal.IsComplete(connection);
     }
 
     private static IOException CreateOpenException(string file, SqliteException exception) =>

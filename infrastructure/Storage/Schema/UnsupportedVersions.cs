@@ -7,7 +7,7 @@ namespace Actors.Storage;
 /// <summary>Refuses the databases that this process must not change, and says what to do instead.</summary>
 internal static class UnsupportedVersions
 {
-    /// <exception cref="InvalidDataException">The database is older than version 2.1.0.</exception>
+    /// <exception cref="InvalidDataException">The database is older than version 2.2.0.</exception>
     public static void ThrowIfBeforeLastRelease(DbConnection connection)
     {
         // The earliest versions had no journal. Version 1.0.0 named its scripts without a module.
@@ -23,16 +23,17 @@ internal static class UnsupportedVersions
         )
         {
             throw new InvalidDataException(
-                "The data was written by Actors 1.0.0 or earlier, and was not modified. Upgrade it to version 2.0.0 "
-                    + "and then to 2.1.0, as the guides of those versions describe. Then stop it and start this version."
+                "The data was written by Actors 1.0.0 or earlier, and was not modified. Upgrade it to version 2.0.0, "
+                    + "2.1.0 and then 2.2.0, as the guide of each describes. Then stop it and start this version."
             );
         }
 
-        if (LastReleaseJournal.CountSteps(connection) is > 0 and < LastReleaseJournal.StepCount)
+        if (LastReleaseJournal.IsOlder(connection))
         {
             throw new InvalidDataException(
-                "The data was written by Actors 2.0.0, or its upgrade is unfinished. It was not modified. Upgrade it to "
-                    + "version 2.1.0 first, as the guide of that version describes. Then stop it and start this version."
+                "The data was written by Actors 2.0 or 2.1, or its upgrade is unfinished. It was not modified. Upgrade "
+                    + "it to version 2.2.0 first, as the guide of that version describes. Then stop it and start this "
+                    + "version."
             );
         }
     }

@@ -192,7 +192,7 @@ public sealed class AuditStore : IDisposable
 
     public void Dispose() => _events.Dispose();
 
-    internal static string? FormatDetails(AuditEvent auditEvent) =>
+    private static string? FormatDetails(AuditEvent auditEvent) =>
         auditEvent.Details is { } parts ? ColumnTypes.ToJson(parts) : null;
 
     /// <summary>Does what <c>lower</c> does in SQLite, and in PostgreSQL for a key column.</summary>

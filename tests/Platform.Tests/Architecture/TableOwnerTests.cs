@@ -14,7 +14,6 @@ public sealed class TableOwnerTests
     [
         ("infrastructure/Storage/Backup/", "It copies all tables, and cleans the copy."),
         ("infrastructure/Storage/Restore/", "It edits the unpacked backup, on which no store runs."),
-        ("infrastructure/Storage/Schema/Conversions/", "An upgrade converts the platform's tables, as a script does."),
         ("infrastructure/Storage/Secrets/SecretColumns.cs", "A change of the key converts all secrets at startup."),
         ("grains/Permits/Schema/PermitsRestoreKinds.cs", "It edits the unpacked backup."),
         ("grains/Tallying/Privacy/Restore/TallyingRestoreKinds.cs", "It edits the unpacked backup."),

@@ -25,12 +25,6 @@ public sealed class AuditActionTests
         });
 
     [Fact]
-    public void EveryCode_ThatTheUpgradeStores_IsStillDeclared() =>
-        Assert.Empty(
-            FormerAuditActions.List().Select(entry => entry.Code).Except(s_actions.Select(action => action.Code))
-        );
-
-    [Fact]
     public void Details_WithWordsAndASubject_AreEnglishInTheApiAndTranslatedInTheConsole()
     {
         AuditSubject member = new("members", "7", "Free tickets");

@@ -90,8 +90,8 @@ public sealed class DataFolderTests : IDisposable
         "newer version"
     )]
     [InlineData(
-        "UPDATE SchemaVersions SET ScriptName = replace(ScriptName, '-100-', '-001-')",
-        "Upgrade it to version 2.1.0 first"
+        "UPDATE SchemaVersions SET ScriptName = replace(ScriptName, '-104-', '-001-')",
+        "Upgrade it to version 2.2.0 first"
     )]
     [InlineData("PRAGMA user_version=6", "1.0.0 or earlier")]
     public void Open_DatabaseOfAnotherProgramOrVersion_IsRejected(string change, string expected)
@@ -119,7 +119,7 @@ public sealed class DataFolderTests : IDisposable
     public void Open_WithANewRowConversion_RunsItOnceAfterTheBaseline()
     {
         var runs = 0;
-        var conversion = new RowConversion("101-probe", tables =>
+        var conversion = new RowConversion("999-probe", tables =>
         {
             runs++;
             return tables.UpdateAsync(

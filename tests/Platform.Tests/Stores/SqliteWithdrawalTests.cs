@@ -119,12 +119,6 @@ public sealed class SqliteWithdrawalTests : WithdrawalConformance
     public async Task Restore_OverTheSchemaOfTheLastRelease_KeepsEveryWithdrawal()
     {
         var (installation, backup) = await CreateWithdrawnAsync();
-        await using (var database = installation.ConnectToSqlite())
-        {
-            // The last release cannot give a permit a new holder, so staff withdraw it there.
-            await database.ExecuteAsync("UPDATE permit_case SET withdrawn = TRUE WHERE transfers > 0");
-        }
-
         installation.WriteOlderJournal();
 
         var report = (await installation.RestoreAsync(backup, replace: true)).Loss!.Report!;
@@ -132,10 +126,6 @@ public sealed class SqliteWithdrawalTests : WithdrawalConformance
         Assert.Empty(report.Incomplete);
         await AssertWithdrawnAsync(installation);
     }
-
-    [Fact]
-    public Task Restore_OverATransferInTheLastRelease_KeepsTheTicketTransferred() =>
-        AssertTransferIsKeptAsync(replacementsBefore: 2, installation => installation.WriteOlderJournal());
 
     protected override Task<Installation> CreateInstallationAsync() => Task.FromResult(CreateSqliteInstallation());
 

@@ -5,7 +5,7 @@ internal sealed class ClientTickets(JsonClient admin)
 {
     private const string CampaignPath = "/api/campaigns/club";
 
-    /// <summary>Runs on version 2.1.0.</summary>
+    /// <summary>Runs on version 2.2.0.</summary>
     public async Task BeginAsync()
     {
         await admin.PutAsync(CampaignPath, new { name = "Club" });

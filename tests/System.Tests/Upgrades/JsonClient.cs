@@ -14,7 +14,7 @@ internal sealed class JsonClient(Uri address, string token) : IDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    /// <summary>Creates an API key in version 2.1.0. Unlike the admin token, it exists only in the database.</summary>
+    /// <summary>Creates an API key in version 2.2.0. Unlike the admin token, it exists only in the database.</summary>
     public static async Task<JsonClient> CreateWithNewApiKeyAsync(ApiProcess api)
     {
         using var admin = new JsonClient(api.BaseAddress, ApiProcess.AdminToken);

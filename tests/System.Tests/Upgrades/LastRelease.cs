@@ -1,9 +1,9 @@
 namespace Actors.SystemTests.Upgrades;
 
-/// <summary>Provides the programs of version 2.1.0, from the repository's history.</summary>
+/// <summary>Provides the programs of version 2.2.0, from the repository's history.</summary>
 internal static class LastRelease
 {
-    private const string Commit = "d5788def175a2e91c1635c073512e6c60dd9295e";
+    private const string Commit = "8ebfe3bc8be88371f9838b1999f42f73266b2f1a";
 
     /// <summary>Builds the API and the silo without web pages, symbols and other platforms, once per clone.</summary>
     /// <returns>A folder for <see cref="Programs.GetAssemblyPath"/>.</returns>

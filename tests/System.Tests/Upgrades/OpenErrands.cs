@@ -3,7 +3,7 @@ using Actors.Platform.Tests.Stores;
 namespace Actors.SystemTests.Upgrades;
 
 /// <summary>
-/// A staff account, a print job, a meeting, notifications and permits that are created under version 2.1.0 and used
+/// A staff account, a print job, a meeting, notifications and permits that are created under version 2.2.0 and used
 /// after the upgrade.
 /// </summary>
 internal sealed class OpenErrands(JsonClient admin, Installation installation, OtherServers servers) : IDisposable
@@ -28,7 +28,7 @@ internal sealed class OpenErrands(JsonClient admin, Installation installation, O
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    /// <summary>Runs on version 2.1.0.</summary>
+    /// <summary>Runs on version 2.2.0.</summary>
     public async Task BeginAsync()
     {
         await CreateStaffAccountAsync();

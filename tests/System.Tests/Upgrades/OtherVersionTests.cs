@@ -9,6 +9,7 @@ public sealed class OtherVersionTests : IDisposable
 {
     private const string Version1Script = "tables/001-storage.sql";
     private const string Version2Script = "tables/platform-001-baseline.sql";
+    private const string UnfinishedUpgradeScript = "tables/platform-100-baseline.sql";
 
     private readonly TemporaryFolder _folder = new();
 
@@ -17,10 +18,12 @@ public sealed class OtherVersionTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData(false, Version1Script, "1.0.0 or earlier.*not modified.*version 2.0.0 and then to 2.1.0")]
-    [InlineData(true, Version1Script, "1.0.0 or earlier.*not modified.*version 2.0.0 and then to 2.1.0")]
-    [InlineData(false, Version2Script, "Actors 2.0.0.*not modified.*version 2.1.0 first")]
-    [InlineData(true, Version2Script, "Actors 2.0.0.*not modified.*version 2.1.0 first")]
+    [InlineData(false, Version1Script, "1.0.0 or earlier.*not modified.*version 2.0.0, 2.1.0 and then 2.2.0")]
+    [InlineData(true, Version1Script, "1.0.0 or earlier.*not modified.*version 2.0.0, 2.1.0 and then 2.2.0")]
+    [InlineData(false, Version2Script, "Actors 2.0 or 2.1.*not modified.*version 2.2.0 first")]
+    [InlineData(true, Version2Script, "Actors 2.0 or 2.1.*not modified.*version 2.2.0 first")]
+    [InlineData(false, UnfinishedUpgradeScript, "unfinished.*not modified.*version 2.2.0 first")]
+    [InlineData(true, UnfinishedUpgradeScript, "unfinished.*not modified.*version 2.2.0 first")]
     public async Task Start_BeforeTheLastRelease_NamesTheWayThroughIt(bool isPostgres, string script, string expected)
     {
         var installation = new Installation(_folder.Path, isPostgres ? await CreateDatabaseAsync() : null);
@@ -59,7 +62,7 @@ public sealed class OtherVersionTests : IDisposable
             backups.RestoreAsync(backup, replace: true, Cancellation)
         );
 
-        Assert.Matches("Nothing was restored.*2.1.0", exception.Message);
+        Assert.Matches("Nothing was restored.*2.2.0", exception.Message);
         target.AssertFolderIsEmpty();
     }
 

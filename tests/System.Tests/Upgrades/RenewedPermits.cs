@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Upgrades;
 
-/// <summary>Permits that were imported, renewed and withdrawn under version 2.1.0.</summary>
+/// <summary>Permits that were imported, renewed and withdrawn under version 2.2.0.</summary>
 internal sealed class RenewedPermits(JsonClient admin)
 {
     private const string Header = "Permit number,Last name,Valid from,Expiry date\n";
@@ -21,7 +21,7 @@ internal sealed class RenewedPermits(JsonClient admin)
 
     private readonly Dictionary<string, JsonNode[]> _sheets = new(StringComparer.Ordinal);
 
-    /// <summary>Runs on version 2.1.0.</summary>
+    /// <summary>Runs on version 2.2.0.</summary>
     public async Task BeginAsync()
     {
         await ImportAsync(LastFile);

@@ -3,21 +3,24 @@ using Actors.Platform.Tests.Stores;
 
 namespace Actors.SystemTests.Upgrades;
 
-/// <summary>Regular and irregular series of sessions and notifications, whose rules 2.1.0 did not store.</summary>
+/// <summary>Regular and irregular series of sessions and notifications, which have no rule since version 2.1.</summary>
 internal sealed class RepeatedDates(JsonClient admin, Installation installation)
 {
     private const string Regular = "/api/campaigns/swimming";
     private const string Irregular = "/api/campaigns/choir";
 
-    /// <summary>Only the console repeats a message, so this sets the columns that it would write.</summary>
-    private const string JoinSeriesSql = """
+    /// <summary>Gives the rows the form in which the upgrade from version 2.1 left them.</summary>
+    private const string ForgetRulesSql = """
         UPDATE push_message SET series = group_id, created = due WHERE group_id IN ('bins', 'glass');
-        UPDATE push_message SET edited_at = 1 WHERE id = 'glass-22'
+        UPDATE push_message SET edited_at = 1, own_parts = 256 WHERE id = 'glass-22';
+        UPDATE tally_session SET series_id = NULL, original_starts_at = NULL, is_edited = FALSE
+        WHERE campaign IN ('swimming', 'choir');
+        DELETE FROM tally_series WHERE campaign IN ('swimming', 'choir')
         """;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    /// <summary>Runs on version 2.1.0.</summary>
+    /// <summary>Runs on version 2.2.0.</summary>
     public async Task BeginAsync()
     {
         await admin.PutAsync(Regular, new { name = "Swimming", timeZone = "Europe/Paris" });
@@ -37,7 +40,7 @@ internal sealed class RepeatedDates(JsonClient admin, Installation installation)
         await ScheduleAsync("glass", 7, "Glass");
         await ScheduleAsync("glass", 14, "Glass");
         await ScheduleAsync("glass", 22, "Glass, a day later");
-        installation.Execute(JoinSeriesSql);
+        installation.Execute(ForgetRulesSql);
     }
 
     public async Task ContinueAsync()

@@ -2,7 +2,7 @@ using Actors.Platform.Tests.Stores;
 
 namespace Actors.SystemTests.Upgrades;
 
-/// <summary>A ticket that version 2.1.0 replaces twice, transfers, and replaces for its new holder.</summary>
+/// <summary>A ticket that version 2.2.0 replaces twice, transfers, and replaces for its new holder.</summary>
 internal sealed class ReplacedTickets(JsonClient admin, Installation installation)
 {
     private const string CampaignPath = "/api/campaigns/play";
@@ -17,7 +17,7 @@ internal sealed class ReplacedTickets(JsonClient admin, Installation installatio
 
     private string CurrentPath => $"{CampaignPath}/certificates/{_certificates[^1]}";
 
-    /// <summary>Runs on version 2.1.0.</summary>
+    /// <summary>Runs on version 2.2.0.</summary>
     public async Task BeginAsync()
     {
         await admin.PutAsync(
@@ -36,7 +36,15 @@ internal sealed class ReplacedTickets(JsonClient admin, Installation installatio
         await ContinueTicketAsync("transfer", new { data = new { name = "Bo Kern" } });
         await ContinueTicketAsync("replace");
         Assert.Equal(s_statuses, await ReadStatusesAsync());
+
+        // A ticket that was replaced under version 2.1 has kept the calendar UID of that certificate.
+        var holdersUid = await ReadCalendarUidAsync();
+        installation.Execute(
+            "UPDATE tally_certificate SET has_own_document_id = TRUE "
+                + "WHERE campaign = 'play' AND holder_id <> certificate"
+        );
         _calendarUid = await ReadCalendarUidAsync();
+        Assert.NotEqual(holdersUid, _calendarUid);
     }
 
     public async Task ContinueAsync()

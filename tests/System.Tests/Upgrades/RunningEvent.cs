@@ -2,7 +2,7 @@ using Actors.Platform.Tests.Stores;
 
 namespace Actors.SystemTests.Upgrades;
 
-/// <summary>An event whose doors open under version 2.1.0 and keep scanning after the upgrade.</summary>
+/// <summary>An event whose doors open under version 2.2.0 and keep scanning after the upgrade.</summary>
 internal sealed class RunningEvent(JsonClient admin, Installation installation, WebhookReceiver webhooks)
 {
     private const string CampaignPath = "/api/campaigns/fair";
@@ -64,7 +64,7 @@ internal sealed class RunningEvent(JsonClient admin, Installation installation, 
 
     private static double Now => TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
 
-    /// <summary>Runs on version 2.1.0.</summary>
+    /// <summary>Runs on version 2.2.0.</summary>
     public async Task BeginAsync()
     {
         await CreateEventAsync();
@@ -131,13 +131,13 @@ internal sealed class RunningEvent(JsonClient admin, Installation installation, 
         await AskAsync(_entrance, "seen", "duplicate", InsideTicket, UnsentTicket);
         await AskForRefusalsAsync();
 
-        // The same file must match the attendees that version 2.1.0 created.
+        // The same file must match the attendees that version 2.2.0 created.
         using var file = new StringContent(s_attendeeFile);
         await admin.PostAsync($"{CampaignPath}/import", file);
         Assert.Equal(AttendeeCount, (int)(await admin.GetAsync($"{CampaignPath}/certificates"))["total"]!);
     }
 
-    /// <summary>Creates a scan in the form that the scanner page of version 2.1.0 uploads.</summary>
+    /// <summary>Creates a scan in the form that the scanner page of version 2.2.0 uploads.</summary>
     private static JsonObject CreateScan(string? certificate, string type, string? answer)
     {
         var scan = new JsonObject

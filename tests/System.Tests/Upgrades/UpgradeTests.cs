@@ -3,7 +3,7 @@ using Actors.Platform.Tests.Stores;
 namespace Actors.SystemTests.Upgrades;
 
 /// <summary>
-/// Fills the real version 2.1.0 through its API, stops it, and continues the same work on the current build. Both get
+/// Fills the real version 2.2.0 through its API, stops it, and continues the same work on the current build. Both get
 /// the same calls, because the API changes only by addition.
 /// </summary>
 [Trait("Category", "Gate")]
@@ -14,7 +14,7 @@ public sealed class UpgradeTests : IDisposable
     /// <summary>The meeting starts in two hours. With this setting, its reminder is due.</summary>
     private const string RemindEarly = "--Bbb:RemindBefore=03:00:00";
 
-    /// <summary>Stands in for a long stop: every retry and reminder of the stopped version 2.1.0 becomes due.</summary>
+    /// <summary>Stands in for a long stop: every retry and reminder of the stopped version 2.2.0 becomes due.</summary>
     private const string PassTimeSql = """
         UPDATE mail SET next_attempt_at = 0 WHERE state = 1;
         UPDATE push_delivery SET due = 0 WHERE state < 2;
@@ -26,7 +26,7 @@ public sealed class UpgradeTests : IDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    private string BackupFile => Path.Combine(_folder.Path, "2.1.0.backup");
+    private string BackupFile => Path.Combine(_folder.Path, "2.2.0.backup");
 
     public void Dispose() => _folder.Dispose();
 
@@ -44,7 +44,7 @@ public sealed class UpgradeTests : IDisposable
         database is null ? [] : ["--ConnectionStrings:Actors", database];
 
     /// <summary>Runs the API program until it exits.</summary>
-    /// <param name="programs">The folder of version 2.1.0, or null for the current build.</param>
+    /// <param name="programs">The folder of version 2.2.0, or null for the current build.</param>
     private static Task<(int Code, string Output)> RunAsync(string? programs, Installation installation, string command)
     {
         var program = Programs.GetAssemblyPath(Programs.Api, programs);
@@ -96,7 +96,7 @@ public sealed class UpgradeTests : IDisposable
             installation,
             $"--urls http://127.0.0.1:{LoopbackPorts.Allocate()}"
         );
-        AssertFails("in use by process|version 2.1 are still using the database", tooEarly);
+        AssertFails("in use by process|version 2.2 are still using the database", tooEarly);
         await emails.BeginAsync();
         await errands.BeginAsync();
         AssertSucceeds(await RunAsync(lastRelease, installation, $"backup '{BackupFile}'"));
@@ -161,7 +161,7 @@ public sealed class UpgradeTests : IDisposable
         Assert.Equal(created.DescribeSchema(), upgraded.DescribeSchema());
     }
 
-    /// <summary>Restores the backup of version 2.1.0 into both databases, and serves the event from one.</summary>
+    /// <summary>Restores the backup of version 2.2.0 into both databases, and serves the event from one.</summary>
     private async Task RestoreBackupAsync(RunningEvent fair, string apiKey, List<string> reminders)
     {
         var embedded = new Installation(Path.Combine(_folder.Path, "embedded"), Database: null);

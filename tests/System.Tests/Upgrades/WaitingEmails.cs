@@ -2,7 +2,7 @@ using Actors.Platform.Tests.Stores;
 
 namespace Actors.SystemTests.Upgrades;
 
-/// <summary>Ticket emails and messages that version 2.1.0 leaves sent, queued or requested.</summary>
+/// <summary>Ticket emails and messages that version 2.2.0 leaves sent, queued or requested.</summary>
 /// <remarks>The mail server defers the first email to an address that starts with "grey-".</remarks>
 internal sealed class WaitingEmails(JsonClient admin, Installation installation)
 {
@@ -14,7 +14,7 @@ internal sealed class WaitingEmails(JsonClient admin, Installation installation)
     private readonly string _stoppedMessage = $"{CampaignPath}/messages/{Guid.NewGuid()}";
     private string _blockedTicket = "";
 
-    /// <summary>Runs on version 2.1.0.</summary>
+    /// <summary>Runs on version 2.2.0.</summary>
     public async Task BeginAsync()
     {
         await admin.PutAsync(CampaignPath, new { name = "Gala" });

@@ -12,20 +12,12 @@ internal static class TallyingRestoreKinds
     public static readonly ComparedTable Campaigns = ComparedTable.ForState("campaign");
     public static readonly ComparedTable Rules = ComparedTable.ForState("entry-rules");
 
-    private static readonly ComparedTable s_replacements = new(
-        "tally_replacement",
-        "certificate",
-        "replacement, last_held"
-    )
-    {
-        IsDropped = true,
-    };
     private static readonly ComparedTable s_shops = ComparedTable.ForState(ShopState.Name);
     private static readonly ComparedTable s_sessions = new("tally_session", "id", "is_called_off, revision");
     private static readonly ComparedTable s_campaignList = new("tally_campaign_list", "slug");
     private static readonly ComparedTable s_readerList = new("tally_reader_list", "reader");
     private static readonly ComparedTable s_signUps = new("tally_sign_up", "id", "state");
-    private static readonly ComparedTable s_ticks = new("tally_tick", "holder_id, day, session_id") { IsNew = true };
+    private static readonly ComparedTable s_ticks = new("tally_tick", "holder_id, day, session_id");
     private static readonly ComparedTable s_pages = new("tally_sign_up_page", "campaign", "settings");
     private static readonly ComparedTable s_lifecycles = new(
         "tally_campaign_lifecycle",
@@ -47,7 +39,7 @@ internal static class TallyingRestoreKinds
         new(
             "revoked-tickets",
             Translatable("revoked, replaced or deleted tickets"),
-            [Certificates, s_replacements],
+            [Certificates],
             TicketWithdrawals.KeepRevocationsAsync
         ),
         new("blocked-tickets", Translatable("blocked tickets"), [Certificates], TicketWithdrawals.KeepBlocksAsync),

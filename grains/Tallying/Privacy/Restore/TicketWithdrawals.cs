@@ -6,33 +6,8 @@ namespace Actors.Tallying.Privacy;
 /// </remarks>
 internal static class TicketWithdrawals
 {
-    /// <summary>
-    /// Gives the certificates of a replaced database of version 2.1 their lineage, as its upgrade would have. Those in
-    /// the backup come first in their known order, and the others in the order in which they were signed.
-    /// </summary>
-    private const string AddLineageSql = """
-        WITH link AS (
-          SELECT certificate, replacement AS newest, coalesce(last_held, replacement) AS last_held
-          FROM replaced.tally_replacement
-          UNION SELECT replacement, replacement, replacement FROM replaced.tally_replacement),
-        numbered AS (
-          SELECT certificate, newest, last_held, row_number() OVER (PARTITION BY newest
-            ORDER BY kept.version IS NULL, kept.ordinal, certificate = newest, other.version) - 1 AS position
-          FROM link JOIN replaced.tally_certificate other USING (certificate)
-            LEFT JOIN main.tally_certificate kept USING (certificate)),
-        lineage AS (
-          SELECT certificate, position,
-            first_value(certificate) OVER (PARTITION BY newest ORDER BY position) AS ticket,
-            first_value(certificate) OVER (PARTITION BY newest, last_held ORDER BY position) AS holder
-          FROM numbered)
-        UPDATE replaced.tally_certificate AS other SET ticket_id = ticket, holder_id = holder, ordinal = position
-        FROM lineage WHERE lineage.certificate = other.certificate AND position > 0 AND other.ticket_id IS NULL
-        """;
-
-    /// <remarks>This is the first step for tickets, so it also completes the extract for the others.</remarks>
     public static async Task<int> KeepRevocationsAsync(RestoreComparison comparison)
     {
-        await comparison.ExecuteAsync(AddLineageSql);
         var revoked = await ChangeAsync(
             comparison,
             "(other.revoked AND NOT own.revoked) OR (other.deleted AND NOT own.deleted)",

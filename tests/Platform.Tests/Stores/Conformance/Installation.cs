@@ -61,77 +61,69 @@ public sealed record Installation(string Folder, string? Database)
         return connection;
     }
 
-    /// <summary>Makes a SQLite database look like one of the last release.</summary>
+    /// <summary>Makes a SQLite database look like one of the last release, whose tables are the baselines.</summary>
+    /// <remarks>It moves the rows into new tables, so that a later script needs no line here.</remarks>
     public void WriteOlderJournal()
     {
         using var connection = ConnectToSqlite();
-        connection.Execute(
-            """
-            DELETE FROM main.schemaversions;
-            DROP INDEX print_import_change_confirmed;
-            DROP TABLE audit_subject;
-            DROP INDEX audit_event_actor;
-            CREATE INDEX audit_event_member ON audit_event (id) WHERE substr(about, 1, 7) = 'member ';
-            DROP TABLE push_series;
-            DROP INDEX push_message_due;
-            DROP TABLE tally_series;
-            DROP TABLE tally_tick;
-            DROP INDEX tally_session_series;
-            DROP INDEX tally_sign_up_unpublished;
-            DROP INDEX tally_certificate_ticket;
-            DROP INDEX tally_certificate_identity;
-            DROP INDEX tally_certificate_no_recipient;
-            DROP INDEX tally_attendee_reference;
-            CREATE TABLE tally_replacement (certificate blob NOT NULL PRIMARY KEY, replacement blob, last_held blob);
-            WITH chain AS (
-              SELECT certificate, ordinal, coalesce(ticket_id, certificate) AS ticket,
-                coalesce(holder_id, certificate) AS holder FROM tally_certificate),
-            link AS (
-              SELECT certificate, first_value(certificate) OVER (PARTITION BY ticket ORDER BY ordinal DESC) AS newest,
-                first_value(certificate) OVER (PARTITION BY holder ORDER BY ordinal DESC) AS last_held FROM chain)
-            INSERT INTO tally_replacement
-            SELECT certificate, newest, nullif(last_held, newest) FROM link WHERE certificate <> newest
-            """
-        );
-        DropAddedColumns(connection);
+        const string ListTablesSql = """
+            SELECT name FROM main.sqlite_schema
+            WHERE type = 'table' AND name NOT LIKE 'sqlite%' AND name <> 'SchemaVersions' COLLATE NOCASE
+            """;
+        using var transaction = connection.BeginTransaction();
+        var newerTables = connection.Query<string>(ListTablesSql).ToList();
+        foreach (var table in newerTables)
+        {
+            connection.Execute(
+                $"CREATE TEMP TABLE newer_{table} AS SELECT * FROM main.{table}; DROP TABLE main.{table}"
+            );
+        }
+
+        foreach (var baseline in ReadBaselines())
+        {
+            connection.Execute(baseline);
+        }
+
+        foreach (var table in connection.Query<string>(ListTablesSql).Intersect(newerTables, StringComparer.Ordinal))
+        {
+            var columns = connection.QuerySingle<string>(
+                """
+                SELECT group_concat(name) FROM pragma_table_info(@table)
+                WHERE name IN (SELECT name FROM pragma_table_info('newer_' || @table))
+                """,
+                new { table }
+            );
+            connection.Execute(
+                $"DELETE FROM main.{table}; INSERT INTO main.{table} ({columns}) SELECT {columns} FROM newer_{table}"
+            );
+        }
+
+        connection.Execute("DELETE FROM main.schemaversions");
         connection.Execute(
             "INSERT INTO main.schemaversions (scriptname, applied) VALUES (@name, datetime())",
-            Enumerable
-                .Range(1, LastReleaseJournal.StepCount)
-                .Select(number => new { name = $"tables/platform-{number:000}-step.sql" })
+            LastReleaseJournal.Steps.Select(name => new { name })
         );
+        transaction.Commit();
     }
 
-    /// <summary>Finds the columns in the scripts, so that a new one needs no line here.</summary>
-    private static void DropAddedColumns(SqliteConnection connection)
+    private static IEnumerable<string> ReadBaselines()
     {
-        var scripts = SiloModules
-            .All.GetSchemas()
-            .Select(schema => schema.Assembly)
-            .Append(typeof(Tables).Assembly)
-            .Distinct()
-            .SelectMany(assembly =>
-                assembly
-                    .GetManifestResourceNames()
-                    .Where(name => name.StartsWith("schema/", StringComparison.Ordinal))
-                    .Select(assembly.GetManifestResourceStream)
-            );
-        foreach (var script in scripts)
+        var resources =
+            from schema in SiloModules.All.GetSchemas().Prepend(Schema.Platform)
+            from name in schema.Assembly.GetManifestResourceNames()
+            where name.StartsWith($"schema/tables/{schema.Name}-", StringComparison.Ordinal)
+            where name.EndsWith("-baseline.sql", StringComparison.Ordinal)
+            select schema.Assembly.GetManifestResourceStream(name)!;
+        foreach (var resource in resources)
         {
-            using var reader = new StreamReader(script!);
-            foreach (var line in reader.ReadToEnd().Split('\n'))
-            {
-                if (
-                    line.TrimEnd().Split(' ') is ["ALTER", "TABLE", var table, "ADD", "COLUMN", var column, ..]
-                    && connection.ExecuteScalar<bool>(
-                        "SELECT count(*) FROM pragma_table_info(@table) WHERE name = @column",
-                        new { table, column }
-                    )
-                )
-                {
-                    connection.Execute($"ALTER TABLE {table} DROP COLUMN {column}");
-                }
-            }
+            using var reader = new StreamReader(resource);
+            yield return new StringBuilder(reader.ReadToEnd())
+                .Replace("$id$", "integer PRIMARY KEY AUTOINCREMENT")
+                .Replace("$key$", "text")
+                .Replace("$uuid$", "blob")
+                .Replace("$bytes$", "blob")
+                .Replace("$json$", "text")
+                .ToString();
         }
     }
 

@@ -48,10 +48,7 @@ public abstract class WithdrawalConformance : IDisposable
     [Theory]
     [InlineData(0)]
     [InlineData(2)]
-    public Task Restore_OfABackupFromBeforeATransfer_KeepsTheTicketTransferred(int replacementsBefore) =>
-        AssertTransferIsKeptAsync(replacementsBefore, beforeRestore: _ => { });
-
-    protected async Task AssertTransferIsKeptAsync(int replacementsBefore, Action<Installation> beforeRestore)
+    public async Task Restore_OfABackupFromBeforeATransfer_KeepsTheTicketTransferred(int replacementsBefore)
     {
         var installation = await CreateInstallationAsync();
         await ChangeAsync(installation, sample => sample.GrantAsync());
@@ -74,8 +71,6 @@ public abstract class WithdrawalConformance : IDisposable
             var lineage = TicketLineage.After(last, holderId: Replacement);
             await sample.SaveAsync(CreateTicket(Replacement, "Bo Kern") with { Lineage = lineage });
         });
-
-        beforeRestore(installation);
 
         // The second restore replaces a database that no longer has the new holder's certificate.
         await installation.RestoreAsync(backup, replace: true);

@@ -1,4 +1,4 @@
--- Events, tickets and scans. platform-100-baseline.sql explains the type variables and the unit of time.
+-- Events, tickets and scans. platform-104-baseline.sql explains the type variables and the unit of time.
 
 -- Campaigns -----------------------------------------------------------------------------------------------------------
 
@@ -107,41 +107,61 @@ CREATE TABLE tally_import_batch (
 -- signed_until: the latest end of validity that the ticket has ever had. Scanners need the ticket until then, because
 -- an old QR code would otherwise get in offline. It is the highest value if the ticket has ever had no session.
 -- first_signed_until: the value at the time of issue. No snapshot can have left the ticket out before then.
+-- is_from_desk: whether someone with only the desk role typed the name and the address. Emails do not quote that name.
+-- ticket_id, holder_id, ordinal: the TicketLineage of a certificate that a replacement or a transfer created. A
+-- ticket's first certificate has NULL in all three, and its own UUID is both IDs, so that an import writes nothing to
+-- the index.
+-- is_replacement_started: set before a replacement or a transfer revokes the certificate. The ticket keeps its place
+-- until the next certificate is stored.
+-- is_transfer_lost: TRUE if the next certificate was another person's and a restore has lost it, or else NULL.
+-- has_own_document_id: version 2.1 derived the calendar UID and the Wallet serial from this later certificate, and not
+-- from its holder's ID. The holder's next certificates continue them.
+-- is_as_imported: the latest decision about the certificate was an import's, so an undo may take it back (ADR 149).
+-- is_self_named: whether the name was typed on the ticket's own page. Such a name links it to no other ticket.
 -- Owner: grains/Tallying/Ticketing
 CREATE TABLE tally_certificate (
-  certificate        $uuid$  NOT NULL PRIMARY KEY,
-  campaign           $key$   NOT NULL,
-  change             bigint  NOT NULL,
-  code               $key$   NOT NULL,
-  version            bigint  NOT NULL,
-  revoked            boolean NOT NULL,
-  validity_start     bigint,
-  validity_end       bigint,
-  data               text    NOT NULL,
-  metadata           text    NOT NULL,
-  qr_text            text    NOT NULL,
-  revision           bigint  NOT NULL DEFAULT 0,
-  ticket_type        $key$,
-  blocked            boolean NOT NULL DEFAULT FALSE,
-  note               text,
-  past_terms         text,
-  barcodes           text,
-  erased             boolean NOT NULL DEFAULT FALSE,
-  import_baseline    text,
-  booking            $uuid$,
-  booking_reference  text,
-  buyer_name         text,
-  buyer_email        text,
-  pass               text,
-  extra_entries      integer NOT NULL DEFAULT 0,
-  deleted            boolean NOT NULL DEFAULT FALSE,
-  import_id          $uuid$,
-  before_import      text,
-  is_self_cancelled  boolean NOT NULL DEFAULT FALSE,
-  holder_email       text,
-  session_id         $uuid$,
-  signed_until       bigint  NOT NULL DEFAULT 9223372036854775807,
-  first_signed_until bigint  NOT NULL DEFAULT 9223372036854775807
+  certificate            $uuid$  NOT NULL PRIMARY KEY,
+  campaign               $key$   NOT NULL,
+  change                 bigint  NOT NULL,
+  code                   $key$   NOT NULL,
+  version                bigint  NOT NULL,
+  revoked                boolean NOT NULL,
+  validity_start         bigint,
+  validity_end           bigint,
+  data                   text    NOT NULL,
+  metadata               text    NOT NULL,
+  qr_text                text    NOT NULL,
+  revision               bigint  NOT NULL DEFAULT 0,
+  ticket_type            $key$,
+  blocked                boolean NOT NULL DEFAULT FALSE,
+  note                   text,
+  past_terms             text,
+  barcodes               text,
+  erased                 boolean NOT NULL DEFAULT FALSE,
+  import_baseline        text,
+  booking                $uuid$,
+  booking_reference      text,
+  buyer_name             text,
+  buyer_email            text,
+  pass                   text,
+  extra_entries          integer NOT NULL DEFAULT 0,
+  deleted                boolean NOT NULL DEFAULT FALSE,
+  import_id              $uuid$,
+  before_import          text,
+  is_self_cancelled      boolean NOT NULL DEFAULT FALSE,
+  holder_email           text,
+  session_id             $uuid$,
+  signed_until           bigint  NOT NULL DEFAULT 9223372036854775807,
+  first_signed_until     bigint  NOT NULL DEFAULT 9223372036854775807,
+  is_from_desk           boolean NOT NULL DEFAULT FALSE,
+  ticket_id              $uuid$,
+  holder_id              $uuid$,
+  ordinal                integer,
+  is_replacement_started boolean NOT NULL DEFAULT FALSE,
+  is_transfer_lost       boolean,
+  has_own_document_id    boolean NOT NULL DEFAULT FALSE,
+  is_as_imported         boolean NOT NULL DEFAULT FALSE,
+  is_self_named          boolean NOT NULL DEFAULT FALSE
 );
 
 CREATE UNIQUE INDEX tally_certificate_change ON tally_certificate (campaign, change);
@@ -150,11 +170,24 @@ CREATE INDEX tally_certificate_code ON tally_certificate (campaign, code);
 CREATE INDEX tally_certificate_erased ON tally_certificate (campaign, change) WHERE erased;
 CREATE INDEX tally_certificate_booking ON tally_certificate (campaign, booking) WHERE booking IS NOT NULL;
 CREATE INDEX tally_certificate_import ON tally_certificate (import_id) WHERE import_id IS NOT NULL;
-CREATE INDEX tally_certificate_session ON tally_certificate (session_id, revoked) WHERE session_id IS NOT NULL;
+-- With the further columns of these three, the tickets of sessions and the addresses of an event are counted from an
+-- index alone.
+CREATE INDEX tally_certificate_session ON tally_certificate (session_id, revoked, ticket_type)
+  WHERE session_id IS NOT NULL;
 -- Finds the tickets of an address. Queries must repeat the expression: see HolderStore.RecipientKeySql.
+-- The conditions keep SQLite from choosing these two for a whole campaign, whose rows it would read in random order.
 CREATE INDEX tally_certificate_recipient
-  ON tally_certificate (campaign, lower(substr(coalesce(holder_email, buyer_email), 1, 254)));
+  ON tally_certificate (campaign, lower(substr(coalesce(holder_email, buyer_email), 1, 254)), revoked, blocked, erased)
+  WHERE lower(substr(coalesce(holder_email, buyer_email), 1, 254)) IS NOT NULL;
+CREATE INDEX tally_certificate_no_recipient ON tally_certificate (campaign, revoked, blocked, erased)
+  WHERE lower(substr(coalesce(holder_email, buyer_email), 1, 254)) IS NULL;
 CREATE INDEX tally_certificate_signed ON tally_certificate (campaign, signed_until, change);
+CREATE INDEX tally_certificate_ticket ON tally_certificate (ticket_id, ordinal) WHERE ticket_id IS NOT NULL;
+-- A small import finds the tickets of past sessions by this key and by tally_attendee_reference. It reads the tickets
+-- without a session anyway, so they are left out. Queries must repeat the expressions: see ImportTicketStore.
+CREATE INDEX tally_certificate_identity
+  ON tally_certificate (campaign, (CAST(import_baseline AS $json$) ->> 'identity'))
+  WHERE session_id IS NOT NULL AND import_baseline IS NOT NULL;
 
 -- The index of tally_certificate.barcodes. It is written in the same transaction as that column, so its primary key
 -- guarantees that a barcode belongs to one certificate of a campaign.
@@ -169,18 +202,6 @@ CREATE TABLE tally_barcode (
 
 CREATE INDEX tally_barcode_certificate ON tally_barcode (certificate);
 CREATE INDEX tally_barcode_guessable ON tally_barcode (campaign) WHERE is_guessable;
-
--- Replaced certificates. replacement: the ticket's current certificate.
--- last_held: NULL if the certificate belonged to the ticket's current holder. Otherwise, the certificate that its
--- holder had when the ticket was transferred. It keeps each holder's personal data apart in exports and erasures.
--- Owner: grains/Tallying/Ticketing
-CREATE TABLE tally_replacement (
-  certificate $uuid$ NOT NULL PRIMARY KEY,
-  replacement $uuid$ NOT NULL,
-  last_held   $uuid$
-);
-
-CREATE INDEX tally_replacement_current ON tally_replacement (replacement);
 
 -- The certificates that readers added for visitors without a ticket. A row is written before its certificate.
 -- reader_id: the reader's public ID. state: a WalkInState. has_mail: whether the row counts against the mail limit.
@@ -251,20 +272,25 @@ CREATE INDEX tally_bulk_batch_action ON tally_bulk_batch (action_id, number, pen
 -- follow_up_text: what the organiser adds to the email. It is cleared when the work is done.
 -- is_notice_due: whether some people may not have been told of the last move.
 -- former_starts_at, former_ends_at: the times before that move, which its email names.
+-- series_id: NULL for a single session, and for those of version 2.1 until staff confirm a rule for them.
+-- original_starts_at: the start that the series gave the session. is_edited: its times or places were changed since.
 -- Owner: grains/Tallying/Events
 CREATE TABLE tally_session (
-  id               $uuid$  NOT NULL PRIMARY KEY,
-  campaign         $key$   NOT NULL,
-  starts_at        bigint  NOT NULL,
-  ends_at          bigint  NOT NULL,
-  places           integer,
-  is_called_off    boolean NOT NULL DEFAULT FALSE,
-  revision         integer NOT NULL DEFAULT 0,
-  follow_up_at     bigint,
-  follow_up_text   text,
-  is_notice_due    boolean NOT NULL DEFAULT FALSE,
-  former_starts_at bigint,
-  former_ends_at   bigint
+  id                 $uuid$  NOT NULL PRIMARY KEY,
+  campaign           $key$   NOT NULL,
+  starts_at          bigint  NOT NULL,
+  ends_at            bigint  NOT NULL,
+  places             integer,
+  is_called_off      boolean NOT NULL DEFAULT FALSE,
+  revision           integer NOT NULL DEFAULT 0,
+  follow_up_at       bigint,
+  follow_up_text     text,
+  is_notice_due      boolean NOT NULL DEFAULT FALSE,
+  former_starts_at   bigint,
+  former_ends_at     bigint,
+  series_id          $uuid$,
+  original_starts_at bigint,
+  is_edited          boolean NOT NULL DEFAULT FALSE
 );
 
 CREATE INDEX tally_session_start ON tally_session (campaign, starts_at, ends_at, id);
@@ -272,6 +298,20 @@ CREATE INDEX tally_session_end ON tally_session (campaign, ends_at);
 -- People tell sessions apart by their times. This also makes adding them idempotent.
 CREATE UNIQUE INDEX tally_session_times ON tally_session (campaign, starts_at, ends_at) WHERE NOT is_called_off;
 CREATE INDEX tally_session_follow_up ON tally_session (campaign, follow_up_at) WHERE follow_up_at IS NOT NULL;
+CREATE INDEX tally_session_series ON tally_session (campaign, series_id) WHERE series_id IS NOT NULL;
+
+-- The rules from which sessions were added. A row is deleted with the last of its sessions.
+-- rule: the RepeatRule as JSON. places: those of a new session, or NULL for no limit.
+-- last_original: the local time in ISO 8601 that the rule gave its last date. An extension begins after it.
+-- Owner: grains/Tallying/Events
+CREATE TABLE tally_series (
+  campaign      $key$  NOT NULL,
+  id            $uuid$ NOT NULL,
+  rule          text   NOT NULL,
+  last_original $key$  NOT NULL,
+  places        integer,
+  PRIMARY KEY (campaign, id)
+);
 
 -- settings: the SignUpSettings as JSON. is_listed: whether the page is both published and listed.
 -- site: the base address of links in emails.
@@ -298,29 +338,41 @@ CREATE TABLE tally_sign_up_page (
 -- form_id: the ID of the form's first row, or NULL in that row itself.
 -- names: the names for the places, one on each line. Further places are nameless. It is emptied once the tickets have
 -- the names, so that erasing a companion's ticket leaves no copy.
+-- lost_tickets: the certificates of its address that were replaced since it was made, separated by spaces.
+-- disclosed: JSON. The questions whose answers the desk and scanners may show, while the event shows that detail.
+-- answered_for: the number of people on the form. It is NULL in rows of version 2.1, which have only their places.
+-- unpublished_change: identifies a change of the answers that has yet to reach the scanners' feed, or is NULL.
+-- A row with a former session is a date change that is under way. It takes places in its session_id until its tickets
+-- are there, and is then deleted. former_tickets: the UUIDs of their certificates, separated by spaces.
 -- Owner: grains/Tallying/Events
 CREATE TABLE tally_sign_up (
-  id           $uuid$   NOT NULL PRIMARY KEY,
-  campaign     $key$    NOT NULL,
-  state        smallint NOT NULL,
-  name         text     NOT NULL,
-  name_key     $key$    NOT NULL,
-  email        text     NOT NULL,
-  recipient    $key$    NOT NULL,
-  mailbox      $key$    NOT NULL,
-  caller       $key$    NOT NULL,
-  ticket_type  $key$,
-  places       integer  NOT NULL,
-  answers      text     NOT NULL,
-  language     text,
-  booking      $uuid$   NOT NULL,
-  created_at   bigint   NOT NULL,
-  due_at       bigint,
-  queue_number bigint   NOT NULL DEFAULT 0,
-  is_mail_due  boolean  NOT NULL DEFAULT FALSE,
-  session_id   $uuid$,
-  form_id      $uuid$,
-  names        text     NOT NULL DEFAULT ''
+  id                 $uuid$   NOT NULL PRIMARY KEY,
+  campaign           $key$    NOT NULL,
+  state              smallint NOT NULL,
+  name               text     NOT NULL,
+  name_key           $key$    NOT NULL,
+  email              text     NOT NULL,
+  recipient          $key$    NOT NULL,
+  mailbox            $key$    NOT NULL,
+  caller             $key$    NOT NULL,
+  ticket_type        $key$,
+  places             integer  NOT NULL,
+  answers            text     NOT NULL,
+  language           text,
+  booking            $uuid$   NOT NULL,
+  created_at         bigint   NOT NULL,
+  due_at             bigint,
+  queue_number       bigint   NOT NULL DEFAULT 0,
+  is_mail_due        boolean  NOT NULL DEFAULT FALSE,
+  session_id         $uuid$,
+  form_id            $uuid$,
+  names              text     NOT NULL DEFAULT '',
+  lost_tickets       text     NOT NULL DEFAULT '',
+  disclosed          text     NOT NULL DEFAULT '[]',
+  answered_for       integer,
+  unpublished_change $uuid$,
+  former_session_id  $uuid$,
+  former_tickets     text     NOT NULL DEFAULT ''
 );
 
 CREATE INDEX tally_sign_up_state ON tally_sign_up (campaign, state, queue_number);
@@ -329,6 +381,7 @@ CREATE INDEX tally_sign_up_booking ON tally_sign_up (campaign, booking);
 CREATE INDEX tally_sign_up_active ON tally_sign_up (campaign) WHERE state < 5 OR caller <> '';
 CREATE INDEX tally_sign_up_session ON tally_sign_up (session_id, state, queue_number) WHERE session_id IS NOT NULL;
 CREATE INDEX tally_sign_up_form ON tally_sign_up (form_id) WHERE form_id IS NOT NULL;
+CREATE INDEX tally_sign_up_unpublished ON tally_sign_up (campaign) WHERE unpublished_change IS NOT NULL;
 
 -- The emails that the public forms caused during the last day. See MailboxQuotaStore.
 -- mailbox, mail, reserve: hashes. reset_key: the key in the email with which its recipient resets the count.
@@ -355,7 +408,7 @@ CREATE TABLE tally_shop (
 );
 
 -- The certificate of each ticket of a shop. A row is written before its certificate, and outlives the connection.
--- certificate: the first one. tally_replacement leads to the current one.
+-- certificate: the first one. Its TicketLineage leads to the current one.
 -- is_adopted: the certificate existed before, for example from an import.
 -- baseline: the keyed hashes of a ShopBaseline. person: those of personal details, or NULL after an erasure.
 -- Owner: grains/Tallying/Sources
@@ -649,6 +702,24 @@ CREATE INDEX tally_attendee_session ON tally_attendee (campaign, session_id, nam
 -- covers the whole event.
 CREATE INDEX tally_attendee_session_surname ON tally_attendee (campaign, session_id, surname_key, certificate)
   WHERE session_id IS NOT NULL;
+-- See tally_certificate_identity.
+CREATE INDEX tally_attendee_reference ON tally_attendee (campaign, ltrim(reference, '0'))
+  WHERE session_id IS NOT NULL AND reference IS NOT NULL;
+
+-- The dates that staff have ticked in the register. The audit log says who did, and no door or count reads them.
+-- holder_id: see TicketLineage. day: the number of days since 1 January of the year 1.
+-- session_id: the session that was ticked, or the nil UUID for the day itself.
+-- Owner: grains/Tallying/Attendees
+CREATE TABLE tally_tick (
+  holder_id  $uuid$  NOT NULL,
+  day        integer NOT NULL,
+  session_id $uuid$  NOT NULL,
+  campaign   $key$   NOT NULL,
+  ticked_at  bigint  NOT NULL,
+  PRIMARY KEY (holder_id, day, session_id)
+);
+
+CREATE INDEX tally_tick_campaign ON tally_tick (campaign, day);
 
 -- The admitted entries that were not undone. A row has a time instead of a day, so that changing the event's time zone
 -- or the end of a zone's day needs no new indexing. The last five columns repeat the attendee's, to avoid a join.

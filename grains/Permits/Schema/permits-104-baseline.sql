@@ -1,4 +1,4 @@
--- Dossiers, permits and reports. platform-100-baseline.sql explains the type variables and the unit of time.
+-- Dossiers, permits and reports. platform-104-baseline.sql explains the type variables and the unit of time.
 -- Dates (starts, ends, month) are day numbers, counted from 0001-01-01.
 
 -- Dossiers ------------------------------------------------------------------------------------------------------------
@@ -11,6 +11,8 @@
 -- permit_number, search_text: NULL unless the dossier grants a permit. search_text starts with the normalised surname.
 -- import_id, imported_at: the spreadsheet import that supplied the current values, or NULL.
 -- reference_key: the normalised reference under which the public check also finds the permit, or NULL.
+-- transfers: how often the permit has got a new holder. A restore compares it, so that a former holder's sheet stays
+-- invalid.
 CREATE TABLE permit_case (
   key           $key$    NOT NULL PRIMARY KEY,
   version       bigint   NOT NULL,
@@ -35,7 +37,8 @@ CREATE TABLE permit_case (
   withdrawn     boolean  NOT NULL DEFAULT FALSE,
   import_id     $key$,
   imported_at   bigint,
-  reference_key $key$
+  reference_key $key$,
+  transfers     integer  NOT NULL DEFAULT 0
 );
 
 CREATE INDEX permit_case_look ON permit_case (next_look, key) WHERE next_look IS NOT NULL;

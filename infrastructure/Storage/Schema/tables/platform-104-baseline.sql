@@ -229,6 +229,9 @@ CREATE TABLE used_login (
 -- address: the caller's IP address. what: the action. about: its object.
 -- written_at: the time in microseconds since the Unix epoch. It is never after the log position. Positions cannot go
 -- back, so after a clock that was ahead, they no longer tell the time.
+-- action: the code of an AuditAction.
+-- actor_id: the ID of the caller, or empty. repeats: the number of events that a summary row counts, or 0.
+-- details: the AuditParts that the console shows in place of "about", as JSON, or NULL.
 -- Owner: infrastructure/Storage/Security
 CREATE TABLE audit_event (
   id         bigint NOT NULL PRIMARY KEY,
@@ -237,12 +240,29 @@ CREATE TABLE audit_event (
   what       text   NOT NULL,
   about      text   NOT NULL,
   outcome    text   NOT NULL,
-  written_at bigint NOT NULL DEFAULT 0
+  written_at bigint NOT NULL DEFAULT 0,
+  action     text   NOT NULL DEFAULT '',
+  actor_id   $key$  NOT NULL DEFAULT '',
+  repeats    bigint NOT NULL DEFAULT 0,
+  details    text
 );
 
--- An erasure finds a print member's former surnames through this index. See MemberAuditNames.
-CREATE INDEX audit_event_member ON audit_event (id) WHERE substr(about, 1, 7) = 'member ';
+-- An erasure finds its events through this index and audit_subject_key.
+CREATE INDEX audit_event_actor ON audit_event (actor_id, id);
 CREATE INDEX audit_event_written ON audit_event (written_at);
+
+-- What each audit event concerns. See AuditSubject. ordinal: the order within the event.
+-- Owner: infrastructure/Storage/Security
+CREATE TABLE audit_subject (
+  event_id   bigint  NOT NULL,
+  ordinal    integer NOT NULL,
+  kind       $key$   NOT NULL,
+  subject_id $key$   NOT NULL,
+  name       text    NOT NULL,
+  PRIMARY KEY (event_id, ordinal)
+);
+
+CREATE INDEX audit_subject_key ON audit_subject (kind, lower(subject_id), event_id);
 
 -- Mail ----------------------------------------------------------------------------------------------------------------
 

@@ -1,4 +1,4 @@
--- Members, uploads, terminals and badges. platform-100-baseline.sql explains the type variables and the unit of time.
+-- Members, uploads, terminals and badges. platform-104-baseline.sql explains the type variables and the unit of time.
 
 -- Members and quotas --------------------------------------------------------------------------------------------------
 
@@ -44,6 +44,9 @@ CREATE TABLE print_import (
 -- What an import did to each member. old_surname is NULL if it added the member, and new_surname if it removed them.
 -- unit: shared by the changes that pass a student number between members, which can only be undone together.
 -- old_daily_limit: the daily limit of a member whom the import removed. An import changes no other daily limit.
+-- An undo keeps what has been decided since, even to the same value (ADR 149).
+-- is_closed: staff or a program have saved the member's values or limits since.
+-- confirmed_by: the first later import that asked for the same again, until that one is undone.
 CREATE TABLE print_import_change (
   import_id       $uuid$  NOT NULL,
   unit            integer NOT NULL,
@@ -57,11 +60,14 @@ CREATE TABLE print_import_change (
   new_student     $key$,
   new_limit       integer,
   old_daily_limit integer,
+  is_closed       boolean NOT NULL DEFAULT FALSE,
+  confirmed_by    $uuid$,
   PRIMARY KEY (import_id, unit, member)
 );
 
 CREATE INDEX print_import_change_member ON print_import_change (member);
 CREATE INDEX print_import_change_removed ON print_import_change (old_surname) WHERE new_surname IS NULL;
+CREATE INDEX print_import_change_confirmed ON print_import_change (confirmed_by) WHERE confirmed_by IS NOT NULL;
 
 -- A member's monthly limit, which overrides Print:MonthlySheets. It is separate because imports replace print_member.
 -- daily_sheets: a daily limit, which applies in addition to the monthly one.

@@ -1,4 +1,4 @@
--- Notifications and Web Push. platform-100-baseline.sql explains the type variables and the unit of time.
+-- Notifications and Web Push. platform-104-baseline.sql explains the type variables and the unit of time.
 
 -- Recipients ----------------------------------------------------------------------------------------------------------
 
@@ -89,6 +89,8 @@ CREATE INDEX push_topic_device_device ON push_topic_device (device);
 -- started: the fan-out of a scheduled message has read the content, which can therefore no longer be edited.
 -- valid_to: a copy of the expiry in the content. It is NULL for the messages of version 2.0.
 -- expired: the message expired before its fan-out was complete.
+-- original_start: the local time in ISO 8601 that the series' rule gave this date, or NULL if the rule came later.
+-- own_parts: the MessageParts that were edited for this date alone, and that edits of the series therefore keep.
 CREATE TABLE push_message (
   id               $key$   NOT NULL PRIMARY KEY,
   fingerprint      $bytes$ NOT NULL,
@@ -116,7 +118,9 @@ CREATE TABLE push_message (
   started          boolean NOT NULL DEFAULT false,
   edited_at        bigint,
   valid_to         bigint,
-  expired          boolean NOT NULL DEFAULT false
+  expired          boolean NOT NULL DEFAULT false,
+  original_start   $key$,
+  own_parts        integer NOT NULL DEFAULT 0
 );
 
 CREATE INDEX push_message_unfinished ON push_message (due) WHERE NOT done;
@@ -128,6 +132,19 @@ CREATE INDEX push_message_last ON push_message (last) WHERE last IS NOT NULL;
 CREATE INDEX push_message_broadcast ON push_message (due) WHERE audience IS NOT NULL;
 CREATE INDEX push_message_series ON push_message (series, due) WHERE series IS NOT NULL;
 CREATE INDEX push_message_series_due ON push_message (due) WHERE series IS NOT NULL;
+-- The console lists messages in the order of their sending time, and open pages poll that list.
+CREATE INDEX push_message_due ON push_message (due, id);
+
+-- What an extension of a repeated message continues. A row is deleted with the last of the series' dates. A series of
+-- version 2.1 has none until staff extend it.
+-- rule: the RepeatRule as JSON. expires: whether its dates have the rule's end as their expiry.
+-- content: that of a date that was not edited on its own, without times. It is NULL once it has been erased.
+CREATE TABLE push_series (
+  id      $key$   NOT NULL PRIMARY KEY,
+  rule    text    NOT NULL,
+  content $bytes$,
+  expires boolean NOT NULL
+);
 
 -- A message's recipients, in the order given. Each row holds a JSON array of 1,000 users, so that 100,000 can be stored
 -- within one request.
