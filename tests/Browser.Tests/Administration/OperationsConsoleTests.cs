@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Actors.Operations;
-using Actors.Silo.Telemetry;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Administration;
@@ -111,9 +110,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Servers site)
         await mails.MarkSentAsync("late", Cancellation);
         await desk.ClickAsync("Retirer de la liste");
         await desk.SubmitDialogAsync();
-        // The process runs on this machine's .NET, which the test cannot update.
-        var remaining = DotNetRuntime.Current < DotNetRuntime.Minimum ? "vulnérabilités connues" : "Tout va bien.";
-        await Expect(desk.MainContent.Locator(".note")).ToContainTextAsync(remaining);
+        await Expect(desk.MainContent).ToContainTextAsync("Tout va bien.");
         await desk.ClickAsync("Déclarer une sauvegarde");
         await desk.SubmitDialogAsync();
         await Expect(desk.DetailValue("Par")).ToHaveTextAsync("admin");
