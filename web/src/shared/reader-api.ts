@@ -258,7 +258,7 @@ export const postBadge = (reader: string, certificate: string, requestId: string
     createJsonPost({ certificate, requestId }),
   );
 
-/** @param scanned The SHA-256 hash of the scanned text. A reader that may not search needs it, or a logged scan. */
+/** @param scanned The SHA-256 hash of the scanned text. A reader that may not search needs it, or its own check-in. */
 export const fetchCertificateMetadata = (
   campaign: string,
   reader: string,

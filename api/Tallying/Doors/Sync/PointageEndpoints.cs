@@ -323,11 +323,13 @@ internal static class PointageEndpoints
             var details = new ShownDetails(ShownDetails.ForAnswers(doors).Keys.Intersect(restricted.ReadableMetadata));
             var answers = await shownAnswers.ReadAsync(campaign, [id], details, http.RequestAborted);
             pairs = answers.AddTo(id, pairs);
+
+            // The refusal must not depend on the ticket's values, or it would reveal who has answered a question.
             if (
-                !pairs.IsEmpty
+                !restricted.ReadableMetadata.IsEmpty
                 && restricted.NameSearch is NameSearch.None
                 && !ReaderRules.HasOwnMetadataGrant(opened)
-                && !await HasSeenAsync(http, opened, id, scanned)
+                && !await WasPresentedAsync(http, opened, id, scanned)
             )
             {
                 return TallyProblems.NamesNotAllowed.ToResult();
@@ -338,10 +340,16 @@ internal static class PointageEndpoints
         });
 
     /// <summary>
-    /// Every reader knows all UUIDs, so only the ticket's code or a logged scan shows that it was presented.
+    /// Every reader knows all UUIDs, and can log any event about them. A ticket therefore counts as presented only with
+    /// its QR code, or while the reader's check-in or check-out of it stands, which staff can see and void.
     /// </summary>
     /// <param name="scanned">The SHA-256 hash of the QR code's text, in lower-case hexadecimal, or null.</param>
-    private static async Task<bool> HasSeenAsync(HttpContext http, ReaderInfo reader, Guid certificate, string? scanned)
+    private static async Task<bool> WasPresentedAsync(
+        HttpContext http,
+        ReaderInfo reader,
+        Guid certificate,
+        string? scanned
+    )
     {
         var attendance = http.RequestServices.GetRequiredService<AttendanceStore>();
         if (await attendance.FindAsync(reader.Campaign, [certificate], http.RequestAborted) is not [var attendee])
@@ -350,7 +358,7 @@ internal static class PointageEndpoints
         }
 
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(attendee.Certificate.QrText)));
-        return SecretText.AreEqual(scanned ?? "", hash) || attendee.Rows.Any(row => row.Scan.ReaderId == reader.Id);
+        return SecretText.AreEqual(scanned ?? "", hash) || attendee.History.HasPassageAt(certificate, reader.Id);
     }
 
     /// <summary>Audits a reader's read of one certificate, without the path, which can contain a code.</summary>

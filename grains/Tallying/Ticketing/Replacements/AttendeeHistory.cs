@@ -60,6 +60,30 @@ public sealed class AttendeeHistory
         return _rowsById.GetValueOrDefault(eventId);
     }
 
+    /// <summary>Returns whether a reader checked this very certificate in or out, and that was not undone.</summary>
+    /// <remarks>An exit of an attendee who was not inside checks nothing out.</remarks>
+    public bool HasPassageAt(Guid certificate, Guid reader) =>
+        _rows
+            .Where(row => row.Certificate == certificate && row.Scan.ReaderId == reader)
+            .Where(row => IsLive(row.Scan) && !IsCopy(row.Scan))
+            .Any(row => row.Scan.Type == TallyEventType.Seen || row.Decision.Effect == ScanEffect.CheckedOut);
+
+    /// <summary>
+    /// Returns the rows of one holder of a transferred ticket. The passages that the holder's certificates took over
+    /// from other holders are left out, with the events that refer to them.
+    /// </summary>
+    /// <param name="certificates">The holder's certificates.</param>
+    internal IEnumerable<TallyRow> GetHoldersRows(IReadOnlySet<Guid> certificates)
+    {
+        var rows = _rows.Where(row => certificates.Contains(row.Certificate)).ToList();
+        var inherited = rows.Where(row => IsCopy(row.Scan))
+            .Select(row => row.Scan.EventId)
+            .Where(copy => !certificates.Contains(GetScannedCertificate(copy)))
+            .ToHashSet();
+        return rows.Where(row => !inherited.Contains(row.Scan.EventId))
+            .Where(row => row.Scan.RelatedEventId is not { } related || !inherited.Contains(related));
+    }
+
     /// <summary>Returns the check-in state of one of the certificates.</summary>
     internal AdmissionState GetState(Guid certificate) =>
         _rows.Where(row => row.Certificate == certificate).MaxBy(row => row.SequenceNumber)?.State
