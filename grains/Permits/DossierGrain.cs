@@ -336,7 +336,7 @@ internal sealed partial class DossierGrain(
     {
         await permitCertificates.RevokeAllAsync(old);
         await persistence.DeleteLookupsAsync(old);
-        return old.EndHolder();
+        return old.EndHolder(time.GetUtcNow());
     }
 
     /// <summary>Removes the dossier. Its row goes last, because it says where the other data is.</summary>

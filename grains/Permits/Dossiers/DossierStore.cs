@@ -77,6 +77,7 @@ public sealed class DossierStore(Tables tables)
             FormerImports = document.FormerImports,
             MergedCertificates = document.MergedCertificates,
             Transfers = first.Transfers,
+            TransferredAt = document.TransferredAt,
             FormerBirthDates = [.. document.FormerBirthDates ?? []],
         };
     }
@@ -162,6 +163,7 @@ public sealed class DossierStore(Tables tables)
                         FormerImports = changed.FormerImports,
                         MergedCertificates = changed.MergedCertificates,
                         FormerBirthDates = changed.FormerBirthDates.IsEmpty ? null : [.. changed.FormerBirthDates],
+                        TransferredAt = changed.TransferredAt,
                     }
                 ),
                 terms = ColumnTypes.ToJson(terms),
@@ -512,6 +514,8 @@ public sealed class DossierStore(Tables tables)
         public ImmutableArray<DossierCertificate> MergedCertificates { get; init; } = [];
 
         public DateOnly[]? FormerBirthDates { get; init; }
+
+        public DateTimeOffset? TransferredAt { get; init; }
     }
 
     private sealed record PartRow(

@@ -35,6 +35,9 @@ internal sealed record StoredDossier(
     /// <summary>How often the permit has got a new holder.</summary>
     public int Transfers { get; init; }
 
+    /// <summary>When the permit last got a new holder, or null if it never did or that was before 2.3.</summary>
+    public DateTimeOffset? TransferredAt { get; init; }
+
     /// <summary>The dates in the links of former holders. They are never shown, and never pass the check.</summary>
     public ImmutableArray<DateOnly> FormerBirthDates { get; init; } = [];
 
@@ -60,12 +63,13 @@ internal sealed record StoredDossier(
     }
 
     /// <summary>Returns the basis for a new holder's values: without the former holder's codes and alerts.</summary>
-    public StoredDossier EndHolder() =>
+    public StoredDossier EndHolder(DateTimeOffset now) =>
         WithCertificate(certificate: null) with
         {
             Record = Record with { CheckCode = null, Merged = [] },
             Alerts = [],
             Transfers = Transfers + 1,
+            TransferredAt = now,
             FormerBirthDates =
                 ManualPermits.IsKey(Record.Key) && Record.BirthDate is { } born
                     ? [.. FormerBirthDates.Union([born]).TakeLast(MaxFormerBirthDates)]

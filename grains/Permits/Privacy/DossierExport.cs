@@ -4,7 +4,8 @@ namespace Actors.Permits;
 
 /// <summary>Builds the sections of a dossier's export.</summary>
 /// <remarks>
-/// The data of other people is left out: the addresses and names of staff, and the callers of the public check.
+/// The data of other people is left out: the addresses and names of staff, the callers of the public check, and
+/// the terms of former holders.
 /// </remarks>
 internal static class DossierExport
 {
@@ -15,6 +16,7 @@ internal static class DossierExport
         ImmutableArray<PermitReminder> reminders
     )
     {
+        stored = WithoutFormerHoldersTerms(stored);
         var dossier = stored.Record;
         PersonalDataField[] form =
         [
@@ -45,6 +47,18 @@ internal static class DossierExport
             ),
             new("merged", Translatable("Issued as separate permits"), [.. dossier.Merged.Select(DescribeMerged)]),
         ];
+    }
+
+    private static StoredDossier WithoutFormerHoldersTerms(StoredDossier stored)
+    {
+        if (stored.TransferredAt is not { } transferredAt)
+        {
+            return stored;
+        }
+
+        var day = DateOnly.FromDateTime(transferredAt.UtcDateTime);
+        var own = stored.Record.EarlierTerms.RemoveAll(term => term.Ends < day);
+        return stored with { Record = stored.Record with { EarlierTerms = own } };
     }
 
     private static PersonalDataField[] DescribeTerm(PermitTerm term) =>

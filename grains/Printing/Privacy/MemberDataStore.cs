@@ -108,7 +108,7 @@ internal sealed class MemberDataStore(Tables tables)
     public ValueTask<ImmutableArray<JobRow>> ListPrinterJobsAsync(long member, CancellationToken cancellationToken) =>
         ListAsync<JobRow>(
             """
-            SELECT job.name, job.user_name, job.state, job.created_at
+            SELECT job.name, job.user_name, job.state, job.created_at, printer.surname
             FROM print_printer printer JOIN print_printer_job job ON job.printer = printer.id
             WHERE printer.member = @member ORDER BY job.id DESC
             """,
@@ -209,7 +209,13 @@ internal sealed class MemberDataStore(Tables tables)
         DateTimeOffset? UsedAt
     );
 
-    public sealed record JobRow(string Name, string UserName, PrinterJobState State, DateTimeOffset CreatedAt);
+    public sealed record JobRow(
+        string Name,
+        string UserName,
+        PrinterJobState State,
+        DateTimeOffset CreatedAt,
+        string Surname
+    );
 
     public sealed record CodeRow(string Address, string Caller, DateTimeOffset CreatedAt);
 }

@@ -17,8 +17,12 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
         var lastUse = await data.FindLastUseAsync(member, cancellationToken);
         var grants = await data.ListGrantsAsync(member, cancellationToken);
         var prints = await data.ListPrintsAsync(member, cancellationToken);
-        var printers = await data.ListPrintersAsync(member, cancellationToken);
-        var jobs = await data.ListPrinterJobsAsync(member, cancellationToken);
+        var printers = (await data.ListPrintersAsync(member, cancellationToken)).RemoveAll(printer =>
+            IsEarlierHolder(printer.Surname)
+        );
+        var jobs = (await data.ListPrinterJobsAsync(member, cancellationToken)).RemoveAll(job =>
+            IsEarlierHolder(job.Surname)
+        );
         var codes = await data.ListMailCodesAsync(member, cancellationToken);
         var addresses = await data.ListIpAddressesAsync(member, cancellationToken);
         var imported = await data.ListImportedValuesAsync(member, cancellationToken);
@@ -36,6 +40,9 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
             CreateSection("mailCodes", Translatable("Confirmation codes for printing by email"), codes, DescribeCode),
             CreateSection("imports", Translatable("Values kept for undoing an import"), imported, DescribeImported),
         ];
+
+        // print-api's route can give a member's number to another person. A correction renames the printers too.
+        bool IsEarlierHolder(string surname) => identity is not null && !NameKey.AreSame(identity.Surname, surname);
     }
 
     private static PersonalDataSection CreateSection<T>(

@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Permits.Tests.Api;
 
 [Collection(PermitCollection.Name)]
@@ -60,6 +62,35 @@ public sealed class PermitHolderTests(PermitApi api)
         Assert.Equal("Stanier", (string?)permit["lastName"]);
         Assert.False(await IsValidAsync($"761004/{Born}"));
         Assert.True(await IsValidAsync($"761004/{permit["checkCode"]}"));
+    }
+
+    [Fact]
+    public async Task Export_OfANewHolder_HasNoTermOrCheckOfTheFormerOne()
+    {
+        var first = Describe("Edda", "Marsh", Born);
+        first["number"] = 761_006;
+        first["starts"] = "2018-01-01";
+        first["ends"] = "2018-12-31";
+        var key = $"{(await SendAsync(HttpMethod.Post, "/api/permits", first))["id"]}";
+        var dossier = api.Services.GetRequiredService<IGrainFactory>().GetDossierGrain(key);
+        await dossier.RenewAsync(new(new(2020, 1, 1), new(2098, 1, 1)), importId: null, importSize: 0);
+        Assert.True(await IsValidAsync($"761006/{Born}"));
+        Assert.Contains(new DateOnly(2018, 1, 1), await ExportAsync("dossier"));
+        Assert.NotEmpty(await ExportAsync("checks"));
+
+        await SendAsync(HttpMethod.Put, $"/api/permits/{key}", Describe("Otto", "Quill", "1970-01-02"));
+
+        Assert.Empty(await ExportAsync("checks"));
+        Assert.Empty(await ExportAsync("terms"));
+        Assert.Contains(new DateOnly(2020, 1, 1), await ExportAsync("dossier"));
+
+        async Task<List<object?>> ExportAsync(string name)
+        {
+            var handler = api.Services.GetServices<IPersonalDataHandler>().OfType<DossierHandler>().Single();
+            var sections = await handler.ExportAsync(key, TestContext.Current.CancellationToken);
+            var items = sections!.Single(section => section.Name == name).Items;
+            return [.. items.SelectMany(item => item).Select(field => field.Value)];
+        }
     }
 
     [Fact]

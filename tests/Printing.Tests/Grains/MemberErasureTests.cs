@@ -81,6 +81,23 @@ public sealed class MemberErasureTests
         Assert.Null(await printers.FindAsync(id, Cancellation));
     }
 
+    [Fact]
+    public async Task Export_NumberThatAnotherPersonHadBefore_HasOnlyTheMembersOwnPrinter()
+    {
+        await using var world = await PrintWorld.StartAsync();
+        var printers = world.Cluster.Services.GetRequiredService<PrinterStore>();
+        var directory = world.Cluster.Services.GetRequiredService<MemberDirectory>();
+        var surname = (await directory.ListAsync([PrintWorld.MemberId], Cancellation))[0].Surname;
+        var own = new PersonalPrinter(new string('a', 64), PrintWorld.MemberId, surname, "en", Mail: null);
+        await printers.AddAsync(own, Cancellation);
+        await printers.AddAsync(own with { Id = new string('b', 64), Surname = "Babbage" }, Cancellation);
+
+        var sections = await GetHandler(world).ExportAsync(s_memberId, Cancellation);
+
+        var printer = Assert.Single(sections!.Single(section => section.Name == "printers").Items);
+        Assert.Contains(printer, field => Equals(field.Value, surname));
+    }
+
     private static MemberDataHandler GetHandler(PrintWorld world) =>
         world.Cluster.Services.GetServices<IPersonalDataHandler>().OfType<MemberDataHandler>().Single();
 }

@@ -11,6 +11,7 @@ internal sealed class AttendeeDataHandler(
     AttendeeRecordStore records,
     AttendanceStore attendance,
     AttendanceIndex index,
+    TicketStore ticketStore,
     RegisterTickStore ticks,
     EventSessionStore sessions,
     CertificateEraser eraser,
@@ -69,12 +70,15 @@ internal sealed class AttendeeDataHandler(
             return null;
         }
 
-        // The rows include those of the ticket's former holders.
+        // A transfer passes on the ticket's passages and top-ups, which remain the former holder's data.
         var ids = chain.Select(ticket => ticket.Certificate).ToHashSet();
-        var rows = await attendance.ReadRowsAsync(ids, cancellationToken);
-        var distinctRows = rows.SelectMany(group => group)
-            .Where(row => ids.Contains(row.Certificate))
-            .DistinctBy(row => row.Scan.EventId);
+        var newest = chain[^1].ToCertificate();
+        var lineage = await ticketStore.ListCertificatesAsync(newest.TicketId, cancellationToken);
+        var rows = (await attendance.ReadRowsAsync([newest.Id], cancellationToken))[newest.Id];
+        var ownRows = lineage.All(certificate => ids.Contains(certificate.Id) || certificate.Ordinal > newest.Ordinal)
+            ? rows
+            : new AttendeeHistory([.. rows]).GetHoldersRows(ids);
+        var extensions = ListOwnExtensions(newest, lineage);
         var messages = await records.ListMessagesAsync(ids, cancellationToken);
         var signUp = await signUps.ExportForAttendeeAsync(chain, cancellationToken);
         var ticked = await ticks.ListAsync([chain[0].ToCertificate().HolderId], cancellationToken);
@@ -85,7 +89,7 @@ internal sealed class AttendeeDataHandler(
         );
         return
         [
-            .. AttendeeExport.Create(chain, distinctRows.OrderBy(row => row.Position), messages, booked),
+            .. AttendeeExport.Create(chain, ownRows, messages, booked, extensions),
             .. AttendeeExport.DescribeTicks(ticked, booked),
             .. signUp,
         ];
@@ -138,6 +142,24 @@ internal sealed class AttendeeDataHandler(
         await FinishReplacementAsync(chain[^1]);
         var current = await ReadChainAsync(id, cancellationToken);
         return current.All(IsClosed) && await index.TryCatchUpAsync(campaign, cancellationToken);
+    }
+
+    /// <summary>A top-up belongs to the holder of the first certificate that has it.</summary>
+    /// <param name="lineage">All certificates of the ticket, oldest first.</param>
+    private static List<PassExtension> ListOwnExtensions(
+        CertificateInfo newest,
+        ImmutableArray<CertificateInfo> lineage
+    )
+    {
+        var inherited = lineage
+            .SelectMany(
+                certificate => (certificate.Pass ?? Pass.Empty).Extensions,
+                (certificate, extension) => (extension.Id, certificate.HolderId)
+            )
+            .DistinctBy(made => made.Id)
+            .Where(made => made.HolderId != newest.HolderId)
+            .Select(made => made.Id);
+        return [.. (newest.Pass ?? Pass.Empty).Extensions.ExceptBy(inherited, extension => extension.Id)];
     }
 
     private static bool IsClosed(AttendeeTicket ticket) => ticket is { Erased: true, Revoked: true };

@@ -6,17 +6,18 @@ namespace Actors.Tallying.Privacy;
 internal static class AttendeeExport
 {
     /// <param name="tickets">The attendee's certificates, oldest first.</param>
-    /// <param name="rows">The log rows of all these certificates, oldest first.</param>
+    /// <param name="rows">The attendee's log rows, oldest first.</param>
+    /// <param name="extensions">The attendee's top-ups and renewals, or null for none.</param>
     public static IReadOnlyList<PersonalDataSection> Create(
         ImmutableArray<AttendeeTicket> tickets,
         IEnumerable<TallyRow> rows,
         IEnumerable<ReceivedMessage> messages,
-        IReadOnlyDictionary<Guid, EventSession>? sessions = null
+        IReadOnlyDictionary<Guid, EventSession>? sessions = null,
+        IReadOnlyList<PassExtension>? extensions = null
     )
     {
         var certificates = tickets.Select(ticket => ticket.ToCertificate()).ToList();
-        var extensions = (certificates.LastOrDefault()?.Pass ?? Pass.Empty).Extensions;
-        PersonalDataSection[] pass = extensions.IsEmpty
+        PersonalDataSection[] pass = extensions is null or []
             ? []
             : [CreateSection("extensions", Translatable("Top-ups and renewals"), extensions.Select(DescribeExtension))];
         var oldValues = CreateSection(
