@@ -165,6 +165,119 @@ public sealed class DateChangeTests(SharedCluster shared) : IClassFixture<Shared
         Assert.Equal([2, 0, 0], await CountTicketsAsync());
     }
 
+    [Fact]
+    public async Task ChangeDate_OfMorePlacesThanANetworksAllowance_LeavesHalfOfTheSession()
+    {
+        await UseLargeSessionsAsync();
+        var changes = await JoinInTensAsync("attacker", 0, 0, 0, 1, 1, 1);
+
+        Assert.Equal(30, await CountMovedAsync(changes));
+        await CleanUpAndReloadAsync();
+        Assert.Equal(ChangeDateStatus.ShareReached, await Grain.ChangeDateAsync(changes[^1]));
+        Assert.Equal(SubmitSignUpStatus.TooMany, await SubmitToLastWeekAsync("attacker"));
+        Assert.Equal(SubmitSignUpStatus.Accepted, await SubmitToLastWeekAsync("neighbour"));
+    }
+
+    [Fact]
+    public async Task ChangeDate_OfTicketsFromOtherNetworks_CountsForAnHourAgainstTheOneThatChanges()
+    {
+        await UseLargeSessionsAsync();
+        var booked = await JoinInTensAsync(caller: null, 0, 0, 0, 1, 1, 1);
+        var changes = booked.ConvertAll(change => change with { Caller = "attacker" });
+
+        var statuses = await Task.WhenAll(changes.Select(Grain.ChangeDateAsync));
+
+        var refused = Array.IndexOf(statuses, ChangeDateStatus.ShareReached);
+        Assert.Equal(50, (await CountTicketsAsync())[2]);
+        await CleanUpAndReloadAsync();
+        Assert.Equal(SubmitSignUpStatus.TooMany, await SubmitToLastWeekAsync("attacker"));
+        _world.Advance(SignUpLimits.CallerWindow);
+        Assert.Equal(ChangeDateStatus.Changed, await Grain.ChangeDateAsync(changes[refused]));
+    }
+
+    [Fact]
+    public async Task ChangeDate_OfAClassThatChoseTheWrongSessionTwice_CountsEachPlaceOnce()
+    {
+        await UseLargeSessionsAsync();
+        var changes = await JoinInTensAsync("school", 0, 0, 0, 0, 0);
+
+        Assert.Equal(50, await CountMovedAsync(changes));
+        await CleanUpAndReloadAsync();
+        Assert.Equal(
+            50,
+            await CountMovedAsync(changes.Select(change => change with { From = change.To, To = _weeks[1] }))
+        );
+    }
+
+    [Fact]
+    public async Task ChangeDate_OfManyFormsOfOneAddressAtOnce_GetsNoMoreThanTheFormsWould()
+    {
+        await UseLargeSessionsAsync();
+        await Grain.SaveSettingsAsync(s_settings with { MaxPlaces = 10, MaxUpcomingPlaces = 200 }, site: "");
+        List<Guid> certificates = [];
+        SignUp signUp = null!;
+        for (var form = 0; form < 6; form++)
+        {
+            var names = Enumerable.Range(0, 10).Select(place => $"Guest {(char)('a' + form)}{(char)('a' + place)}");
+            var party = SignUpForms.Create(places: 10, "club@example.org");
+            signUp = await JoinAsync(week: 0, party with { Name = names.First(), OtherNames = [.. names.Skip(1)] });
+            certificates.AddRange(await ListCertificatesAsync(signUp));
+        }
+
+        await AssertRefusedAsync(
+            ChangeDateStatus.ShareReached,
+            new(signUp.Id, [.. certificates], _weeks[0], _weeks[2])
+        );
+    }
+
+    private async Task UseLargeSessionsAsync()
+    {
+        var starts = Enumerable.Range(3, 3).Select(week => s_start.AddDays(7 * week));
+        var added = await Schedule.AddAsync(
+            [.. starts.Select(start => new TimeWindow(start, start.AddHours(1)))],
+            places: 60
+        );
+        _weeks = [.. added.Sessions.Select(session => session.Id)];
+        await Grain.SaveSettingsAsync(s_settings with { MaxPlaces = 10 }, site: "");
+    }
+
+    /// <summary>Books a party of ten for each given week, and returns their changes to the last week.</summary>
+    private async Task<List<ChangeDate>> JoinInTensAsync(string? caller, params int[] weeks)
+    {
+        List<ChangeDate> changes = [];
+        foreach (var week in weeks)
+        {
+            var form = SignUpForms.Create(places: 10, caller: caller);
+            var signUp = await JoinAsync(week, form);
+            var certificates = await ListCertificatesAsync(signUp);
+            changes.Add(new(signUp.Id, certificates, _weeks[week], _weeks[2], Caller: form.Caller));
+        }
+
+        return changes;
+    }
+
+    private async Task<int> CountMovedAsync(IEnumerable<ChangeDate> changes)
+    {
+        var moved = 0;
+        foreach (var change in changes)
+        {
+            moved += await Grain.ChangeDateAsync(change) == ChangeDateStatus.Changed ? change.Certificates.Length : 0;
+        }
+
+        return moved;
+    }
+
+    private Task<SubmitSignUpStatus> SubmitToLastWeekAsync(string caller) =>
+        Grain.SubmitAsync(SignUpForms.Create(caller: caller) with { Sessions = [_weeks[2]] });
+
+    /// <summary>Runs retention, and has the grain read its claims again.</summary>
+    private async Task CleanUpAndReloadAsync()
+    {
+        var records = _world.Cluster.Services.GetRequiredService<SignUpRecordStore>();
+        await records.DeleteObsoleteAsync(DateTimeOffset.UnixEpoch, Cancellation);
+        await Grain.RefreshAsync();
+    }
+
     private async Task AssertRefusedAsync(ChangeDateStatus expected, ChangeDate change)
     {
         var before = await CountTicketsAsync();

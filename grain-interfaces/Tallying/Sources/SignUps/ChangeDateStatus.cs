@@ -30,4 +30,7 @@ public enum ChangeDateStatus
 
     /// <summary>These tickets have had their changes for the day, each of which sends an email.</summary>
     TooMany,
+
+    /// <summary>The caller's network has had its share of the new session.</summary>
+    ShareReached,
 }

@@ -52,6 +52,7 @@ internal sealed class SignUpRecordStore(Tables tables, SignUpWriter writer, Time
     }
 
     /// <summary>Deletes sign-ups whose tickets are all erased, and old ones that never got any.</summary>
+    /// <remarks>A finished date change has no tickets, but stays while it counts against its network.</remarks>
     /// <param name="waitingCutoff">Applies to the end of a waiting entry's session, or else to its creation.</param>
     public Task<int> DeleteObsoleteAsync(DateTimeOffset waitingCutoff, CancellationToken cancellationToken)
     {
@@ -60,8 +61,8 @@ internal sealed class SignUpRecordStore(Tables tables, SignUpWriter writer, Time
             ((s.state <= {(int)SignUpState.Held} AND s.created_at < @unconfirmedCutoff)
               OR (s.state = {(int)SignUpState.Waiting} AND @waitingCutoff > coalesce(
                 (SELECT ends_at FROM tally_session WHERE id = s.session_id), s.created_at))
-              OR (s.state = {(int)SignUpState.Booked} AND NOT EXISTS (
-                SELECT 1 FROM tally_certificate c WHERE c.campaign = s.campaign AND c.booking = s.booking)))
+              OR (s.state = {(int)SignUpState.Booked} AND (s.former_session_id IS NULL OR s.caller = '')
+                AND NOT EXISTS (SELECT 1 FROM tally_certificate c WHERE c.campaign = s.campaign AND c.booking = s.booking)))
             """;
         return Tables.DeleteInBatchesAsync(async limit =>
         {

@@ -36,12 +36,17 @@ internal sealed class DateChangeHandler(
         }
 
         var certificates = selected.Select(ticket => ticket.Links.Certificate);
-        var command = new ChangeDate(signUp.Id, [.. certificates], from, chosen, visit.Language.Code);
+        var caller = ClientNetworks.GetSiteKey(http.Connection.RemoteIpAddress);
+        var command = new ChangeDate(signUp.Id, [.. certificates], from, chosen, visit.Language.Code, caller);
         var status = await grains.GetSignUpGrain(slug).ChangeDateAsync(command);
         if (status != ChangeDateStatus.Changed)
         {
             var refusal = new PublicFormError(Field: null, Explain(visit, status));
-            return await ShowAsync(http, visit, input, StatusCodes.Status409Conflict, refusal);
+            var httpStatus =
+                status == ChangeDateStatus.ShareReached
+                    ? StatusCodes.Status429TooManyRequests
+                    : StatusCodes.Status409Conflict;
+            return await ShowAsync(http, visit, input, httpStatus, refusal);
         }
 
         var current = await ListTicketsAsync(http, visit, signUp);
@@ -68,6 +73,9 @@ internal sealed class DateChangeHandler(
                 language
             ),
             ChangeDateStatus.TooMany => language.L("These tickets have been changed too often. Try again tomorrow."),
+            ChangeDateStatus.ShareReached => language.L(
+                "There have been too many sign-ups. Try again in an hour, or contact the organiser."
+            ),
             _ => null,
         };
         return reason is null

@@ -4,13 +4,17 @@ namespace Actors.Tallying.Sources;
 /// <remarks>No rule looks at email addresses, so the count of places reveals nothing about them.</remarks>
 internal static class CallerRules
 {
+    public static string HashCaller(CertificateSecret secret, string network) =>
+        secret.HashForSignUp($"caller:{network}");
+
     /// <summary>
-    /// Beyond its allowance for all sessions together, a caller must confirm its sign-ups and leave half of each.
+    /// Beyond its allowance for all sessions together, a caller must confirm its sign-ups and leave half of each. This
+    /// applies to every request with which a visitor chooses a session: a form, an addition and a date change.
     /// </summary>
-    public static bool MaySubmit(IReadOnlyCollection<PlaceClaim> recent, SubmitSignUp form, SessionLedger session)
+    public static bool MayTake(IReadOnlyCollection<PlaceClaim> recent, int places, string? type, SessionLedger session)
     {
-        var inSession = form.Places + recent.Where(claim => claim.SessionId == session.Id).Sum(claim => claim.Places);
-        var takesMost = inSession * 2 > session.GetNearestLimit(form.Type);
+        var inSession = places + recent.Where(claim => claim.SessionId == session.Id).Sum(claim => claim.Places);
+        var takesMost = inSession * 2 > session.GetNearestLimit(type);
         var used = takesMost ? recent.Sum(claim => claim.Places) : recent.Count(claim => !claim.IsConfirmed());
         return used < SignUpLimits.SignUpsPerCaller;
     }

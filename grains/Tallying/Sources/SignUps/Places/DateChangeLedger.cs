@@ -3,12 +3,14 @@ namespace Actors.Tallying.Sources;
 /// <summary>Decides one date change, for a <see cref="PlaceLedger"/> (ADR 161).</summary>
 /// <remarks>
 /// The party is assessed like a newcomer that has given up its former places. It gets a claim for each ticket type,
-/// which takes the new places while the tickets still hold the former ones.
+/// which takes the new places while the tickets still hold the former ones. Those claims are deleted once the
+/// tickets have moved, so a further one, without a person or tickets, keeps counting the places against the network.
 /// </remarks>
 /// <param name="owner">The sign-up whose link was used.</param>
 internal sealed class DateChangeLedger(PlaceLedger ledger, ChangeDate command, SignUp owner, CertificateSecret secret)
 {
     private readonly string _mailbox = SignUpRules.HashMailbox(secret, owner.Email);
+    private readonly string _caller = CallerRules.HashCaller(secret, command.Caller);
 
     public static PlaceScope GetScope(ChangeDate command, SignUp owner, CertificateSecret secret) =>
         new()
@@ -26,23 +28,14 @@ internal sealed class DateChangeLedger(PlaceLedger ledger, ChangeDate command, S
         var (refusal, added) = Plan();
         foreach (var claim in added)
         {
-            var form = new SubmitSignUp(
-                claim.Id,
-                owner.Name,
-                owner.Email,
-                claim.TicketType,
-                claim.Places,
-                Answers: [],
-                Caller: "",
-                command.Language
-            );
-            ledger.Changes.Added[claim.Id] = new(
-                form,
-                Answers: [],
-                Disclosed: [],
-                SignUpTickets.GetBooking(secret, claim.Id).Id
-            );
-            ledger.Book.Save(claim.MoveTo(SignUpState.Issuing));
+            Add(claim.MoveTo(SignUpState.Issuing), owner.Name, owner.Email);
+        }
+
+        if (added.Count > 0)
+        {
+            var places = added.Sum(claim => claim.Places);
+            ListVacated(places).ForEach(claim => ledger.Book.Save(claim with { Caller = "" }));
+            Add(CreateShare(places), name: "", email: "");
         }
 
         return (refusal, refusal is null ? ListPending() : []);
@@ -56,6 +49,73 @@ internal sealed class DateChangeLedger(PlaceLedger ledger, ChangeDate command, S
             ConfirmSignUpStatus.Closed or ConfirmSignUpStatus.Expired => ChangeDateStatus.Unavailable,
             _ => ChangeDateStatus.HasPlace,
         };
+
+    private void Add(PlaceClaim claim, string name, string email)
+    {
+        var form = new SubmitSignUp(
+            claim.Id,
+            name,
+            email,
+            claim.TicketType,
+            claim.Places,
+            Answers: [],
+            Caller: "",
+            command.Language
+        );
+        ledger.Changes.Added[claim.Id] = new(
+            form,
+            Answers: [],
+            Disclosed: [],
+            SignUpTickets.GetBooking(secret, claim.Id).Id
+        );
+        ledger.Book.Save(claim);
+    }
+
+    /// <summary>Creates the claim that counts moved places against the caller. It holds no place itself.</summary>
+    private PlaceClaim CreateShare(int places) =>
+        new(Guid.NewGuid(), SignUpState.Booked, TicketType: null, places, Mailbox: "", _caller, ledger.Now)
+        {
+            SessionId = command.To,
+            FormerSessionId = command.From,
+        };
+
+    /// <summary>
+    /// Returns the caller's recent bookings of the former session, up to the places that leave it. They stop counting,
+    /// so that a place counts once however often it is moved.
+    /// </summary>
+    private List<PlaceClaim> ListVacated(int places)
+    {
+        List<PlaceClaim> vacated = [];
+        var booked = ledger
+            .Book.ListByCaller(_caller)
+            .Where(claim => claim.State == SignUpState.Booked && claim.SessionId == command.From)
+            .OrderByDescending(claim => claim.Mailbox == _mailbox)
+            .ThenByDescending(claim => claim.Places);
+        foreach (var claim in booked)
+        {
+            if (claim.Places <= places)
+            {
+                vacated.Add(claim);
+                places -= claim.Places;
+            }
+        }
+
+        return vacated;
+    }
+
+    private bool IsWithinShare(List<PlaceClaim> claims, SessionLedger session)
+    {
+        var places = claims.Sum(claim => claim.Places);
+
+        // A party that is too large for one form counts as several, of which the last must still be allowed.
+        var inLastForm = Math.Min(places, ledger.Setup.Settings.MaxPlaces);
+        List<PlaceClaim> recent =
+        [
+            .. ledger.Book.ListByCaller(_caller).Except(ListVacated(places)),
+            CreateShare(places - inLastForm),
+        ];
+        return claims.TrueForAll(claim => CallerRules.MayTake(recent, inLastForm, claim.TicketType, session));
+    }
 
     private List<PlaceClaim> ListPending() =>
         ledger
@@ -141,6 +201,11 @@ internal sealed class DateChangeLedger(PlaceLedger ledger, ChangeDate command, S
         var fits =
             claims.Sum(claim => claim.Places) <= session.CountFree(type: null)
             && claims.TrueForAll(claim => claim.Places <= session.CountFree(claim.TicketType));
-        return fits ? null : ChangeDateStatus.Full;
+        if (!fits)
+        {
+            return ChangeDateStatus.Full;
+        }
+
+        return IsWithinShare(claims, session) ? null : ChangeDateStatus.ShareReached;
     }
 }

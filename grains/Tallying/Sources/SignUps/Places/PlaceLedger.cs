@@ -111,10 +111,10 @@ internal sealed class PlaceLedger
             return SubmitSignUpStatus.Full;
         }
 
-        var caller = secret.HashForSignUp($"caller:{form.Caller}");
+        var caller = CallerRules.HashCaller(secret, form.Caller);
         var recent = Book.ListByCaller(caller);
         if (
-            !sessions.TrueForAll(session => CallerRules.MaySubmit(recent, form, session))
+            !sessions.TrueForAll(session => CallerRules.MayTake(recent, form.Places, form.Type, session))
             || !TryMakeRoom(sessions.Count)
         )
         {
