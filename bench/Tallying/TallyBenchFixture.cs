@@ -31,14 +31,18 @@ internal sealed class TallyBenchFixture(
         async () =>
         {
             await api.KillAsync();
-            await api.RestartAsync(CancellationToken.None);
+            await api.RestartAsync(CancellationToken.None, SiloProcess.FastReadersSetting);
         };
 
     /// <summary>Starts a single API process on SQLite.</summary>
     /// <param name="publishFolder">The published programs to run, or null for the default ones.</param>
     public static async Task<TallyBenchFixture> StartAsync(int readerCount, string? publishFolder = null)
     {
-        var api = await ApiProcess.StartPublishedAsync(publishFolder, CancellationToken.None);
+        var api = await ApiProcess.StartPublishedAsync(
+            publishFolder,
+            CancellationToken.None,
+            SiloProcess.FastReadersSetting
+        );
         return await CreateWithCampaignsAndReadersAsync(api, readerCount, [CampaignSlug], "entry", api);
     }
 

@@ -57,7 +57,8 @@ internal sealed partial class CertificateGrain(
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             var row = await BuildRowAsync(scan, rules);
-            if (await AppendAsync(row) is { } position)
+            var isLogged = !scan.IsOverAllowance || row.Scan.IsPassage || row.Counts is not null;
+            if (isLogged && await AppendAsync(row) is { } position)
             {
                 _passages.Apply(row);
                 LogDecided(new MaskedUuid(row.Certificate), scan.EventId, row.Scan.Answer, row.Decision.Effect);
@@ -83,6 +84,14 @@ internal sealed partial class CertificateGrain(
                 // The first attempt may have ended with a crash before it started the follow-ups.
                 decider.StartFollowUps(stored, _state.Content);
                 return CreateResponse(stored, position: null);
+            }
+
+            if (!isLogged)
+            {
+                // A refusal holds without its row. An undo or a resolution does not, so it must not report success.
+                return scan.Type is TallyEventType.Undo or TallyEventType.Resolve
+                    ? new ScanResponse(new ScanDecision(ScanEffect.Rejected), Position: null)
+                    : CreateResponse(row, position: null);
             }
 
             await ReloadAsync();

@@ -32,6 +32,10 @@ namespace Actors.Tallying;
 /// What the rules said about an entry. Set by the certificate grain. Every admitted entry has terms. A stored refusal
 /// has them only if the zone's policy is not <see cref="EntryPolicy.AfterExit"/>.
 /// </param>
+/// <param name="IsOverAllowance">
+/// Whether the reader has used up its allowance of events that change nothing. The scan is then answered as usual, but
+/// logged only if it is a passage or undoes one. This flag is not saved in the scan log.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan")]
 public sealed record Scan(
     Guid EventId,
@@ -51,7 +55,8 @@ public sealed record Scan(
     string? Zone = null,
     ScanAnswer? Answer = null,
     ScanAnswer[]? Override = null,
-    EntryTerms? Terms = null
+    EntryTerms? Terms = null,
+    bool IsOverAllowance = false
 )
 {
     public string ZoneId => Zone ?? Tallying.Zone.MainId;

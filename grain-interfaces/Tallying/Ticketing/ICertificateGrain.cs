@@ -9,7 +9,7 @@ public interface ICertificateGrain : IGrainWithStringKey
 {
     /// <summary>
     /// Decides a scan and stores it durably before returning. A retry with the same event ID returns
-    /// the original decision.
+    /// the original decision. For the exception, see <see cref="Scan.IsOverAllowance"/>.
     /// </summary>
     /// <returns>The decision, or null if the campaign is closed. Nothing is stored then.</returns>
     [Alias("scan"), Idempotent]

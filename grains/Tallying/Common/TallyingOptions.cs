@@ -32,7 +32,8 @@ public sealed class TallyingOptions : ISettings
     public TimeSpan AttendeeListTimeout { get; internal set; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// How many admitted entries and exits one reader can record per minute without raising a warning. Default: 120.
+    /// How many entries and exits, and how many refusals, one reader can record per minute without raising a warning.
+    /// Refusals that keep coming faster are not logged. Default: 120.
     /// </summary>
     [Range(1, 1_000_000)]
     public int MaxPassagesPerMinute { get; set; } = 120;

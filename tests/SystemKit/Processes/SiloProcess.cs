@@ -5,6 +5,9 @@ namespace Actors.SystemKit;
 /// <summary>Runs the built silo as a child process, on a free loopback port.</summary>
 public sealed class SiloProcess : IAsyncDisposable
 {
+    /// <summary>Simulated readers are much faster than a door, and even their refusals must all be logged.</summary>
+    public const string FastReadersSetting = "--Tally:MaxPassagesPerMinute=1000000";
+
     private const string JoinedClusterLogText = " is active.";
     private readonly StringBuilder _output = new();
     private readonly List<(string Text, TaskCompletionSource Seen)> _outputWaiters = [];
@@ -30,7 +33,16 @@ public sealed class SiloProcess : IAsyncDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        string[] all = [assemblyPath, "--ConnectionStrings:Actors", database, "--Data:Path", _folder, .. arguments];
+        string[] all =
+        [
+            assemblyPath,
+            "--ConnectionStrings:Actors",
+            database,
+            "--Data:Path",
+            _folder,
+            FastReadersSetting,
+            .. arguments,
+        ];
         foreach (var argument in all)
         {
             start.ArgumentList.Add(argument);

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Tests.Grains;
 
-/// <summary>Tests how much time the speed warning credits to a reader that claims to have a backlog.</summary>
+/// <summary>Tests the speed warning and the allowance of refusals, and the time that they credit to a backlog.</summary>
 public sealed class SpeedWarningTests : IAsyncLifetime
 {
     private TallyWorld _world = null!;
@@ -81,6 +81,106 @@ public sealed class SpeedWarningTests : IAsyncLifetime
 
         await WaitForWarningAsync();
     }
+
+    [Theory]
+    [InlineData(TallyEventType.Refused, ScanAnswer.Forged, false)]
+    [InlineData(TallyEventType.Seen, ScanAnswer.Unconfirmed, true)]
+    [InlineData(TallyEventType.Seen, ScanAnswer.Ask, true)]
+    [InlineData(TallyEventType.Seen, ScanAnswer.Admitted, false)]
+    [InlineData(TallyEventType.Exit, ScanAnswer.Left, false)]
+    [InlineData(TallyEventType.Undo, null, true)]
+    [InlineData(TallyEventType.Resolve, null, true)]
+    public async Task Sync_FloodOfEventsWithoutEffect_IsAnsweredAndWarnedAboutButNotAllStored(
+        TallyEventType type,
+        ScanAnswer? answer,
+        bool isTicketKnown
+    )
+    {
+        var entry = _world.CreateScan(_ticket);
+        await _world.ScanAsync(_reader, entry);
+
+        await FloodAsync(() =>
+            _world.CreateScan(isTicketKnown ? _ticket : Guid.NewGuid()) with
+            {
+                Type = type,
+                Answer = answer,
+                RelatedEventId = type switch
+                {
+                    TallyEventType.Undo => Guid.NewGuid(),
+                    TallyEventType.Resolve => entry.EventId,
+                    _ => null,
+                },
+            }
+        );
+
+        // The entry, the allowance of 35 minutes, and the rest of the batch that exceeded it.
+        Assert.Equal(1 + 150, await CountRowsAsync());
+        await WaitForWarningAsync();
+    }
+
+    [Fact]
+    public async Task Sync_DuringAFloodOfRefusals_StillDecidesAndStoresWhatChangesPresence()
+    {
+        var other = await _world.CreateCertificateAsync();
+        await FloodAsync(CreateRefusal);
+        var before = await CountRowsAsync();
+        var question = _world.CreateScan(_ticket) with { Answer = ScanAnswer.Ask };
+        var offline = _world.CreateScan(other) with { Answer = ScanAnswer.Admitted, Offline = true };
+        var undo = _world.CreateScan(other) with { Type = TallyEventType.Undo, RelatedEventId = offline.EventId };
+
+        Assert.Equal(ScanAnswer.Admitted, await AskAsync(question));
+        Assert.Equal(ScanAnswer.Admitted, await AskAsync(question));
+        Assert.Equal(ScanAnswer.Duplicate, await AskAsync(question with { EventId = Guid.NewGuid() }));
+        Assert.Equal(ScanAnswer.Admitted, await AskAsync(offline));
+        Assert.Equal(ScanEffect.CheckInUndone, (await _world.ScanAsync(_reader, undo)).Summary!.Value.Effect);
+        Assert.Equal(before + 3, await CountRowsAsync());
+
+        _world.Advance(TimeSpan.FromMinutes(5));
+        await _world.ScanAsync(_reader, CreateRefusal());
+        Assert.Equal(before + 4, await CountRowsAsync());
+
+        async Task<ScanAnswer?> AskAsync(ScanReport scan) => (await _world.ScanAsync(_reader, scan)).Stored!.Answer;
+    }
+
+    [Fact]
+    public async Task Sync_BacklogOfAnHourOfRefusals_IsStoredCompletely()
+    {
+        _world.Advance(TimeSpan.FromMinutes(40));
+        await _world.Cluster.DeactivateAllAsync();
+        var backlog = Enumerable
+            .Range(0, 240)
+            .Select(index => CreateRefusal() with { ReaderTime = _start.AddSeconds(15 * index), Offline = true });
+
+        foreach (var batch in backlog.Chunk(20))
+        {
+            await _world
+                .GetReaderGrain(_reader)
+                .SyncAsync(new SyncScans([.. batch], _world.Now, More: true), Cancellation);
+        }
+
+        Assert.Equal(240, await CountRowsAsync());
+    }
+
+    private ScanReport CreateRefusal() =>
+        _world.CreateScan(Guid.Empty) with
+        {
+            Type = TallyEventType.Refused,
+            Answer = ScanAnswer.Forged,
+        };
+
+    private async Task FloodAsync(Func<ScanReport> create)
+    {
+        for (var batch = 0; batch < 8; batch++)
+        {
+            var results = await _world.SyncAsync(_reader, [.. Enumerable.Range(0, 50).Select(_ => create())]);
+            Assert.All(results, result => Assert.True(result.IsConfirmed));
+        }
+    }
+
+    private async Task<long> CountRowsAsync() =>
+        await Services
+            .GetRequiredService<Tables>()
+            .FindAsync<long>("SELECT count(*) FROM tally_event", parameters: null, Cancellation);
 
     /// <summary>Creates one entry per minute, from the reader's creation on.</summary>
     private ImmutableArray<ScanReport> CreateBacklog(bool isResent) =>

@@ -2,7 +2,8 @@ namespace Actors.Tallying;
 
 /// <summary>The certificate grain's response to a scan.</summary>
 /// <param name="Position">
-/// The scan's position in the scan log, or null if an earlier call had already stored the scan.
+/// The scan's position in the scan log, or null if an earlier call had already stored the scan, or if
+/// <see cref="Scan.IsOverAllowance"/> kept it out of the log.
 /// </param>
 /// <param name="Returning">Whether the scan admits an attendee who had entered the zone before.</param>
 /// <param name="Stored">

@@ -123,10 +123,10 @@ internal sealed partial class ScanDispatcher(
             ScanDecisions.None,
             State: null
         );
-        var position = await tallyLog.AppendAsync(row);
+        var position = received.Scan.IsOverAllowance ? null : await tallyLog.AppendAsync(row);
         if (position is null)
         {
-            // This is a retry of a stored scan. The first attempt may have had another answer, for example if the
+            // This can be a retry of a stored scan. The first attempt may have had another answer, for example if the
             // reader's direction was changed in between. An answer never changes, so return the original one.
             var original = await tallyLog.FindAsync(received.Scan.EventId);
             row = original is not null && original.Certificate == received.Certificate ? original : row;

@@ -1,6 +1,9 @@
 namespace Actors.Tallying.Doors;
 
-/// <summary>Raises a warning if a reader scans faster than people can walk. Each reader grain has its own.</summary>
+/// <summary>
+/// Raises a warning if a reader scans faster than people can walk, and keeps its <see cref="RefusalAllowance"/>. Each
+/// reader grain has its own.
+/// </summary>
 internal sealed partial class SpeedMonitor(
     SpeedWarningStore speedWarnings,
     IOptions<TallyingOptions> options,
@@ -13,25 +16,35 @@ internal sealed partial class SpeedMonitor(
     private static readonly TimeSpan s_speedWarningInterval = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_speedWarningRetryDelay = TimeSpan.FromSeconds(1);
 
-    private readonly ScanSpeedRule _speedRule = new(options.Value.MaxPassagesPerMinute);
+    private readonly ScanSpeedRule _passageRule = new(options.Value.MaxPassagesPerMinute);
+    private readonly ScanSpeedRule _refusalRule = new(options.Value.MaxPassagesPerMinute);
+    private readonly RefusalAllowance _allowance = new(options.Value.MaxPassagesPerMinute);
     private DateTimeOffset _nextSpeedWarningAt;
 
     /// <summary>The write of a warning that is in progress, or a completed task.</summary>
     public Task PendingWrite { get; private set; } = Task.CompletedTask;
 
     /// <summary>Records a time at which the reader had nothing left to upload.</summary>
-    public void MarkCaughtUp(DateTimeOffset at) => _speedRule.MarkCaughtUp(at);
+    public void MarkCaughtUp(DateTimeOffset at)
+    {
+        _passageRule.MarkCaughtUp(at);
+        _refusalRule.MarkCaughtUp(at);
+    }
+
+    /// <summary>Returns the value of <see cref="Scan.IsOverAllowance"/> for the next batch.</summary>
+    public bool IsOverAllowance(ReaderInfo reader, DateTimeOffset now) => _allowance.IsUsedUp(reader.CreatedAt, now);
 
     public async Task DismissAsync(ReaderInfo reader)
     {
         // Let a write in progress finish first. Otherwise it could bring the warning back.
         await PendingWrite;
         await speedWarnings.DeleteAsync(reader.Campaign, ReaderRules.GetPublicId(reader.Id), CancellationToken.None);
-        _speedRule.Reset(time.GetUtcNow());
+        _passageRule.Reset(time.GetUtcNow());
+        _refusalRule.Reset(time.GetUtcNow());
         _nextSpeedWarningAt = default;
     }
 
-    /// <summary>Counts the passages that a batch has added to the scan log. It does not wait for any write.</summary>
+    /// <summary>Counts the rows that a batch has added to the scan log. It does not wait for any write.</summary>
     public void Check(
         ReaderInfo reader,
         SyncScans command,
@@ -40,32 +53,39 @@ internal sealed partial class SpeedMonitor(
         DateTimeOffset now
     )
     {
-        _speedRule.MarkCaughtUp(reader.CreatedAt ?? DateTimeOffset.MinValue);
-        _speedRule.MarkCaughtUp(reader.ValidityStart ?? DateTimeOffset.MinValue);
+        MarkCaughtUp(reader.CreatedAt ?? DateTimeOffset.MinValue);
+        MarkCaughtUp(reader.ValidityStart ?? DateTimeOffset.MinValue);
         var isTooFast = false;
         var hasOldScans = false;
         foreach (var received in scans)
         {
             var scan = received.Scan;
             hasOldScans |= now.UtcTicks - (scan.ReaderTime.UtcTicks + scan.Offset.Ticks) > TimeSpan.TicksPerMinute;
-            if (
-                responses.GetValueOrDefault(received.Key) is { Position: not null } response
-                && ChangesPresence(response)
-            )
+            if (responses.GetValueOrDefault(received.Key) is not { Position: not null } response)
             {
-                // Do not use the corrected time. The correction can move a whole backlog to the same instant.
-                var scannedAt = scan.Answer == ScanAnswer.Ask ? now : scan.ReaderTime;
-                isTooFast |= received.Loss is { } loss
-                    ? _speedRule.AddResentPassage(scannedAt, loss.Duration)
-                    : _speedRule.AddPassage(scannedAt, now);
+                isTooFast |= scan.IsOverAllowance;
+                continue;
             }
+
+            var changesPresence = ChangesPresence(response);
+            if (!changesPresence)
+            {
+                _allowance.AddRow();
+            }
+
+            // Do not use the corrected time. The correction can move a whole backlog to the same instant.
+            var scannedAt = scan.Answer == ScanAnswer.Ask ? now : scan.ReaderTime;
+            var rule = changesPresence ? _passageRule : _refusalRule;
+            isTooFast |= received.Loss is { } loss
+                ? rule.AddResentPassage(scannedAt, loss.Duration)
+                : rule.AddPassage(scannedAt, now);
         }
 
         // A client need not say whether its backlog continues. Assume that it does after a batch with old scans.
         var isLastBatch = command is { Relayed: false, More: false, Unsent: null or 0 };
         if (isLastBatch && !hasOldScans && responses.Count == scans.Count)
         {
-            _speedRule.MarkCaughtUp(now);
+            MarkCaughtUp(now);
         }
 
         if (isTooFast && now >= _nextSpeedWarningAt && PendingWrite.IsCompleted)
@@ -102,7 +122,7 @@ internal sealed partial class SpeedMonitor(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Reader {ReaderId} of campaign {Campaign} recorded more than {Limit} entries and exits per minute."
+        Message = "Reader {ReaderId} of campaign {Campaign} recorded more than {Limit} passages or refusals per minute."
     )]
     private partial void LogTooFast(Guid readerId, string campaign, int limit);
 

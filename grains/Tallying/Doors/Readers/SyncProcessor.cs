@@ -45,6 +45,16 @@ internal sealed class SyncProcessor(
             ? [Receive(only)]
             : [.. command.Events.DistinctBy(report => (report.EventId, report.CertificateId)).Select(Receive)];
         TimeCorrection.SeparateClampedScans(scans);
+        if (speed.IsOverAllowance(reader, now))
+        {
+            scans = scans.ConvertAll(received =>
+                received with
+                {
+                    Scan = received.Scan with { IsOverAllowance = true },
+                }
+            );
+        }
+
         var dispatcher = new ScanDispatcher(grains, tallyLog, time, options.Value, logger);
         await dispatcher.DispatchAsync(scans, deadline);
         var responses = dispatcher.Responses;
