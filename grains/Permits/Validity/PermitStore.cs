@@ -1,11 +1,14 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Reads permits for the public validity check and logs each check. It also deletes expired permits, but only
+/// Reads permits for the public validity check and logs the checks. It also deletes expired permits, but only
 /// <see cref="DossierStore"/> creates and updates them.
 /// </summary>
 public sealed class PermitStore(Tables tables)
 {
+    private const int MaxDailyLookupsPerCaller = 20;
+    private const int MaxDailyLookups = 200;
+
     /// <summary>Returns the permits with this number, highest dossier key first. Normally there is one.</summary>
     public ValueTask<ImmutableArray<Permit>> ListAsync(long number, CancellationToken cancellationToken) =>
         tables.ListAsync(
@@ -53,10 +56,30 @@ public sealed class PermitStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Logs a check, unless its permit has had too many with that result in the last 24 hours.</summary>
+    /// <remarks>
+    /// Anyone who has seen a permit can check it without limit. The results count separately, so that wrong guesses
+    /// cannot keep valid checks out of the log. Only the newest rows are read, because a day has no more of both.
+    /// </remarks>
     public async ValueTask AddLookupAsync(PermitLookup lookup, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "INSERT INTO permit_lookup (at, number, valid, client) VALUES (@At, @Number, @IsValid, @Client)",
-            lookup,
+            $"""
+            INSERT INTO permit_lookup (at, number, valid, client) SELECT @At, @Number, @IsValid, @Client
+            WHERE (
+              SELECT count(*) < {MaxDailyLookups}
+                AND count(CASE WHEN client = @Client THEN 1 END) < {MaxDailyLookupsPerCaller}
+              FROM (SELECT at, valid, client FROM permit_lookup WHERE number = @Number
+                ORDER BY place DESC LIMIT {2 * MaxDailyLookups}) AS newest
+              WHERE valid = @IsValid AND at > @since)
+            """,
+            new
+            {
+                lookup.At,
+                lookup.Number,
+                lookup.IsValid,
+                lookup.Client,
+                since = lookup.At.AddDays(-1),
+            },
             cancellationToken
         );
 

@@ -66,6 +66,21 @@ public sealed class PermitCheckTests(PermitApi api)
     }
 
     [Fact]
+    public async Task Check_RepeatedOften_IsAlwaysAnsweredButNotAlwaysRecorded()
+    {
+        await api.PutDossierAsync(
+            new SampleDossier().WithNumber(200_302).WithState("closed", s_decisionTime).WithDates(api.Today, api.Today)
+        );
+
+        for (var i = 0; i < 30; i++)
+        {
+            Assert.Equal("valid", (string?)JsonNode.Parse(await CheckPermitAsync("200302", "1990-12-10"))!["status"]);
+        }
+
+        Assert.Equal(20, (await api.GetJsonAsync("/api/permits/checks?number=200302"))["items"]!.AsArray().Count);
+    }
+
+    [Fact]
     public async Task ListChecks_WithACursor_ContinuesWithOlderChecks()
     {
         await CheckPermitAsync("200301", "1990-12-10");

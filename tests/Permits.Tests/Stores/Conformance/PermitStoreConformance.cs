@@ -79,6 +79,40 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     }
 
     [Fact]
+    public async Task AddLookup_FromManyCallers_IsBoundedForEachPermitResultAndDay()
+    {
+        var flood = new PermitLookup(PermitSample.Noon, Number: 1, IsValid: false, Client: "");
+        for (var i = 0; i < 210; i++)
+        {
+            await Permits.AddLookupAsync(flood with { Client = $"network {i}" }, Cancellation);
+        }
+
+        PermitLookup[] others =
+        [
+            flood with
+            {
+                IsValid = true,
+            },
+            flood with
+            {
+                Number = 2,
+            },
+            flood with
+            {
+                At = flood.At.AddDays(1),
+            },
+        ];
+        foreach (var lookup in others)
+        {
+            await Permits.AddLookupAsync(lookup, Cancellation);
+        }
+
+        var listed = await Permits.ListLookupsAsync(number: null, before: null, 1_000, Cancellation);
+        Assert.Equal(203, listed.Length);
+        Assert.Equal(others, listed.Take(3).Reverse().Select(row => row.Lookup));
+    }
+
+    [Fact]
     public async Task DeleteLookups_RemovesOldRowsInBatches()
     {
         for (var i = 0; i < 5; i++)
