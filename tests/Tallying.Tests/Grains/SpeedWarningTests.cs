@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Tests.Grains;
 
-/// <summary>Tests the speed warning and the allowance of refusals, and the time that they credit to a backlog.</summary>
+/// <summary>Tests the speed warning and the allowance of refusals, and the time credited to a backlog.</summary>
 public sealed class SpeedWarningTests : IAsyncLifetime
 {
     private TallyWorld _world = null!;

@@ -62,7 +62,8 @@ internal sealed class SignUpRecordStore(Tables tables, SignUpWriter writer, Time
               OR (s.state = {(int)SignUpState.Waiting} AND @waitingCutoff > coalesce(
                 (SELECT ends_at FROM tally_session WHERE id = s.session_id), s.created_at))
               OR (s.state = {(int)SignUpState.Booked} AND (s.former_session_id IS NULL OR s.caller = '')
-                AND NOT EXISTS (SELECT 1 FROM tally_certificate c WHERE c.campaign = s.campaign AND c.booking = s.booking)))
+                AND NOT EXISTS (
+                  SELECT 1 FROM tally_certificate c WHERE c.campaign = s.campaign AND c.booking = s.booking)))
             """;
         return Tables.DeleteInBatchesAsync(async limit =>
         {
