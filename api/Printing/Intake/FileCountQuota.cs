@@ -8,8 +8,21 @@ namespace Actors.Api.Printing;
 /// A file that is registered but never uploaded counts for only 15 minutes. Otherwise failed uploads or an impersonator
 /// could use up a member's quota.
 /// </remarks>
-internal sealed class FileCountQuota(StorageUsageStore usageStore, IOptions<PrintingOptions> options, TimeProvider time)
+internal sealed class FileCountQuota(
+    StorageUsageStore usageStore,
+    AttemptCounter counter,
+    IOptions<PrintingOptions> options,
+    TimeProvider time
+)
 {
+    private const string NewFilesCounter = "print-files";
+
+    /// <summary>
+    /// How many times over a sender can fill its quota in ten minutes. A deleted file frees the quota, but its PIN keeps
+    /// a row until it expires.
+    /// </summary>
+    private const int MaxTurnover = 2;
+
     private static readonly TimeSpan s_reservationLifetime = TimeSpan.FromMinutes(15);
 
     /// <summary>
@@ -24,6 +37,13 @@ internal sealed class FileCountQuota(StorageUsageStore usageStore, IOptions<Prin
     /// <summary>Counts a new file against the quotas. Returns false if a quota would be exceeded.</summary>
     public async Task<bool> TryReserveAsync(string? address, Guid file, PrintOwner? owner)
     {
+        // Each member is counted separately in each network, so that a flood locks no other sender out.
+        var sender = address is null ? null : $"{address} {owner?.Id}";
+        if (sender is not null && await HasSentTooManyAsync(sender, owner))
+        {
+            return false;
+        }
+
         var sum = await RecordAsync(address, file, file, owner, bytes: 0, time.GetUtcNow() + s_reservationLifetime);
         if (
             sum is not null
@@ -34,11 +54,23 @@ internal sealed class FileCountQuota(StorageUsageStore usageStore, IOptions<Prin
             return false;
         }
 
+        if (sender is not null)
+        {
+            await counter.AddAsync(NewFilesCounter, sender, CancellationToken.None);
+        }
+
         return true;
     }
 
     /// <summary>Stops counting a file against the quotas.</summary>
     public ValueTask ReleaseAsync(Guid file) => usageStore.RemoveAsync(file, CancellationToken.None);
+
+    private async Task<bool> HasSentTooManyAsync(string sender, PrintOwner? owner)
+    {
+        var quota = owner is null ? options.Value.AddressFiles : options.Value.MemberFiles;
+        var recent = await counter.GetCountAsync(NewFilesCounter, sender, CancellationToken.None);
+        return Math.Ceiling(recent.EstimatedCount) >= MaxTurnover * quota;
+    }
 
     /// <summary>
     /// Records a file's storage usage and returns the new totals. Returns null if there is neither an owner nor an IP

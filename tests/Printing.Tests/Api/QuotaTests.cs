@@ -86,6 +86,32 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, large.StatusCode);
     }
 
+    [Fact]
+    public async Task Register_InALoopThatDeletesEachFile_IsLimitedForThatMemberOnly()
+    {
+        var number = await api.NewMemberAsync();
+        for (var i = 0; i < 12; i++)
+        {
+            var pin = await api.RegisterFileAsync(number: number);
+            using var deleted = await api.AnonymousClient.DeleteAsync(
+                $"/print/file/{pin}?surname={PrintFixture.Surname}&number={number}".ToUri(),
+                Cancellation
+            );
+            deleted.EnsureSuccessStatusCode();
+        }
+
+        var file = new
+        {
+            surname = PrintFixture.Surname,
+            number,
+            filename = "a.pdf",
+        };
+        using var refused = await api.AnonymousClient.PostAsJsonAsync("/print/file", file, Cancellation);
+
+        Assert.Equal(HttpStatusCode.RequestEntityTooLarge, refused.StatusCode);
+        Assert.NotEmpty(await api.RegisterFileAsync(number: await api.NewMemberAsync()));
+    }
+
     public sealed class QuotaApi()
         : PrintApi(["--Print:MonthlySheets=5", "--Print:MemberFiles=6", "--Print:AddressBytes=40000"]);
 }
