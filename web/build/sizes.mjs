@@ -15,7 +15,7 @@ const budgets = new Map([
   ['notifications.html', 20_800],
   ['permit.html', 13_800],
   ['print.html', 39_500],
-  ['reader.html', 97_000],
+  ['reader.html', 102_000],
   ['scanner-check.html', 34_000],
   ['terminal.html', 35_000],
   ['sw.js', 20_800],

@@ -19,12 +19,16 @@ import { createTicketTypeLabel } from './ticket-type-label';
 /**
  * Creates a search result: the attendee's name, ticket type and status, and a button that scans the ticket.
  * @param direction The direction of that scan, or null if the reader only verifies tickets.
- * @param readerContext Its `knownSession` is left out, because the list's heading names it.
+ * @param readerContext Its `knownSession` is left out, because the list's heading names it. With `hasDeviceFault`,
+ * the row claims no status, and leaves the answer to the scan.
  */
 export function createAttendeeRow(
   attendee: FoundAttendee,
   direction: Direction | null,
-  readerContext: RefusalContext & { readonly knownSession?: string | undefined },
+  readerContext: RefusalContext & {
+    readonly knownSession?: string | undefined;
+    readonly hasDeviceFault: boolean;
+  },
   onChosen: () => void,
   name = getDisplayName(attendee.certificate),
 ): HTMLElement {
@@ -34,7 +38,10 @@ export function createAttendeeRow(
     (entry) => !isReplacedByTicketType(entry, context),
   );
   const values = new Set([...fields, ...Object.entries(certificate.details ?? {})].map(formatDetail));
-  const { tone, icon, text } = describeAttendee(attendee, direction, context);
+  const isUnknown = readerContext.hasDeviceFault && !certificate.revoked;
+  const { tone, icon, text }: RowStatus = isUnknown
+    ? { tone: 'warning', icon: 'unconfirmed', text: L('Status unknown') }
+    : describeAttendee(attendee, direction, context);
   const session = describeSession(context);
   if (session && session !== text && session !== readerContext.knownSession) values.add(session);
   const parts = [...createTicketTypeLabel(context.rules, certificate), ...values];
@@ -45,7 +52,11 @@ export function createAttendeeRow(
   );
   const status = create('p', 'row-status', ...createIcon(icon), text);
   status.dataset.tone = tone;
-  const action = createActionButton(getActionLabel(attendee, direction), name, onChosen);
+  const action = createActionButton(
+    getActionLabel(isUnknown ? { answer: 'admitted', awaitsExit: true } : attendee, direction),
+    name,
+    onChosen,
+  );
   const row = create('li', 'row', createRowText(name, details, status), action);
   row.dataset.key = certificate.certificate;
   return row;
@@ -56,7 +67,10 @@ export const formatDetail = ([label, value]: [string, string]): string =>
   /\p{L}{4}/u.test(value) || ['company', 'category'].includes(label) ? value : `${label} ${value}`;
 
 /** Returns what a scan would do, or null if it would be refused. */
-function getActionLabel({ answer, awaitsExit }: FoundAttendee, direction: Direction | null): string | null {
+function getActionLabel(
+  { answer, awaitsExit }: Pick<FoundAttendee, 'answer' | 'awaitsExit'>,
+  direction: Direction | null,
+): string | null {
   if (direction === 'exit') return awaitsExit ? L('Check out') : null;
   if (isRefusal(answer)) return null;
   return direction === 'entry' ? L('Check in') : L('Check ticket');

@@ -6,6 +6,7 @@ import {
   type StoredCertificate,
   type StoredReader,
 } from '../shared/database';
+import { ignoreFullStorage } from '../shared/database-connection';
 import { splitNameIntoWords } from '../shared/names';
 import { searchCertificates, type FoundCertificates } from '../shared/reader-api';
 import { yieldToScans } from '../shared/scan-priority';
@@ -16,6 +17,7 @@ import { getCertificateAt, type Snapshot } from '../shared/snapshot/snapshot';
 import { loadSnapshot } from '../shared/snapshot/storage';
 import {
   findCertificateByBarcode,
+  merge,
   mergeWithSnapshot,
   readStoredCertificates,
   rememberCertificate,
@@ -37,7 +39,7 @@ export interface SearchResult {
   readonly hasBookings: boolean;
 }
 
-export type OnlineSearchProblem = 'not-found' | 'offline' | 'limited' | 'failed';
+export type OnlineSearchProblem = 'not-found' | 'offline' | 'limited' | 'no-answer' | 'failed';
 
 /** What is searched: the snapshot, and the certificates that have changed since. */
 interface SearchIndex {
@@ -49,7 +51,7 @@ interface SearchIndex {
 
 interface OnlineMatches {
   readonly text: string;
-  readonly ids: readonly string[];
+  readonly certificates: readonly StoredCertificate[];
   readonly more: boolean;
 }
 
@@ -95,7 +97,8 @@ export class AttendeeSearch {
   async findOnline(text: string): Promise<OnlineSearchProblem | null> {
     const reply = await searchCertificates(this.session.reader.uuid, text);
     if (reply.kind === 'offline') return 'offline';
-    if (reply.kind !== 'ok') return reply.kind === 'unknown' && reply.isRateLimited ? 'limited' : 'failed';
+    if (reply.kind === 'unknown') return reply.isRateLimited ? 'limited' : 'no-answer';
+    if (reply.kind === 'refused') return 'failed';
     await this.setMatches(text, reply.value);
     return reply.value.certificates.length === 0 ? 'not-found' : null;
   }
@@ -160,7 +163,7 @@ export class AttendeeSearch {
     if (!this.index) await this.prepare();
     const index = await this.index!;
     const online = this.hasSearchedOnline(text) ? this.online : null;
-    const matches = new Matches(index, new NameQuery(text), online?.ids ?? []);
+    const matches = new Matches(index, new NameQuery(text), online?.certificates ?? []);
 
     matches.addFoundOnline();
     matches.addChanged();
@@ -179,9 +182,10 @@ export class AttendeeSearch {
   }
 
   private async setMatches(text: string, { certificates, more }: FoundCertificates): Promise<void> {
-    await this.remember(certificates);
+    await this.remember(certificates).catch(ignoreFullStorage);
     await this.prepare();
-    this.online = { text, ids: certificates.map(({ certificate }) => certificate), more };
+    const campaign = this.session.reader.campaign.slug;
+    this.online = { text, certificates: certificates.map((found) => ({ ...found, campaign })), more };
   }
 
   private async remember(certificates: FoundCertificates['certificates']): Promise<void> {
@@ -217,6 +221,7 @@ export class AttendeeSearch {
 
 /** Collects matching tickets by rank. Each rank keeps one more than is shown, which proves that there are more. */
 class Matches {
+  private readonly onlineIds: readonly string[];
   private readonly foundOnline: StoredCertificate[] = [];
   private readonly byRank: Record<Rank, StoredCertificate[]> = {
     wholeWords: [],
@@ -227,14 +232,19 @@ class Matches {
   constructor(
     private readonly index: SearchIndex,
     private readonly query: NameQuery,
-    private readonly onlineIds: readonly string[],
-  ) {}
+    private readonly online: readonly StoredCertificate[],
+  ) {
+    this.onlineIds = online.map(({ certificate }) => certificate);
+  }
 
   addFoundOnline(): void {
     const { changed, snapshot } = this.index;
-    for (const id of this.onlineIds) {
-      const certificate = changed.get(id)?.certificate ?? snapshot.findCertificate(id);
-      if (certificate && !this.isReplaced(certificate)) this.foundOnline.push(certificate);
+    for (const found of this.online) {
+      const stored =
+        changed.get(found.certificate)?.certificate ?? snapshot.findCertificate(found.certificate);
+      // A full storage has not taken what the API found.
+      const certificate = stored ? merge(stored, found) : found;
+      if (!this.isReplaced(certificate)) this.foundOnline.push(certificate);
     }
   }
 

@@ -50,7 +50,9 @@ export class BookingSheet {
     this.sheets.close(this.dialog);
     // A copy of a ticket that was used at another door must not lead to the rest of the booking.
     const isAtThisDoor = result.tone === 'admitted' || (result.tone === 'duplicate' && result.first?.mine);
-    if (isAtThisDoor && !this.resultView.isKioskMode) await this.offer(result, result.certificate);
+    // A full storage does not know who of the booking has come.
+    if (isAtThisDoor && !result.isUnsaved && !this.resultView.isKioskMode)
+      await this.offer(result, result.certificate);
   }
 
   /** Updates the open sheet, and closes it when all attendees are inside. */
@@ -128,8 +130,8 @@ export class BookingSheet {
   }
 
   private render(previews: readonly EntryPreview[]): void {
-    const { reader, now } = this.session;
-    const context = { rules: reader.rules, zone: reader.zone, now };
+    const { reader, now, hasDeviceFault } = this.session;
+    const context = { rules: reader.rules, zone: reader.zone, now, hasDeviceFault };
     const previewsById = new Map(previews.map((other) => [other.certificate.certificate, other]));
     this.order = [...new Set([...this.order, ...previewsById.keys()])];
     const others = this.order.flatMap((id) => previewsById.get(id) ?? []);

@@ -1,6 +1,7 @@
+import { isResponseOverdue } from '../shared/reader-api';
 import type { SyncResult } from '../shared/sync';
 
-/** Whether the API is reachable. `slow` means that the last request got no usable response. */
+/** Whether the API is reachable. `slow` means that a response is overdue, or that the last one was unusable. */
 export type Connectivity = 'online' | 'offline' | 'slow';
 
 /** After this many timeouts in a row, scans are decided locally until the API answers a background request. */
@@ -13,6 +14,8 @@ const skipAfterNetworkErrorMs = 10_000;
  * does not wait for a timeout on every scan.
  */
 export class ConnectivityTracker {
+  /** Whether the API answered the last sync without storing its scans. Questions are still sent to it. */
+  hasUnstoredScans = false;
   private timeoutCount = 0;
   private skipApiUntil = 0;
   private lastStatus: Connectivity = 'online';
@@ -20,7 +23,9 @@ export class ConnectivityTracker {
   constructor(private readonly onChange: (status: Connectivity) => void) {}
 
   get status(): Connectivity {
-    return navigator.onLine ? this.lastStatus : 'offline';
+    if (!navigator.onLine) return 'offline';
+    const isWaiting = isResponseOverdue() || this.hasUnstoredScans;
+    return this.lastStatus === 'online' && isWaiting ? 'slow' : this.lastStatus;
   }
 
   /** Whether to decide scans locally without calling the API. Background syncs continue to try the API. */

@@ -69,9 +69,10 @@ export class DoorsView {
 
   render(lastSync: number | null): void {
     this.lastSyncAt = lastSync;
+    this.peers.followStorage();
     const doors = this.peers.getDoors(lastSync);
     this.doors = doors;
-    const { supportsLinks } = this.peers;
+    const supportsLinks = this.peers.supportsLinks && !this.session.isStorageFull;
     const isOffline = this.session.connectivity.status !== 'online';
     const hasUnreachableDoor = doors.some(({ route }) => route === 'broken' || route === 'silent');
     const isIsolated = supportsLinks && isOffline && doors.every(({ route }) => route === 'silent');

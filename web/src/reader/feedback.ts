@@ -28,6 +28,15 @@ const acceptedFeedback = {
 
 const questionFeedback = { vibration: [200, 80, 60], notes: [createNote('triangle', 660, 0, 0.35)] };
 
+const faultFeedback = {
+  vibration: [60, 60, 60, 60, 60],
+  notes: [
+    createNote('triangle', 700, 0, 0.09),
+    createNote('triangle', 700, 0.16, 0.09),
+    createNote('triangle', 500, 0.32, 0.2),
+  ],
+};
+
 /** The sound and vibration of each result, distinct enough to recognise without looking at the screen. */
 const feedbackByTone = {
   valid: acceptedFeedback,
@@ -40,14 +49,8 @@ const feedbackByTone = {
   note: questionFeedback,
   repeat: questionFeedback,
   refused: { vibration: [500], notes: [createNote('square', 150, 0, 0.7)] },
-  unconfirmed: {
-    vibration: [60, 60, 60, 60, 60],
-    notes: [
-      createNote('triangle', 700, 0, 0.09),
-      createNote('triangle', 700, 0.16, 0.09),
-      createNote('triangle', 500, 0.32, 0.2),
-    ],
-  },
+  unconfirmed: faultFeedback,
+  unchecked: faultFeedback,
 } satisfies Record<ScanResult['tone'], unknown>;
 
 export const isSoundOn = (): boolean => localData.getItem(storageKey) !== 'off';

@@ -1,4 +1,5 @@
 import { runWithDatabase, type ActorsDb, type StoredReader } from '../shared/database';
+import { isStorageFull } from '../shared/database-connection';
 import { withdrawQuestion } from '../shared/tally/questions';
 import { isPassageRecord } from '../shared/tally/records';
 import { recordUndo } from '../shared/tally/scans';
@@ -27,7 +28,8 @@ export class InterruptedScan {
         return await evaluate(db);
       } catch (error) {
         // Local storage keeps the event if the page has to reload before the database is back.
-        if (this.eventInProgress !== null) localData.setItem(this.storageKey, this.eventInProgress);
+        if (this.eventInProgress !== null && !isStorageFull(error))
+          localData.setItem(this.storageKey, this.eventInProgress);
         throw error;
       }
     }, this.getDatabase);

@@ -6,10 +6,13 @@ import { setUpLanguage } from '../i18n/page';
 import { parseReaderPath } from '../shared/worker-bridge';
 import { getValidityAt } from '../shared/certificate';
 import { onDatabaseTrouble, openDatabase, runWithDatabase, type StoredReader } from '../shared/database';
+import { isStorageFull } from '../shared/database-connection';
+import { silenceMs } from '../shared/reader-api';
 import { countPending } from '../shared/tally/outbox';
 import { create } from '../ui/dom';
 import { registerServiceWorker } from '../ui/service-worker';
 import { ReaderController } from './reader-controller';
+import { isClockDoubt } from './device-clock';
 import { installationOffer } from './installation';
 import { notices, showDatabaseErrorNotice } from './notices';
 import type { ServiceWorkerState } from './offline-readiness';
@@ -45,6 +48,7 @@ function main(): void {
     installationOffer.listen();
     onDatabaseTrouble((trouble) => {
       if (trouble === 'blocked') showDatabaseErrorNotice();
+      else if (trouble === 'full') session?.handleFullStorage();
       else void reopenDatabase(reloadWithDirection).then(resumeAfterStorageLoss).catch(console.error);
     });
     void openReader(address.reader);
@@ -111,17 +115,22 @@ async function openReader(uuid: string): Promise<void> {
     isNewScanner ??= !stored;
     offerUpdate();
     if (!stored) preloadLibraries();
-    const reply = stored ? ({ kind: 'ok', value: stored } as const) : await fetchAndStoreReader(uuid);
+    const reply = stored ? ({ kind: 'ok', value: stored } as const) : await fetchFirstConfiguration(uuid);
     if (reply.kind === 'ok') await startReader(reply.value, stored !== undefined);
     else if (reply.kind === 'refused') await showReaderRejection(uuid, reply);
-    else waitForNetwork(uuid);
+    else waitForNetwork(uuid, reply.kind === 'offline' ? 'offline' : 'silent');
   } catch (error) {
     console.error(error);
     isNewScanner ??= false;
     offerUpdate();
-    startScreen.show({ kind: 'storage' });
+    startScreen.show({ kind: isStorageFull(error) ? 'storage-full' : 'storage' });
     if (!session) self.setTimeout(() => void openReader(uuid), retryDelayMs);
   }
+}
+
+function fetchFirstConfiguration(uuid: string): ReturnType<typeof fetchAndStoreReader> {
+  const timer = self.setTimeout(() => startScreen.show({ kind: 'silent' }), silenceMs);
+  return fetchAndStoreReader(uuid).finally(() => self.clearTimeout(timer));
 }
 
 /**
@@ -155,15 +164,19 @@ async function startReader(reader: StoredReader, mayBeOutdated: boolean): Promis
 async function onSessionChanged(): Promise<void> {
   if (!session || !controller) return;
   await session.correctForClockJump();
-  const { reader, readerRejection } = session;
-  const validity = getValidityAt(reader, session.now);
-  if (validity !== 'valid') {
+  const { reader, readerRejection, clockState, now } = session;
+  const validity = getValidityAt(reader, now);
+  if (validity !== 'valid' && !isClockDoubt(clockState)) {
     controller.stopScanning();
     const time = validity === 'expired' ? reader.validityEnd : reader.validityStart;
-    startScreen.show({ kind: validity, time: time! }, await countUnsentScans(reader.uuid));
+    const deviceTime = clockState === 'measured' || readerRejection ? null : now;
+    startScreen.show({ kind: validity, time: time!, deviceTime }, await countUnsentScans(reader.uuid));
   } else if (readerRejection) {
     controller.stopScanning();
     await showReaderRejection(reader.uuid, readerRejection);
+  } else if (validity !== 'valid' && isClockDoubt(clockState)) {
+    controller.stopScanning();
+    startScreen.show({ kind: 'clock', doubt: clockState, time: now }, await countUnsentScans(reader.uuid));
   } else {
     startScreen.hide();
   }
@@ -181,8 +194,8 @@ async function showReaderRejection(
 
 const countUnsentScans = async (uuid: string): Promise<number> => countPending(await openDatabase(), uuid);
 
-function waitForNetwork(uuid: string): void {
-  startScreen.show({ kind: 'offline' });
+function waitForNetwork(uuid: string, kind: 'offline' | 'silent'): void {
+  startScreen.show({ kind });
   const retry = () => {
     self.clearTimeout(timer);
     self.removeEventListener('online', retry);

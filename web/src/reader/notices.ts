@@ -1,10 +1,13 @@
 import { L } from '../i18n';
 import { button, byId, create } from '../ui/dom';
+import { describeStorageError } from './fault-texts';
 
 /** The severity of each notice. If there is not room for all, those higher in this list are shown. */
 const noticeLevels = {
   database: 'error',
   'undo-limit': 'error',
+  storage: 'error',
+  clock: 'error',
   refused: 'error',
   full: 'error',
   'badge-failed': 'error',
@@ -18,6 +21,7 @@ const noticeLevels = {
   doors: 'warning',
   eviction: 'warning',
   memory: 'warning',
+  'clock-offset': 'warning',
   update: 'info',
   early: 'warning',
   install: 'info',
@@ -84,7 +88,5 @@ export function showDismissibleNotice(id: NoticeId, text: () => string): void {
 }
 
 export function showDatabaseErrorNotice(): void {
-  notices.show('database', {
-    text: () => L('Scans cannot be saved on this device. Close other tabs or restart the browser.'),
-  });
+  notices.show('database', { text: describeStorageError });
 }

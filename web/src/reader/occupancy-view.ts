@@ -2,6 +2,7 @@ import { formatNumber, L, N } from '../i18n';
 import { getZone } from '../shared/admission/rules';
 import type { Occupancy } from '../shared/tally/counters';
 import { byId, create, setText } from '../ui/dom';
+import { isClockDoubt } from './device-clock';
 import { playFeedback } from './feedback';
 import { notices } from './notices';
 import type { ReaderSession } from './reader-session';
@@ -43,13 +44,16 @@ export class OccupancyView {
    * connected phone to phone.
    */
   render(occupancy: Occupancy | null, doorsKnownAt: number | null): void {
-    const counters = occupancy?.heardAt ? { ...occupancy, heardAt: occupancy.heardAt } : null;
+    // The automatic check-outs and the age of the count depend on the time.
+    const hasTime = !isClockDoubt(this.session.clockState);
+    const counters = hasTime && occupancy?.heardAt ? { ...occupancy, heardAt: occupancy.heardAt } : null;
     this.counters = counters;
     this.button.hidden =
       counters === null || (counters.limit === null && counters.entries + counters.inside === 0);
     if (!counters) return;
     const age = Math.max(0, this.session.now - counters.heardAt);
-    this.isEstimate = this.session.connectivity.status !== 'online' || age > estimateAfterSeconds;
+    const isFollowing = this.session.connectivity.status === 'online' && !this.session.isStorageFull;
+    this.isEstimate = !isFollowing || age > estimateAfterSeconds;
     const doorsAge = Math.min(age, Math.max(0, this.session.now - (doorsKnownAt ?? 0)));
     setText(byId('counter-text'), formatOccupancy(counters, this.isEstimate ? doorsAge : null));
     const isFull = counters.limit !== null && counters.inside >= counters.limit;
@@ -66,11 +70,12 @@ export class OccupancyView {
   /** Returns the text for the status line, such as "521 present", or an empty string if there is nothing to count. */
   getSummary(): string {
     if (!this.counters || this.button.hidden) return '';
-    const { inside, limit } = this.counters;
+    const { inside, limit, heardAt } = this.counters;
     const { rules, zone } = this.session.reader;
+    const age = this.isEstimate ? ` · ${formatAgo(this.session.now - heardAt)}` : '';
     // Those who were counted here may have moved on or left since.
-    if (getZone(rules, zone).headCount) return N('{count} counted', '{count} counted', inside);
-    if (this.isEstimate) return N('About {count} present', 'About {count} present', inside);
+    if (getZone(rules, zone).headCount) return N('{count} counted', '{count} counted', inside) + age;
+    if (this.isEstimate) return N('About {count} present', 'About {count} present', inside) + age;
     if (limit === null) return N('{count} present', '{count} present', inside);
     return N('{count} of {limit} present', '{count} of {limit} present', inside, {
       limit: formatNumber(limit),

@@ -37,6 +37,7 @@ export class PeerManager {
   private relayTimer: number | null = null;
   private refreshTimer: number | null = null;
   private knownScanCount = 0;
+  private isSuspended = false;
 
   constructor(
     private readonly session: ReaderSession,
@@ -69,7 +70,7 @@ export class PeerManager {
    */
   async startLinksWithLock(options: LockOptions): Promise<void> {
     await this.pendingLockRequest;
-    if (this.mesh || !this.supportsLinks) return;
+    if (this.mesh || !this.supportsLinks || this.isSuspended) return;
     this.pendingLockRequest = new Promise((resolve) => {
       const holdLock = async (lock: object | null) => {
         if (lock) await this.start();
@@ -83,6 +84,14 @@ export class PeerManager {
       lockRequest.catch(() => resolve(this.stop()));
     });
     await this.pendingLockRequest;
+  }
+
+  /** Closes the links while the storage is full. Linked doors would count on scans that this phone cannot share. */
+  followStorage(): void {
+    if (this.isSuspended === this.session.isStorageFull) return;
+    this.isSuspended = this.session.isStorageFull;
+    if (this.isSuspended) this.stop();
+    else this.startOrRefreshLinks().catch(console.warn);
   }
 
   /** Sends new local scans and undos to the peers. */

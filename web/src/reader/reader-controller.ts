@@ -1,5 +1,6 @@
 import { L } from '../i18n';
 import type { StoredCertificate } from '../shared/database';
+import { isStorageFull } from '../shared/database-connection';
 import { yieldToScans } from '../shared/scan-priority';
 import { getDataVersion } from '../shared/snapshot/storage';
 import { getLastFullSync } from '../shared/tally/cursors';
@@ -8,10 +9,13 @@ import { byId } from '../ui/dom';
 import { requestBackgroundSync } from '../ui/service-worker';
 import { BookingSheet } from './booking-sheet';
 import { CameraView } from './camera-view';
+import { isClockDoubt } from './device-clock';
+import { DeviceNotices } from './device-notices';
 import { DirectionSwitch } from './direction-switch';
 import { OccupancyView } from './occupancy-view';
 import { EarlyNotice } from './early-notice';
 import { describeApiError } from './error-messages';
+import { describeFullStorage, describeStorageError } from './fault-texts';
 import { playFeedback } from './feedback';
 import { installationOffer } from './installation';
 import { listenToKeyboardScanner } from './keyboard-scanner';
@@ -56,6 +60,7 @@ export class ReaderController {
   private readonly kioskMode: KioskMode;
   private readonly scanQueue: ScanQueue;
   private readonly statusBar: StatusBar;
+  private readonly deviceNotices: DeviceNotices;
   private readonly occupancyView: OccupancyView;
   private readonly searchPanel: SearchPanel;
   private readonly directionSwitch: DirectionSwitch;
@@ -70,6 +75,7 @@ export class ReaderController {
   private status: SessionStatus | null = null;
   private isRefreshing = false;
   private isRefreshPending = false;
+  private hadDeviceFault = false;
   private lastScannedText = '';
 
   constructor(
@@ -83,6 +89,7 @@ export class ReaderController {
       (result) => this.handleResult(result),
     );
     this.statusBar = new StatusBar(session, getServiceWorkerState);
+    this.deviceNotices = new DeviceNotices(session);
     this.directionSwitch = new DirectionSwitch(session);
     this.zoneSwitch = new ZoneSwitch(
       session,
@@ -169,7 +176,7 @@ export class ReaderController {
       notices.hide('database');
       this.reviewList?.scheduleRefresh();
       this.rollView?.markOutdated();
-      this.searchPanel.isDownloadComplete = this.status.isComplete;
+      this.searchPanel.isDownloadComplete = this.status.isComplete && !this.session.isStorageFull;
       // Scans can wait for the next redraw, but the operator may be reading details that have just changed.
       const hasSameTickets = cursor.certificatesAt === previous?.cursor.certificatesAt;
       if (hasSameTickets && this.status.isComplete === previous?.isComplete)
@@ -204,8 +211,14 @@ export class ReaderController {
     this.occupancyView.render(this.status?.occupancy ?? null, this.doorsView?.allDoorsUpToDateAt ?? null);
     this.statusBar.render(this.status, this.occupancyView.getSummary());
     this.renderRoll();
-    this.earlyNotice.render(this.session.reader, this.session.now);
-    for (const part of [this.directionSwitch, this.recentScans, this.walkInForm]) part.render();
+    if (this.hadDeviceFault !== this.session.hasDeviceFault) this.reloadLists();
+    this.hadDeviceFault = this.session.hasDeviceFault;
+    this.earlyNotice.render(
+      this.session.reader,
+      isClockDoubt(this.session.clockState) ? Infinity : this.session.now,
+    );
+    for (const part of [this.deviceNotices, this.directionSwitch, this.recentScans, this.walkInForm])
+      part.render();
   }
 
   private renderRoll(): void {
@@ -340,13 +353,14 @@ export class ReaderController {
     void this.bookingSheet.handleResult(result).catch(console.warn);
     void this.showName(result).catch(console.warn);
     // Metadata is for staff, and a kiosk faces the attendees.
-    if (result.tone !== 'refused' && !this.resultView.isKioskMode) void this.showMetadata(result.certificate);
+    if (result.tone !== 'refused' && result.tone !== 'unchecked' && !this.resultView.isKioskMode)
+      void this.showMetadata(result.certificate);
     await this.syncIfNeeded();
   }
 
   /** Starts a sync if the scan has left anything to upload, or a question that may have to be withdrawn. */
   private async syncIfNeeded(): Promise<void> {
-    if (!(await this.session.hasUnfinishedScans())) return;
+    if (!this.session.isStorageFull && !(await this.session.hasUnfinishedScans())) return;
     this.session.syncLoop.requestSync();
     await requestBackgroundSync();
   }
@@ -371,7 +385,14 @@ export class ReaderController {
   /** @param showsNotice False for the attendance list, which shows the effect in the attendee's row. */
   private async undo(event: string, showsNotice = true): Promise<void> {
     this.bookingSheet.stop();
-    const isUndone = await this.session.undo(event);
+    let isUndone: boolean;
+    try {
+      isUndone = await this.session.undo(event);
+    } catch (error) {
+      console.error(error);
+      const describeCause = isStorageFull(error) ? describeFullStorage : describeStorageError;
+      return showDismissibleNotice('undo-limit', () => `${L('The scan was not undone.')} ${describeCause()}`);
+    }
     void this.bookingSheet.refresh().catch(console.warn);
     this.reloadLists();
     if (!isUndone) return showUndoLimitNotice();

@@ -1,6 +1,7 @@
 import { broadcastDatabaseChange, onDatabaseChanged } from '../shared/worker-bridge';
-import { ClockJumpDetector, estimateOffsetAfterJump, estimateApiTime } from '../shared/clock';
+import { estimateApiTime } from '../shared/clock';
 import {
+  checkRoom,
   openDatabase,
   runWithDatabase,
   type Direction,
@@ -8,6 +9,7 @@ import {
   type StoredReader,
   type TallyRecord,
 } from '../shared/database';
+import { ignoreFullStorage, isStorageFull } from '../shared/database-connection';
 import { toHex } from '../shared/hex';
 import { ReconnectingHub } from '../shared/hub';
 import { hasScansToRelay } from '../shared/relay';
@@ -17,6 +19,7 @@ import {
   fetchReaderConfiguration,
   fetchReadersLastSeen,
   fetchCertificateMetadata,
+  isLinkRejection,
   parseCounters,
   parseEventReply,
   protocolVersion,
@@ -51,6 +54,7 @@ import {
 } from '../shared/tally/walk-ins';
 import { AttendeeSearch } from './attendee-search';
 import { ConnectivityTracker } from './connectivity-tracker';
+import { DeviceClock, isClockDoubt, type ClockState } from './device-clock';
 import { ScanEvaluator } from './scan-evaluator';
 import type { BarcodeProblem, ShortCodeProblem } from './scan-result';
 import { isInMemory } from './storage';
@@ -94,16 +98,13 @@ export class ReaderSession {
   selectedDirection: Direction = 'entry';
   /** The error with which the API last rejected this reader, or null if the API accepts the reader. */
   readerRejection: Extract<ApiFailure, { kind: 'refused' }> | null = null;
+  /** Whether a write has failed for lack of space, and no sync has found room since. */
+  isStorageFull = false;
   /** The links to other phones, or null until `DoorsView`, which is loaded lazily, sets this field. */
   doors: { readonly areAllReachable: boolean } | null = null;
   private readonly hub: ReconnectingHub;
   private readonly synchroniser: Synchroniser;
-  private readonly clockJumpDetector = new ClockJumpDetector();
-  /**
-   * Forward jumps of the device clock that were treated as the phone waking from sleep, in seconds. Cleared
-   * each time the API supplies the real time.
-   */
-  private ignoredJumps: number[] = [];
+  private readonly clock: DeviceClock;
   private pendingClockCorrection: Promise<unknown> = Promise.resolve();
   private needsConfigurationRefresh = false;
   private isHubConnected = false;
@@ -114,7 +115,8 @@ export class ReaderSession {
     private readonly onChange: () => void,
     onDownloadProgress: () => void = onChange,
   ) {
-    this.reader = restoreZone(reader);
+    this.clock = new DeviceClock(reader);
+    this.reader = this.clock.dropObsoleteOffset(restoreZone(reader));
     this.connectivity = new ConnectivityTracker(onChange);
     // Web Locks are unavailable when storage is blocked.
     this.synchroniser = new Synchroniser(!isInMemory, onDownloadProgress);
@@ -163,6 +165,26 @@ export class ReaderSession {
     return this.connectivity.isKnownToBeDown;
   }
 
+  get clockState(): ClockState {
+    return this.clock.getState(this.reader);
+  }
+
+  /** Whether a full storage or a wrong clock keeps this device from knowing who is present or may enter. */
+  get hasDeviceFault(): boolean {
+    return this.isStorageFull || isClockDoubt(this.clockState);
+  }
+
+  confirmClock(): void {
+    this.clock.confirm(this.reader);
+    this.onChange();
+  }
+
+  handleFullStorage(): void {
+    if (this.isStorageFull) return;
+    this.isStorageFull = true;
+    this.onChange();
+  }
+
   switchZone(zone: string): void {
     this.reader = chooseZone(this.reader, zone);
     this.onChange();
@@ -175,7 +197,7 @@ export class ReaderSession {
 
   /** Detects a jump of the device clock and waits until `now` has been corrected for it. */
   async correctForClockJump(): Promise<void> {
-    const jump = this.clockJumpDetector.takeJumpSeconds();
+    const jump = this.clock.jumps.takeJumpSeconds();
     if (jump !== 0) this.pendingClockCorrection = this.handleClockJump(jump).catch(console.error);
     await this.pendingClockCorrection;
   }
@@ -243,7 +265,7 @@ export class ReaderSession {
   async refreshReadersLastSeen(): Promise<boolean> {
     const reply = this.connectivity.isKnownToBeDown ? null : await fetchReadersLastSeen(this.reader.uuid);
     if (reply?.kind !== 'ok') return false;
-    await (await openDatabase()).put('meta', reply.value, this.lastSeenStorageKey);
+    await (await openDatabase()).put('meta', reply.value, this.lastSeenStorageKey).catch(ignoreFullStorage);
     return true;
   }
 
@@ -277,6 +299,7 @@ export class ReaderSession {
 
   /** Undoes an entry or exit made on this device. Returns false if the ticket has reached the undo limit. */
   async undo(event: string): Promise<boolean> {
+    await runWithDatabase((db) => this.evaluator.unsavedScans.moveTo(db));
     if (await runWithDatabase((db) => exceedsUndoLimit(db, this.reader, event))) return false;
     await runWithDatabase((db) => recordUndo(db, this.reader, event));
     this.syncLoop.requestSync();
@@ -309,15 +332,20 @@ export class ReaderSession {
   async findByShortCode(code: string): Promise<StoredCertificate | ShortCodeProblem> {
     const reply = await fetchCertificateByShortCode(this.reader.uuid, code);
     if (reply.kind === 'ok') return { ...reply.value, campaign: this.reader.campaign.slug };
-    if (reply.kind === 'refused') return 'not-found';
-    return reply.kind === 'offline' || reply.retryAfterSeconds === null ? 'offline' : 'limited';
+    if (reply.kind === 'refused') return this.handleLinkRejection(reply) ? 'no-answer' : 'not-found';
+    if (reply.kind === 'unknown' && reply.isRateLimited) return 'limited';
+    this.connectivity.recordResult(reply.kind);
+    // If only this request was lost, the sync brings the phone back online.
+    this.syncLoop.requestSync();
+    return reply.kind === 'offline' ? 'offline' : 'no-answer';
   }
 
   async findByBarcode(barcode: string, immediate: boolean): Promise<StoredCertificate | BarcodeProblem> {
     if (this.isApiDown) return 'unsynced-barcode';
     const reply = await fetchCertificateByBarcode(this.reader.uuid, { barcode, immediate }, httpTimeoutMs);
     if (reply.kind === 'ok') return { ...reply.value, campaign: this.reader.campaign.slug };
-    if (reply.kind === 'refused') return 'unknown-barcode';
+    if (reply.kind === 'refused')
+      return this.handleLinkRejection(reply) ? 'unsynced-barcode' : 'unknown-barcode';
     if (reply.kind === 'unknown' && reply.isRateLimited) return 'too-many-barcodes';
     this.connectivity.recordResult(reply.kind);
     return 'unsynced-barcode';
@@ -351,7 +379,7 @@ export class ReaderSession {
     if (reply.kind === 'ok') {
       this.reader = chooseZone(reply.value, this.reader.zone);
       this.readerRejection = null;
-      this.ignoredJumps = [];
+      this.clock.recordMeasurement();
       if (this.reader.snapshotKind !== snapshotKind) this.syncLoop.requestSync();
     }
     if (reply.kind === 'refused') {
@@ -368,7 +396,7 @@ export class ReaderSession {
     const getKeyIds = () => this.reader.keys.map(({ kid }) => kid).join();
     const before = getKeyIds();
     // A storage error must not stop the scan queue.
-    await this.refreshConfiguration().catch(console.warn);
+    await withTimeout(httpTimeoutMs, this.refreshConfiguration().catch(console.warn));
     return getKeyIds() !== before;
   }
 
@@ -415,13 +443,19 @@ export class ReaderSession {
     return withTimeout(hubTimeoutMs, reply);
   }
 
+  /** Returns whether the API rejected the scanner's link. The page then shows that instead of the scanner. */
+  private handleLinkRejection(reply: ApiFailure): boolean {
+    const isRejected = isLinkRejection(reply);
+    if (isRejected) this.refreshConfiguration().catch(console.warn);
+    return isRejected;
+  }
+
   private async handleClockJump(jump: number): Promise<void> {
-    const clockOffset = estimateOffsetAfterJump(this.reader.clockOffset, jump, this.ignoredJumps);
-    if (jump > 0 && clockOffset === this.reader.clockOffset) this.ignoredJumps.push(jump);
-    if (clockOffset !== this.reader.clockOffset) {
-      this.reader = { ...this.reader, clockOffset };
-      await saveClockOffset(await openDatabase(), this.reader);
-    }
+    const { clockOffset } = this.reader;
+    this.reader = this.clock.applyJump(this.reader, jump);
+    if (clockOffset !== this.reader.clockOffset)
+      await saveClockOffset(await openDatabase(), this.reader).catch(ignoreFullStorage);
+    this.onChange();
     await withTimeout(this.connectivity.isKnownToBeDown ? 0 : httpTimeoutMs, this.refreshConfiguration());
   }
 
@@ -430,10 +464,47 @@ export class ReaderSession {
   }
 
   private async synchronise(): Promise<SyncResult> {
+    try {
+      const wasFull = this.isStorageFull;
+      if (wasFull) {
+        await checkRoom(await openDatabase());
+        this.synchroniser.requestCertificates();
+      }
+      const result = await this.syncAndPrune();
+      if (wasFull) {
+        this.isStorageFull = false;
+        // The last configuration may not have been stored.
+        this.needsConfigurationRefresh = true;
+      }
+      return result;
+    } catch (error) {
+      if (!isStorageFull(error)) throw error;
+      this.isStorageFull = true;
+      return this.uploadWithoutSaving();
+    }
+  }
+
+  private async uploadWithoutSaving(): Promise<SyncResult> {
+    const { tally } = this.reader;
+    const reply = tally
+      ? await this.evaluator.unsavedScans.upload(await openDatabase())
+      : await fetchReaderConfiguration(this.reader.uuid);
+    if (reply.kind !== 'ok') return reply;
+    if (this.needsConfigurationRefresh) await this.refreshConfiguration();
+    // The count makes the next sync follow within seconds, to look for room again.
+    return { kind: 'synced', unconfirmedCount: 1 };
+  }
+
+  private async syncAndPrune(): Promise<SyncResult> {
     const result = await this.syncScansAndCertificates();
     // Delete data only while the API is reachable, which is when it can be downloaded again if needed.
     const isApiReachable = result.kind === 'synced' || result.kind === 'refused';
-    if (isApiReachable && performance.now() - this.prunedAt >= pruneIntervalMs) {
+    // A wrong clock would make recent data look old.
+    if (
+      isApiReachable &&
+      !isClockDoubt(this.clockState) &&
+      performance.now() - this.prunedAt >= pruneIntervalMs
+    ) {
       this.prunedAt = performance.now();
       await deleteOldData(await openDatabase(), this.now);
       await deletePastSessions(await openDatabase(), this.reader);
@@ -444,6 +515,7 @@ export class ReaderSession {
   private async syncScansAndCertificates(): Promise<SyncResult> {
     await this.correctForClockJump();
     const db = await openDatabase();
+    await this.evaluator.unsavedScans.moveTo(db);
     await this.evaluator.interruptedScan.undoIfStored(db);
     // A full disk must not keep scans from being uploaded.
     await removeObsoleteNames(db).catch(console.error);
@@ -464,6 +536,7 @@ export class ReaderSession {
   }
 
   private onSyncStateChanged(result: SyncResult | null): void {
+    if (result?.kind === 'synced') this.connectivity.hasUnstoredScans = result.isUnstored === true;
     if (result) this.connectivity.recordResult(result.kind);
     if (result?.kind === 'refused') void this.refreshConfiguration();
     if (result?.kind === 'synced') broadcastDatabaseChange();
@@ -471,11 +544,13 @@ export class ReaderSession {
   }
 
   private async handleEventsMessage(message: unknown): Promise<void> {
+    if (this.isStorageFull) return;
     if (!(await applyPush(await openDatabase(), this.reader, message))) this.syncLoop.requestSync();
     this.notifyDatabaseChanged();
   }
 
   private async handleCountersMessage(message: unknown): Promise<void> {
+    if (this.isStorageFull) return;
     await yieldToScans();
     await saveCounters(await openDatabase(), this.reader, parseCounters(message));
     this.onChange();
@@ -492,12 +567,12 @@ export class ReaderSession {
 const withTimeout = <T>(timeoutMs: number, work: Promise<T> | null): Promise<T | null> =>
   Promise.race([work, new Promise<null>((resolve) => self.setTimeout(() => resolve(null), timeoutMs))]);
 
-/** Fetches the reader's configuration and stores it durably before returning. */
+/** Fetches the reader's configuration, and stores it durably before returning unless the storage is full. */
 export async function fetchAndStoreReader(uuid: string): Promise<ApiReply<StoredReader>> {
   let reply = await fetchReaderConfiguration(uuid);
   if (reply.kind === 'ok') reply = { ...reply, value: await withKnownSessions(reply.value) };
   if (reply.kind === 'ok' || reply.kind === 'refused')
-    await runWithDatabase((db) => saveConfigurationReply(db, uuid, reply));
+    await runWithDatabase((db) => saveConfigurationReply(db, uuid, reply)).catch(ignoreFullStorage);
   return reply;
 }
 

@@ -41,9 +41,11 @@ export class RecentScansView {
   }
 
   render(): void {
-    const { reader, connectivity } = this.session;
-    this.toggle.hidden = !reader.tally;
-    byId('recent-scans').hidden = !reader.tally;
+    const { reader, connectivity, isStorageFull } = this.session;
+    // A full storage lacks the newest scans, so an older one would look like the last.
+    const hasList = reader.tally && !isStorageFull;
+    this.toggle.hidden = !hasList;
+    byId('recent-scans').hidden = !hasList;
     byId('recent-offline').hidden = !this.isExpanded || connectivity.status === 'online';
     if (this.hasBadgeButtons !== reader.printsBadges) {
       this.hasBadgeButtons = !this.hasBadgeButtons;

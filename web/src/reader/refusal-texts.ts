@@ -88,10 +88,6 @@ export function explainRefusal(reason: RejectionReason, context: RefusalContext)
   switch (reason) {
     case 'malformed':
       return L('This code is not a ticket.');
-    case 'offline-code':
-      return L('Typed codes need an internet connection. Scan the QR code or search by name.');
-    case 'limited-code':
-      return L('Too many attempts. Wait a moment and try again.');
     case 'too-large':
       return L('This code is too long to be a ticket.');
     case 'forged':
@@ -102,10 +98,6 @@ export function explainRefusal(reason: RejectionReason, context: RefusalContext)
       return L('Ticket not recognised.');
     case 'unknown-barcode':
       return L('This barcode is not on the list of tickets.');
-    case 'unsynced-barcode':
-      return L('This barcode is not on this device. The ticket may have been sold since the last sync.');
-    case 'too-many-barcodes':
-      return L('Too many unknown barcodes. Wait a moment and scan again.');
     case 'revoked':
       return findSession(context)?.calledOff ? L('This session has been called off.') : L('Ticket revoked.');
     case 'blocked':
@@ -128,8 +120,6 @@ export function explainRefusal(reason: RejectionReason, context: RefusalContext)
       return L('This attendee is not checked in.');
     case 'direction':
       return L('This scanner is not set up for this direction.');
-    case 'not-saved':
-      return L('Do not admit. The scan could not be saved on this device.');
   }
 }
 

@@ -1,6 +1,6 @@
 import { isRefusal, type Refusal } from '../shared/admission/answers';
 import { getHighestLimit } from '../shared/admission/rules';
-import { findObjection } from '../shared/admission/terms';
+import { dependsOnTime, findObjection } from '../shared/admission/terms';
 import {
   CertificateVerifier,
   parseShortCode,
@@ -17,17 +17,31 @@ import {
   type StoredReader,
   type TallyRecord,
 } from '../shared/database';
+import { isStorageFull } from '../shared/database-connection';
 import { hashBarcode } from '../shared/barcode-hash';
 import type { EventReply } from '../shared/reader-api';
 import { loadSnapshot, loadSnapshotAt } from '../shared/snapshot/storage';
-import { findCertificateByBarcode, rememberCertificate } from '../shared/tally/certificates';
+import {
+  findCertificateByBarcode,
+  merge,
+  mergeWithoutSaving,
+  rememberCertificate,
+} from '../shared/tally/certificates';
 import { isIncomplete, loadCursor } from '../shared/tally/cursors';
 import { recordAnswer, recordQuestion } from '../shared/tally/online-scan';
 import { isAnswered, resumeQuestion, withdrawQuestion } from '../shared/tally/questions';
 import { isOwn } from '../shared/tally/readers';
 import { isRepeat } from '../shared/tally/repeats';
-import { hasUnconfirmedNote, recordLocalScan, recordRefusal, type Scan } from '../shared/tally/scans';
+import {
+  hasUnconfirmedNote,
+  previewScan,
+  recordLocalScan,
+  recordRefusal,
+  requiresNoteConfirmation,
+  type Scan,
+} from '../shared/tally/scans';
 import { computeVisit, readVisitRecords } from '../shared/tally/visits';
+import { getLastKnownTime, isClockDoubt, withOffset, type ClockState } from './device-clock';
 import { InterruptedScan } from './interrupted-scan';
 import type {
   BarcodeProblem,
@@ -38,6 +52,7 @@ import type {
   ScanResult,
   ShortCodeProblem,
 } from './scan-result';
+import { UnsavedScans } from './unsaved-scans';
 
 /** The members of `ReaderSession` that `ScanEvaluator` uses. */
 export interface ReaderSessionView {
@@ -45,6 +60,8 @@ export interface ReaderSessionView {
   readonly direction: Direction;
   /** Whether recent requests have failed, so that scans should not wait for the API. */
   readonly isApiDown: boolean;
+  readonly clockState: ClockState;
+  readonly isStorageFull: boolean;
   /** Reloads the signing keys and returns whether they changed. */
   refreshKeys(): Promise<boolean>;
   /** Downloads the rules and the certificate changes. Waits only briefly for them. */
@@ -68,6 +85,7 @@ export class ScanEvaluator {
     () => this.session.reader,
     () => this.getDatabase(),
   );
+  readonly unsavedScans = new UnsavedScans(() => this.session.reader);
   /** The barcodes by which the tickets of current scans were found on this device. They are never stored. */
   private readonly barcodes = new WeakMap<StoredCertificate, string>();
   private cachedVerifier: { keys: readonly SigningKey[]; verifier: CertificateVerifier } | null = null;
@@ -112,11 +130,15 @@ export class ScanEvaluator {
   async evaluateAttempt(attempt: ScanAttempt): Promise<ScanResult> {
     if (!this.session.reader.tally) return this.verifyOnly(await this.checkCertificateIfPossible(attempt));
     try {
-      return await this.interruptedScan.runWithRetry((db) => this.recordAndDecide(db, attempt));
+      return await this.interruptedScan
+        .runWithRetry((db) => this.recordAndDecide(db, attempt))
+        .catch((error: unknown) => {
+          if (!isStorageFull(error)) throw error;
+          return this.askWithoutSaving(attempt);
+        });
     } catch (error) {
-      // The scan could not be stored, so reject it.
-      const detail = error instanceof Error ? error.message : String(error);
-      return { ...this.withoutStoredData(attempt), tone: 'refused', reason: 'not-saved', detail };
+      console.error(error);
+      return { ...this.withoutStoredData(attempt), tone: 'unchecked', reason: 'not-saved' };
     }
   }
 
@@ -151,8 +173,9 @@ export class ScanEvaluator {
       if (found === 'unknown-barcode') found = await this.session.findByBarcode(reading, index > 0);
     }
     if (typeof found !== 'string') return this.evaluateCertificate(found);
+    if (found !== 'unknown-barcode') return { tone: 'unchecked', reason: found };
     // Failed lookups are limited, so a serial number of eight digits is not tried as a short code.
-    const mayBeShortCode = found === 'unknown-barcode' && /\D/.test(text);
+    const mayBeShortCode = /\D/.test(text);
     return (mayBeShortCode ? await this.evaluateShortCode(text) : null) ?? this.refuseCode(found, 'unknown');
   }
 
@@ -162,7 +185,8 @@ export class ScanEvaluator {
     if (code === null) return null;
     const found = this.session.isApiDown ? 'offline' : await this.session.findByShortCode(code);
     if (typeof found !== 'string') return this.evaluateCertificate(found);
-    return found === 'not-found' ? null : this.refuseCode(`${found}-code`, null);
+    if (found === 'not-found') return null;
+    return { tone: 'unchecked', reason: found === 'no-answer' ? found : `${found}-code` };
   }
 
   private async findKnownBarcode(readings: readonly string[]): Promise<StoredCertificate | undefined> {
@@ -199,14 +223,18 @@ export class ScanEvaluator {
   private async verifyOnly(stored: CheckedCertificate): Promise<ScanResult> {
     if (stored.attempt.isDeclined) return { ...stored, tone: 'refused', reason: 'declined' };
     const findRefusal = ({ certificate, zone }: CheckedCertificate) => {
-      const { reader } = this.session;
+      const reader = this.readerForLocalAnswer;
       return findObjection(reader.rules, certificate, { zone, time: estimateApiTime(reader) });
     };
     let checked = stored;
-    if (findRefusal(stored)) {
+    if (findRefusal(stored) || isClockDoubt(this.session.clockState)) {
       await this.session.refreshRulesAndCertificates();
       checked = await this.checkCertificateIfPossible(stored.attempt);
     }
+    const { clockState } = this.session;
+    checked = { ...checked, reliesOnClock: this.reliesOnClock(checked) };
+    if (checked.reliesOnClock && isClockDoubt(clockState))
+      return { ...checked, tone: 'unchecked', reason: `clock-${clockState}` };
     const reason = findRefusal(checked);
     if (reason === 'duplicate') return { ...checked, tone: 'duplicate', first: null };
     if (reason) return { ...checked, tone: 'refused', reason };
@@ -216,7 +244,8 @@ export class ScanEvaluator {
   }
 
   private async recordAndDecide(db: ActorsDb, attempt: ScanAttempt): Promise<ScanResult> {
-    const { reader } = this.session;
+    const { reader, clockState, isApiDown } = this.session;
+    await this.unsavedScans.moveTo(db);
     const [{ snapshot, incomplete }, openQuestion] = await Promise.all([
       this.loadDownloadedData(db),
       resumeQuestion(db, reader, attempt),
@@ -234,7 +263,8 @@ export class ScanEvaluator {
       return this.askApi(db, repeated, openQuestion, unconfirmedScanAt);
     }
     const mayBeCard = getHighestLimit(reader.rules, reader.zone) > 0;
-    if (mayBeCard && attempt.direction === 'entry' && !attempt.isRepeatConfirmed) {
+    const lacksTime = isApiDown && isClockDoubt(clockState);
+    if (mayBeCard && !lacksTime && attempt.direction === 'entry' && !attempt.isRepeatConfirmed) {
       const certificate = await rememberCertificate(db, snapshot, attempt.certificate);
       if (await isRepeat(db, reader, certificate))
         return { ...this.toChecked(attempt, certificate, incomplete), tone: 'repeat' };
@@ -290,10 +320,82 @@ export class ScanEvaluator {
     }
   }
 
-  private async decideLocally(db: ActorsDb, checked: CheckedCertificate): Promise<ScanResult> {
+  /** Lets the API answer while the database is full. This device decides nothing, because it could not store it. */
+  private async askWithoutSaving(attempt: ScanAttempt): Promise<ScanResult> {
+    const { reader } = this.session;
+    const { unsavedScans } = this;
+    const db = await this.getDatabase();
+    const id = attempt.certificate.certificate;
+    const snapshot = await loadSnapshot(db, reader);
+    const known = await mergeWithoutSaving(db, snapshot, attempt.certificate);
+    const check = (certificate: StoredCertificate) => ({
+      ...this.toChecked(attempt, certificate, false),
+      isUnsaved: true,
+    });
+    if (attempt.isDeclined) {
+      await unsavedScans.giveUp(db, (question) => question.certificate_uuid === id);
+      return { ...check(known), tone: 'refused', reason: 'declined' };
+    }
+    const isCharged = attempt.direction === 'entry' && !attempt.isRepeatConfirmed;
+    if (isCharged && (unsavedScans.isRepeat(id) || (await isRepeat(db, reader, known))))
+      return { ...check(known), tone: 'repeat' };
+    const history = await readVisitRecords(
+      db.transaction('pointage').store,
+      reader,
+      snapshot,
+      id,
+      reader.zone,
+    );
+    const { answer, dependsOnPeers } = previewScan(reader, toScan(check(known)), history, 0);
+    // The API lacks the ticket or some of its scans, so its answer could be wrong.
+    if (known.isAwaitingIssue || dependsOnPeers)
+      return { ...check(known), tone: 'unchecked', reason: 'storage-full' };
+    if (requiresNoteConfirmation(answer) && hasUnconfirmedNote(attempt, known))
+      return { ...check(known), tone: 'note', event: null };
+
+    const outcome = await unsavedScans.ask(db, attempt);
+    if (typeof outcome === 'string')
+      return {
+        ...check(known),
+        tone: 'unchecked',
+        reason: outcome === 'offline' ? 'storage-full' : 'no-answer',
+      };
+    const { question, reply } = outcome;
+    const checked = check(
+      reply.ticket ? merge(known, { ...reply.ticket, certificate: id, campaign: known.campaign }) : known,
+    );
+    if (requiresNoteConfirmation(question.decision) && hasUnconfirmedNote(attempt, checked.certificate)) {
+      unsavedScans.keepOpen(question.event_uuid);
+      return { ...checked, tone: 'note', event: question.event_uuid };
+    }
+    unsavedScans.close(question);
+    return this.createResult(db, checked, question, null);
+  }
+
+  /** While the clock is in doubt, the answers that do not depend on it are given as of the last known time. */
+  private get readerForLocalAnswer(): StoredReader {
+    const { reader, clockState } = this.session;
+    return isClockDoubt(clockState)
+      ? withOffset(reader, getLastKnownTime(reader) - Date.now() / 1000)
+      : reader;
+  }
+
+  private reliesOnClock({ attempt, certificate, zone }: CheckedCertificate): boolean {
+    const { reader, clockState } = this.session;
+    const isBarred = certificate.revoked || certificate.blocked === true;
+    const isRefusedAnyway = isBarred && attempt.direction === 'entry' && attempt.override.length === 0;
+    if (clockState === 'measured' || isRefusedAnyway) return false;
+    return dependsOnTime(reader.rules, certificate, zone, getLastKnownTime(reader));
+  }
+
+  private async decideLocally(db: ActorsDb, stored: CheckedCertificate): Promise<ScanResult> {
+    const { clockState } = this.session;
+    const checked = { ...stored, reliesOnClock: this.reliesOnClock(stored) };
+    if (checked.reliesOnClock && isClockDoubt(clockState))
+      return { ...checked, tone: 'unchecked', reason: `clock-${clockState}` };
     const record = await recordLocalScan(
       db,
-      this.session.reader,
+      this.readerForLocalAnswer,
       toScan(checked),
       !hasUnconfirmedNote(checked.attempt, checked.certificate),
       (event) => this.interruptedScan.track(event),
@@ -318,7 +420,7 @@ export class ScanEvaluator {
     if (answer !== 'admitted' && answer !== 'left') return { ...scan, tone: 'unconfirmed' };
 
     const local = record.acceptedLocally === true;
-    const max = terms?.policy === 'limited' && !checked.incomplete ? terms.max : null;
+    const max = terms?.policy === 'limited' && !checked.incomplete && !checked.isUnsaved ? terms.max : null;
     return {
       ...scan,
       tone: answer === 'left' ? 'left' : 'admitted',
@@ -372,7 +474,13 @@ export class ScanEvaluator {
   /** Combines the presented certificate with what this device knows about it. */
   private async checkCertificate(db: ActorsDb, attempt: ScanAttempt): Promise<CheckedCertificate> {
     const { snapshot, incomplete } = await this.loadDownloadedData(db);
-    return this.toChecked(attempt, await rememberCertificate(db, snapshot, attempt.certificate), incomplete);
+    const presented = attempt.certificate;
+    const certificate = await rememberCertificate(db, snapshot, presented).catch((error: unknown) => {
+      if (!isStorageFull(error)) throw error;
+      return mergeWithoutSaving(db, snapshot, presented);
+    });
+    // A full database has missed the latest changes.
+    return this.toChecked(attempt, certificate, incomplete || this.session.isStorageFull);
   }
 
   /** Call it before reading a certificate. A download that finished after the certificate was read must not count. */

@@ -23,6 +23,8 @@ type ScanInput =
 const maxQueuedScans = 8;
 /** A refused code that is read again within this time of its last reading is still being held up. */
 const heldCodeIntervalMs = 5_000;
+/** A scan that takes longer than this removes the previous result, which could be taken for its answer. */
+const maxOverlapMs = 400;
 const questionRenewalIntervalMs = (questionLifetimeSeconds * 1000) / 4;
 
 /**
@@ -37,6 +39,7 @@ export class ScanQueue {
   private readonly queuedScans: ScanInput[] = [];
   private scanInProgress: ScanInput | null = null;
   private isRunning = false;
+  private dismissTimer = 0;
   private lastRefusal: { readonly text: string; readonly result: ScanResult; readAt: number } | null = null;
 
   constructor(
@@ -46,6 +49,7 @@ export class ScanQueue {
       | 'result'
       | 'isKioskMode'
       | 'show'
+      | 'dismiss'
       | 'keepShowing'
       | 'showWaitingCount'
       | 'waitUntilReplaceable'
@@ -96,7 +100,9 @@ export class ScanQueue {
   private async keepShownQuestionOpen(): Promise<void> {
     const { result } = this.view;
     const event = result?.tone === 'unconfirmed' || result?.tone === 'note' ? result.event : null;
-    if (event && !document.hidden) await keepQuestionOpen(await openDatabase(), this.session.reader, event);
+    if (!event || document.hidden) return;
+    this.session.evaluator.unsavedScans.keepOpen(event);
+    await keepQuestionOpen(await openDatabase(), this.session.reader, event);
   }
 
   /** Queues a scan. Scans are ignored while a note waits for the operator's choice. */
@@ -117,6 +123,9 @@ export class ScanQueue {
       if (this.isHeldCode(input)) continue;
       this.scanInProgress = input;
       this.onBusy(true);
+      // An attempt continues the displayed scan, or is a tick, whose answer appears in its own row.
+      if (input.kind !== 'attempt')
+        this.dismissTimer = self.setTimeout(() => this.view.dismiss(), maxOverlapMs);
       await this.session.correctForClockJump();
       await runWithPriority(() => this.answer(input));
       this.onBusy(false);
@@ -127,6 +136,7 @@ export class ScanQueue {
   /** Evaluates a scan and waits until its result is on the screen. */
   private async answer(input: ScanInput): Promise<void> {
     const result = await this.evaluate(input);
+    self.clearTimeout(this.dismissTimer);
     const isRefused = result.tone === 'refused' || result.tone === 'duplicate' || result.tone === 'repeat';
     this.lastRefusal =
       isRefused && input.kind === 'code' ? { text: input.text, result, readAt: performance.now() } : null;

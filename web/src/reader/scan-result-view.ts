@@ -3,6 +3,7 @@ import { getZoneFor } from '../shared/admission/rules';
 import type { StoredCertificate, StoredReader } from '../shared/database';
 import { readHolder } from '../shared/ticket-holder';
 import { byId, create, setText, setIcon } from '../ui/dom';
+import { describeRelianceOnClock, explainFault } from './fault-texts';
 import {
   describeNextVisit,
   describeSession,
@@ -128,23 +129,23 @@ export class ScanResultView {
       tone,
       unreliable: isUnreliable,
       local: isLocal,
-      reason: tone === 'refused' ? result.reason : '',
+      reason: 'reason' in result ? result.reason : '',
       certificate: certificate?.certificate ?? '',
     });
-    setIcon(byId('answer-use'), isUnreliable ? 'unconfirmed' : tone);
+    setIcon(byId('answer-use'), isUnreliable || tone === 'unchecked' ? 'unconfirmed' : tone);
     const linked = this.getLinkedDoorNames();
     setText(byId('answer-word'), getTitle(result, context, isLocal && linked.length === 0));
     setText(byId('answer-zone'), reader.zones ? getZoneName(reader.rules, zone) : '');
     setText(byId('answer-mark'), isLocal ? describeOfflineCheck(linked) : '');
     const needsStaff = this.isKioskMode && tone === 'refused' && result.reason === 'declined';
     const reasons = needsStaff ? [L('Please see a member of staff')] : getReasonLines(result, context);
-    if (tone === 'refused' && result.reason === 'unsynced-barcode' && reader.barcodes?.hasOnlineOnly)
+    if (tone === 'unchecked' && result.reason === 'unsynced-barcode' && reader.barcodes?.hasOnlineOnly)
       reasons.unshift(L('Short barcodes can only be checked online.'));
-    const session = describeSession(context);
+    const session = tone === 'unchecked' ? null : describeSession(context);
     if (session && !reasons.includes(session)) reasons.push(session);
     byId('answer-reason').replaceChildren(...reasons.filter(Boolean).map((line) => create('p', '', line)));
     byId('answer-type').replaceChildren(...createTicketTypeLabel(context.rules, certificate));
-    const showsNote = !this.isKioskMode && ['note', 'refused', 'duplicate'].includes(tone);
+    const showsNote = !this.isKioskMode && ['note', 'refused', 'duplicate', 'unchecked'].includes(tone);
     setText(byId('answer-ticket-note'), showsNote ? isolatePhoneNumbers(certificate?.note ?? '') : '');
     const { name, entries } = readHolder(certificate?.data);
     setText(byId('answer-name'), name);
@@ -232,7 +233,7 @@ export class ScanResultView {
   private renderButtons(result: ScanResult, reader: StoredReader): void {
     const isNote = result.tone === 'note';
     byId('answer-booking').hidden = true;
-    byId('answer-undo').hidden = this.isKioskMode || !isAcceptedScan(result);
+    byId('answer-undo').hidden = this.isKioskMode || !isAcceptedScan(result) || result.isUnsaved === true;
     byId('answer-dismiss').hidden = isNote;
     const isExit = reader.tally && result.attempt?.direction === 'exit';
     const confirm = isExit ? L('Confirm and check out') : L('Confirm and check in');
@@ -312,13 +313,15 @@ export function getTitle(
       return P('scan result', 'Read the note');
     case 'refused':
       if (result.reason === 'absent') return P('scan result', 'No current check-in');
-      if (result.reason === 'unsynced-barcode' || result.reason === 'offline-code')
-        return L('Cannot be checked offline');
       if (ticket?.sessionId && result.reason === 'early') return P('scan result', 'Too early');
       if (ticket?.sessionId && result.reason === 'expired') return P('scan result', 'Too late');
       return P('scan result', 'Refused');
     case 'unconfirmed':
       return P('scan result', 'Not confirmed');
+    case 'unchecked':
+      if (result.reason === 'unsynced-barcode' || result.reason === 'offline-code')
+        return L('Cannot be checked offline');
+      return P('scan result', 'Not checked');
   }
 }
 
@@ -341,7 +344,9 @@ function getReasonLines(result: ScanResult, context: RefusalContext): string[] {
     case 'refused':
       if (result.reason === 'declined' && result.attempt?.direction === 'exit')
         return [L('Not checked out, because of the note on this ticket')];
-      return [explainRefusal(result.reason, context), result.detail ?? ''];
+      return [explainRefusal(result.reason, context)];
+    case 'unchecked':
+      return explainFault(result.reason, context.now);
     case 'repeat':
       return [L('This card was used less than a minute ago.'), L('No further entry has been used.')];
     case 'valid':
@@ -383,6 +388,7 @@ function getRemarks(result: ScanResult, context: RefusalContext): string[] {
     lines.push(L('Scan saved, but not counted as a check-out.'));
   if (result.incomplete && !isAcceptedWithIncompleteData(result))
     lines.push(L('This scanner has not downloaded all tickets and scans yet.'));
+  if (result.reliesOnClock && result.tone !== 'unchecked') lines.push(describeRelianceOnClock(context.now));
   if (result.outdated) lines.push(L('Old QR code. Showing the latest details.'));
   const end = result.certificate?.validityEnd ?? null;
   if (end !== null && !result.certificate?.sessionId && result.tone !== 'refused' && result.tone !== 'left') {

@@ -1,16 +1,20 @@
 import { isOverridable, type OverridableRefusal, type Refusal } from '../shared/admission/answers';
 import type { StoredCertificate, StoredReader } from '../shared/database';
 import type { Scan } from '../shared/tally/scans';
+import type { ClockDoubt } from './device-clock';
 
 export type RejectionReason =
-  | Exclude<Refusal, 'duplicate'>
-  | 'absent'
-  | 'malformed'
-  | 'too-large'
+  Exclude<Refusal, 'duplicate'> | 'absent' | 'malformed' | 'too-large' | 'unknown-barcode';
+
+/** Why the scanner could not find out whether a ticket is valid. */
+export type ScanFault =
+  | 'storage-full'
   | 'not-saved'
+  | `clock-${ClockDoubt}`
+  | 'no-answer'
   | 'offline-code'
   | 'limited-code'
-  | BarcodeProblem;
+  | Exclude<BarcodeProblem, 'unknown-barcode'>;
 
 /**
  * Why another shop's barcode led to no ticket.
@@ -20,7 +24,7 @@ export type RejectionReason =
  */
 export type BarcodeProblem = 'unknown-barcode' | 'unsynced-barcode' | 'too-many-barcodes';
 
-export type ShortCodeProblem = 'not-found' | 'offline' | 'limited';
+export type ShortCodeProblem = 'not-found' | 'offline' | 'limited' | 'no-answer';
 
 /** A scan, with the choices that the operator has made about it so far. */
 export interface ScanAttempt extends Scan {
@@ -42,6 +46,10 @@ export interface CheckedCertificate {
   readonly incomplete?: boolean;
   /** The zone for which the scan was answered. */
   readonly zone: string;
+  /** Whether the scan is missing from this device's database, which is full. */
+  readonly isUnsaved?: boolean;
+  /** Whether the answer depends on a device clock that may have been changed since the API last supplied the time. */
+  readonly reliesOnClock?: boolean;
 }
 
 interface RecordedScan extends CheckedCertificate {
@@ -87,11 +95,9 @@ export type ScanResult =
   | (CheckedCertificate & { readonly tone: 'repeat' })
   /** The zone's policy allows no further entry. */
   | (CheckedCertificate & { readonly tone: 'duplicate'; readonly first: EarlierEntry | null })
-  | (Partial<CheckedCertificate> & {
-      readonly tone: 'refused';
-      readonly reason: RejectionReason;
-      readonly detail?: string;
-    });
+  | (Partial<CheckedCertificate> & { readonly tone: 'refused'; readonly reason: RejectionReason })
+  /** A fault prevented an answer. The ticket may be valid, and no entry counts. */
+  | (Partial<CheckedCertificate> & { readonly tone: 'unchecked'; readonly reason: ScanFault });
 
 /** Returns whether the result is an accepted entry or exit, which can be undone. */
 export const isAcceptedScan = (result: ScanResult): result is AcceptedScan =>
@@ -99,7 +105,7 @@ export const isAcceptedScan = (result: ScanResult): result is AcceptedScan =>
 
 /** Returns whether the attendance list shows the result in its row, so that it needs no screen of its own. */
 export const isAcceptedTick = (result: ScanResult): boolean =>
-  isAcceptedScan(result) && result.attempt.isTick === true;
+  isAcceptedScan(result) && result.attempt.isTick === true && !result.isUnsaved;
 
 /**
  * Returns true if this phone accepted a ticket by itself before it had downloaded all scans and revocations.

@@ -1,10 +1,12 @@
 import { L, N } from '../i18n';
 import { parseShortCode } from '../shared/certificate';
 import type { StoredCertificate } from '../shared/database';
+import { silenceMs } from '../shared/reader-api';
 import { normaliseTypedCode } from '../shared/typed-code';
 import { byId, setText } from '../ui/dom';
 import { createAttendeeRow } from './attendee-row';
 import type { OnlineSearchProblem, SearchResult } from './attendee-search';
+import { describeSilence } from './fault-texts';
 import { minBarcodeLength } from './keyboard-scanner';
 import type { ReaderSession } from './reader-session';
 import type { BarcodeProblem, ShortCodeProblem } from './scan-result';
@@ -113,14 +115,16 @@ export class SearchPanel {
       return results;
     } catch (error) {
       console.error(error);
+      // The rows belong to an earlier search.
+      this.list.replaceChildren();
       setText(byId('search-status'), L('The search failed. Try again.'));
       return null;
     }
   }
 
   private showResults(text: string, results: SearchResult): void {
-    const { reader, direction, now } = this.session;
-    const context = { rules: reader.rules, zone: reader.zone, now };
+    const { reader, direction, now, hasDeviceFault } = this.session;
+    const context = { rules: reader.rules, zone: reader.zone, now, hasDeviceFault };
     const rows = results.attendees.map((attendee) =>
       createAttendeeRow(attendee, reader.tally ? direction : null, context, () =>
         this.choose(attendee.certificate),
@@ -255,7 +259,12 @@ export class SearchPanel {
     try {
       await this.search();
       if (this.onlineButton.hidden) return;
-      const problem = await this.session.search.findOnline(text);
+      const silenceTimer = self.setTimeout(() => {
+        if (this.typedText === text) this.showProblem(describeSilence());
+      }, silenceMs);
+      const problem = await this.session.search
+        .findOnline(text)
+        .finally(() => self.clearTimeout(silenceTimer));
       if (this.typedText !== text) return;
       this.showProblem(problem && describeSearchProblem(problem));
       // The button is about to be hidden.
@@ -285,6 +294,8 @@ function describeSearchProblem(problem: OnlineSearchProblem): string | null {
       return L('This search needs an internet connection.');
     case 'limited':
       return L('Too many attempts. Wait a moment and try again.');
+    case 'no-answer':
+      return describeSilence();
     case 'failed':
       return L('The search failed. Try again.');
   }
@@ -311,6 +322,8 @@ function describeCodeProblem(problem: ShortCodeProblem): string {
       return L('No ticket has this code. Check it and try again.');
     case 'offline':
       return L('Typed codes need an internet connection. Scan the QR code or search by name.');
+    case 'no-answer':
+      return describeSilence();
     case 'limited':
       return L('Too many attempts. Wait a moment and try again.');
   }

@@ -1,12 +1,21 @@
 import { L, N } from '../i18n';
 import { byId, setText } from '../ui/dom';
+import type { ClockDoubt } from './device-clock';
 import { describeApiError } from './error-messages';
+import {
+  describeClockDoubt,
+  describeFullStorage,
+  describeRelianceOnClock,
+  describeSilence,
+} from './fault-texts';
 import { formatEnd, formatTime } from './time-format';
 
 type StartScreenState =
-  | { readonly kind: 'loading' | 'insecure' | 'unknown' | 'offline' | 'storage' }
-  /** `time` is when the reader expired or becomes valid, in Unix seconds. */
-  | { readonly kind: 'expired' | 'early'; readonly time: number }
+  | { readonly kind: 'loading' | 'insecure' | 'unknown' | 'offline' | 'silent' | 'storage' | 'storage-full' }
+  /** `time` is when the reader expired or becomes valid. `deviceTime` is set if only the device clock says so. */
+  | { readonly kind: 'expired' | 'early'; readonly time: number; readonly deviceTime: number | null }
+  /** The reader is not valid at `time`, which comes from a doubtful clock. */
+  | { readonly kind: 'clock'; readonly doubt: ClockDoubt; readonly time: number }
   /** `code` is the API's error code. */
   | { readonly kind: 'refused'; readonly code: string };
 
@@ -34,7 +43,11 @@ export class StartScreen {
   render(): void {
     const { title = '', text } = describeState(this.state);
     setText(byId('opening-title'), title);
-    setText(byId('opening-text'), text);
+    const deviceTime = 'deviceTime' in this.state ? this.state.deviceTime : null;
+    setText(
+      byId('opening-text'),
+      deviceTime === null ? text : `${text}\n${describeRelianceOnClock(deviceTime)}`,
+    );
     const unsent = N(
       '{count} unsynced scan is saved on this device.',
       '{count} unsynced scans are saved on this device.',
@@ -55,6 +68,11 @@ function moveLanguageSwitch(parent: HTMLElement): void {
   const languageSwitch = byId('language');
   // Move it only if needed. `append` closes its drop-down list and removes the focus.
   if (languageSwitch.parentElement !== parent) parent.append(languageSwitch);
+}
+
+function explainRejection(code: string): string {
+  const cause = describeApiError(code);
+  return code === 'reader_expired' ? `${cause} ${L('Ask the organiser for a new link.')}` : cause;
 }
 
 function describeState(state: StartScreenState): { readonly title?: string; readonly text: string } {
@@ -81,12 +99,18 @@ function describeState(state: StartScreenState): { readonly title?: string; read
         text: L('Scanning starts: {time}', { time: formatTime(state.time) }),
       };
     case 'refused':
-      return { title: L('Scanner unavailable'), text: describeApiError(state.code) };
+      return { title: L('Scanner unavailable'), text: explainRejection(state.code) };
     case 'offline':
       return {
         title: L('No internet connection'),
         text: L('The scanner needs internet the first time. It will open as soon as you are back online.'),
       };
+    case 'silent':
+      return { title: L('No response'), text: describeSilence() };
+    case 'clock':
+      return { title: L('Check the clock'), text: describeClockDoubt(state.doubt, state.time) };
+    case 'storage-full':
+      return { title: L('Storage full'), text: describeFullStorage() };
     case 'storage':
       return {
         title: L('Storage unavailable'),

@@ -2,6 +2,7 @@ import { getLanguage, getNumberFormat, L, N } from '../i18n';
 import { getLastFullSync } from '../shared/tally/cursors';
 import { byId, setIcon, setPageTitle, setText } from '../ui/dom';
 import type { Connectivity } from './connectivity-tracker';
+import { isClockDoubt } from './device-clock';
 import { notices } from './notices';
 import { getOfflineProgress, type ServiceWorkerState } from './offline-readiness';
 import type { ReaderSession, SessionStatus } from './reader-session';
@@ -59,6 +60,9 @@ export class StatusBar {
     const state = describeConnectivity(connectivity);
     const unsent = N('{count} to sync', '{count} to sync', status.pending);
     const stateAndUnsent = status.pending > 0 ? `${state} · ${unsent}` : state;
+    if (this.session.isStorageFull) return { icon: 'alert', text: `${state} · ${L('Storage full')}` };
+    if (isClockDoubt(this.session.clockState))
+      return { icon: 'alert', text: `${state} · ${L('Check the clock')}` };
     if (connectivity !== 'online') return { icon: 'offline', text: stateAndUnsent };
     if (progress !== null) {
       const percent = getNumberFormat(getLanguage(), { style: 'percent' }).format(progress);
@@ -88,7 +92,11 @@ export class StatusBar {
   }
 
   private renderReadiness({ isComplete }: SessionStatus, progress: number | null): void {
-    const isReady = isComplete && progress === null && this.getServiceWorkerState() === 'ready';
+    const isReady =
+      isComplete &&
+      !this.session.isStorageFull &&
+      progress === null &&
+      this.getServiceWorkerState() === 'ready';
     if (isReady && this.wasPreparing) this.becameReadyAt = performance.now();
     this.wasPreparing = !isReady;
     byId('app').dataset.ready = String(isReady);
@@ -118,7 +126,9 @@ export class StatusBar {
   /** Returns the seconds since the phone last had all scans and revocations, or null if that is unknown. */
   private getSyncAge({ cursor }: SessionStatus): number | null {
     const lastSync = getLastFullSync(this.session.reader, cursor);
-    return lastSync === null ? null : Math.max(0, this.session.now - lastSync);
+    return lastSync === null || isClockDoubt(this.session.clockState)
+      ? null
+      : Math.max(0, this.session.now - lastSync);
   }
 
   private isStale(age: number): boolean {

@@ -1,6 +1,6 @@
 import { L } from '../i18n';
 import { openDatabase, runWithDatabase, setFallbackOpener, type ActorsDb } from '../shared/database';
-import { isStorageProcessLost } from '../shared/database-connection';
+import { ignoreFullStorage, isStorageFull, isStorageProcessLost } from '../shared/database-connection';
 import { localData } from '../ui/site-data';
 import { notices, showDismissibleNotice } from './notices';
 import { openThroughNewFrame } from './storage-recovery';
@@ -20,6 +20,7 @@ export async function openStorage(): Promise<ActorsDb> {
     return await openDatabase();
   } catch (error) {
     console.warn(error);
+    if (isStorageFull(error)) throw error;
     // A database existed before and may hold unsent scans. Retry it instead of hiding it behind an empty one.
     // While the storage process is down, local storage may look empty too.
     if (localData.getItem(localMarkerKey) !== null || isStorageProcessLost(error)) return openDatabase();
@@ -37,7 +38,7 @@ export async function openStorage(): Promise<ActorsDb> {
 
 /** Shows a warning if the browser has erased the database since the last visit. */
 export async function checkEviction(): Promise<void> {
-  if (!isInMemory) await runWithDatabase(compareMarkers);
+  if (!isInMemory) await runWithDatabase(compareMarkers).catch(ignoreFullStorage);
 }
 
 async function compareMarkers(db: ActorsDb): Promise<void> {

@@ -20,7 +20,7 @@ export class SyncLoop {
 
   constructor(
     private readonly sync: () => Promise<SyncResult>,
-    /** Called with null when a sync starts, and with the result when it ends. */
+    /** Called with the result when a sync ends, and with null when it starts or fails on this device. */
     private readonly onChange: (result: SyncResult | null) => void,
   ) {}
 
@@ -37,17 +37,19 @@ export class SyncLoop {
     this.isRunning = true;
     this.onChange(null);
     let result: SyncResult;
+    let isDeviceFault = false;
     try {
       result = await this.sync();
     } catch (error) {
       // Storage failures may be transient, so keep the loop running.
       console.error(error);
+      isDeviceFault = true;
       result = { kind: 'unknown', retryAfterSeconds: null };
     }
     this.isRunning = false;
     const failed = result.kind === 'offline' || result.kind === 'unknown';
     this.failureCount = failed ? Math.min(this.failureCount + 1, maxBackoffSteps) : 0;
-    this.onChange(result);
+    this.onChange(isDeviceFault ? null : result);
     const runAgain = this.isRerunRequested && !failed;
     this.isRerunRequested = false;
     if (runAgain) void this.runOnce();

@@ -1,8 +1,11 @@
 import { L } from '../i18n';
 import { findCurrentSession, getZone, isWithin } from '../shared/admission/rules';
 import type { StoredCertificate } from '../shared/database';
+import { isStorageFull } from '../shared/database-connection';
 import { hasVisibleCharacter } from '../shared/names';
 import { byId, create, setText } from '../ui/dom';
+import { isClockDoubt } from './device-clock';
+import { describeClockDoubt, describeFullStorage } from './fault-texts';
 import type { ReaderSession } from './reader-session';
 import { describeSessionStart } from './refusal-texts';
 import { createTicketTypeLabel } from './ticket-type-label';
@@ -70,7 +73,7 @@ export class WalkInForm {
     const { rules, zone } = reader;
     const current = findCurrentSession(rules, now);
     const note = byId('walk-in-session');
-    note.hidden = !rules.sessions;
+    note.hidden = !rules.sessions || isClockDoubt(this.session.clockState);
     setText(
       note,
       current
@@ -115,7 +118,12 @@ export class WalkInForm {
       this.onAdded(certificate, isFormFinished);
     } catch (error) {
       console.error(error);
-      setText(byId('walk-in-error'), L('The walk-in could not be saved on this device. Try again.'));
+      setText(
+        byId('walk-in-error'),
+        isStorageFull(error)
+          ? describeFullStorage()
+          : L('The walk-in could not be saved on this device. Try again.'),
+      );
     } finally {
       this.isSubmitting = false;
       byId('walk-in-submit').removeAttribute('aria-disabled');
@@ -142,6 +150,12 @@ export class WalkInForm {
 
   /** Returns whether the form can be submitted. If not, explains why and focuses the field. */
   private validate(): boolean {
+    const { clockState, reader, now } = this.session;
+    // The time decides which session the ticket is for.
+    if (isClockDoubt(clockState) && reader.rules.hasSessions) {
+      setText(byId('walk-in-error'), describeClockDoubt(clockState, now));
+      return false;
+    }
     if (!hasVisibleCharacter(this.firstName.value + this.surname.value)) {
       showError(this.firstName, 'walk-in-name-error', L('Enter a first name or a last name.'));
       return false;

@@ -42,11 +42,14 @@ export class ClockJumpDetector {
  *   and a jump of 3590 give a new offset of 10.
  * - A backward jump increases the offset by the same amount, unless it just undoes one of `ignoredJumps`.
  * @param ignoredJumps Earlier forward jumps that were treated as sleep.
+ * @param wasMeasured False if the page opened without the API. The clock may then have been wrong already, so a
+ * backward jump is taken as its correction.
  */
 export function estimateOffsetAfterJump(
   offset: number,
   jump: number,
   ignoredJumps: readonly number[] = [],
+  wasMeasured = true,
 ): number {
   if (
     ignoredJumps.some(
@@ -55,5 +58,5 @@ export function estimateOffsetAfterJump(
   )
     return offset;
   const isCorrection = Math.abs(offset - jump) < Math.min(manualClockAccuracySeconds, offset / 4);
-  return jump < 0 || isCorrection ? offset - jump : offset;
+  return (jump < 0 && wasMeasured) || isCorrection ? offset - jump : offset;
 }

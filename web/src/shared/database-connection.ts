@@ -3,8 +3,9 @@ import { wrap, type DBSchema, type IDBPDatabase, type IDBPTransaction } from 'id
 /**
  * - `blocked`: an older page prevents the upgrade of the database.
  * - `terminated`: the browser closed the connection.
+ * - `full`: a write failed for lack of space.
  */
-export type DatabaseTrouble = 'blocked' | 'terminated';
+export type DatabaseTrouble = 'blocked' | 'terminated' | 'full';
 
 /** Starts opening a database, like `indexedDB.open`. */
 export type DatabaseOpener = (name: string, version?: number) => IDBOpenDBRequest;
@@ -136,8 +137,19 @@ export class DatabaseConnection<Schema extends DBSchema> {
     // A newer page is waiting to upgrade the database.
     connection.addEventListener('versionchange', () => this.discard(db));
     connection.addEventListener('close', () => this.handleLoss(db));
+    connection.addEventListener('abort', ({ target }) => {
+      if (isStorageFull((target as IDBTransaction).error)) this.onTrouble('full');
+    });
     return db;
   }
+}
+
+/** Returns whether a write failed for lack of space. Its transaction has then not been committed. */
+export const isStorageFull = (error: unknown): boolean => getErrorName(error) === 'QuotaExceededError';
+
+/** Handles the failure of a write that the scanner can do without. `onTrouble` reports the full storage. */
+export function ignoreFullStorage(error: unknown): void {
+  if (!isStorageFull(error)) throw error;
 }
 
 /** Returns whether opening failed because the browser's storage process has gone or does not answer. */

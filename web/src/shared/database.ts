@@ -198,6 +198,8 @@ export interface StoredReader {
   readonly clockOrigin?: number;
   /** When the configuration was last downloaded, by the device clock. */
   readonly openedAt: number;
+  /** The same moment by the API clock. Older pages did not store it. */
+  readonly configuredAt?: number;
 }
 
 /** A reader's download progress. Times are Unix seconds (API clock). */
@@ -440,6 +442,12 @@ export const closeDatabase = (): Promise<void> => connection.close();
 /** Runs `work`, which must be safe to repeat, and retries it if the connection is lost meanwhile. */
 export const runWithDatabase = <T>(work: (db: ActorsDb) => Promise<T>, open = openDatabase): Promise<T> =>
   connection.runWithRetry(work, open);
+
+/** Throws unless there is room for a sync and some scans. A tiny write could fit into a storage that is all but full. */
+export async function checkRoom(db: ActorsDb): Promise<void> {
+  await db.put('meta', crypto.getRandomValues(new Uint8Array(32_768)), 'room');
+  await db.delete('meta', 'room');
+}
 
 /** Returns the readers on this device, most recently opened first. */
 export async function listReaders(): Promise<StoredReader[]> {

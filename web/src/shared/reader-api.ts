@@ -138,7 +138,7 @@ export interface SyncOptions {
   readonly unsent?: number;
   /** The receipt of an earlier response, or an empty text to request the first one. */
   readonly receipt?: string;
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
 }
 
 /** A connection offer or answer that the API forwards from one phone to another. */
@@ -169,6 +169,17 @@ export interface PeersResponse {
 const defaultTimeoutMs = 15_000;
 /** The timeout for requests that an operator is waiting for. */
 const interactiveTimeoutMs = 5_000;
+/** After this long without a response, the page says so. */
+export const silenceMs = 3_000;
+
+let overdueCount = 0;
+
+/** Returns whether a request has been waiting for its response for longer than `silenceMs`. */
+export const isResponseOverdue = (): boolean => overdueCount > 0;
+
+/** Returns whether the API rejected the scanner's link. Such a reply says nothing about what was asked. */
+export const isLinkRejection = (reply: ApiFailure): boolean =>
+  reply.kind === 'refused' && /^(reader|campaign)_/.test(reply.code);
 
 export async function fetchReaderConfiguration(reader: string): Promise<ApiReply<StoredReader>> {
   const sentAt = Date.now() / 1000;
@@ -193,7 +204,7 @@ export const fetchCertificateByShortCode = (
   reader: string,
   code: string,
 ): Promise<ApiReply<CertificateRecord>> =>
-  request(`/pointage/code/${code}?uuid=${reader}`, parseCertificate, interactiveTimeoutMs);
+  request(`/pointage/code/${code}?uuid=${reader}`, parseCertificate, silenceMs);
 
 /** Looks up another shop's barcode. It is sent in the body, because it is a secret and URLs are logged. */
 export const fetchCertificateByBarcode = (
@@ -357,6 +368,18 @@ const createJsonPost = (body: object): RequestInit => ({
   body: JSON.stringify(body),
 });
 
+function watchForSilence(response: Promise<Response>): Promise<Response> {
+  let isOverdue = false;
+  const timer = setTimeout(() => {
+    isOverdue = true;
+    overdueCount++;
+  }, silenceMs);
+  return response.finally(() => {
+    clearTimeout(timer);
+    if (isOverdue) overdueCount--;
+  });
+}
+
 async function request<T>(
   url: string,
   parse: (data: unknown) => T | null,
@@ -366,7 +389,9 @@ async function request<T>(
   let response: Response;
   let body: unknown;
   try {
-    response = await fetch(url, { ...init, cache: 'no-store', signal: AbortSignal.timeout(timeoutMs) });
+    response = await watchForSilence(
+      fetch(url, { ...init, cache: 'no-store', signal: AbortSignal.timeout(timeoutMs) }),
+    );
     body = await response.json().catch((error: unknown) => {
       // A body that is not JSON comes from a captive portal or proxy.
       if (error instanceof SyntaxError) return undefined;
@@ -439,6 +464,7 @@ function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReade
     clockOffset: (parseUnixSeconds(body.now) ?? deviceNow) - deviceNow,
     clockOrigin: getClockOrigin(),
     openedAt: deviceNow,
+    configuredAt: parseUnixSeconds(body.now) ?? deviceNow,
   };
 }
 

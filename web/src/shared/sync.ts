@@ -24,10 +24,16 @@ import { countPendingWalkIns, listUnissuedCertificates, uploadWalkIns } from './
 
 /**
  * The result of a sync. `unconfirmedCount` counts the open questions and the uploads that must be repeated. `isBehind`
- * is set if the sync stopped at its limit of pages before it had downloaded everything.
+ * is set if the sync stopped at its limit of pages before it had downloaded everything. `isUnstored` is set if the
+ * API answered, but could not store an event, as when its database is down.
  */
 export type SyncResult =
-  | { readonly kind: 'synced'; readonly unconfirmedCount: number; readonly isBehind?: true }
+  | {
+      readonly kind: 'synced';
+      readonly unconfirmedCount: number;
+      readonly isBehind?: true;
+      readonly isUnstored?: true;
+    }
   | ApiFailure
   /** Another tab or the service worker is already syncing. */
   | { readonly kind: 'busy' };
@@ -115,8 +121,14 @@ async function exchangeEvents(db: ActorsDb, reader: StoredReader, maxPages: numb
     const remaining = await listPending(db, reader.uuid);
     if (!remaining.some(({ hasNewId, event_uuid }) => hasNewId && !tried.has(event_uuid))) break;
   }
+  const isUnstored = unconfirmed > 0;
   unconfirmed += (await countOpenQuestions(db, reader.uuid)) + (await countPendingWalkIns(db, reader.uuid));
-  return { kind: 'synced', unconfirmedCount: unconfirmed, ...(isBehind && { isBehind }) };
+  return {
+    kind: 'synced',
+    unconfirmedCount: unconfirmed,
+    ...(isBehind && { isBehind }),
+    ...(isUnstored && { isUnstored }),
+  };
 }
 
 /** Returns the next unsent events that are not in `tried`, except those of walk-ins that have not been issued. */

@@ -21,6 +21,8 @@ export async function createScanner(keys: readonly SigningKey[] = []) {
     reader: { ...storedReader(north, 'Nord', keys), id: 'public-north', lookupKey },
     direction: 'entry',
     isApiDown: false,
+    clockState: 'measured',
+    isStorageFull: false,
     refreshKeys: () => Promise.resolve(false),
     refreshRulesAndCertificates: async () =>
       void (await syncCertificates(db, session.reader, { isForScan: true })),

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ConnectivityTracker, type Connectivity } from '../../src/reader/connectivity-tracker';
 import { SyncLoop } from '../../src/reader/sync-loop';
+import { fetchCertificates, silenceMs } from '../../src/shared/reader-api';
 import { getBackoffMs, type SyncResult } from '../../src/shared/sync';
 
 describe('backoffMs', () => {
@@ -65,6 +66,18 @@ describe('LinkState', () => {
     expect([link.status, link.isKnownToBeDown]).toEqual(['online', false]);
   });
 
+  it('reports an overdue response until it arrives', async () => {
+    let respond!: (response: Response) => void;
+    vi.stubGlobal('fetch', () => new Promise((resolve) => (respond = resolve)));
+    const reply = fetchCertificates('reader', undefined);
+    expect(link.status).toBe('online');
+    vi.advanceTimersByTime(silenceMs);
+    expect([link.status, link.isKnownToBeDown]).toEqual(['slow', false]);
+    respond(new Response('{}'));
+    await reply;
+    expect(link.status).toBe('online');
+  });
+
   it('is offline without a network and retries when it returns', () => {
     network(false);
     link.handleNetworkChange();
@@ -94,6 +107,15 @@ describe('SyncLoop', () => {
     expect(startedAt).toEqual([0, 0]);
     await vi.advanceTimersByTimeAsync(30_000);
     expect(startedAt).toEqual([0, 0, 30_000]);
+  });
+
+  it('does not report a failure of this device as one of the API', async () => {
+    const logged = vi.spyOn(console, 'error').mockImplementation(() => {});
+    const onChange = vi.fn();
+    new SyncLoop(() => Promise.reject(new Error('storage')), onChange).requestSync();
+    await settle();
+    logged.mockRestore();
+    expect(onChange.mock.calls).toEqual([[null], [null]]);
   });
 
   it('backs off after each failure and honours Retry-After', async () => {

@@ -143,6 +143,7 @@ describe('the search', () => {
   it.each([
     ['offline', 'offline'],
     [{ status: 429 }, 'limited'],
+    [{ status: 503 }, 'no-answer'],
     [{ status: 200, body: { err: 0, data: { certificates: [] } } }, 'not-found'],
   ] as const)('tells why an online search has no result (%j)', async (fault, problem) => {
     scanner.network.fault = fault;
@@ -224,7 +225,7 @@ describe('a barcode of another shop', () => {
 
   it('is case sensitive, but other readings of the keystrokes are tried', async () => {
     await download(await createSoldTicket());
-    expect(await scan(barcode.toUpperCase())).toEqual({ tone: 'refused', reason: 'unsynced-barcode' });
+    expect(await scan(barcode.toUpperCase())).toEqual({ tone: 'unchecked', reason: 'unsynced-barcode' });
     expect(await scan(barcode.replace('zZ', 'yY'), [barcode])).toMatchObject({ tone: 'admitted' });
   });
 
@@ -232,7 +233,7 @@ describe('a barcode of another shop', () => {
     const ticket = await createSoldTicket();
     await download(ticket);
     await change({ ...(await createSoldTicket('a-new-code')), certificate: ticket.certificate });
-    expect(await scan(barcode)).toMatchObject({ tone: 'refused' });
+    expect(await scan(barcode)).toMatchObject({ tone: 'unchecked' });
     expect(await scan('a-new-code')).toMatchObject({ tone: 'admitted' });
   });
 
@@ -286,6 +287,7 @@ describe('a barcode of another shop', () => {
   it('is neither stored nor uploaded, whether it is known or not', async () => {
     await download(await createSoldTicket());
     await scan(barcode);
+    scanner.session.isApiDown = false;
     await scan(`${barcode}-unknown`);
     await sync();
     const stores = await Promise.all([...scanner.db.objectStoreNames].map((name) => scanner.db.getAll(name)));

@@ -266,7 +266,7 @@ describe('an offline scan', () => {
 
   it('is not accepted if it cannot be stored', async () => {
     evaluator = new ScanEvaluator(session, () => Promise.reject(new Error('disk full')));
-    expect(await scan()).toMatchObject({ tone: 'refused', reason: 'not-saved', detail: 'disk full' });
+    expect(await scan()).toMatchObject({ tone: 'unchecked', reason: 'not-saved' });
   });
 });
 
@@ -491,11 +491,12 @@ describe('a reader that only verifies', () => {
 
 describe('ScanQueue', () => {
   function createQueue(isKioskMode = false) {
-    vi.stubGlobal('self', { setInterval: () => 0 });
+    vi.stubGlobal('self', { setInterval: () => 0, setTimeout, clearTimeout });
     const view = {
       result: null as ScanResult | null,
       isKioskMode,
       show: (result: ScanResult) => void (view.result = result),
+      dismiss: () => void (view.result = null),
       keepShowing: () => {},
       waitingCounts: [] as number[],
       showWaitingCount: (count: number) => void view.waitingCounts.push(count),
@@ -525,6 +526,20 @@ describe('ScanQueue', () => {
     await waitForResults(3);
     expect(shown).toEqual(['admitted', 'duplicate', 'refused']);
     expect(listLog()).toEqual(['admitted', 'duplicate']);
+  });
+
+  it('removes a result while the next scan waits for its answer', async () => {
+    const { queue, view, shown, waitForResults } = createQueue();
+    queue.enqueueCode(code);
+    await waitForResults(1);
+    const { ask } = session;
+    session.ask = async (question) => {
+      await vi.waitUntil(() => view.result === null, { timeout: 30_000 });
+      return ask(question);
+    };
+    queue.enqueueCode(await issuer.sign({ certificate: crypto.randomUUID() }));
+    await waitForResults(2);
+    expect(shown).toEqual(['admitted', 'admitted']);
   });
 
   it('holds background work back until the result is painted', async () => {

@@ -5,8 +5,8 @@ import { parseRules } from '../../src/shared/admission/parsing';
 import { defaultRules } from '../../src/shared/admission/rules';
 
 it.each([
-  [{ tone: 'refused', reason: 'offline-code' }, 'Cannot be checked offline'],
-  [{ tone: 'refused', reason: 'unsynced-barcode' }, 'Cannot be checked offline'],
+  [{ tone: 'unchecked', reason: 'offline-code' }, 'Cannot be checked offline'],
+  [{ tone: 'unchecked', reason: 'unsynced-barcode' }, 'Cannot be checked offline'],
   [{ tone: 'refused', reason: 'unknown-barcode' }, 'Refused'],
 ])('gives %j the title "%s"', (result, title) => {
   expect(getTitle(result as ScanResult, { rules: defaultRules, zone: 'main', now: 0 }, false)).toBe(title);

@@ -71,6 +71,8 @@ describe.each(['hub', 'HTTP', 'offline'])('a scan that loses its connection (%s)
     reader,
     direction: 'entry',
     isApiDown: route === 'offline',
+    clockState: 'measured',
+    isStorageFull: false,
     refreshKeys: () => Promise.resolve(false),
     refreshRulesAndCertificates: () => Promise.resolve(),
     findByShortCode: () => Promise.resolve('not-found'),

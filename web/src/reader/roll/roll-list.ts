@@ -50,7 +50,10 @@ export class RollList {
 
   constructor(
     private readonly list: HTMLElement,
-    private readonly session: Pick<ReaderSession, 'reader' | 'now' | 'direction' | 'findCertificate'>,
+    private readonly session: Pick<
+      ReaderSession,
+      'reader' | 'now' | 'direction' | 'hasDeviceFault' | 'findCertificate'
+    >,
     private readonly actions: RollActions,
   ) {}
 
@@ -124,7 +127,7 @@ export class RollList {
   }
 
   private createRow({ attendee, line }: RollRow): HTMLElement {
-    const { reader, now } = this.session;
+    const { reader, now, hasDeviceFault } = this.session;
     const { certificate } = attendee.certificate;
     const tick = this.ticks.get(certificate);
     const direction = tick?.direction ?? this.getDirection(attendee);
@@ -133,7 +136,7 @@ export class RollList {
     const row = createAttendeeRow(
       tick ? applyTick(attendee, tick) : attendee,
       direction,
-      { rules: reader.rules, zone: reader.zone, now, knownSession },
+      { rules: reader.rules, zone: reader.zone, now, knownSession, hasDeviceFault },
       () =>
         this.handleTap(
           certificate,

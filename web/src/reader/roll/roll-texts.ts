@@ -2,6 +2,7 @@ import { isolate, joinFacts, L } from '../../i18n';
 import type { Door } from '../../peers/doors';
 import { listDueSessions } from '../../shared/admission/rules';
 import type { StoredReader } from '../../shared/database';
+import { isClockDoubt, type ClockState } from '../device-clock';
 import { describeSessionStart, formatShortTime, getZoneName } from '../refusal-texts';
 import { formatAgo } from '../time-format';
 import type { RollLine } from './roll-loader';
@@ -17,13 +18,22 @@ export interface RollKnowledge {
 
 /** Says how old the roll is, and whose scans it may lack. */
 export function describeAge(
-  { syncedAt, doors }: RollKnowledge,
+  {
+    syncedAt,
+    doors,
+    clockState = 'measured',
+    isStorageFull,
+  }: RollKnowledge & { readonly clockState?: ClockState; readonly isStorageFull?: boolean },
   isOnline: boolean,
   now: number,
 ): { readonly text: string; readonly isWarning: boolean } {
+  if (isClockDoubt(clockState))
+    return { text: L('This list may be wrong, because it depends on the device’s clock.'), isWarning: true };
   if (syncedAt === null)
     return { text: L('This scanner has not downloaded all tickets and scans yet.'), isWarning: true };
   const sentences = [L('List synced {ago}.', { ago: formatAgo(now - syncedAt) })];
+  if (isStorageFull)
+    return { text: `${sentences[0]} ${L('Later scans are not included.')}`, isWarning: true };
   // A sync does not bring the scans of a door that is offline itself.
   const cutOff = doors.filter(({ route }) => route === 'silent' || route === 'broken');
   if (cutOff.length > 0) sentences.push(describeCutOffDoors(cutOff, now));

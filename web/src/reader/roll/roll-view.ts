@@ -7,6 +7,8 @@ import { loadSnapshot } from '../../shared/snapshot/storage';
 import { findCertificate } from '../../shared/tally/certificates';
 import { previewEntries } from '../../shared/tally/scans';
 import { button, byId, create, setText } from '../../ui/dom';
+import { isClockDoubt } from '../device-clock';
+import { describeStorageError } from '../fault-texts';
 import { showDatabaseErrorNotice } from '../notices';
 import type { ReaderSession } from '../reader-session';
 import { getTypeName } from '../refusal-texts';
@@ -75,16 +77,20 @@ export class RollView {
 
   /** Called every second. It also starts the background loads. */
   render(knowledge: RollKnowledge): void {
-    const { reader, now, connectivity } = this.session;
+    const { reader, now, connectivity, clockState, isStorageFull, hasDeviceFault } = this.session;
     byId('open-roll').hidden = !reader.tally;
     if (!reader.tally) this.sheets.close(this.panel);
-    this.hasAllData = knowledge.syncedAt !== null;
+    this.hasAllData = knowledge.syncedAt !== null && !hasDeviceFault;
     this.panel.classList.toggle('roll-without-names', !reader.holdsNames);
     if (this.panel.hidden) return;
     if (!reader.holdsNames) return this.explainMissingNames();
 
-    const age = describeAge(knowledge, connectivity.status === 'online', now);
-    setText(byId('roll-place'), describePlace(reader, now));
+    const age = describeAge(
+      { ...knowledge, clockState, isStorageFull },
+      connectivity.status === 'online',
+      now,
+    );
+    setText(byId('roll-place'), isClockDoubt(clockState) ? '' : describePlace(reader, now));
     setText(byId('roll-age'), age.text);
     byId('roll-age').className = age.isWarning ? 'row-detail roll-outdated' : 'row-detail';
     const isDue = performance.now() - this.loadedAt >= (this.isOutdated ? this.pauseMs : maxPauseMs);
@@ -174,6 +180,7 @@ export class RollView {
       if (signal.aborted) return;
       console.error(error);
       showDatabaseErrorNotice();
+      setText(byId('roll-status'), describeStorageError());
     }
     this.list.removeAttribute('aria-busy');
     this.loading = null;
@@ -184,8 +191,10 @@ export class RollView {
 
   private renderCounts(): void {
     const { roll, query } = this;
+    const formatCount = (count: number) =>
+      isClockDoubt(this.session.clockState) ? '?' : formatNumber(count);
     for (const state of rollStates) {
-      const count = roll ? formatNumber(sumCounts(roll, query.type)[state]) : '…';
+      const count = roll ? formatCount(sumCounts(roll, query.type)[state]) : '…';
       const toggle = byId(`roll-${state}`);
       setText(toggle, labelState(state, count));
       toggle.setAttribute('aria-pressed', String(state === query.state));

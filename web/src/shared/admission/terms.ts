@@ -84,6 +84,19 @@ export function getDefaultTerms(time: number): Terms {
   return { policy: 'afterExit', max: null, dayEnd: nextUtcMidnight, until: null, objection: null };
 }
 
+/**
+ * Returns whether a scan of a ticket, or a later scan that follows from it, can be answered differently at different
+ * times after `earliest`.
+ */
+export function dependsOnTime(rules: Rules, ticket: Ticket, zoneId: string, earliest: number): boolean {
+  const { windows, checkOut, policy } = getZoneFor(rules, zoneId, ticket);
+  const hasValidity = ticket.validityEnd !== null || (ticket.validityStart ?? earliest) > earliest;
+  const hasWindows = Boolean(windows ?? findTicketType(rules, ticket)?.windows);
+  // A card is not charged twice within a minute.
+  const hasTimedPolicy = !['afterExit', 'once', 'unlimited'].includes(policy);
+  return hasValidity || hasWindows || checkOut || hasTimedPolicy;
+}
+
 /** Returns the first reason to refuse a ticket that does not depend on other scans, or null. */
 export function findObjection(
   rules: Rules,

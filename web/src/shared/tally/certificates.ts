@@ -194,6 +194,14 @@ export async function rememberCertificate(
   return merged;
 }
 
+/** Returns the same as `rememberCertificate`, for a database that is full. */
+export const mergeWithoutSaving = async (
+  db: ActorsDb,
+  snapshot: Snapshot,
+  entry: StoredCertificate,
+): Promise<StoredCertificate> =>
+  merge((await findCertificate(db, snapshot, entry.certificate)) ?? entry, entry);
+
 export async function mergeCertificate(
   store: Store<'certificates'>,
   snapshot: Snapshot,
@@ -217,7 +225,7 @@ function isUnchanged(known: StoredCertificate, merged: StoredCertificate): boole
  * Combines two states of a certificate. A QR code has no revision, so it never replaces the type, block or note,
  * and replaces the validity only if it was signed later. A revocation and an erasure are permanent.
  */
-function merge(known: StoredCertificate, entry: StoredCertificate): StoredCertificate {
+export function merge(known: StoredCertificate, entry: StoredCertificate): StoredCertificate {
   const hasNewestRevision = entry.revision !== undefined && entry.revision >= (known.revision ?? 0);
   const hasNewestValidity =
     entry.version > known.version || (entry.version === known.version && hasNewestRevision);

@@ -18,6 +18,7 @@ import { computeVisit, readVisitRecords, withEffects } from './visits';
 
 /** How long a question stays open after it was last shown. It gives the operator time to scan again. */
 export const questionLifetimeSeconds = 20;
+const maxClockDriftSeconds = 120;
 
 export const isOpenQuestion = (record: TallyRecord): boolean => record.questionExpiresAt !== undefined;
 
@@ -30,10 +31,23 @@ export const isAnswered = ({ decision, sent }: TallyRecord): boolean =>
 
 const getOpenRange = (reader: string) => IDBKeyRange.bound([reader, -Infinity], [reader, Infinity]);
 
-const getExpiry = (reader: StoredReader): number => estimateApiTime(reader) + questionLifetimeSeconds;
+export const getExpiry = (reader: StoredReader): number => estimateApiTime(reader) + questionLifetimeSeconds;
 
-const isExpired = (reader: StoredReader, { questionExpiresAt = 0 }: TallyRecord): boolean =>
-  questionExpiresAt <= estimateApiTime(reader);
+/** An expiry far in the future was set while the device clock was wrong. */
+export const isExpired = (reader: StoredReader, { questionExpiresAt = 0 }: TallyRecord): boolean =>
+  questionExpiresAt <= estimateApiTime(reader) ||
+  questionExpiresAt > getExpiry(reader) + maxClockDriftSeconds;
+
+/** Returns whether a scan asks the same as a question that is still open. */
+export const isRepeatedBy = (reader: StoredReader, question: TallyRecord, scan: Scan): boolean =>
+  question.certificate_uuid === scan.certificate.certificate &&
+  (question.type === 'exit') === (scan.direction === 'exit') &&
+  question.zone === reader.zone &&
+  !isExpired(reader, question) &&
+  !question.refusal;
+
+export const listOpenQuestions = (db: ActorsDb, reader: string): Promise<TallyRecord[]> =>
+  db.getAllFromIndex('pointage', 'questions', getOpenRange(reader));
 
 export const countOpenQuestions = (db: ActorsDb, reader: string): Promise<number> =>
   db.countFromIndex('pointage', 'questions', getOpenRange(reader));
@@ -47,14 +61,10 @@ export async function resumeQuestion(
   reader: StoredReader,
   scan: Scan,
 ): Promise<TallyRecord | null> {
-  const open = await db.getAllFromIndex('pointage', 'questions', getOpenRange(reader.uuid));
+  const open = await listOpenQuestions(db, reader.uuid);
   const question = open.find((record) => record.certificate_uuid === scan.certificate.certificate);
   if (!question) return null;
-  const isSameScan =
-    (question.type === 'exit') === (scan.direction === 'exit') && question.zone === reader.zone;
-  if (isSameScan && !isExpired(reader, question) && !question.refusal) {
-    return keepQuestionOpen(db, reader, question.event_uuid);
-  }
+  if (isRepeatedBy(reader, question, scan)) return keepQuestionOpen(db, reader, question.event_uuid);
   const snapshot = await loadSnapshot(db, reader);
   await changeOpenQuestion(db, question.event_uuid, (store, record) =>
     giveUp(store, reader, snapshot, record),

@@ -1,10 +1,13 @@
 import { getZoneFor } from '../admission/rules';
 import { estimateApiTime } from '../clock';
-import type { ActorsDb, StoredCertificate, StoredReader } from '../database';
+import type { ActorsDb, StoredCertificate, StoredReader, TallyRecord } from '../database';
 import { previewEntries } from './scans';
 
 /** The desk has the same interval in `PassRules`. */
 const repeatIntervalSeconds = 60;
+
+export const isRecentCardEntry = ({ decision, terms, time }: TallyRecord, now: number): boolean =>
+  decision === 'admitted' && terms?.policy === 'limited' && now - time < repeatIntervalSeconds;
 
 /** Returns whether an entry would be deducted so soon after the last one that it may be a mistake. */
 export async function isRepeat(
