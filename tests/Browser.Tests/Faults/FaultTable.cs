@@ -73,7 +73,57 @@ public static class FaultTable
 
     // (gap)
 
-    // SCANNER ROW
+    public sealed class Scanner
+    {
+        public static TheoryData<Fault, string> Cells =>
+            [
+                (NetworkSilent, "No response"),
+                (NetworkRefused, "Offline"),
+                (ActorsStopped, "No response"),
+                (DatabaseStopped, "No response"),
+                (StorageFull, "This device’s storage is full"),
+                (WrongDate, "This device’s clock is wrong"),
+                (SignInExpired, "Ask the organiser for a new"),
+            ];
+
+        [Theory, MemberData(nameof(Cells))]
+        public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) =>
+            CheckAsync<ScannerPage>(fault, words);
+    }
+
+    public sealed class ScannerSearch
+    {
+        public static TheoryData<Fault, string> Cells =>
+            [
+                (NetworkSilent, "The server is not answering"),
+                (NetworkRefused, "Typed codes need an internet connection"),
+                (ActorsStopped, "The server is not answering"),
+                (DatabaseStopped, "The server is not answering"),
+                (StorageFull, "This device’s storage is full"),
+                (WrongDate, "This device’s clock is wrong"),
+            ];
+
+        [Theory, MemberData(nameof(Cells))]
+        public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) =>
+            CheckAsync<ScannerSearchPage>(fault, words);
+    }
+
+    /// <remarks>No scan is stored while the database is stopped, so the figures that the API has cached stay true.</remarks>
+    public sealed class ScannerFigures
+    {
+        public static TheoryData<Fault, string> Cells =>
+            [
+                (NetworkSilent, "No response"),
+                (NetworkRefused, "Offline"),
+                (ActorsStopped, "No response"),
+                (StorageFull, "This device’s storage is full"),
+                (WrongDate, "This device’s clock is wrong"),
+            ];
+
+        [Theory, MemberData(nameof(Cells))]
+        public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) =>
+            CheckAsync<ScannerFiguresPage>(fault, words);
+    }
 
     // (gap)
 

@@ -127,6 +127,59 @@ public sealed class DoorTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task PhoneClock_FarAheadWhenReopenedOffline_GivesNoVerdictUntilTheDateIsConfirmed()
+    {
+        var (_, code) = await _campaign.AddCertificateAsync("Ada Lovelace", Cancellation, TimeSpan.FromHours(1));
+        await _phone.OpenAsync(cameras: 0);
+        using var network = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, _readerUrl.Port));
+        var address = new UriBuilder(_readerUrl) { Port = network.Endpoint.Port }.Uri;
+        await _readerPage.OpenAsync(address);
+        await _readerPage.WaitForServiceWorkerAsync();
+        await _readerPage.WaitUntilReadyForOfflineUseAsync();
+
+        network.RefuseConnections();
+        await Page.AddInitScriptAsync("{ const now = Date.now; Date.now = () => now() + 400 * 86_400_000; }");
+        await _readerPage.OpenAsync(address);
+        await _readerPage.ExpectTextAsync("#notices", "peut-être déréglée");
+        await _readerPage.SaveScreenshotAsync("clock-ahead");
+        await _readerPage.ScanWithHandScannerAsync(code);
+        await _readerPage.ExpectResultAsync("unchecked");
+        await _readerPage.SaveScreenshotAsync("answer-clock-ahead");
+        await _readerPage.DismissResultAsync();
+
+        await Page.GetByRole(AriaRole.Button, new() { Name = "La date est correcte" }).ClickAsync();
+        await _readerPage.ScanAndExpectRefusalAsync(code, "expiré", "answer-relies-on-clock");
+        await _readerPage.ExpectTextAsync("#answer-notes", "dépend de l’horloge");
+    }
+
+    [Fact]
+    public async Task Storage_FullAtTheFirstVisit_IsReportedUntilThereIsRoom()
+    {
+        var (_, code) = await _campaign.AddCertificateAsync("Ada Lovelace", Cancellation);
+        await _phone.OpenAsync(cameras: 0);
+        var devTools = await Page.Context.NewCDPSessionAsync(Page);
+        await SetQuotaAsync(1);
+        await Page.GotoAsync(_readerUrl.ToString());
+        await _readerPage.ExpectTextAsync("body", "Le stockage de cet appareil est plein");
+        await _readerPage.SaveScreenshotAsync("storage-full");
+
+        await SetQuotaAsync(1 << 30);
+        await _readerPage.WaitUntilSynchronisedAsync();
+        await Expect(Page.Locator("[data-notice=storage]")).ToBeHiddenAsync();
+        await _readerPage.ScanAsync(code, "admitted");
+
+        Task SetQuotaAsync(int bytes) =>
+            devTools.SendAsync(
+                "Storage.overrideQuotaForOrigin",
+                new(StringComparer.Ordinal)
+                {
+                    ["origin"] = _readerUrl.GetLeftPart(UriPartial.Authority),
+                    ["quotaSize"] = bytes,
+                }
+            );
+    }
+
+    [Fact]
     public async Task HandScanner_AtAReaderThatHasExpired_RecordsNothing()
     {
         var (_, code) = await _campaign.AddCertificateAsync("Ada Lovelace", Cancellation);
