@@ -8,7 +8,9 @@ public interface IPushObserver : IGrainObserver
     /// <param name="push">
     /// The update. Each feature area, such as tallying, defines its own <see cref="Push"/> types.
     /// </param>
-    /// <param name="subscriptionIds">The <see cref="PageSubscription.Id"/> of each recipient.</param>
+    /// <param name="subscriptionIds">
+    /// The <see cref="PageSubscription.Id"/> or <see cref="PageSubscription.NewPageId"/> of each recipient.
+    /// </param>
     [Alias("push"), OneWay]
     Task OnPushAsync(Push push, ImmutableArray<long> subscriptionIds);
 }

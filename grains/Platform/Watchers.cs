@@ -28,7 +28,11 @@ public sealed class Watchers(TimeProvider time, ILogger logger)
         }
     }
 
-    public void Add(PageSubscription subscription) => _subscriptions.Subscribe(subscription, subscription);
+    public void Add(PageSubscription subscription)
+    {
+        var allPages = subscription with { NewPageId = null };
+        _subscriptions.Subscribe(allPages, allPages);
+    }
 
     public void Remove(PageSubscription subscription) => _subscriptions.Unsubscribe(subscription);
 

@@ -7,7 +7,6 @@ namespace Actors.Api.Pushes;
 /// dropped and the page receives a message to reload its data (see <see cref="IPushWriter.ReloadMessage"/>).
 /// </summary>
 internal sealed class PushConnection(
-    string id,
     Func<SerializedHubMessage, CancellationToken, ValueTask> send,
     SerializedHubMessage? reloadMessage
 )
@@ -23,8 +22,6 @@ internal sealed class PushConnection(
     );
 
     private int _hasDroppedMessages;
-
-    public string Id => id;
 
     /// <summary>Queues a message without blocking.</summary>
     public void Enqueue(SerializedHubMessage message)

@@ -9,7 +9,7 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer, PageSub
 
     public int ProtocolVersion => writer.ProtocolVersion;
 
-    public ConcurrentDictionary<string, PushConnection> Pages { get; } = new(StringComparer.Ordinal);
+    public ConcurrentDictionary<long, PushConnection> Pages { get; } = new();
 
     public PageSubscription Subscription => subscription;
 
@@ -23,32 +23,42 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer, PageSub
     {
         if (ActivationId != Guid.Empty && ActivationId != activation)
         {
-            Notify(writer.ReloadMessage);
+            Notify(writer.ReloadMessage, Subscription.Id);
         }
 
         ActivationId = activation;
     }
 
-    public async Task NotifyAsync(Push push)
+    /// <param name="push">The grain's update.</param>
+    /// <param name="recipient">The ID of the subscription, which stands for all pages, or the ID of one page.</param>
+    public async Task NotifyAsync(Push push, long recipient)
     {
         try
         {
-            Notify(await writer.SerializeAsync(push));
+            Notify(await writer.SerializeAsync(push), recipient);
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            Notify(writer.ReloadMessage);
+            Notify(writer.ReloadMessage, recipient);
         }
     }
 
-    private void Notify(SerializedHubMessage? message)
+    private void Notify(SerializedHubMessage? message, long recipient)
     {
-        if (message is not null)
+        if (message is null)
         {
-            foreach (var page in Pages.Values)
-            {
-                page.Enqueue(message);
-            }
+            return;
+        }
+
+        if (recipient != Subscription.Id)
+        {
+            Pages.GetValueOrDefault(recipient)?.Enqueue(message);
+            return;
+        }
+
+        foreach (var page in Pages.Values)
+        {
+            page.Enqueue(message);
         }
     }
 }

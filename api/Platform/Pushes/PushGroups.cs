@@ -12,49 +12,54 @@ public sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<(GrainId Grain, int ProtocolVersion), PushGroup> _groups = [];
-    private readonly ConcurrentDictionary<string, PushGroup> _byConnection = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<long, PushGroup> _bySubscription = new();
+    private readonly ConcurrentDictionary<string, long> _pageIds = new(StringComparer.Ordinal);
+
+    /// <summary>The group of each subscription and of each page. Their IDs come from the same sequence.</summary>
+    private readonly ConcurrentDictionary<long, PushGroup> _byRecipient = new();
     private IPushObserver? _observer;
-    private long _lastSubscriptionId;
+    private long _lastId;
 
     /// <summary>
-    /// Subscribes a page's hub connection to a grain, which immediately pushes its current state. If another page in
-    /// this process already watches the grain with the same protocol version, <paramref name="writer"/> is not used to
-    /// serialize pushes.
+    /// Subscribes a page's hub connection to a grain, which immediately pushes its current state to that page alone. If
+    /// another page in this process already watches the grain with the same protocol version, <paramref name="writer"/>
+    /// is not used to serialize pushes.
     /// </summary>
     public async Task SubscribeAsync(HubConnectionContext page, IWatchedGrain grain, IPushWriter writer)
     {
-        var connection = new PushConnection(page.ConnectionId, page.WriteAsync, writer.ReloadMessage);
+        var connection = new PushConnection(page.WriteAsync, writer.ReloadMessage);
         var key = (grain.GetGrainId(), writer.ProtocolVersion);
         PushGroup group;
+        long pageId;
         lock (_lock)
         {
             if (!_groups.TryGetValue(key, out group!))
             {
                 _observer ??= grains.CreateObjectReference<IPushObserver>(this);
-                group = new PushGroup(grain, writer, new PageSubscription(_observer, ++_lastSubscriptionId));
+                group = new PushGroup(grain, writer, new PageSubscription(_observer, ++_lastId));
                 _groups[key] = group;
-                _bySubscription[group.Subscription.Id] = group;
+                _byRecipient[group.Subscription.Id] = group;
             }
 
-            group.Pages[connection.Id] = connection;
+            pageId = ++_lastId;
+            group.Pages[pageId] = connection;
         }
 
-        _byConnection[connection.Id] = group;
+        _byRecipient[pageId] = group;
+        _pageIds[page.ConnectionId] = pageId;
         _ = SendMessagesAsync(connection, page.ConnectionAborted);
-        await RenewAsync(group, knownActivation: Guid.Empty);
+        await SubscribePageAsync(group, pageId);
     }
 
     public async Task UnsubscribeAsync(string connectionId)
     {
-        if (!_byConnection.TryRemove(connectionId, out var group))
+        if (!_pageIds.TryRemove(connectionId, out var pageId) || !_byRecipient.TryRemove(pageId, out var group))
         {
             return;
         }
 
         lock (_lock)
         {
-            if (group.Pages.TryRemove(connectionId, out var connection))
+            if (group.Pages.TryRemove(pageId, out var connection))
             {
                 connection.Close();
             }
@@ -65,7 +70,7 @@ public sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer
             }
         }
 
-        _bySubscription.TryRemove(group.Subscription.Id, out _);
+        _byRecipient.TryRemove(group.Subscription.Id, out _);
         try
         {
             await group.Grain.UnwatchAsync(group.Subscription);
@@ -82,14 +87,14 @@ public sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer
         foreach (var id in subscriptionIds)
         {
             // Do not await. Serializing a push may need a slow lookup, which must not delay other pushes.
-            _ = _bySubscription.GetValueOrDefault(id)?.NotifyAsync(push);
+            _ = _byRecipient.GetValueOrDefault(id)?.NotifyAsync(push, id);
         }
 
         return Task.CompletedTask;
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        renewals.RunAsync(GetGroups, group => RenewAsync(group, group.ActivationId), stoppingToken);
+        renewals.RunAsync(GetGroups, RenewAsync, stoppingToken);
 
     private PushGroup[] GetGroups()
     {
@@ -99,11 +104,31 @@ public sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer
         }
     }
 
-    private async Task RenewAsync(PushGroup group, Guid knownActivation)
+    private async Task SubscribePageAsync(PushGroup group, long pageId)
     {
         try
         {
-            group.SetActivationId(await group.Grain.WatchAsync(group.Subscription, knownActivation));
+            var subscription = group.Subscription with { NewPageId = pageId };
+            var activation = await group.Grain.WatchAsync(subscription, knownActivationId: Guid.Empty);
+
+            // Leave it to the next renewal to notice a reactivation, because that sends the state to all pages.
+            if (group.ActivationId == Guid.Empty)
+            {
+                group.SetActivationId(activation);
+            }
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            // The next renewal subscribes the group, and the page gets the state with the next change.
+            LogSubscriptionFailed(exception, group.Grain.GetGrainId().Type);
+        }
+    }
+
+    private async Task RenewAsync(PushGroup group)
+    {
+        try
+        {
+            group.SetActivationId(await group.Grain.WatchAsync(group.Subscription, group.ActivationId));
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {

@@ -1,3 +1,5 @@
+using Microsoft.AspNetCore.SignalR;
+
 namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Tests the data and hub notifications for a meeting's lobby page.</summary>
@@ -105,6 +107,25 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
 
         await api.StandaloneBbb.EndAsync((string)meeting["guid"]!);
         await WaitForStateAsync(page, state => !state.GetProperty("running").GetBoolean());
+    }
+
+    [Fact]
+    public async Task Hub_WhenOtherPagesConnect_SendsTheStateOnlyToThem()
+    {
+        var meeting = await api.CreateMeetingAsync();
+        var address = new Uri(api.Server.BaseAddress, $"/hubs/meetings?guid={meeting["guid"]}");
+        await using var first = await HubClient.ConnectAsync(address, Cancellation);
+        await WaitForStateAsync(first, _ => true);
+
+        for (var i = 0; i < 20; i++)
+        {
+            await using var other = await HubClient.ConnectAsync(address, Cancellation);
+            await WaitForStateAsync(other, _ => true);
+        }
+
+        // The first state is repeated if the periodic renewal runs while the first page subscribes.
+        await Assert.ThrowsAsync<HubException>(() => first.InvokeAsync("NoSuchMethod", Cancellation));
+        Assert.InRange(first.Events.Count, 0, 1);
     }
 
     [Fact]

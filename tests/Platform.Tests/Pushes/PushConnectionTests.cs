@@ -69,7 +69,6 @@ public sealed class PushConnectionTests
     private PushConnection CreateConnection(SerializedHubMessage? missed)
     {
         var page = new PushConnection(
-            "page",
             async (message, _) =>
             {
                 await _sentMessages.Writer.WriteAsync(message, Cancellation);
