@@ -63,7 +63,14 @@ internal sealed partial class TerminalGrain(
     {
         if (_lease.Active is { } other && other.Id != command.Connection)
         {
-            if (!command.IsRepeated || other.CompetingConnectionId != command.Connection)
+            if (command.IsRepeated && other.CompetingConnectionId is { } latest && latest != command.Connection)
+            {
+                // Only the latest competitor waits for the answer. Otherwise, they would restart each other's ping
+                // forever.
+                return new(ConnectStatus.Taken, Token: null);
+            }
+
+            if (!command.IsRepeated || other.CompetingConnectionId is null)
             {
                 other.CompetingConnectionId = command.Connection;
                 other.HasAnsweredPing = false;

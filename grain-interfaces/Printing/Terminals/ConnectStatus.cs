@@ -12,6 +12,6 @@ public enum ConnectStatus
     /// </summary>
     Asked = 1,
 
-    /// <summary>The connection was rejected, because the terminal's existing connection still works.</summary>
+    /// <summary>The connection was rejected, because the existing one still works or a later one competes.</summary>
     Taken = 2,
 }
