@@ -25,24 +25,27 @@ public sealed class AttemptTable(TimeProvider time, int capacity)
         var (window, elapsed) = GetCurrentWindow();
         if (_entries.Count >= capacity)
         {
-            Evict(window);
+            Evict(window, elapsed);
         }
 
         var count = _entries.GetValueOrDefault(caller).GetCountAt(window, elapsed);
         _entries[caller] = new Entry(window, count.Before, count.Now + 1, isPinned);
     }
 
-    private void Evict(long window)
+    /// <summary>
+    /// Frees a quarter of the table, which resets those callers' counts. The lowest counts go first, so that a flood of
+    /// new keys unblocks no caller. Pinned entries are kept, so that the limit on the total still applies.
+    /// </summary>
+    private void Evict(long window, double elapsed)
     {
-        foreach (var (caller, entry) in _entries)
+        var lowest = _entries
+            .Where(pair => !pair.Value.IsPinned)
+            .OrderBy(pair => pair.Value.GetCountAt(window, elapsed).EstimatedCount)
+            .Take(1 + (capacity / 4))
+            .ToList();
+        foreach (var (caller, _) in lowest)
         {
-            // Remove expired entries. If the table is still full, remove others too, which resets those callers'
-            // counts. Pinned entries are kept, so that the limit on the total for all callers still applies.
-            var isExpired = entry.Window < window - 1;
-            if (isExpired || (_entries.Count >= capacity && !entry.IsPinned))
-            {
-                _entries.Remove(caller);
-            }
+            _entries.Remove(caller);
         }
     }
 

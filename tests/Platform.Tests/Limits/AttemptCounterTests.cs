@@ -23,6 +23,27 @@ public sealed class AttemptCounterTests(SharedApiFactory api)
     }
 
     [Fact]
+    public void Table_FloodedWithNewCallers_KeepsTheHighestCountsAndCountsAnotherCaller()
+    {
+        var table = new AttemptTable(new FakeTimeProvider(), capacity: 100);
+        table.Add("guesser");
+        table.Add("guesser");
+        for (var i = 0; i < 1_000; i++)
+        {
+            table.Add($"flood {i}");
+        }
+
+        for (var i = 0; i < 5; i++)
+        {
+            table.Add("latecomer");
+            table.Add($"more {i}");
+        }
+
+        Assert.Equal(2, table.GetCount("guesser").Now);
+        Assert.InRange(table.GetCount("latecomer").Now, 4, 5);
+    }
+
+    [Fact]
     public void Clients_AreSpreadOverSixteenGrains_SeparateFromTheGlobalCounter()
     {
         var factory = api.Services.GetRequiredService<IGrainFactory>();
