@@ -72,6 +72,10 @@ public sealed class MeetingsApiModule : IApiModule
         protocol.MapPasserelleLinks();
         protocol.MapPasserelleRecordings();
         protocol.MapJoins();
-        app.MapLimitedHub<MeetingsHub>("/hubs/meetings");
+        app.MapLimitedHub<MeetingsHub>(
+            "/hubs/meetings",
+            http => $"{MeetingsHub.FindMeetingId(http)}",
+            isAnonymous: true
+        );
     }
 }

@@ -13,10 +13,12 @@ internal sealed class MeetingsHub(
     PublicOptions organisation
 ) : Hub
 {
+    internal static Guid? FindMeetingId(HttpContext http) =>
+        MeetingReference.ParseGuid(http.Request.Query["guid"].ToString());
+
     public override async Task OnConnectedAsync()
     {
-        var guid = Context.GetHttpContext()?.Request.Query["guid"].ToString() ?? "";
-        var meeting = MeetingReference.ParseGuid(guid) is { } id ? grains.GetMeetingGrain(id) : null;
+        var meeting = FindMeetingId(Context.GetHttpContext()!) is { } id ? grains.GetMeetingGrain(id) : null;
         if (meeting is null || await meeting.GetAsync() is null)
         {
             throw HubProblems.CreateException(LobbyEndpoints.UnknownMeeting);

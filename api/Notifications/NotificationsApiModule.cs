@@ -61,7 +61,8 @@ public sealed class NotificationsApiModule : IApiModule
         app.MapSampleDevice();
         app.MapPage("/notifications", "notifications.html");
         // The hub rejects device tokens, because devices receive their notifications through Web Push.
-        app.MapLimitedHub<NotificationsHub>("/hubs/notifications").WithMetadata(new RequiresUser());
+        app.MapLimitedHub<NotificationsHub>("/hubs/notifications", http => http.GetUserCaller().User)
+            .WithMetadata(new RequiresUser());
     }
 
     public void MapPermanentEndpoints(IEndpointRouteBuilder app)

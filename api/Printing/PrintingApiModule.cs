@@ -123,7 +123,8 @@ public sealed class PrintingApiModule : IApiModule
         app.MapIpp();
         MapAuthMe(app);
         MapPrintPages(app);
-        app.MapLimitedHub<TerminalsHub>("/hubs/terminals").RequireScope(PrintScopes.QrTaskGet);
+        app.MapLimitedHub<TerminalsHub>("/hubs/terminals", http => Caller.GetId(http.User)!)
+            .RequireScope(PrintScopes.QrTaskGet);
     }
 
     private static string GetPrefix(IEndpointRouteBuilder app) =>

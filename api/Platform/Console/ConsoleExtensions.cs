@@ -69,6 +69,11 @@ internal static class ConsoleExtensions
             .DisableAntiforgery()
             .Add(endpoint =>
             {
+                if (endpoint.Metadata.OfType<HubMetadata>().Any())
+                {
+                    HubExtensions.GuardHubEndpoint(endpoint, GetHubSubject);
+                }
+
                 if (endpoint.Metadata.OfType<ComponentTypeMetadata>().FirstOrDefault() is { } page)
                 {
                     endpoint.Metadata.Add(new HttpMethodMetadata([HttpMethods.Get]));
@@ -79,6 +84,9 @@ internal static class ConsoleExtensions
                 }
             });
     }
+
+    private static HubSubject GetHubSubject(HttpContext http) =>
+        new("/_blazor", SessionService.GetSessionId(http.User)!, IsAnonymous: false);
 
     /// <summary>
     /// Shares one data protection key between all API processes, so that a page and its WebSocket can be served by

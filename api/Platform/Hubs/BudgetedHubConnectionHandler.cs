@@ -1,15 +1,17 @@
 using System.IO.Pipelines;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http.Connections;
+using Microsoft.AspNetCore.SignalR.Protocol;
 
 namespace Actors.Api.Hubs;
 
 /// <summary>
-/// Counts the bytes of a hub connection's partly received message against the <see cref="BodyBudget"/>. SignalR limits
-/// the size of each message, but not the total over all connections.
+/// Counts a hub connection in the <see cref="ConnectionLimiter"/>, and the bytes of its partly received message against
+/// the <see cref="BodyBudget"/>. SignalR limits the size of each message, but not the total over all connections.
 /// </summary>
 internal sealed class BudgetedHubConnectionHandler<THub>(
     BodyBudget budget,
+    ConnectionLimiter limiter,
     HubLifetimeManager<THub> lifetimeManager,
     IHubProtocolResolver protocolResolver,
     IOptions<HubOptions> globalHubOptions,
@@ -31,10 +33,34 @@ internal sealed class BudgetedHubConnectionHandler<THub>(
 {
     public override async Task OnConnectedAsync(ConnectionContext connection)
     {
-        using var lease = new BodyLease(budget, connection.GetHttpContext()!);
+        var http = connection.GetHttpContext()!;
+        var subject = (HubSubject)http.Items[typeof(HubSubject)]!;
+        var address = http.Connection.RemoteIpAddress;
         var transport = connection.Transport;
-        connection.Transport = new DuplexPipe(new BudgetedReader(transport.Input, lease), transport.Output);
-        await base.OnConnectedAsync(connection);
+        if (!limiter.TryAdd(subject, address))
+        {
+            await RefuseAsync(transport.Output);
+            return;
+        }
+
+        try
+        {
+            using var lease = new BodyLease(budget, http);
+            connection.Transport = new DuplexPipe(new BudgetedReader(transport.Input, lease), transport.Output);
+            await base.OnConnectedAsync(connection);
+        }
+        finally
+        {
+            limiter.Remove(subject, address);
+        }
+    }
+
+    /// <summary>Answers the handshake with an error, which makes a client's attempt to connect fail.</summary>
+    private static async Task RefuseAsync(PipeWriter output)
+    {
+        var error = $"{Problem.Busy.Code}: Too many connections are open. Close some, or try again later.";
+        HandshakeProtocol.WriteResponseMessage(new HandshakeResponseMessage(error), output);
+        await output.FlushAsync(CancellationToken.None);
     }
 
     private sealed record DuplexPipe(PipeReader Input, PipeWriter Output) : IDuplexPipe;

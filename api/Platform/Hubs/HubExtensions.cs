@@ -8,6 +8,8 @@ namespace Actors.Api.Hubs;
 /// <summary>Configures the SignalR services and limits that all hubs share.</summary>
 public static class HubExtensions
 {
+    private const string ConnectionTokenName = "id";
+
     public static void AddHubs(this IServiceCollection services)
     {
         services.AddSingleton<SubscriptionRenewer>();
@@ -16,6 +18,8 @@ public static class HubExtensions
         services.AddSingleton<HubExceptionFilter>();
         services.AddSingleton<HubCredentialFilter>();
         services.AddSingleton<HubCallBudgetFilter>();
+        services.AddSingleton<ConnectionTokens>();
+        services.AddSingleton<ConnectionLimiter>();
         services.AddSingleton(_ => new NegotiationLimiter(replenishmentPeriod: TimeSpan.FromSeconds(1)));
         services.AddLogging(logging =>
             logging.AddFilter("Microsoft.AspNetCore.SignalR.Internal.DefaultHubDispatcher", LogLevel.Critical)
@@ -35,14 +39,17 @@ public static class HubExtensions
         services.Replace(ServiceDescriptor.Singleton<IHubProtocol, ErrorCodeHubProtocol>());
     }
 
-    /// <summary>
-    /// Maps a hub, and limits the memory used by clients that start to connect but never finish. Negotiate requests are
-    /// rate-limited, and each connection's buffer is small.
-    /// </summary>
-    public static HubEndpointConventionBuilder MapLimitedHub<THub>(this IEndpointRouteBuilder app, string path)
+    /// <summary>Maps a hub whose connections are limited, and can be used only by the subject that opened them.</summary>
+    /// <param name="getSubjectId">Returns the <see cref="HubSubject.Id"/> of an authenticated request.</param>
+    /// <param name="isAnonymous">Whether the hub needs no credential.</param>
+    public static HubEndpointConventionBuilder MapLimitedHub<THub>(
+        this IEndpointRouteBuilder app,
+        string path,
+        Func<HttpContext, string> getSubjectId,
+        bool isAnonymous = false
+    )
         where THub : Hub
     {
-        var limiter = app.ServiceProvider.GetRequiredService<NegotiationLimiter>();
         var hub = app.MapHub<THub>(path, options =>
         {
             options.AllowStatefulReconnects = false;
@@ -51,38 +58,63 @@ public static class HubExtensions
             // it by sending data without ever polling.
             options.ApplicationMaxBufferSize = BodyBudget.MaxUncountedBytes;
         });
-        hub.Add(endpoint =>
-        {
-            var next = endpoint.RequestDelegate!;
-            if (endpoint.Metadata.OfType<NegotiateMetadata>().Any())
-            {
-                endpoint.RequestDelegate = http =>
-                    limiter.TryAcquire(path, http) ? next(http) : http.WriteProblemAsync(Problem.Busy);
-            }
-            else
-            {
-                endpoint.RequestDelegate = http => next(IgnoreNegotiationForWebSocket(http));
-            }
-        });
+        hub.Add(endpoint => GuardHubEndpoint(endpoint, http => new HubSubject(path, getSubjectId(http), isAnonymous)));
         return hub;
     }
 
-    /// <summary>
-    /// Makes a WebSocket open a new connection, as it does for a client that skips negotiation. A load balancer can
-    /// then send the negotiation and the WebSocket to different API processes (ADR 142).
-    /// </summary>
-    private static HttpContext IgnoreNegotiationForWebSocket(HttpContext http)
+    /// <summary>Ties the requests to one of a hub's two endpoints to their subject. Every hub needs it.</summary>
+    internal static void GuardHubEndpoint(EndpointBuilder endpoint, Func<HttpContext, HubSubject> getSubject)
     {
-        const string ConnectionToken = "id";
-        var request = http.Request;
-        var isWebSocket =
-            request.Headers.Upgrade.ToString().Equals("websocket", StringComparison.OrdinalIgnoreCase)
-            || http.Features.Get<IHttpExtendedConnectFeature>() is { IsExtendedConnect: true };
-        if (isWebSocket && request.Query.ContainsKey(ConnectionToken))
+        var next = endpoint.RequestDelegate!;
+        if (endpoint.Metadata.OfType<NegotiateMetadata>().Any())
         {
-            request.QueryString = QueryString.Create(request.Query.Where(pair => pair.Key != ConnectionToken));
+            endpoint.RequestDelegate = http => NegotiateAsync(http, getSubject(http), next);
+        }
+        else
+        {
+            endpoint.RequestDelegate = http => UseConnectionAsync(http, getSubject(http), next);
+        }
+    }
+
+    private static Task NegotiateAsync(HttpContext http, HubSubject subject, RequestDelegate next) =>
+        http.RequestServices.GetRequiredService<NegotiationLimiter>().TryAcquire(subject, http)
+            ? http.RequestServices.GetRequiredService<ConnectionTokens>().NegotiateAsync(http, subject, next)
+            : http.WriteProblemAsync(Problem.Busy);
+
+    private static Task UseConnectionAsync(HttpContext http, HubSubject subject, RequestDelegate next)
+    {
+        http.Items[typeof(HubSubject)] = subject;
+        var request = http.Request;
+        if (!request.Query.TryGetValue(ConnectionTokenName, out var signed))
+        {
+            return next(http);
         }
 
-        return http;
+        var others = QueryString.Create(
+            request.Query.Where(pair => !pair.Key.Equals(ConnectionTokenName, StringComparison.OrdinalIgnoreCase))
+        );
+        if (IsWebSocket(http))
+        {
+            // Open a new connection, as for a client that skips negotiation. A load balancer can then send the
+            // negotiation and the WebSocket to different API processes (ADR 142).
+            request.QueryString = others;
+            return next(http);
+        }
+
+        if (
+            http.RequestServices.GetRequiredService<ConnectionTokens>().Verify(signed.ToString(), subject)
+            is not { } token
+        )
+        {
+            // This is also SignalR's status for a connection that it does not know.
+            return http.WriteProblemAsync(Problem.NotFound);
+        }
+
+        request.QueryString = others.Add(ConnectionTokenName, token);
+        return next(http);
     }
+
+    private static bool IsWebSocket(HttpContext http) =>
+        http.Request.Headers.Upgrade.ToString().Equals("websocket", StringComparison.OrdinalIgnoreCase)
+        || http.Features.Get<IHttpExtendedConnectFeature>() is { IsExtendedConnect: true };
 }

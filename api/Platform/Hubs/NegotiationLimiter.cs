@@ -24,17 +24,16 @@ internal sealed class NegotiationLimiter : IDisposable
         _anonymous = CreateBuckets(AnonymousShares, replenishmentPeriod);
     }
 
-    public bool TryAcquire(string hub, HttpContext http)
+    public bool TryAcquire(HubSubject subject, HttpContext http)
     {
-        var caller = BodyLease.GetCallerKey(http);
-        if (caller != BodyLease.AnonymousCallerKey)
+        if (!subject.IsAnonymous)
         {
-            return TryAcquire(_callers, $"{hub} {caller}");
+            return TryAcquire(_callers, subject.Key);
         }
 
         // Check the network first, so that its rejected requests do not use up the allowance of the others.
         var network = ClientNetworks.GetSiteKey(http.Connection.RemoteIpAddress);
-        return TryAcquire(_callers, $"{hub} {network}") && TryAcquire(_anonymous, hub);
+        return TryAcquire(_callers, $"{subject.Hub} {network}") && TryAcquire(_anonymous, subject.Hub);
     }
 
     public void Dispose()

@@ -3,7 +3,7 @@ namespace Actors.Api.Limits;
 /// <summary>The part of the <see cref="BodyBudget"/> held by one request or hub connection. Not thread-safe.</summary>
 public sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposable
 {
-    public const string AnonymousCallerKey = "anonymous";
+    private const string AnonymousCallerKey = "anonymous";
 
     private const int MaxAnonymousBytes = RequestBodies.MaxEntityBytes;
 
@@ -54,7 +54,7 @@ public sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposable
     /// Returns the key that identifies the caller in the body budget, based on its device or its token. All anonymous
     /// callers have the same key.
     /// </summary>
-    public static string GetCallerKey(HttpContext http)
+    private static string GetCallerKey(HttpContext http)
     {
         if (http.Items.TryGetValue(s_deviceKey, out var device))
         {

@@ -17,13 +17,12 @@ internal sealed class ReadersHub(
     private ConnectedPage Page => (ConnectedPage)Context.Items[typeof(ReadersHub)]!;
 
     internal static void Map(IEndpointRouteBuilder app) =>
-        app.MapLimitedHub<ReadersHub>("/hubs/readers").Add(RejectInvalidReaders);
+        app.MapLimitedHub<ReadersHub>("/hubs/readers", http => $"{GetReaderId(http)}").Add(RejectInvalidReaders);
 
     public override async Task OnConnectedAsync()
     {
-        // The reader was validated before the connection was accepted.
         var query = Context.GetHttpContext()!.Request.Query;
-        var id = Guid.Parse(query["reader"]!);
+        var id = GetReaderId(Context.GetHttpContext()!);
         var supportsZones =
             int.TryParse(query["protocol"].ToString(), CultureInfo.InvariantCulture, out var protocol)
             && protocol >= SyncRequest.ZonesProtocol;
@@ -91,6 +90,9 @@ internal sealed class ReadersHub(
 
         return reply;
     }
+
+    /// <summary>Returns the reader that <see cref="RejectInvalidReaders"/> has validated.</summary>
+    private static Guid GetReaderId(HttpContext http) => Guid.Parse(http.Request.Query["reader"]!);
 
     private static JsonElement BuildJsonObject(Action<Utf8JsonWriter> members)
     {
