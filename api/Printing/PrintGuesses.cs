@@ -5,6 +5,12 @@ internal static class PrintGuesses
 {
     public static readonly GuessKind Pins = new("pins", PrintScopes.FileSend);
 
+    /// <summary>PINs that <see cref="PinLimiter"/> refused, looked up among the files of the caller's network.</summary>
+    public static readonly GuessKind OwnPins = new("own-pins");
+
+    /// <summary>Likewise, among those that are waiting for their upload.</summary>
+    public static readonly GuessKind EmptyPins = new("empty-pins");
+
     /// <summary>PINs of files, typed at a terminal.</summary>
     public static readonly GuessKind TerminalPins = new("terminal-pins");
     public static readonly GuessKind QrTokens = new("qr-tokens", PrintScopes.FileSend);

@@ -32,6 +32,7 @@ public sealed class PrintingApiModule : IApiModule
         services.AddSingleton<PdfCheckerPool>();
         services.AddSingleton<PinLimiter>();
         services.AddSingleton<MemberLookup>();
+        services.AddSingleton<PinExemptions>();
         services.AddSingleton<MemberImportService>();
         services.AddSingleton<GuestFiles>();
         services.AddSingleton<GuestPrintingService>();

@@ -135,7 +135,7 @@ public sealed class PrintingOptions : ISettings
 
     /// <summary>
     /// The limit on wrong PINs from all anonymous callers together in ten minutes. Once it is reached, callers must
-    /// send the owner's surname with each PIN. Default: 8.
+    /// send the owner's surname with each PIN that another network registered. Default: 8.
     /// </summary>
     [Range(1, 1_000_000)]
     public int TotalPinMisses { get; set; } = 8;

@@ -9,6 +9,8 @@ namespace Actors.Api.Limits;
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Requester(string Key, int MaxFailedAttempts, string Address = "")
 {
+    private const int SharedNetworkFactor = 10;
+
     /// <summary>
     /// Stands for every client that is exempt from the rate limit, because its token has one of the
     /// <see cref="GuessKind.ExemptScopes"/>.
@@ -18,9 +20,36 @@ public readonly record struct Requester(string Key, int MaxFailedAttempts, strin
     /// <summary>The IPv6 networks that contain the client's own, widest first.</summary>
     public ImmutableArray<string> WiderNetworks { get; init; } = [];
 
+    /// <summary>What the guess is about, such as a surname, if it has a limit of its own.</summary>
+    private (string Key, int MaxFailedAttempts)? Subject { get; init; }
+
     public bool IsTrusted => MaxFailedAttempts == int.MaxValue;
 
+    /// <summary>
+    /// Returns a copy with the limit for a network that many people share, such as a campus. Use it only with
+    /// <see cref="WithSubjectLimit"/>, or where a lucky guess gains little (ADR 20).
+    /// </summary>
+    public Requester ForSharedNetwork() =>
+        IsTrusted ? this : this with { MaxFailedAttempts = SharedNetworkFactor * MaxFailedAttempts };
+
+    /// <summary>Returns a copy that is also refused after this many failed attempts about this subject.</summary>
+    public Requester WithSubjectLimit(string subject, int maxFailedAttempts) =>
+        this with
+        {
+            Subject = (subject, maxFailedAttempts),
+        };
+
     /// <summary>Returns every key under which the client's attempts are counted, with its limit.</summary>
-    public IEnumerable<(string Key, int Limit)> ListLimits() =>
-        ClientNetworks.GetLimits(WiderNetworks.Add(Key), MaxFailedAttempts);
+    public IEnumerable<(string Key, int Limit)> ListLimits()
+    {
+        var networks = WiderNetworks.Add(Key);
+        var limits = ClientNetworks.GetLimits(networks, MaxFailedAttempts);
+        if (Subject is not { } subject)
+        {
+            return limits;
+        }
+
+        var subjectLimits = ClientNetworks.GetLimits(networks, subject.MaxFailedAttempts);
+        return limits.Concat(subjectLimits.Select(limit => ($"{limit.Key} about {subject.Key}", limit.Limit)));
+    }
 }

@@ -299,7 +299,8 @@ internal static class FileEndpoints
         TerminalQrCodes codes,
         PrintService service,
         GuestFiles guests,
-        PinLimiter pins
+        PinLimiter pins,
+        PinExemptions exemptions
     )
     {
         var body = await PrintApiRequestBodies.ReadAsync<PrintByQrTokenRequest>(http, MaxBodyBytes);
@@ -319,6 +320,21 @@ internal static class FileEndpoints
                 static result => result.IsWrongPin,
                 http.RequestAborted
             );
+            if (
+                result.RetryAfter is not null
+                && await exemptions.AreExemptAsync(http, [.. body.Pins], body.Surname, result.Problem)
+            )
+            {
+                var exempt = await service.PrintAsync(
+                    terminal,
+                    token,
+                    [.. body.Pins],
+                    surname: null,
+                    http.RequestAborted
+                );
+                result = new(RetryAfter: null, exempt);
+            }
+
             return result switch
             {
                 { RetryAfter: { } wait } => http.CreateTooManyAttemptsResult(wait, result.Problem),

@@ -4,8 +4,13 @@ namespace Actors.Api.Printing;
 /// Rejects a request if the PIN in its route is unknown, and rate-limits wrong PINs. A guest's file can be read with
 /// its PIN, but changed only with the guest's key or the print.file.send scope.
 /// </summary>
-internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, GuestFiles guests, IGrainFactory grains)
-    : IEndpointFilter
+internal sealed class PinGuessFilter(
+    PinLimiter limiter,
+    PinExemptions exemptions,
+    RecentPins recent,
+    GuestFiles guests,
+    IGrainFactory grains
+) : IEndpointFilter
 {
     public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
@@ -30,6 +35,14 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, Gues
             file => file is null && (needsSurname || !recent.Contains(pin)),
             http.RequestAborted
         );
+        if (
+            guess.RetryAfter is not null
+            && await exemptions.AreExemptAsync(http, [pin], http.Request.Query["surname"], guess.Problem)
+        )
+        {
+            guess = new(RetryAfter: null, await FindAsync(pin, surname: null));
+        }
+
         return guess switch
         {
             { RetryAfter: { } wait } => http.CreateTooManyAttemptsResult(wait, guess.Problem),

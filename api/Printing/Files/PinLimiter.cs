@@ -3,7 +3,7 @@ namespace Actors.Api.Printing;
 /// <summary>Rate-limits PIN guesses, both per client and globally.</summary>
 /// <remarks>
 /// The global limit exists because PINs are short and an attacker may have many IP addresses. Once it is reached,
-/// untrusted clients must send the owner's surname with each PIN.
+/// untrusted clients must send the owner's surname with each PIN, unless <see cref="PinExemptions"/> applies.
 /// </remarks>
 internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, IOptions<PrintingOptions> options)
 {

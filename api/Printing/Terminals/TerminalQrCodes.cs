@@ -32,18 +32,22 @@ internal sealed class TerminalQrCodes(
     {
         var token = ParseToken(text);
         // Wrong QR tokens have their own rate limit. Users often scan an expired QR code, and that must not use up
-        // their PIN attempts.
-        var requester = limiter.GetRequester(http, PrintGuesses.QrTokens);
+        // their PIN attempts. A guessed QR token gives access to no file, so the limit can suit a whole campus.
+        var requester = limiter.GetRequester(http, PrintGuesses.QrTokens).ForSharedNetwork();
         // Check the rate limit and look up the terminal concurrently, to reduce the delay before printing.
         var blocked = limiter.GetRetryAfterAsync(PrintGuesses.QrTokens, requester, http.RequestAborted).AsTask();
         var found = token is null ? Task.FromResult<string?>(null) : grains.GetQrTokenGrain(token).FindTerminalAsync();
         await Task.WhenAll(blocked, found);
-        if (await blocked is { } wait)
+        var terminal = await found;
+
+        // A claim is too long to guess, so it works even from a blocked address.
+        var isValidClaim = terminal is not null && token!.Length == ClaimLength;
+        if (!isValidClaim && await blocked is { } wait)
         {
             return http.CreateTooManyAttemptsResult(wait);
         }
 
-        if (await found is not { } terminal)
+        if (terminal is null)
         {
             await limiter.RecordFailureAsync(PrintGuesses.QrTokens, requester, http.RequestAborted);
             throw CreateUnknownTokenException();

@@ -93,6 +93,22 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
+    /// <summary>
+    /// Returns whether a file counts against an address: for 15 minutes against the one that registered it, and until
+    /// it expires against the one that uploaded it.
+    /// </summary>
+    public ValueTask<bool> IsChargedToAsync(Guid file, string address, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            "SELECT 1 FROM print_kept WHERE file = @file AND address = @address AND until > @now LIMIT 1",
+            new
+            {
+                file,
+                address,
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
+
     /// <summary>Deletes the expired entries, which hold IP addresses.</summary>
     internal Task DeleteExpiredAsync(CancellationToken cancellationToken) =>
         Tables.DeleteInBatchesAsync(limit =>

@@ -19,6 +19,14 @@ public static class MemberRules
     public static string? NormalizeNumber(string? text) =>
         text is null ? null : string.Concat(Normalize(TypedCode.Normalize(text)).Select(NormalizeSeparator));
 
+    /// <summary>Returns the key under which wrong guesses about a surname count. All its spellings share it.</summary>
+    public static string GetGuessKey(string surname)
+    {
+        const int MaxLength = 64;
+        var key = NameKey.From(Normalize(surname));
+        return key.Length > MaxLength ? key[..MaxLength] : key;
+    }
+
     /// <summary>
     /// Returns whether the file's owner has this upper-case surname. A null surname matches any file.
     /// </summary>

@@ -3,7 +3,8 @@ namespace Actors.Platform.Tests.Limits;
 /// <summary>Tests brute-force protection for short secrets: PINs, union numbers and birth dates.</summary>
 public sealed class BruteForceTests : IClassFixture<BruteForceTests.Fixture>, IDisposable
 {
-    private const int MaxGuesses = 60;
+    private const int MaxGuesses = 100;
+    private const int Misses = 8;
     private const string Surname = "LOVELACE";
     private const string UnionNumber = "4711";
 
@@ -58,6 +59,108 @@ public sealed class BruteForceTests : IClassFixture<BruteForceTests.Fixture>, ID
         Assert.Equal(HttpStatusCode.OK, registered.StatusCode);
     }
 
+    [Theory]
+    [InlineData("192.0.2.20")]
+    [InlineData("2001:db8:20::1")]
+    public async Task FailedNameChecks_FromASharedAddress_DoNotLockOutOtherSurnames(string address)
+    {
+        using var campus = _api.CreateClientFromIpAddress(address);
+        for (var i = 0; i < 4 * Misses; i++)
+        {
+            (await CheckMemberAsync(campus, i % 2 == 0 ? "Byron" : CreateSurname(i), $"{i}")).Dispose();
+        }
+
+        using var check = await CheckMemberAsync(campus, Surname, UnionNumber);
+        Assert.Equal(HttpStatusCode.OK, check.StatusCode);
+        await RegisterAndUploadFileAsync(campus);
+        using var sameName = await CheckMemberAsync(campus, " býron", "1");
+        await AssertRateLimitedAsync(sameName);
+    }
+
+    [Fact]
+    public async Task NameChecks_EachWithAnotherSurname_AreRateLimited()
+    {
+        using var stranger = _api.CreateClientFromIpAddress("192.0.2.21");
+
+        var allowedGuesses = await GuessUntilRateLimitedAsync(
+            i => CheckMemberAsync(stranger, CreateSurname(i), UnionNumber),
+            HttpStatusCode.NotFound
+        );
+
+        Assert.Equal(10 * Misses, allowedGuesses);
+        using var right = await CheckMemberAsync(stranger, Surname, UnionNumber);
+        await AssertRateLimitedAsync(right);
+    }
+
+    [Theory]
+    [InlineData("192.0.2.24")]
+    [InlineData("192.0.2.22")]
+    public async Task PinGuessing_FromTwoNetworks_BlocksAPinOnlyOutsideTheNetworkThatRegisteredIt(string address)
+    {
+        await ReachTheGlobalPinLimitAsync("192.0.2.22", "192.0.2.23");
+        using var member = _api.CreateClientFromIpAddress(address);
+
+        var pin = await RegisterAndUploadFileAsync(member);
+
+        using var own = await member.GetAsync($"/print/file/{pin.ToLowerInvariant()}", Cancellation);
+        Assert.Equal(HttpStatusCode.OK, own.StatusCode);
+        using var stranger = _api.CreateClientFromIpAddress("192.0.2.25");
+        var strangersPin = await RegisterAndUploadFileAsync(stranger);
+        using var foreign = await stranger.GetAsync($"/print/file/{pin}", Cancellation);
+        await AssertRateLimitedAsync(foreign);
+        await using var terminal = await ConnectTerminalAsync();
+        var qrToken = await ReadQrTokenAsync(terminal);
+        using var mixed = await PrintAsync(stranger, qrToken, strangersPin, pin);
+        await AssertRateLimitedAsync(mixed);
+        using var printed = await PrintAsync(member, qrToken, pin);
+        Assert.Equal(HttpStatusCode.OK, printed.StatusCode);
+    }
+
+    [Fact]
+    public async Task PinGuessing_FromTheMembersNetwork_FindsNoFileAndDoesNotLockTheMemberOut()
+    {
+        await ReachTheGlobalPinLimitAsync("192.0.2.26", "192.0.2.27");
+        using var campus = _api.CreateClientFromIpAddress("192.0.2.26");
+        for (var i = 0; i < 2 * s_maxWrongPins; i++)
+        {
+            (await campus.GetAsync($"/print/file/GUES{i:00}", Cancellation)).Dispose();
+            (await campus.GetAsync($"/print/file/GUES{i:00}?surname=Byron", Cancellation)).Dispose();
+        }
+
+        var pin = await RegisterAndUploadFileAsync(campus);
+
+        using var named = await campus.GetAsync($"/api/print/files/{pin}?surname=Lovelace", Cancellation);
+        Assert.Equal(HttpStatusCode.OK, named.StatusCode);
+        using var luckyGuess = await campus.GetAsync($"/print/file/{pin}", Cancellation);
+        await AssertRateLimitedAsync(luckyGuess);
+        for (var i = 0; i < s_maxWrongPins; i++)
+        {
+            (await campus.GetAsync($"/print/file/GUES{i:00}?surname=LOVELACE", Cancellation)).Dispose();
+        }
+
+        using var luckyNamedGuess = await campus.GetAsync($"/print/file/{pin}?surname=Lovelace", Cancellation);
+        await AssertRateLimitedAsync(luckyNamedGuess);
+    }
+
+    [Fact]
+    public async Task WrongQrTokens_FromASharedAddress_HaveAWiderLimitThatSparesClaims()
+    {
+        using var campus = _api.CreateClientFromIpAddress("192.0.2.28");
+        var pin = await RegisterAndUploadFileAsync(campus);
+        await using var terminal = await ConnectTerminalAsync();
+        var qrToken = await ReadQrTokenAsync(terminal);
+        using var claimed = await campus.PostAsJsonAsync("/api/print/claims", new { qrToken }, Cancellation);
+        var claim = (string)(await claimed.ReadJsonAsync())["claim"]!;
+
+        var allowedGuesses = await GuessUntilRateLimitedAsync(
+            i => PrintAsync(campus, $"OOO{i:000}", pin),
+            HttpStatusCode.BadRequest
+        );
+
+        using var printed = await PrintAsync(campus, claim, pin);
+        Assert.Equal((10 * Misses, HttpStatusCode.OK), (allowedGuesses, printed.StatusCode));
+    }
+
     [Fact]
     public async Task CorrectPin_BetweenWrongOnes_DoesNotResetTheLimit()
     {
@@ -99,18 +202,9 @@ public sealed class BruteForceTests : IClassFixture<BruteForceTests.Fixture>, ID
         using var page = await phone.GetAsync($"/api/print/files/{pin}?surname=lovelace".ToUri(), Cancellation);
         Assert.Equal(HttpStatusCode.OK, page.StatusCode);
 
-        using var created = await _staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Cancellation);
-        await using var terminal = await WindowsTerminal.ConnectAsync(
-            _api.BaseAddress,
-            (string)(await created.ReadJsonAsync())["token"]!,
-            Cancellation
-        );
-        var qrToken = (string)(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]!;
-        using var unnamed = await phone.PostAsJsonAsync(
-            "/print/qr",
-            new { qr_token = qrToken, files = new[] { pin } },
-            Cancellation
-        );
+        await using var terminal = await ConnectTerminalAsync();
+        var qrToken = await ReadQrTokenAsync(terminal);
+        using var unnamed = await PrintAsync(phone, qrToken, pin);
         await AssertRateLimitedAsync(unnamed);
         using var printed = await phone.PostAsJsonAsync(
             "/print/qr",
@@ -240,6 +334,34 @@ public sealed class BruteForceTests : IClassFixture<BruteForceTests.Fixture>, ID
         Assert.True(response.Headers.RetryAfter?.Delta > TimeSpan.Zero);
     }
 
+    private async Task ReachTheGlobalPinLimitAsync(params string[] addresses)
+    {
+        for (var i = 0; i < new PrintingOptions().TotalPinMisses; i++)
+        {
+            using var stranger = _api.CreateClientFromIpAddress(addresses[i / s_maxWrongPins]);
+            using var wrong = await stranger.GetAsync($"/print/file/GUES{i:00}", Cancellation);
+            Assert.Equal(HttpStatusCode.NotFound, wrong.StatusCode);
+        }
+    }
+
+    private async Task<WindowsTerminal> ConnectTerminalAsync()
+    {
+        using var created = await _staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Cancellation);
+        var token = (string)(await created.ReadJsonAsync())["token"]!;
+        return await WindowsTerminal.ConnectAsync(_api.BaseAddress, token, Cancellation);
+    }
+
+    private static async Task<string> ReadQrTokenAsync(WindowsTerminal terminal) =>
+        (string)(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]!;
+
+    private static Task<HttpResponseMessage> PrintAsync(HttpClient client, string qrToken, params string[] pins) =>
+        client.PostAsJsonAsync("/print/qr", new { qr_token = qrToken, files = pins }, Cancellation);
+
+    private static string CreateSurname(int index) => $"Nobody{(char)('a' + (index / 26))}{(char)('a' + (index % 26))}";
+
+    private static Task<HttpResponseMessage> CheckMemberAsync(HttpClient client, string surname, string number) =>
+        client.GetAsync($"/print/is_union_member?surname={surname}&number={number}", Cancellation);
+
     private static Task<HttpResponseMessage> CheckPermitAsync(HttpClient client, string birthDate) =>
         client.GetAsync($"/api/v1/apt_validity_check/456789/{birthDate}".ToUri(), Cancellation);
 
@@ -278,7 +400,7 @@ public sealed class BruteForceTests : IClassFixture<BruteForceTests.Fixture>, ID
 
         public async ValueTask InitializeAsync()
         {
-            Server = await ApiServer.StartAsync(Clock.RegisterServices, "--Limits:Misses=8");
+            Server = await ApiServer.StartAsync(Clock.RegisterServices, $"--Limits:Misses={Misses}");
             using var staff = Server.CreateClient();
             using var added = await staff.PostAsJsonAsync(
                 "/api/print/members",

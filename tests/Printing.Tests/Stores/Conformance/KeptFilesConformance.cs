@@ -36,6 +36,19 @@ public abstract class KeptFilesConformance<THarness> : StorageConformance<THarne
     }
 
     [Fact]
+    public async Task IsChargedTo_OnlyForTheFilesAddress_IsTrueUntilTheEntryExpires()
+    {
+        var entry = CreateUsageEntry(member: 7, "192.0.2.1", 10);
+        await UsageStore.RecordAndGetTotalsAsync(entry, Cancellation);
+
+        Assert.True(await UsageStore.IsChargedToAsync(entry.File, "192.0.2.1", Cancellation));
+        Assert.False(await UsageStore.IsChargedToAsync(entry.File, "192.0.2.2", Cancellation));
+        Assert.False(await UsageStore.IsChargedToAsync(Guid.NewGuid(), "192.0.2.1", Cancellation));
+        Storage.Clock.Advance(TimeSpan.FromHours(2));
+        Assert.False(await UsageStore.IsChargedToAsync(entry.File, "192.0.2.1", Cancellation));
+    }
+
+    [Fact]
     public async Task Record_AfterOtherFilesExpire_ExcludesThemFromUsage()
     {
         await UsageStore.RecordAndGetTotalsAsync(CreateUsageEntry(member: 7, "192.0.2.1", 10), Cancellation);
