@@ -5,7 +5,7 @@ internal static class PrintGuesses
 {
     public static readonly GuessKind Pins = new("pins", PrintScopes.FileSend);
 
-    /// <summary>PINs that <see cref="PinLimiter"/> refused, looked up among the files of the caller's network.</summary>
+    /// <summary>PINs that <see cref="PinLimiter"/> refused, looked up among their network's own files.</summary>
     public static readonly GuessKind OwnPins = new("own-pins");
 
     /// <summary>Likewise, among those that are waiting for their upload.</summary>

@@ -39,7 +39,7 @@ public static class HubExtensions
         services.Replace(ServiceDescriptor.Singleton<IHubProtocol, ErrorCodeHubProtocol>());
     }
 
-    /// <summary>Maps a hub whose connections are limited, and can be used only by the subject that opened them.</summary>
+    /// <summary>Maps a hub whose connections are limited, and tied to the subject that opened them.</summary>
     /// <param name="getSubjectId">Returns the <see cref="HubSubject.Id"/> of an authenticated request.</param>
     /// <param name="isAnonymous">Whether the hub needs no credential.</param>
     public static HubEndpointConventionBuilder MapLimitedHub<THub>(

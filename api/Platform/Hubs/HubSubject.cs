@@ -1,6 +1,8 @@
 namespace Actors.Api.Hubs;
 
-/// <summary>What a request to a hub has proved access to. A connection belongs to its subject, and counts against it.</summary>
+/// <summary>
+/// What a request to a hub has proved access to. A connection belongs to its subject, and counts against it.
+/// </summary>
 /// <param name="Hub">The hub's path.</param>
 /// <param name="Id">
 /// Identifies a user, reader, terminal, sign-in session or meeting. It does not change when a token is renewed.

@@ -177,7 +177,7 @@ public sealed class HubConnectionTests(AdjustableClockApi api) : IDisposable
         return (response.StatusCode, await response.Content.ReadAsStringAsync(Cancellation));
     }
 
-    /// <summary>Opens a WebSocket that lasts until the test ends. Returns the error of its handshake, or null.</summary>
+    /// <summary>Opens a WebSocket that lasts until the test ends. Returns its handshake's error, or null.</summary>
     private async Task<string?> ConnectAndGetErrorAsync(HubCaller caller)
     {
         var client = api.Server.CreateWebSocketClient();
