@@ -71,7 +71,9 @@ internal static class ConsoleExtensions
             {
                 if (endpoint.Metadata.OfType<HubMetadata>().Any())
                 {
-                    HubExtensions.GuardHubEndpoint(endpoint, GetHubSubject);
+                    HubExtensions.GuardHubEndpoint(endpoint, "/_blazor", http =>
+                        SessionService.GetSessionId(http.User)!
+                    );
                 }
 
                 if (endpoint.Metadata.OfType<ComponentTypeMetadata>().FirstOrDefault() is { } page)
@@ -84,9 +86,6 @@ internal static class ConsoleExtensions
                 }
             });
     }
-
-    private static HubSubject GetHubSubject(HttpContext http) =>
-        new("/_blazor", SessionService.GetSessionId(http.User)!, IsAnonymous: false);
 
     /// <summary>
     /// Shares one data protection key between all API processes, so that a page and its WebSocket can be served by

@@ -35,9 +35,8 @@ internal sealed class BudgetedHubConnectionHandler<THub>(
     {
         var http = connection.GetHttpContext()!;
         var subject = (HubSubject)http.Items[typeof(HubSubject)]!;
-        var address = http.Connection.RemoteIpAddress;
         var transport = connection.Transport;
-        if (!limiter.TryAdd(subject, address))
+        if (!limiter.TryAdd(subject))
         {
             await RefuseAsync(transport.Output);
             return;
@@ -51,7 +50,7 @@ internal sealed class BudgetedHubConnectionHandler<THub>(
         }
         finally
         {
-            limiter.Remove(subject, address);
+            limiter.Remove(subject);
         }
     }
 

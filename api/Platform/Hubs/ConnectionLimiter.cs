@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Actors.Api.Hubs;
 
 /// <summary>Limits the open hub connections of this process by subject and network (ADR 174). Thread-safe.</summary>
@@ -24,9 +22,9 @@ internal sealed class ConnectionLimiter
     private readonly Dictionary<(string? Subject, string? Network), int> _counts = [];
 
     /// <summary>Counts a connection. Returns false, with nothing changed, if it would exceed a limit.</summary>
-    public bool TryAdd(HubSubject subject, IPAddress? address)
+    public bool TryAdd(HubSubject subject)
     {
-        var limits = ListLimits(subject, address);
+        var limits = ListLimits(subject);
         lock (_lock)
         {
             if (limits.Exists(limit => _counts.GetValueOrDefault(limit.Key) >= limit.Max))
@@ -43,9 +41,9 @@ internal sealed class ConnectionLimiter
         }
     }
 
-    public void Remove(HubSubject subject, IPAddress? address)
+    public void Remove(HubSubject subject)
     {
-        var limits = ListLimits(subject, address);
+        var limits = ListLimits(subject);
         lock (_lock)
         {
             foreach (var (key, _) in limits)
@@ -60,12 +58,9 @@ internal sealed class ConnectionLimiter
     }
 
     /// <summary>Lists a connection's counters. Null stands for all anonymous subjects, or for all networks.</summary>
-    private static List<((string? Subject, string? Network) Key, int Max)> ListLimits(
-        HubSubject subject,
-        IPAddress? address
-    )
+    private static List<((string? Subject, string? Network) Key, int Max)> ListLimits(HubSubject subject)
     {
-        var network = ClientNetworks.GetSiteKey(address);
+        var network = subject.Network;
         if (!subject.IsAnonymous)
         {
             return

@@ -58,26 +58,34 @@ public static class HubExtensions
             // it by sending data without ever polling.
             options.ApplicationMaxBufferSize = BodyBudget.MaxUncountedBytes;
         });
-        hub.Add(endpoint => GuardHubEndpoint(endpoint, http => new HubSubject(path, getSubjectId(http), isAnonymous)));
+        hub.Add(endpoint => GuardHubEndpoint(endpoint, path, getSubjectId, isAnonymous));
         return hub;
     }
 
     /// <summary>Ties the requests to one of a hub's two endpoints to their subject. Every hub needs it.</summary>
-    internal static void GuardHubEndpoint(EndpointBuilder endpoint, Func<HttpContext, HubSubject> getSubject)
+    internal static void GuardHubEndpoint(
+        EndpointBuilder endpoint,
+        string path,
+        Func<HttpContext, string> getSubjectId,
+        bool isAnonymous = false
+    )
     {
         var next = endpoint.RequestDelegate!;
         if (endpoint.Metadata.OfType<NegotiateMetadata>().Any())
         {
-            endpoint.RequestDelegate = http => NegotiateAsync(http, getSubject(http), next);
+            endpoint.RequestDelegate = http => NegotiateAsync(http, GetSubject(http), next);
         }
         else
         {
-            endpoint.RequestDelegate = http => UseConnectionAsync(http, getSubject(http), next);
+            endpoint.RequestDelegate = http => UseConnectionAsync(http, GetSubject(http), next);
         }
+
+        HubSubject GetSubject(HttpContext http) =>
+            new(path, getSubjectId(http), isAnonymous, ClientNetworks.GetSiteKey(http.Connection.RemoteIpAddress));
     }
 
     private static Task NegotiateAsync(HttpContext http, HubSubject subject, RequestDelegate next) =>
-        http.RequestServices.GetRequiredService<NegotiationLimiter>().TryAcquire(subject, http)
+        http.RequestServices.GetRequiredService<NegotiationLimiter>().TryAcquire(subject)
             ? http.RequestServices.GetRequiredService<ConnectionTokens>().NegotiateAsync(http, subject, next)
             : http.WriteProblemAsync(Problem.Busy);
 

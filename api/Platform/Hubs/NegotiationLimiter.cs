@@ -24,7 +24,7 @@ internal sealed class NegotiationLimiter : IDisposable
         _anonymous = CreateBuckets(AnonymousShares, replenishmentPeriod);
     }
 
-    public bool TryAcquire(HubSubject subject, HttpContext http)
+    public bool TryAcquire(HubSubject subject)
     {
         if (!subject.IsAnonymous)
         {
@@ -32,8 +32,7 @@ internal sealed class NegotiationLimiter : IDisposable
         }
 
         // Check the network first, so that its rejected requests do not use up the allowance of the others.
-        var network = ClientNetworks.GetSiteKey(http.Connection.RemoteIpAddress);
-        return TryAcquire(_callers, $"{subject.Hub} {network}") && TryAcquire(_anonymous, subject.Hub);
+        return TryAcquire(_callers, $"{subject.Hub} {subject.Network}") && TryAcquire(_anonymous, subject.Hub);
     }
 
     public void Dispose()

@@ -71,7 +71,7 @@ public sealed class BruteForceTests : IClassFixture<BruteForceTests.Fixture>, ID
         }
 
         using var check = await CheckMemberAsync(campus, Surname, UnionNumber);
-        Assert.Equal(HttpStatusCode.OK, check.StatusCode);
+        Assert.Equal(HttpStatusCode.Accepted, check.StatusCode);
         await RegisterAndUploadFileAsync(campus);
         using var sameName = await CheckMemberAsync(campus, " býron", "1");
         await AssertRateLimitedAsync(sameName);
