@@ -127,7 +127,95 @@ public static class FaultTable
 
     // (gap)
 
-    // PUBLIC ROWS
+    public sealed class PublicCheck
+    {
+        public static TheoryData<Fault, string> Cells =>
+            [
+                (NetworkSilent, "No answer yet"),
+                (NetworkRefused, "The service cannot be reached"),
+                (ActorsStopped, "The fault is on our side"),
+                (DatabaseStopped, "The fault is on our side"),
+                (WrongDate, "Not valid"),
+            ];
+
+        [Theory, MemberData(nameof(Cells))]
+        public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) =>
+            CheckAsync<PublicCheckPage>(fault, words);
+    }
+
+    public sealed class Meeting
+    {
+        public static TheoryData<Fault, string> Cells =>
+            [
+                (NetworkSilent, "No answer yet"),
+                (NetworkRefused, "The service cannot be reached"),
+                (ActorsStopped, "The fault is on our side"),
+                (DatabaseStopped, "Waiting for the host"),
+                (PartnerDown, "The video service is not responding"),
+                (WrongDate, "Waiting for the host"),
+                (SignInExpired, "This link is no longer valid"),
+            ];
+
+        [Theory, MemberData(nameof(Cells))]
+        public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) =>
+            CheckAsync<MeetingPage>(fault, words);
+    }
+
+    public sealed class Print
+    {
+        public static TheoryData<Fault, string> Cells =>
+            [
+                (NetworkSilent, "No answer yet"),
+                (NetworkRefused, "The service cannot be reached"),
+                (ActorsStopped, "The fault is on our side"),
+                (DatabaseStopped, "The fault is on our side"),
+                (PartnerDown, "The terminal has been offline since"),
+                (StorageFull, "storage is full"),
+                (WrongDate, "Valid until"),
+                (SignInExpired, "Scan the code now shown on the terminal"),
+            ];
+
+        [Theory, MemberData(nameof(Cells))]
+        public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) =>
+            CheckAsync<UploadPage>(fault, words);
+    }
+
+    public sealed class Terminal
+    {
+        public static TheoryData<Fault, string> Cells =>
+            [
+                (NetworkSilent, "No answer yet"),
+                (NetworkRefused, "The service cannot be reached"),
+                (ActorsStopped, "The fault is on our side"),
+                (DatabaseStopped, "The fault is on our side"),
+                (StorageFull, "Collect your sheet"),
+                (WrongDate, "PIN not found"),
+                (SignInExpired, "Pairing code"),
+            ];
+
+        [Theory, MemberData(nameof(Cells))]
+        public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) =>
+            CheckAsync<TerminalPage>(fault, words);
+    }
+
+    public sealed class Notifications
+    {
+        public static TheoryData<Fault, string> Cells =>
+            [
+                (NetworkSilent, "No answer yet"),
+                (NetworkRefused, "The service cannot be reached"),
+                (ActorsStopped, "The fault is on our side"),
+                (DatabaseStopped, "The fault is on our side"),
+                (PartnerDown, "push service is not responding"),
+                (StorageFull, "storage is full"),
+                (WrongDate, "1 new notification"),
+                (SignInExpired, "Open this page again from your portal"),
+            ];
+
+        [Theory, MemberData(nameof(Cells))]
+        public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) =>
+            CheckAsync<NotificationsPage>(fault, words);
+    }
 
     // (gap)
 
