@@ -105,21 +105,20 @@ internal static class JobEndpoints
             job = new PrintJobInfo(file.Id, Files: 1, file.Sheets, progress, takenAt);
         }
 
+        var isInProgress = job?.IsInProgress() is true;
+        var needsTerminal = isInProgress || (job is not null && file.Options.TwoSided);
+        var terminalInfo = needsTerminal ? await grains.GetTerminalGrain(terminal!).GetAsync() : null;
         if (job is { Progress.State: PrintState.Queued })
         {
             // Tell the user what the job is waiting for, such as a jam in the job before it.
-            var printer = (await grains.GetTerminalGrain(terminal!).GetAsync()).Printer;
-            job = job with { Progress = job.Progress with { Reason = printer?.GetOngoingProblem() } };
+            job = job with { Progress = job.Progress with { Reason = terminalInfo?.Printer?.GetOngoingProblem() } };
         }
 
-        var isSingleSidedInstead =
-            job is not null
-            && file.Options.TwoSided
-            && await grains.GetTerminalGrain(terminal!).GetAsync() is { PrinterAbilities.TwoSided: false };
+        var isSingleSidedInstead = file.Options.TwoSided && terminalInfo is { PrinterAbilities.TwoSided: false };
 
         // A job in progress is polled every second, and its sheets are already reserved.
         var quota =
-            file.QuotaAccount is { } account && job?.IsInProgress() is not true
+            file.QuotaAccount is { } account && !isInProgress
                 ? await grains.GetPrintQuotaGrain(account).GetAllowanceAsync(file.Id)
                 : null;
         var name = job is null ? null : await names.FindAsync(terminal!, http.RequestAborted);
@@ -144,7 +143,8 @@ internal static class JobEndpoints
                         job.QueuedAt,
                         job.GetSheetsPrintedBeforeFailure(),
                         job.Sheets - job.GetSheetsPrintedBeforeFailure(),
-                        isSingleSidedInstead
+                        isSingleSidedInstead,
+                        isInProgress ? terminalInfo?.GetOfflineSince() : null
                     ),
                 file.IsGuest,
                 quota
@@ -214,6 +214,7 @@ public sealed record PrintFileResponse(
 /// <param name="Printed">For a failed job, the sheets that came out and were charged. Otherwise null.</param>
 /// <param name="Refunded">For a failed job, the sheets that did not come out. Otherwise null.</param>
 /// <param name="IsSingleSidedInstead">Whether the file is set to two-sided, which this terminal cannot print.</param>
+/// <param name="TerminalOfflineSince">For a job in progress, since when its terminal has been offline, or null.</param>
 public sealed record PrintJobProgressResponse(
     Guid Id,
     string? TerminalName,
@@ -224,5 +225,6 @@ public sealed record PrintJobProgressResponse(
     DateTimeOffset QueuedAt,
     int? Printed,
     int? Refunded,
-    bool IsSingleSidedInstead = false
+    bool IsSingleSidedInstead = false,
+    DateTimeOffset? TerminalOfflineSince = null
 );

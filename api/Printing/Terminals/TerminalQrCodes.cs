@@ -88,7 +88,7 @@ internal sealed class TerminalQrCodes(
     private async Task<TerminalPrinter> ReadPrinterAsync(string terminal)
     {
         var info = await grains.GetTerminalGrain(terminal).GetAsync();
-        return new(info.PrinterAbilities, info.Printer?.GetOngoingProblem());
+        return new(info.PrinterAbilities, info.Printer?.GetOngoingProblem(), info.GetOfflineSince());
     }
 
     /// <summary>Extracts the QR token from the scanned text. Returns null if it is not well formed.</summary>
