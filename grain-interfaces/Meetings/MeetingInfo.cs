@@ -20,6 +20,7 @@ namespace Actors.Meetings;
 /// </param>
 /// <param name="IsAdjourned">Whether it was moved after a guest attended, and has not resumed yet.</param>
 /// <param name="FormerNames">Its earlier subjects, which an erasure must remove from the audit log.</param>
+/// <param name="UnavailableSince">Since when no BigBlueButton server has responded for it, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.info")]
 public sealed record MeetingInfo(
     Guid Id,
@@ -40,7 +41,8 @@ public sealed record MeetingInfo(
     bool IsInvitationOnly = false,
     bool HasInvitees = false,
     bool IsAdjourned = false,
-    ImmutableArray<string>? FormerNames = null
+    ImmutableArray<string>? FormerNames = null,
+    DateTimeOffset? UnavailableSince = null
 )
 {
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>

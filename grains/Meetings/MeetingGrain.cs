@@ -35,6 +35,14 @@ internal sealed partial class MeetingGrain(
 
     private IGrainTimer? _presenceWriteTimer;
 
+    /// <summary>Since when BigBlueButton has not responded for this meeting, or null.</summary>
+    private DateTimeOffset? _outageStart;
+
+    /// <summary>The value of <see cref="_outageStart"/> that the open lobby pages last received.</summary>
+    private DateTimeOffset? _pushedOutageStart;
+
+    private long? _outageCheckTimestamp;
+
     /// <summary>The open lobby pages.</summary>
     private readonly Watchers _watchers = new(time, logger);
 
@@ -52,6 +60,9 @@ internal sealed partial class MeetingGrain(
     /// <summary>How old the participant counts can be before they are reloaded.</summary>
     private static readonly TimeSpan s_presenceMaxAge = TimeSpan.FromMinutes(1);
 
+    /// <summary>Keeps a full lobby from calling the server's grain for every request.</summary>
+    private static readonly TimeSpan s_outageCheckInterval = TimeSpan.FromSeconds(1);
+
     /// <summary>An erasure also covers recordings that a fast BigBlueButton clock dated in the future.</summary>
     private static readonly TimeSpan s_maxBbbClockSkew = TimeSpan.FromHours(12);
 
@@ -62,6 +73,12 @@ internal sealed partial class MeetingGrain(
     private TimeZoneInfo Zone => organisation.Value.Zone;
 
     private bool IsRunning => _presence is { Running: true };
+
+    private MeetingPresence CurrentPresence =>
+        (_presence ?? MeetingPresence.Empty(time.GetUtcNow())) with
+        {
+            UnavailableSince = _outageStart,
+        };
 
     private DateTimeOffset? LastTimeRunning => _lastSeenRunning ?? _saved.Meeting?.LastTimeRunning;
 
@@ -116,6 +133,7 @@ internal sealed partial class MeetingGrain(
         }
 
         await RefreshPresenceAsync();
+        await CheckForOutageAsync(meeting);
         return await ToInfoAsync(meeting);
     }
 
@@ -405,13 +423,14 @@ internal sealed partial class MeetingGrain(
 
     public async Task<MeetingPresence?> GetPresenceAsync()
     {
-        if (_saved.Meeting is null)
+        if (_saved.Meeting is not { } meeting)
         {
             return null;
         }
 
         await RefreshPresenceAsync();
-        return _presence ?? MeetingPresence.Empty(time.GetUtcNow());
+        await CheckForOutageAsync(meeting);
+        return CurrentPresence;
     }
 
     public async Task UpdatePresenceAsync(string server, MeetingPresence presence)
@@ -528,6 +547,12 @@ internal sealed partial class MeetingGrain(
     {
         if (await GetPresenceAsync() is { } presence)
         {
+            // A server that is down reports nothing, so the regular renewal of a subscription announces its outage.
+            if (_outageStart != _pushedOutageStart)
+            {
+                await NotifyWatchersAsync();
+            }
+
             _watchers.Add(subscription);
             if (knownActivationId != _watchers.ActivationId)
             {
@@ -738,7 +763,13 @@ internal sealed partial class MeetingGrain(
         }
 
         await RefreshPresenceAsync();
-        return _presence is { Moderators: > 0 } ? null : new JoinOutcome(MeetingStatus.WaitingForAgent);
+        if (_presence is { Moderators: > 0 })
+        {
+            return null;
+        }
+
+        await CheckForOutageAsync(meeting);
+        return new JoinOutcome(MeetingStatus.WaitingForAgent, At: _outageStart);
     }
 
     /// <summary>Ensures that the conference exists, and returns the join URL for an authorized participant.</summary>
@@ -782,6 +813,16 @@ internal sealed partial class MeetingGrain(
         if (seen is not null && (_presence is null || seen.At > _presence.At))
         {
             SetPresence(seen);
+        }
+    }
+
+    private async Task CheckForOutageAsync(StoredMeeting meeting)
+    {
+        var isFresh = _outageCheckTimestamp is { } last && time.GetElapsedTime(last) < s_outageCheckInterval;
+        if (!isFresh && meeting.Server.Length > 0)
+        {
+            _outageStart = await monitor.FindOutageStartAsync(meeting);
+            _outageCheckTimestamp = time.GetTimestamp();
         }
     }
 
@@ -836,8 +877,11 @@ internal sealed partial class MeetingGrain(
         _lastSeenRunning = null;
     }
 
-    private Task NotifyWatchersAsync() =>
-        _watchers.NotifyAsync(new PresencePush(_presence ?? MeetingPresence.Empty(time.GetUtcNow())));
+    private Task NotifyWatchersAsync()
+    {
+        _pushedOutageStart = _outageStart;
+        return _watchers.NotifyAsync(new PresencePush(CurrentPresence));
+    }
 
     /// <summary>Deletes what has expired, and completes the steps that a crash may have interrupted.</summary>
     private async Task RunDailyCheckAsync()
@@ -880,7 +924,8 @@ internal sealed partial class MeetingGrain(
             _saved.IsInvitationOnly,
             _saved.HasInvitees() || await hosts.HasAnyEndedAsync(_saved.Links, meeting.Closed),
             meeting.IsAdjourned,
-            meeting.FormerNames
+            meeting.FormerNames,
+            _outageStart
         );
 
     [LoggerMessage(

@@ -34,6 +34,7 @@ internal sealed class LobbyPushWriter(IMeetingGrain meeting, TimeProvider time, 
                 body.Cancelled,
                 body.AgentPresent,
                 body.Revision,
+                body.UnavailableSince,
             }
         );
     }

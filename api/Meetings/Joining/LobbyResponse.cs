@@ -60,6 +60,9 @@ public sealed record LobbyResponse(
     /// <summary>Whether the server is the simulated one of the sample data. Its rooms have no video or sound.</summary>
     public bool Simulated { get; init; }
 
+    /// <summary>Since when BigBlueButton has not responded, or null. The counts are then unknown.</summary>
+    public DateTimeOffset? UnavailableSince { get; init; }
+
     /// <summary>The name under which staff see the visitor, or null.</summary>
     internal string? GuestName { get; private init; }
 
@@ -123,6 +126,7 @@ public sealed record LobbyResponse(
         {
             AgentHasLeft = content.WaitsForAgent && presence.Moderators == 0 && meeting.LastTimeRunning >= earliestCall,
             Simulated = SampleIds.IsSample(content.Slug),
+            UnavailableSince = presence.UnavailableSince,
             HasAttended = link?.FirstUsed >= earliestCall,
             GuestName = link?.Content.Name ?? content.UserFullName,
             IsAgent = link?.Content.Role is MeetingRole.Agent,

@@ -44,6 +44,12 @@ internal sealed record MeetingResponse(
     /// <summary>Whether the server is the simulated one of the sample data. Its rooms have no video or sound.</summary>
     public bool Simulated => SampleIds.IsSample(Slug);
 
+    /// <summary>
+    /// Since when no BigBlueButton server has responded for the meeting, or null. <c>running</c> and
+    /// <c>participants</c> are then the last known values.
+    /// </summary>
+    public DateTimeOffset? UnavailableSince { get; init; }
+
     public static MeetingResponse From(MeetingInfo meeting, string baseUrl, TimeZoneInfo zone, bool includeAgentUrl)
     {
         var content = meeting.Content;
@@ -73,6 +79,9 @@ internal sealed record MeetingResponse(
             meeting.GetLobbyUrl(baseUrl),
             meeting.GetUserUrl(baseUrl),
             includeAgentUrl ? meeting.GetAgentUrl(baseUrl) : null
-        );
+        )
+        {
+            UnavailableSince = meeting.UnavailableSince,
+        };
     }
 }

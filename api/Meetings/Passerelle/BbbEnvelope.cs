@@ -16,8 +16,13 @@ internal sealed class BbbEnvelope : IErrorFormat
 
     public ErrorSchema Schema => ErrorSchema.Passerelle;
 
-    public static IResult Success(object? data) =>
-        SnakeJson.ToResult(new BbbEnvelopeBody(Err: 0, ErrClass: null, ErrDesc: null, data));
+    public static IResult Success(object? data, DateTimeOffset? unavailableSince = null) =>
+        SnakeJson.ToResult(
+            new BbbEnvelopeBody(Err: 0, ErrClass: null, ErrDesc: null, data)
+            {
+                UnavailableSince = Times.Format(unavailableSince),
+            }
+        );
 
     public ValueTask WriteAsync(HttpContext context, ProblemDetails problem, LocalizableText text)
     {
@@ -43,4 +48,12 @@ internal sealed record BbbEnvelopeBody(
     [property: JsonPropertyName("err_desc"), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         string? ErrDesc,
     object? Data
-);
+)
+{
+    /// <summary>
+    /// Only from <c>is-running</c>, and only during an outage: since when no BigBlueButton server has responded for the
+    /// meeting. The result is then the last known one.
+    /// </summary>
+    [JsonPropertyName("unavailable_since"), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? UnavailableSince { get; init; }
+}

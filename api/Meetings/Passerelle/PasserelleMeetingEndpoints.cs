@@ -224,6 +224,6 @@ internal static class PasserelleMeetingEndpoints
 
         // Many browsers poll this endpoint while they wait for a meeting, so let proxies cache it for two seconds.
         http.Response.Headers.CacheControl = "public, max-age=2";
-        return BbbEnvelope.Success(presence.Running);
+        return BbbEnvelope.Success(presence.Running, presence.UnavailableSince);
     }
 }

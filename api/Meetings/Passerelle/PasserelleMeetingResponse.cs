@@ -41,6 +41,10 @@ internal sealed record PasserelleMeetingResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Simulated { get; init; }
 
+    /// <summary>Since when no BigBlueButton server has responded for the meeting. Omitted while one does.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? UnavailableSince { get; init; }
+
     /// <summary>Creates the response body for a meeting.</summary>
     /// <param name="baseUrl">The public base URL of Actors, without a trailing slash.</param>
     /// <param name="includeSecrets">Whether to include the agent link, the passwords and the logout URL.</param>
@@ -84,6 +88,7 @@ internal sealed record PasserelleMeetingResponse(
         )
         {
             Simulated = SampleIds.IsSample(meeting.Content.Slug),
+            UnavailableSince = Times.Format(meeting.UnavailableSince),
         };
     }
 
@@ -107,7 +112,10 @@ internal sealed record PasserelleMeetingResponse(
             Cancelled,
             NotBefore: null,
             NotAfter: null
-        );
+        )
+        {
+            UnavailableSince = UnavailableSince,
+        };
 
     /// <summary>
     /// Converts the value to a number or Boolean if the field is known to be one. Otherwise returns the string.

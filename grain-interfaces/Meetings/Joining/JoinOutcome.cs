@@ -3,7 +3,8 @@ namespace Actors.Meetings;
 /// <summary>The result of a join request.</summary>
 /// <param name="Url">On success, the signed BigBlueButton join URL, valid for the current conference only.</param>
 /// <param name="At">
-/// For <c>TooEarly</c>, when joining becomes possible. For <c>TooLate</c>, when it stopped being possible.
+/// For <c>TooEarly</c>, when joining becomes possible. For <c>TooLate</c>, when it stopped being possible. For
+/// <c>WaitingForAgent</c>, since when BigBlueButton has not responded, or null.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.join-outcome")]
 public sealed record JoinOutcome(

@@ -4,6 +4,7 @@ namespace Actors.Meetings;
 internal sealed class ConferenceMonitor(
     MeetingEndedWebhooks events,
     MeetingSecrets secrets,
+    BbbServerProvider servers,
     IGrainFactory grains,
     IOptions<MeetingOptions> options,
     TimeProvider time
@@ -29,6 +30,23 @@ internal sealed class ConferenceMonitor(
         }
     }
 
+    /// <summary>
+    /// Returns since when the meeting's server has not responded. Returns null if it responds, or if a join would move
+    /// the conference to another server of the pool.
+    /// </summary>
+    public async Task<DateTimeOffset?> FindOutageStartAsync(StoredMeeting meeting)
+    {
+        if (await TryGetStatusAsync(meeting.Server) is not { SilentSince: { } since })
+        {
+            return null;
+        }
+
+        var pool = await servers.ReadOrUseCacheAsync();
+        var spares = pool.GetServerNames(meeting.Content.Slug).Where(name => pool.All[name].Weight > 0);
+        var statuses = await Task.WhenAll(spares.Select(TryGetStatusAsync));
+        return statuses.Any(status => status is { Answers: true }) ? null : since;
+    }
+
     public async Task PublishAsync(Guid meetingId, StoredMeeting meeting, MeetingPresence presence)
     {
         await events.RecordStatusAsync(meetingId, meeting.Server, meeting.Content, presence);
@@ -50,6 +68,18 @@ internal sealed class ConferenceMonitor(
 
         var present = await IdentifyAsync(meetingId, state, attendees, presence.At);
         return AttendanceLog.Update(state.GetAttendance(), present, presence.At, MaxObservationGap);
+    }
+
+    private async Task<BbbServerStatus?> TryGetStatusAsync(string server)
+    {
+        try
+        {
+            return await grains.GetBbbServerGrain(server).GetStatusAsync().WaitAsync(s_serverTimeout, time);
+        }
+        catch (Exception exception) when (exception is TimeoutException or OrleansException)
+        {
+            return null;
+        }
     }
 
     /// <summary>Returns null if the server's grain does not respond. The next report then catches up.</summary>
