@@ -10,10 +10,10 @@ const outDir = '../api/wwwroot';
  */
 const budgets = new Map([
   ['index.html', 11_400],
-  ['meeting.html', 12_600],
-  ['news.html', 16_000],
-  ['notifications.html', 20_800],
-  ['permit.html', 13_800],
+  ['meeting.html', 16_900],
+  ['news.html', 19_800],
+  ['notifications.html', 25_800],
+  ['permit.html', 17_300],
   ['print.html', 39_500],
   ['reader.html', 102_000],
   ['scanner-check.html', 34_000],

@@ -167,6 +167,13 @@ internal static class JoinEndpoints
                 return Results.Redirect(
                     $"/meeting/{guid}{GuestLanguage.ToQuery(language)}{GetLobbyFragment(http, key)}"
                 );
+            case MeetingStatus.WaitingForAgent when outcome.At is { } outageStart:
+                return MeetingProblems.WaitingForAgent.ToResult(
+                    Translatable(
+                        "The BigBlueButton server has not responded since {time}, so no one can join. Try again later.",
+                        Times.Format(outageStart)
+                    )
+                );
             case MeetingStatus.WaitingForAgent:
                 return MeetingProblems.WaitingForAgent.ToResult();
             case MeetingStatus.Unavailable:

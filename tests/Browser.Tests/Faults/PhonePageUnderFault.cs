@@ -45,7 +45,7 @@ public abstract class PhonePageUnderFault : PageUnderFault
 
     protected Task GoToAsync(string path) => Page.GotoAsync(new Uri(Site.Address, path).AbsoluteUri);
 
-    /// <summary>Posts a request as the administrator, past the network's faults, and returns the response body.</summary>
+    /// <summary>Posts a request as the administrator, past the network's faults, and returns its answer.</summary>
     protected async Task<JsonNode?> PostAsync(string path, object body)
     {
         using var admin = Site.CreateClient();

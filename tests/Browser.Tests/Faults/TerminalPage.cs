@@ -17,6 +17,8 @@ public sealed class TerminalPage : PrintingPageUnderFault
 
     protected override async Task OpenAsync()
     {
+        // The page takes the time from the Date header, which does not follow the API's test clock.
+        Site.Clock.Advance(TimeProvider.System.GetUtcNow() - Site.Clock.GetUtcNow());
         var terminal = await CreateMemberAndTerminalAsync();
         _terminalId = (string)terminal["id"]!;
         await UploadFileAsync();

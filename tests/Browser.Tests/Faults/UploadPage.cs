@@ -3,7 +3,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Faults;
 
-/// <summary>On the print page, a member who has scanned a terminal's code and uploaded a file selects “Print now”.</summary>
+/// <summary>On the print page, a member scans a terminal, uploads a file and selects “Print now”.</summary>
 public sealed class UploadPage : PrintingPageUnderFault
 {
     private const int DaysAfterExpiry = 400;

@@ -31,12 +31,22 @@ export interface Lobby {
   readonly revision: number;
   /** Whether the meeting is on the simulated server of the sample data. */
   readonly simulated: boolean;
+  /** Since when BigBlueButton has not responded, or null. Who is in the conference is then unknown. */
+  readonly unavailableSince: string | null;
 }
 
 /** The live update that an open lobby page receives. */
 export type LobbyChange = Pick<
   Lobby,
-  'running' | 'participants' | 'opens' | 'closes' | 'over' | 'cancelled' | 'agentPresent' | 'revision'
+  | 'running'
+  | 'participants'
+  | 'opens'
+  | 'closes'
+  | 'over'
+  | 'cancelled'
+  | 'agentPresent'
+  | 'revision'
+  | 'unavailableSince'
 >;
 
 /**
@@ -69,6 +79,10 @@ function getTimeState(lobby: Lobby, now: number): LobbyState {
 }
 
 export const canJoin = (state: LobbyState): boolean => state === 'waiting' || state === 'running';
+
+/** Returns whether the state says who is in the conference, which only BigBlueButton knows. */
+export const dependsOnConference = (state: LobbyState): boolean =>
+  canJoin(state) || state === 'no-host' || state === 'host-left';
 
 /** Formats the remaining time as `1:05:09` or `5:09`, stopping at `0:00`. */
 export function formatCountdown(ms: number): string {

@@ -4,18 +4,27 @@ import { setUpLanguage } from '../i18n/page';
 import { ClockJumpDetector } from '../shared/clock';
 import { request, sleep } from '../ui/http';
 import { byId, create, markAsOrganiserText, setPageTitle, setText } from '../ui/dom';
+import { OutageNotice } from '../ui/outage-notice';
+import { pollWhileVisible } from '../ui/polling';
 import { localData } from '../ui/site-data';
 import {
   applyLobbyChange,
   formatCountdown,
   canJoin,
+  dependsOnConference,
   parseLinkKey,
   buildJoinUrl,
   getLobbyState,
   type Lobby,
   type LobbyChange,
 } from './lobby';
-import { describeState, formatMeetingTime, type LinkError, type PageState } from './texts';
+import {
+  describeState,
+  describeVideoOutage,
+  formatMeetingTime,
+  type LinkError,
+  type StateTexts,
+} from './texts';
 import { createVisitId, trackVisit } from './visit';
 
 const pollIntervalMs = 10_000;
@@ -27,20 +36,20 @@ const linkKey = parseLinkKey(location.hash);
 const meetingId = decodeURIComponent(location.pathname.split('/')[2] ?? '');
 const lobbyUrl = `/api/meetings/${encodeURIComponent(meetingId)}/lobby`;
 const visitUrl = `${lobbyUrl}/${createVisitId()}`;
+const notice = new OutageNotice(show);
 let lobby: Lobby | null = null;
 let linkError: LinkError | null = null;
-let isHubConnected = false;
-let isOffline = false;
 let hasSeenHost = false;
 /** Add this to `Date.now()` to get the time on the API's clock. */
 let clockOffsetMs = 0;
 
 function show(): void {
-  setText(byId('connection'), isOffline ? L('You are offline. Reconnecting…') : '');
+  setText(byId('outage'), notice.describe());
   if (linkError || !lobby) {
     byId('enter').hidden = byId('countdown').hidden = true;
     setPageTitle(L('Your meeting'));
-    showState(linkError ?? 'loading');
+    const state = linkError ?? 'loading';
+    showState(state, describeState(state));
     return;
   }
 
@@ -49,7 +58,9 @@ function show(): void {
   hasSeenHost ||= state === 'running';
   const { start, place, person } = lobby;
   const hasDetails = lobby.name !== '';
-  setPageTitle(`${describeState(state).heading} · ${hasDetails ? lobby.name : L('Your meeting')}`);
+  const outageStart = dependsOnConference(state) ? lobby.unavailableSince : null;
+  const texts = outageStart ? describeVideoOutage(outageStart) : describeState(state);
+  setPageTitle(`${texts.heading} · ${hasDetails ? lobby.name : L('Your meeting')}`);
   byId('about').hidden = !hasDetails;
   setText(byId('name'), lobby.name);
   byId('when-row').hidden = start === null;
@@ -57,9 +68,10 @@ function show(): void {
   byId('place-row').hidden = place === null;
   setText(byId('place'), place === null ? '' : L('Location: {place}', { place }));
   byId('simulated').hidden = !lobby.simulated;
-  showState(state);
+  showState(outageStart ? 'unavailable' : state, texts);
   byId('countdown').hidden = state !== 'early';
   setText(byId('countdown'), state === 'early' ? formatCountdown(Date.parse(lobby.opens!) - now) : '');
+  // The button stays during an outage, because a server that is too busy to answer a poll may still admit people.
   byId('enter').hidden = !canJoin(state);
   setText(
     byId('enter-button'),
@@ -69,8 +81,7 @@ function show(): void {
   byId('prepare').hidden = lobby.prepare.length === 0 || state === 'over' || state === 'cancelled';
 }
 
-function showState(state: PageState): void {
-  const { heading, help } = describeState(state);
+function showState(state: string, { heading, help }: StateTexts): void {
   byId('state').dataset['state'] = state;
   setText(byId('words'), heading);
   setText(byId('help'), help);
@@ -78,8 +89,7 @@ function showState(state: PageState): void {
 
 async function refresh(url = lobbyUrl, method = 'GET'): Promise<void> {
   const headers: Record<string, string> = linkKey === '' ? {} : { 'X-Meeting-Link': linkKey };
-  const result = await request<Lobby>(url, { method, headers });
-  isOffline = result.kind === 'offline';
+  const result = await request<Lobby>(url, { method, headers, isPoll: true });
   if (result.kind === 'ok') {
     clockOffsetMs = Date.parse(result.value.now) - Date.now();
     if (lobby?.revision !== result.value.revision)
@@ -90,11 +100,17 @@ async function refresh(url = lobbyUrl, method = 'GET'): Promise<void> {
       );
     lobby = result.value;
   } else if (result.kind === 'refused') {
-    if (result.status === 404 && !lobby) linkError = 'unknown';
+    // Check the code, because a proxy's 404 says nothing about the meeting.
+    if (result.code === 'meeting_unknown' || result.code === 'link_unknown') linkError = 'unknown';
     if (result.code === 'invitation_only') linkError = 'invitation-only';
     if (result.status === 410) linkError = result.code === 'link_revoked' ? 'link-revoked' : 'link-used';
   }
   show();
+}
+
+/** A link that has ended stays so, and asking about an unknown one would count as guessing. */
+async function refreshUnlessEnded(): Promise<void> {
+  if (!linkError) await refresh();
 }
 
 /** Lets staff see that the visitor is waiting. */
@@ -126,9 +142,7 @@ async function listenToChanges(): Promise<void> {
   void new ReconnectingHub(
     `/hubs/meetings?guid=${encodeURIComponent(meetingId)}`,
     { State: onChange },
-    (connected) => {
-      isHubConnected = connected;
-    },
+    () => undefined,
   ).start();
 }
 
@@ -148,9 +162,9 @@ async function run(): Promise<void> {
   listenToChanges().catch(console.warn);
   const clock = new ClockJumpDetector();
   window.setInterval(() => (clock.takeJumpSeconds() === 0 ? show() : void refresh()), renderIntervalMs);
-  window.setInterval(() => {
-    if (!isHubConnected) void refresh();
-  }, pollIntervalMs);
+  pollWhileVisible(refreshUnlessEnded, pollIntervalMs);
 }
 
+// A new link to the same meeting differs only in its fragment, so the browser does not load it.
+window.addEventListener('hashchange', () => location.reload());
 void run();

@@ -1,4 +1,5 @@
 import { getDateFormat, L, N } from '../i18n';
+import { formatSince } from '../ui/outage-notice';
 import type { LobbyState } from './lobby';
 
 /** Why the visitor's join link cannot be used. */
@@ -6,7 +7,20 @@ export type LinkError = 'unknown' | 'link-used' | 'link-revoked' | 'invitation-o
 
 export type PageState = LobbyState | LinkError | 'loading';
 
-export function describeState(state: PageState): { readonly heading: string; readonly help: string } {
+export interface StateTexts {
+  readonly heading: string;
+  readonly help: string;
+}
+
+export const describeVideoOutage = (since: string): StateTexts => ({
+  heading: L('The video service is not responding'),
+  help: L(
+    'It has been down since {time}. Your device is not at fault. Keep this page open, and contact the other participants if this lasts.',
+    { time: formatSince(Date.parse(since)) },
+  ),
+});
+
+export function describeState(state: PageState): StateTexts {
   switch (state) {
     case 'loading':
       return { heading: L('Loading…'), help: '' };

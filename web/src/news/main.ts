@@ -4,7 +4,10 @@ import { setUpLanguage } from '../i18n/page';
 import { describePushState, describeSubscriptionError } from '../notifications/texts';
 import { toHttpUrl } from '../shared/push';
 import { byId, create, markAsOrganiserText, setPageTitle, setText } from '../ui/dom';
-import { ApiError, getUntilSuccessful, requestOrThrow } from '../ui/http';
+import { ApiError, getUntilSuccessful, request, requestOrThrow, sleep } from '../ui/http';
+import { findOutageInError } from '../ui/outage';
+import { OutageNotice } from '../ui/outage-notice';
+import { pollWhileVisible } from '../ui/polling';
 import { getAdvice } from './advice';
 import { loadTopicIds, newsChannel } from './storage';
 import {
@@ -33,6 +36,8 @@ let isBusy = false;
 /** The topics of a subscription that has ended without the visitor turning it off. */
 let lapsedTopicIds: readonly string[] = [];
 
+const notice = new OutageNotice(show);
+
 function describeState(): string {
   if (topics === null || isBusy) return describePushState('loading');
   if (topics.length === 0 && subscribed === null) return L('There are no topics to subscribe to yet.');
@@ -53,6 +58,7 @@ function describeLapse(): string {
 
 function show(): void {
   setPageTitle(L('News and alerts'));
+  setText(byId('outage'), notice.describe());
   setText(byId('state'), describeState());
   setText(byId('problem'), describeError?.() ?? describeLapse());
   setText(byId('save'), subscribed === null ? L('Turn on notifications') : L('Save'));
@@ -146,9 +152,16 @@ async function turnOff(): Promise<void> {
   subscribed = null;
 }
 
+/** Waits out an outage, because the page would otherwise say that notifications are off. */
 async function loadSubscription(): Promise<void> {
-  if (getAdvice() === null && Notification.permission === 'granted') {
-    subscribed = await fetchSubscribed(await getPushManager());
+  while (getAdvice() === null && Notification.permission === 'granted') {
+    try {
+      subscribed = await fetchSubscribed(await getPushManager());
+      break;
+    } catch (error) {
+      if (!findOutageInError(error)) throw error;
+      await sleep(retryDelayMs);
+    }
   }
   await detectLapse();
 }
@@ -166,10 +179,17 @@ async function refresh(): Promise<void> {
       await detectLapse();
       describeError = null;
     } catch (error) {
-      describeError = () => describeSubscriptionError(error);
+      if (!findOutageInError(error)) describeError = () => describeSubscriptionError(error);
     }
   }
   show();
+}
+
+/** Pushes announce new messages, so the page polls only to learn that an outage is over. */
+async function retryAfterOutage(): Promise<void> {
+  if (notice.outage === null || isBusy) return;
+  if (subscribed === null) await request('/push/topics', { isPoll: true });
+  else await refresh();
 }
 
 async function run(): Promise<void> {
@@ -180,6 +200,7 @@ async function run(): Promise<void> {
   const suggested = items.length === 1 ? items.map(({ id }) => id) : lapsedTopicIds;
   offerTopics(items, subscribed?.topicIds ?? suggested);
   show();
+  pollWhileVisible(retryAfterOutage, retryDelayMs);
 }
 
 byId('subscription').addEventListener('submit', (event) => {

@@ -1,5 +1,5 @@
 import { decodeBase64Url, toSubscriptionBody, usesVapidKey } from '../shared/push';
-import { ApiError, request, requestOrThrow } from '../ui/http';
+import { ApiError, request, requestOrThrow, watchForSilence } from '../ui/http';
 import { storeTopicIds } from './storage';
 
 export interface NewsMessage {
@@ -25,7 +25,10 @@ export async function fetchSubscribed(push: PushManager): Promise<SubscribedTopi
   const subscription = await push.getSubscription();
   if (!subscription || !usesVapidKey(subscription, await fetchPublicKey())) return null;
   try {
-    return await requestOrThrow<SubscribedTopics>(`${path}/lookup`, { body: toKey(subscription) });
+    return await requestOrThrow<SubscribedTopics>(`${path}/lookup`, {
+      body: toKey(subscription),
+      isPoll: true,
+    });
   } catch (error) {
     if (error instanceof ApiError && error.code === 'subscription_unknown') return null;
     throw error;
@@ -39,10 +42,12 @@ export async function saveTopicIds(
 ): Promise<SubscribedTopics> {
   // A subscription that the API does not know may have ended at the push service, so it is not reused.
   if ((await fetchSubscribed(push)) === null) await endSubscription(push);
-  const subscription = await push.subscribe({
-    userVisibleOnly: true,
-    applicationServerKey: decodeBase64Url(await fetchPublicKey()),
-  });
+  const subscription = await watchForSilence(
+    push.subscribe({
+      userVisibleOnly: true,
+      applicationServerKey: decodeBase64Url(await fetchPublicKey()),
+    }),
+  );
   const saved = await requestOrThrow<SubscribedTopics>(path, {
     method: 'PUT',
     body: { subscription: toSubscriptionBody(subscription.toJSON()), topicIds },
@@ -65,7 +70,7 @@ async function endSubscription(push: PushManager): Promise<void> {
 }
 
 const fetchPublicKey = async (): Promise<string> =>
-  (await requestOrThrow<{ publicKey: string }>('/push/public-key')).publicKey;
+  (await requestOrThrow<{ publicKey: string }>('/push/public-key', { isPoll: true })).publicKey;
 
 const toKey = (subscription: PushSubscription) => ({
   endpoint: subscription.endpoint,

@@ -7,6 +7,8 @@ import { describeTestOutcome, type TestOutcome } from './texts';
 
 const testPollIntervalMs = 500;
 const maxTestPolls = 40;
+/** After this many polls, which take about three seconds, the push service counts as silent. */
+const maxPendingPolls = 6;
 
 const getDevicePath = (device: string): string => `subscriptions/${encodeURIComponent(device)}`;
 
@@ -119,8 +121,8 @@ export class DevicesView {
   private sendTestNotification(device: Device): Promise<void> {
     return this.service.runAndShowErrors(async () => {
       try {
-        const { id } = await this.service.request<{ id: string }>('POST', `${getDevicePath(device.id)}/test`);
         this.showStatus(device, 'pending', null);
+        const { id } = await this.service.request<{ id: string }>('POST', `${getDevicePath(device.id)}/test`);
         for (let i = 0; i < maxTestPolls; i++) {
           const { items } = await this.service.request<{ items: readonly Delivery[] }>(
             'GET',
@@ -128,20 +130,22 @@ export class DevicesView {
           );
           const delivery = items.find((item) => item.deviceId === device.id);
           const outcome = getTestOutcome(delivery);
-          this.showStatus(device, outcome, delivery?.lastStatus ?? null);
+          const isSilent = outcome === 'pending' && i >= maxPendingPolls;
+          this.showStatus(device, isSilent ? 'retrying' : outcome, delivery?.lastStatus ?? null);
           if (['shown', 'failed', 'expired', 'gone'].includes(outcome)) break;
           await sleep(testPollIntervalMs);
         }
         await this.refresh(this.ownDeviceId);
       } catch (error) {
-        if (!(error instanceof ApiError && error.code === 'too_often')) throw error;
-        this.showStatus(device, 'rate-limited', null);
+        const isLimited = error instanceof ApiError && error.code === 'too_often';
+        this.showStatus(device, isLimited ? 'rate-limited' : null, null);
+        if (!isLimited) throw error;
       }
     });
   }
 
-  private showStatus(device: Device, outcome: TestOutcome, status: number | null): void {
-    const message = describeTestOutcome(outcome, status ?? 0);
+  private showStatus(device: Device, outcome: TestOutcome | null, status: number | null): void {
+    const message = outcome === null ? '' : describeTestOutcome(outcome, status ?? 0);
     this.statusTexts.set(device.id, message);
     const row = byId('device-items').querySelector(`[data-device="${CSS.escape(device.id)}"]`);
     const statusLine = row?.querySelector<HTMLElement>('.help');

@@ -5,8 +5,11 @@ import { ReconnectingHub } from '../shared/hub';
 import { closeNotifications, loadDeviceRegistration } from '../shared/push';
 import { registerServiceWorker } from '../ui/service-worker';
 import { state, subscribe, unsubscribe, update, type PushState } from '../push/client';
-import { ApiError, requestOrThrow } from '../ui/http';
-import { byId, setText } from '../ui/dom';
+import { ApiError, requestOrThrow, watchForSilence } from '../ui/http';
+import { describeUnconfirmedChange, findOutageInError } from '../ui/outage';
+import { OutageNotice } from '../ui/outage-notice';
+import { pollWhileVisible } from '../ui/polling';
+import { byId, setPageTitle, setText } from '../ui/dom';
 import { sessionData } from '../ui/site-data';
 import type { NotificationClient } from './api';
 import { DevicesView } from './devices-view';
@@ -21,19 +24,15 @@ const token = takeUserToken();
 let pushState: PushState | 'loading' = 'loading';
 /** Returns the current error message. It is a function, so that the message follows a language change. */
 let describeError: (() => string) | null = null;
-let isHubConnected = false;
-let isOffline = false;
+/** Returns why the page can show nothing until it is opened again, or is null while its token works. */
+let describeFatalError: (() => string) | null = null;
+let isSubscriptionRenewed = false;
 
-const service: NotificationClient = {
-  // `keepalive` lets a POST finish after the user leaves the page. For example, opening a notification's link
-  // leaves the page while "mark as read" is still being sent.
-  request: (method, path, body) =>
-    requestOrThrow(`/push/${path}`, { method, body, token, keepalive: method === 'POST' }),
-  runAndShowErrors,
-};
+const notice = new OutageNotice(show);
+const service: NotificationClient = { request, runAndShowErrors };
 const list = new NotificationListView(service);
 const devices = new DevicesView(service, (device) => void onDeviceRemoved(device));
-const preferences = new PreferencesView(service, () => setText(byId('connection'), L('Preferences saved.')));
+const preferences = new PreferencesView(service);
 
 /** Returns the user token. If the URL has one (`#token=…`), first moves it to session storage. */
 function takeUserToken(): string {
@@ -46,8 +45,9 @@ function takeUserToken(): string {
 }
 
 function show(): void {
-  setText(byId('problem'), describeError?.() ?? '');
-  setText(byId('connection'), isOffline ? L('You are offline. Reconnecting…') : '');
+  setText(byId('problem'), (describeFatalError ?? describeError)?.() ?? '');
+  setText(byId('outage'), describeFatalError ? '' : notice.describe());
+  if (describeFatalError) setPageTitle(L('Notifications'));
   setText(byId('push-words'), describePushState(pushState));
   byId('push-on').hidden = pushState !== 'off';
   byId('push-off').hidden = pushState !== 'on';
@@ -58,12 +58,35 @@ function showAllViews(): void {
   show();
 }
 
+/** The page repeats what it reads, so the outage notice reports a failure. Only the user can repeat a change. */
+async function request<T>(method: string, path: string, body?: unknown): Promise<T> {
+  const url = `/push/${path}`;
+  if (method === 'GET') return requestOrThrow(url, { token, isPoll: true });
+  showError(null);
+  try {
+    // `keepalive` lets a POST finish after the user leaves the page. For example, opening a notification's link
+    // leaves the page while "mark as read" is still being sent.
+    return await requestOrThrow<T>(url, { method, body, token, keepalive: method === 'POST' });
+  } catch (error) {
+    const outage = findOutageInError(error);
+    if (outage) {
+      showError(() => describeUnconfirmedChange(outage));
+      byId('problem').scrollIntoView({ block: 'center' });
+    }
+    throw error;
+  }
+}
+
+function showError(describe: (() => string) | null): void {
+  describeError = describe;
+  show();
+}
+
 async function runAndShowErrors(action: () => Promise<void>): Promise<void> {
   try {
     await action();
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    isOffline = error.code === 'offline';
     if (error.code === 'user_token_expired') {
       sessionData.removeItem(tokenStorageKey);
       showFatalError(() => L('Your session has expired. Open this page again from your portal.'));
@@ -72,22 +95,25 @@ async function runAndShowErrors(action: () => Promise<void>): Promise<void> {
       showFatalError(() =>
         L('This link is incomplete or no longer valid. Open this page again from your portal.'),
       );
-    } else if (!isOffline) {
-      describeError = () => L('Something went wrong: {reason}', { reason: error.message });
+    } else if (!findOutageInError(error)) {
+      showError(() => L('Something went wrong: {reason}', { reason: error.message }));
     }
-    show();
   }
 }
 
 function showFatalError(describe: () => string): void {
-  describeError = describe;
+  describeFatalError = describe;
   for (const part of ['push', 'list', 'devices', 'preferences']) byId(part).hidden = true;
   show();
 }
 
 /** Runs an action that changes the push subscription, then displays the result. */
 async function changeSubscription(action: () => Promise<unknown>): Promise<void> {
-  describeError = null;
+  showError(null);
+  await runSubscriptionAction(action);
+}
+
+async function runSubscriptionAction(action: () => Promise<unknown>): Promise<void> {
   try {
     await action();
   } catch (error) {
@@ -104,10 +130,28 @@ async function onDeviceRemoved(device: string | null): Promise<void> {
   else await devices.refresh(own ?? null);
 }
 
+/** An outage is no error here, because the next poll tries again. */
+async function renewSubscription(): Promise<void> {
+  isSubscriptionRenewed = true;
+  try {
+    await update({ token });
+  } catch (error) {
+    if (!findOutageInError(error)) throw error;
+    isSubscriptionRenewed = false;
+  }
+}
+
 async function refreshList(): Promise<void> {
-  isOffline = false;
-  await list.refresh();
-  show();
+  if (!describeFatalError) await list.refresh();
+}
+
+/** Reloads the list, and loads the parts of the page that are still missing. */
+async function poll(): Promise<void> {
+  if (describeFatalError) return;
+  const loads = [list.refresh()];
+  if (byId('preferences').hidden) loads.push(preferences.refresh());
+  if (byId('devices').hidden || !isSubscriptionRenewed) loads.push(runSubscriptionAction(renewSubscription));
+  await Promise.all(loads);
 }
 
 /**
@@ -125,11 +169,13 @@ async function run(): Promise<void> {
   if (token === '')
     return showFatalError(() => L('To see your notifications, open this page from your portal.'));
   byId('push').hidden = false;
-  await registerServiceWorker({ onOfflineReady: () => undefined, onUpdate: (apply) => apply() }).catch(
-    () => undefined,
-  );
+  const registration = registerServiceWorker({
+    onOfflineReady: () => undefined,
+    onUpdate: (apply) => apply(),
+  });
+  await watchForSilence(registration).catch(() => undefined);
   show();
-  await Promise.all([refreshList(), preferences.refresh(), changeSubscription(() => update({ token }))]);
+  await poll();
   // Every hub event reloads the list.
   const methods = {
     Notification: refreshList,
@@ -138,13 +184,10 @@ async function run(): Promise<void> {
     Missed: refreshList,
   };
   const onConnection = (connected: boolean) => {
-    if (connected && !isHubConnected) void refreshList();
-    isHubConnected = connected;
+    if (connected) void refreshList();
   };
   void new ReconnectingHub('/hubs/notifications', methods, onConnection, { token }).start();
-  window.setInterval(() => {
-    if (!isHubConnected) void refreshList();
-  }, pollIntervalMs);
+  pollWhileVisible(poll, pollIntervalMs);
 }
 
 byId('push-on').addEventListener('click', () => void changeSubscription(() => subscribe({ token })));

@@ -10,6 +10,8 @@ import { fetchNotifications, type NotificationClient, type NotificationItem } fr
 export class NotificationListView {
   private showsUnreadOnly = true;
   private items: readonly NotificationItem[] = [];
+  /** False until the API has answered for the selected filter. Until then, an empty list proves nothing. */
+  private isLoaded = false;
   private unreadCount = 0;
   private cursor: string | null = null;
   private latestRequestId = 0;
@@ -33,6 +35,13 @@ export class NotificationListView {
       }
       // Discard a stale response if a newer refresh has started.
       if (requestId !== this.latestRequestId) return;
+      // Rebuilding the rows would take the focus away at every poll.
+      const isSame =
+        this.isLoaded &&
+        JSON.stringify([items, page.unread, page.cursor]) ===
+          JSON.stringify([this.items, this.unreadCount, this.cursor]);
+      if (isSame) return;
+      this.isLoaded = true;
       this.items = items;
       this.unreadCount = page.unread;
       this.cursor = page.cursor;
@@ -54,7 +63,7 @@ export class NotificationListView {
     byId('show-new').setAttribute('aria-pressed', String(this.showsUnreadOnly));
     byId('show-all').setAttribute('aria-pressed', String(!this.showsUnreadOnly));
     byId('items').replaceChildren(...this.items.map((notification) => this.createRow(notification)));
-    byId('none').hidden = this.items.length > 0;
+    byId('none').hidden = this.items.length > 0 || !this.isLoaded;
     setText(
       byId('none'),
       this.showsUnreadOnly ? L('You are all caught up.') : L('You have no notifications yet.'),
@@ -64,7 +73,10 @@ export class NotificationListView {
 
   private setFilter(onlyNew: boolean): void {
     this.showsUnreadOnly = onlyNew;
+    this.isLoaded = false;
     this.items = [];
+    this.cursor = null;
+    this.show();
     void this.refresh();
   }
 

@@ -20,11 +20,12 @@ export class PreferencesView {
   private readonly quietHoursCheckbox = byId<HTMLInputElement>('quiet-on');
   private readonly quietFromField = byId<HTMLInputElement>('quiet-from');
   private readonly quietToField = byId<HTMLInputElement>('quiet-to');
+  /** Counts the edits and the saves, so that a late answer cannot confirm what the form shows by then. */
+  private revision = 0;
+  private savedRevision: number | null = null;
 
-  constructor(
-    private readonly service: NotificationClient,
-    private readonly onSaved: () => void,
-  ) {
+  constructor(private readonly service: NotificationClient) {
+    byId('quiet').addEventListener('input', () => this.beginRevision());
     this.quietHoursCheckbox.addEventListener('change', () => this.show());
     byId('quiet').addEventListener('submit', (event) => {
       event.preventDefault();
@@ -33,6 +34,7 @@ export class PreferencesView {
   }
 
   show(): void {
+    setText(byId('saved'), this.savedRevision === this.revision ? L('Preferences saved.') : '');
     setText(
       byId('quiet-help'),
       L('Notifications that are not urgent are held until the end time (time zone: {zone}).', {
@@ -60,7 +62,14 @@ export class PreferencesView {
     });
   }
 
+  private beginRevision(): void {
+    this.revision++;
+    this.show();
+  }
+
   private save(): Promise<void> {
+    this.beginRevision();
+    const { revision } = this;
     const from = this.quietFromField.value;
     const to = this.quietToField.value;
     const timeZone = this.timeZone;
@@ -70,7 +79,8 @@ export class PreferencesView {
         mutedOrigins: services.filter((service) => !service.checked).map((service) => service.value),
         quiet: this.quietHoursCheckbox.checked ? { from, to, timeZone } : null,
       } satisfies Preferences);
-      this.onSaved();
+      this.savedRevision = revision;
+      this.show();
     });
   }
 

@@ -1,6 +1,7 @@
 import { L } from '../i18n';
 import type { PushState } from '../push/client';
 import { ApiError } from '../ui/http';
+import { describeOutage, findOutageInError } from '../ui/outage';
 import type { Delivery } from './api';
 
 /** The result of a test notification so far. `shown` means that the device confirmed displaying it. */
@@ -31,14 +32,24 @@ export function describePushState(state: PushState | 'loading'): string {
   }
 }
 
+function getErrorKind(error: unknown): string {
+  if (error instanceof ApiError) return error.code;
+  return error instanceof DOMException ? error.name : '';
+}
+
 /**
  * Returns the message to show when subscribing or unsubscribing fails. A known error code gets its own
  * translated text. For any other error, the text quotes the error's message.
  */
 export function describeSubscriptionError(error: unknown): string {
-  switch (error instanceof ApiError ? error.code : null) {
-    case 'offline':
-      return L('No connection. Try again in a moment.');
+  const outage = findOutageInError(error);
+  if (outage) return describeOutage(outage);
+  switch (getErrorKind(error)) {
+    case 'QuotaExceededError':
+      return L('This device’s storage is full. Free up some space and try again.');
+    // The Push API rejects with this error if the browser cannot reach its push service.
+    case 'AbortError':
+      return L('Your browser’s push service is not responding. Try again later.');
     case 'denied':
       return L('Notifications are still off. Try again, and allow them when your browser asks.');
     case 'unsupported':
@@ -62,7 +73,9 @@ export function describeTestOutcome(outcome: TestOutcome, status: number): strin
     case 'shown':
       return L('The device received the test.');
     case 'retrying':
-      return L('The notification service is not responding ({status}). Retrying…', { status });
+      return L(
+        'The browser’s push service is not responding. The test will be sent again. You can still read your notifications here.',
+      );
     case 'failed':
       return L('The notification service rejected the test ({status}).', { status });
     case 'gone':

@@ -2,6 +2,8 @@ import languages from 'virtual:catalogs/permit';
 import { formatDateTime, L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import { byId, create, setPageTitle, setText } from '../ui/dom';
+import { getApiTime } from '../ui/http';
+import { OutageNotice } from '../ui/outage-notice';
 import { checkPermit, type CheckResult } from './permit-check';
 import {
   parseBirthDateOrCode,
@@ -18,16 +20,18 @@ const iconPaths: Readonly<Record<CheckResult['kind'], string>> = {
   valid: 'M4 13l5 5L20 6',
   invalid: 'M5 5l14 14M19 5L5 19',
   limited: 'M12 6v7l4 3M12 2a10 10 0 1 1 0 20a10 10 0 1 1 0-20',
-  busy: 'M12 4v10M12 19v.5',
-  offline: 'M12 4v10M12 19v.5',
+  unchecked: 'M12 4v10M12 19v.5',
 };
 
 let lastCheck: { readonly query: PermitQuery; readonly outcome: CheckResult; readonly at: Date } | null =
   null;
-let isChecking = false;
+/** The question that awaits its answer. The answer to any other one is discarded. */
+let pendingQuery: PermitQuery | null = null;
 let isLinkIncomplete = false;
 /** The fields that failed validation at the last submission. */
 let invalidFields: readonly ('number' | 'born')[] = [];
+
+const notice = new OutageNotice(show);
 
 const getInput = (id: 'number' | 'born') => byId<HTMLInputElement>(id);
 
@@ -38,7 +42,7 @@ function show(): void {
   };
   const linkProblem = L('This link is incomplete, so the permit was not checked. Enter its details below.');
   setText(byId('link-problem'), isLinkIncomplete ? linkProblem : '');
-  setText(byId('progress'), isChecking ? L('Checking…') : '');
+  setText(byId('progress'), pendingQuery ? notice.describe() || L('Checking…') : '');
   for (const id of ['number', 'born'] as const) {
     setText(byId(`${id}-problem`), invalidFields.includes(id) ? fieldErrors[id] : '');
     getInput(id).setAttribute('aria-invalid', String(invalidFields.includes(id)));
@@ -72,18 +76,23 @@ function showResult(outcome: CheckResult, answer: ResultTexts, at: Date): void {
   byId('share').hidden = !hasVerdict;
 }
 
-async function runCheck(query: PermitQuery): Promise<void> {
-  if (isChecking) return;
-  isChecking = true;
-  isLinkIncomplete = false;
-  // Clear the previous result, which could be mistaken for the result of this check.
+/** Removes the result, shown or still to come, which could be mistaken for that of the next question. */
+function discardCheck(): void {
   lastCheck = null;
+  pendingQuery = null;
+}
+
+async function runCheck(query: PermitQuery): Promise<void> {
+  discardCheck();
+  pendingQuery = query;
+  isLinkIncomplete = false;
   getInput('number').value = query.number;
   getInput('born').value = formatInputDate(query.born);
   show();
   const outcome = await checkPermit(query);
-  isChecking = false;
-  lastCheck = { query, outcome, at: new Date() };
+  if (pendingQuery !== query) return;
+  pendingQuery = null;
+  lastCheck = { query, outcome, at: new Date(getApiTime()) };
   show();
   // Focus the result, so that screen readers announce it. Also scroll to it, because on a phone it is above
   // the form.
@@ -92,9 +101,11 @@ async function runCheck(query: PermitQuery): Promise<void> {
 }
 
 function submitForm(): void {
+  // Each failed check counts towards the limit, so a second tap must not repeat it. An edit ends the check.
+  if (pendingQuery) return;
   const number = parsePermitNumber(getInput('number').value);
   const born = parseBirthDateOrCode(getInput('born').value, new Date());
-  lastCheck = null;
+  discardCheck();
   invalidFields = [
     ...(number === null ? (['number'] as const) : []),
     ...(born === null ? (['born'] as const) : []),
@@ -124,7 +135,7 @@ function checkSharedLink(): void {
   const query = parseSharedLink(location.hash, new Date());
   history.replaceState(null, '', location.pathname + location.search);
   isLinkIncomplete = query === null;
-  lastCheck = null;
+  discardCheck();
   show();
   if (query) void runCheck(query);
 }
@@ -132,6 +143,10 @@ function checkSharedLink(): void {
 byId('check').addEventListener('submit', (event) => {
   event.preventDefault();
   submitForm();
+});
+byId('check').addEventListener('input', () => {
+  discardCheck();
+  show();
 });
 byId('again').addEventListener('click', () => {
   if (lastCheck) void runCheck(lastCheck.query);

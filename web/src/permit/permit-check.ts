@@ -1,4 +1,5 @@
 import { request } from '../ui/http';
+import { findOutage, type Outage } from '../ui/outage';
 import { isPlainNumber, type PermitQuery } from './input';
 
 /**
@@ -25,31 +26,27 @@ export interface Permit {
   }[];
 }
 
-/** The result of checking a permit. `limited`, `busy` and `offline` mean that it could not be checked. */
+/** The result of checking a permit. `limited` and `unchecked` mean that it could not be checked. */
 export type CheckResult =
   | { readonly kind: 'valid'; readonly permit: Permit }
   | { readonly kind: 'invalid' }
   /** The client was rate limited after too many failed lookups. */
   | { readonly kind: 'limited'; readonly waitSeconds: number }
-  | { readonly kind: 'busy' }
-  | { readonly kind: 'offline' };
+  | { readonly kind: 'unchecked'; readonly outage: Outage };
 
 const defaultWaitSeconds = 60;
 
 /** Checks a permit. Returns `invalid` only when the API says so explicitly, never after an error. */
 export async function checkPermit({ number, born }: PermitQuery): Promise<CheckResult> {
   const identifier = isPlainNumber(number) ? number : `ref-${number}`;
-  const result = await request(`/api/v1/apt_validity_check/${identifier}/${born}`, {
-    // A response that is not JSON comes from a proxy or a Wi-Fi login page. Treat it as empty.
-    read: async (response): Promise<unknown> => response.json().catch(() => null),
-  });
-  if (result.kind === 'offline') return result;
-  if (result.kind === 'refused')
-    return result.status === 429
-      ? { kind: 'limited', waitSeconds: result.retryAfterSeconds || defaultWaitSeconds }
-      : { kind: 'busy' };
-  const { status, data } = (result.value ?? {}) as { status?: string; data?: readonly Permit[] };
-  const permit = data?.[0];
-  if (status === 'valid' && permit) return { kind: 'valid', permit };
-  return { kind: status === 'invalid' ? 'invalid' : 'busy' };
+  const result = await request<{ status?: string; data?: readonly Permit[] } | null>(
+    `/api/v1/apt_validity_check/${identifier}/${born}`,
+  );
+  if (result.kind === 'refused' && result.status === 429)
+    return { kind: 'limited', waitSeconds: result.retryAfterSeconds || defaultWaitSeconds };
+  const answer = result.kind === 'ok' ? result.value : null;
+  const permit = answer?.data?.[0];
+  if (answer?.status === 'valid' && permit) return { kind: 'valid', permit };
+  if (answer?.status === 'invalid') return { kind: 'invalid' };
+  return { kind: 'unchecked', outage: findOutage(result) ?? 'service' };
 }

@@ -1,4 +1,5 @@
 import { formatCalendarDate, getDateFormat, L, P } from '../i18n';
+import { describeOutage } from '../ui/outage';
 import { isCheckCode, type PermitQuery } from './input';
 import type { CheckResult, Permit } from './permit-check';
 
@@ -42,10 +43,10 @@ export function describeCheckResult(outcome: CheckResult, query: PermitQuery, at
         L('In the meantime, check the details on the document.'),
       ]);
     }
-    case 'busy':
-      return describeFailedCheck(L('Service unavailable'), [L('Try again in a minute.')]);
-    case 'offline':
-      return describeFailedCheck(L('No connection'), [L('Check your connection and try again.')]);
+    case 'unchecked': {
+      const verdict = outcome.outage === 'service' ? L('Service unavailable') : L('No connection');
+      return describeFailedCheck(verdict, [describeOutage(outcome.outage)]);
+    }
   }
 }
 

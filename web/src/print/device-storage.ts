@@ -24,8 +24,9 @@ export function loadSavedFiles(now: number): readonly SavedFile[] {
     .slice(0, maxFiles);
 }
 
-export function addSavedFile(file: SavedFile, now: number): void {
-  writeJson(
+/** Returns false if storage is unavailable. */
+export function addSavedFile(file: SavedFile, now: number): boolean {
+  return writeJson(
     filesKey,
     [file, ...loadSavedFiles(now).filter(({ pin }) => pin !== file.pin)].slice(0, maxFiles),
   );

@@ -2,6 +2,7 @@ import { formatDateTime, getLanguage, getNumberFormat, L, N, translateElements }
 import { canonicalisePageRanges } from '../printing/page-ranges';
 import { normaliseTypedCode } from '../shared/typed-code';
 import { byId, create, setText } from '../ui/dom';
+import { getApiTime } from '../ui/http';
 import { isPhoto } from './formats';
 import { describeJob } from './job-status';
 import { Preview } from './preview';
@@ -107,7 +108,8 @@ export class FileCard {
 
   show(): void {
     const { file } = this;
-    const { phase, job, problem, needsApproval, isPrintable } = file;
+    const { phase, problem, needsApproval, isPrintable } = file;
+    const job = file.job?.id === file.supersededJobId ? null : file.job;
     const isReady = phase === 'ready' && !needsApproval;
     const isSending = phase === 'sending' || phase === 'checking';
     const select = this.findElement<HTMLInputElement>('[name=select]');
@@ -120,13 +122,13 @@ export class FileCard {
     this.setElementText('.phase', this.describePhase());
     this.showPin(isPrintable ? (file.pin ?? '') : '');
     this.setElementText('.job', job ? describeJob(job) : '');
-    this.findElement('.job').dataset['state'] = job?.state ?? '';
+    this.findElement('.job').dataset['state'] = job?.terminalOfflineSince ? 'unknown' : (job?.state ?? '');
     // The form for the surname and number explains its own errors.
     const isAboutOwner =
       phase === 'refused' && ['not-a-member', 'owner-missing'].includes(problem?.key ?? '');
     const message = isAboutOwner
       ? L('Waiting to upload')
-      : describeProblem(problem ?? file.guestLimitWarning ?? file.quotaWarning);
+      : describeProblem(problem ?? file.pollProblem ?? file.guestLimitWarning ?? file.quotaWarning);
     this.setElementText('.problem', message);
     this.setElementText('.expiry', isReady ? this.describeValidity() : '');
     this.setElementText('.copy-label', this.isCopied ? L('Copied') : L('Copy'));
@@ -250,7 +252,7 @@ export class FileCard {
   private describeValidity(): string {
     const { expiresAt, memberSheetsLeft: sheets, isLimitDaily } = this.file;
     if (expiresAt === null) return '';
-    if (expiresAt <= Date.now()) return L('This file has expired.');
+    if (expiresAt <= getApiTime()) return L('This file has expired.');
     const expiry = L('Valid until {date}', { date: formatDateTime(new Date(expiresAt)) });
     if (sheets === null) return expiry;
     const left = isLimitDaily

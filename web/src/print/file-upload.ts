@@ -5,7 +5,7 @@ import {
   type PrintConfiguration,
 } from '../printing/jobs';
 import { expandPageRange, countSheets, type PrintOptions } from '../printing/pages';
-import type { ApiResult } from '../ui/http';
+import { getApiTime, type ApiResult } from '../ui/http';
 import { removeSavedFile, addSavedFile, type SavedFile } from './device-storage';
 import { allFormats, detectFormat, isPhoto, sniffPhotoFormat } from './formats';
 import { isFileAlreadyUploaded, type FileOwner, type PrintApi, type PrintFile } from './print-api';
@@ -29,9 +29,9 @@ export interface PrintContext {
 export type UploadPhase = 'waiting' | 'sending' | 'checking' | 'refused' | 'ready' | 'removed';
 
 const retryableProblemKeys: readonly ProblemKey[] = [
-  'offline',
+  'outage',
+  'change-unconfirmed',
   'wait',
-  'busy',
   'failed',
   'not-a-member',
   'owner-missing',
@@ -58,6 +58,8 @@ export class FileUpload {
   /** The upload progress, from 0 to 1. */
   progress = 0;
   problem: Problem | null = null;
+  /** Why the API refuses to report the file's state for now. The outage notice covers other failures. */
+  pollProblem: Problem | null = null;
   /** The options selected by the user, which may not be saved yet. */
   options: PrintOptions = { pages: '', copies: 1, twoSided: false };
   job: PrintJob | null = null;
@@ -74,6 +76,10 @@ export class FileUpload {
   /** The sheets that staff allow this file to print beyond the limit. */
   releasedSheets = 0;
   isLimitDaily = false;
+  /** Whether the device could not store the PIN, so that it is lost when the page is closed. */
+  isPinUnsaved = false;
+  /** The job that the file had when it was sent again. Its result says nothing about the new print. */
+  supersededJobId: string | null = null;
   onChange: () => void = () => undefined;
   private pageCount = 0;
   /** Whether the sender is a member whose limit is 0, and who has no added sheets. */
@@ -86,6 +92,7 @@ export class FileUpload {
   private uploadAbortController = new AbortController();
   private isSavedOnDevice = false;
   private isGuestFile = false;
+  private isCancellationUnconfirmed = false;
 
   constructor(
     private readonly context: PrintContext,
@@ -280,11 +287,13 @@ export class FileUpload {
     const result = await this.context.api.getFile(pin);
     if (this.isRemoved() || pin !== this.pin) return;
     if (result.kind === 'ok') this.applyFileState(result.value, savedOptions);
-    else if (result.kind === 'refused' && result.status === 404) return this.handleDeleted(this.pin);
+    // Check the code, because a proxy's 404 must not make the device forget the PIN.
+    else if (result.kind === 'refused' && result.code === 'pin_unknown') return this.handleDeleted(this.pin);
+    const isLimited = result.kind === 'refused' && result.status === 429;
+    this.pollProblem = isLimited ? this.toProblem('change', result) : null;
     this.onChange();
     const intervalMs = getPollIntervalMs(this.job, this.context.isPageHidden());
     if (intervalMs === null) return;
-    const isLimited = result.kind === 'refused' && result.status === 429;
     this.pollTimer = setTimeout(
       () => void this.refresh(),
       isLimited ? (result.retryAfterSeconds ?? 60) * 1_000 : intervalMs,
@@ -294,6 +303,8 @@ export class FileUpload {
   async cancelJob(): Promise<void> {
     if (this.pin === null) return;
     this.problem = this.toProblem('cancel', await this.context.api.cancelJob(this.pin)) ?? this.optionsError;
+    this.isCancellationUnconfirmed = this.problem?.key === 'change-unconfirmed';
+    this.onChange();
     await this.refresh();
     this.onChange();
   }
@@ -348,6 +359,10 @@ export class FileUpload {
     if (this.isGuestFile && info.allowance && configuration.guestSheets)
       configuration.guestSheets = info.allowance.limit;
     if (info.job && info.job.id !== this.job?.id) this.isSelected = false;
+    // The job's new state answers whether it was cancelled.
+    const isSettled = this.isCancellationUnconfirmed && info.job?.state !== 'queued';
+    if (isSettled && this.problem?.key === 'change-unconfirmed') this.problem = this.optionsError;
+    if (isSettled) this.isCancellationUnconfirmed = false;
     this.job = info.job;
     if (this.problem?.key === 'job-taken' && !isJobInProgress(info.job)) this.problem = this.optionsError;
     this.expiresAt = Date.parse(info.expiresAt);
@@ -357,12 +372,15 @@ export class FileUpload {
     // Add the file to the list in local storage only once. Adding it at every poll would bring it back after
     // the user clears the list.
     if (!this.isSavedOnDevice)
-      addSavedFile({ pin: info.pin, name: this.name, expiresAt: this.expiresAt }, Date.now());
+      this.isPinUnsaved = !addSavedFile(
+        { pin: info.pin, name: this.name, expiresAt: this.expiresAt },
+        getApiTime(),
+      );
     this.isSavedOnDevice = true;
   }
 
   private handleDeleted(pin: string): void {
-    removeSavedFile(pin, Date.now());
+    removeSavedFile(pin, getApiTime());
     // The API no longer has the file. If the user uploaded it during this visit, show an error. Otherwise
     // remove it silently.
     if (this.file) this.setPhase('refused', createProblem('pin-gone'));
@@ -374,12 +392,12 @@ export class FileUpload {
     const owner = this.getOwner();
     if (this.pin === null) return;
     if (owner || this.isGuestFile) void this.context.api.deleteFile(this.pin, owner);
-    removeSavedFile(this.pin, Date.now());
+    removeSavedFile(this.pin, getApiTime());
   }
 
   private markRemoved(): void {
     clearTimeout(this.pollTimer);
-    if (this.pin !== null) removeSavedFile(this.pin, Date.now());
+    if (this.pin !== null) removeSavedFile(this.pin, getApiTime());
     this.setPhase('removed');
   }
 

@@ -1,11 +1,13 @@
 import { joinFacts, L, N } from '../i18n';
 import type { PrintJob } from '../printing/jobs';
 import { describePrintFault } from '../printing/fault-messages';
+import { describeOfflineTerminal } from './terminal-printer';
 
 /** Describes a job, such as "Hall · Printing sheet 2 of 5". "Hall" is the terminal's name, if it has one. */
 export function describeJob(job: PrintJob): string {
-  const status = describeState(job).join(' ');
-  return job.terminalName ? joinFacts(job.terminalName, status) : status;
+  const facts = [job.terminalName, describeState(job).join(' ')];
+  if (job.terminalOfflineSince) facts.push(describeOfflineTerminal(job.terminalOfflineSince));
+  return joinFacts(...facts.filter((fact): fact is string => Boolean(fact)));
 }
 
 function describeRefund({ printed, refunded }: PrintJob): string[] {

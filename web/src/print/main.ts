@@ -1,11 +1,13 @@
 import catalogs from 'virtual:catalogs/print';
 import { getDateFormat, getLanguage, joinFacts, L, N } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
-import type { PrintConfiguration } from '../printing/jobs';
+import { isJobInProgress, type PrintConfiguration } from '../printing/jobs';
 import { takeShareTargetFiles } from '../shared/share-target';
-import { getUntilSuccessful, sleep } from '../ui/http';
+import { getApiTime, getUntilSuccessful, request } from '../ui/http';
 import { byId, create, setPageTitle, setText } from '../ui/dom';
 import { offerInstallWhenAvailable } from '../ui/install-offer';
+import { OutageNotice } from '../ui/outage-notice';
+import { pollWhileVisible } from '../ui/polling';
 import { clearDeviceStorage, loadSavedFiles, loadOwner, saveOwner } from './device-storage';
 import { FileCard } from './file-card';
 import { getAcceptedTypes, summariseFormats } from './formats';
@@ -19,6 +21,7 @@ import { FileUpload, type PrintContext } from './file-upload';
 import {
   claimTerminal,
   getCurrentClaim,
+  hasClaimExpired,
   refreshClaimedPrinter,
   setClaim,
   type TerminalClaim,
@@ -32,6 +35,7 @@ import {
 } from './terminal-printer';
 
 const retryDelayMs = 5_000;
+const configurationUrl = '/api/print/configuration';
 const maxFilesPerJob = 10;
 const printerPollMs = 5_000;
 
@@ -46,6 +50,11 @@ let cards: readonly FileCard[] = [];
 let uploadQueue: Promise<void> = Promise.resolve();
 let claimTimer = 0;
 let printerPanel: PrinterPanel | null = null;
+let printDialog: PrintDialog | null = null;
+/** Whether the last request to print got no answer, so that only the files' states can tell what became of it. */
+let isPrintUnconfirmed = false;
+
+const notice = new OutageNotice(showOutage);
 
 const getInput = (id: string) => byId<HTMLInputElement>(id);
 
@@ -53,7 +62,13 @@ const getGuestSheets = (): number | null => printConfiguration?.guestSheets ?? n
 
 const isGuest = (): boolean => getGuestSheets() !== null && owner === null && !isOwnerRequested;
 
+function showOutage(): void {
+  setText(byId('outage'), notice.describe());
+  printDialog?.showOutage(notice.describe());
+}
+
 function show(): void {
+  showOutage();
   showOwnerAndLimits();
   printerPanel?.show();
   showClaim();
@@ -106,16 +121,21 @@ function describeClaim({ terminalName, expiresAt }: TerminalClaim): string {
 
 function showClaim(): void {
   const claim = getCurrentClaim();
-  byId('linked').hidden = claim === null;
+  byId('linked').hidden = claim === null && !hasClaimExpired();
   showProgress();
   window.clearTimeout(claimTimer);
-  if (!claim) return;
+  if (!claim)
+    return setText(
+      byId('linked'),
+      L('The connection to the terminal has expired. Scan the code now shown on the terminal.'),
+    );
   setText(byId('linked'), describeClaim(claim));
   claimTimer = window.setTimeout(show, claim.expiresAt - Date.now());
 }
 
 function showProblem(id: string, shown: Problem | null): void {
   setText(byId(id), describeProblem(shown));
+  byId(id).classList.toggle('is-unconfirmed', shown?.key === 'print-unconfirmed');
 }
 
 async function claimTerminalFromLink(context: PrintContext): Promise<void> {
@@ -125,12 +145,13 @@ async function claimTerminalFromLink(context: PrintContext): Promise<void> {
   show();
 }
 
-async function watchClaimedPrinter(): Promise<void> {
-  for (;;) {
-    await sleep(printerPollMs);
-    if (document.hidden || !getCurrentClaim()) continue;
+async function pollTerminal(): Promise<void> {
+  if (getCurrentClaim()) {
     await refreshClaimedPrinter();
     show();
+  } else if (notice.outage !== null && !cards.some(({ file }) => file.phase === 'ready')) {
+    // The claim or the file whose poll failed is gone, so no other request would end the notice.
+    await request(configurationUrl, { isPoll: true });
   }
 }
 
@@ -157,6 +178,14 @@ function showProgress(): void {
 function showSelection(): void {
   const files = getSelectedFiles();
   byId('selection').hidden = files.length === 0;
+  // A file is unselected when its job appears.
+  if (isPrintUnconfirmed && files.length === 0) {
+    isPrintUnconfirmed = false;
+    showProblem('selection-problem', null);
+    printDialog?.close();
+    setClaim(null);
+    showClaim();
+  }
   const sheets = files.reduce((sum, file) => sum + (file.sheetCount ?? 0), 0);
   const lines = [N('{count} file', '{count} files', files.length)];
   // A file with invalid options has no number of sheets, so the sum would be wrong.
@@ -198,7 +227,7 @@ function createPrintContext(configuration: PrintConfiguration): PrintContext {
     isGuest,
     onOwnerAccepted: (known) => {
       owner = known;
-      byId('no-storage').hidden = known.number === sampleNumber || saveOwner(known);
+      if (known.number !== sampleNumber && !saveOwner(known)) byId('no-storage').hidden = false;
       setText(byId('owner-problem'), '');
       show();
       retryUploads('not-a-member', 'owner-missing');
@@ -221,7 +250,7 @@ function addCard(file: FileUpload, isNew: boolean): void {
     }
     if (file.problem?.key === 'not-a-member') promptForOwner('not-a-member');
     if (file.problem?.key === 'owner-missing' && isGuest()) promptForOwner('owner-missing');
-    if (!isGuestKeySaved()) byId('no-storage').hidden = false;
+    if (!isGuestKeySaved() || file.isPinUnsaved) byId('no-storage').hidden = false;
     card.show();
     showOwnerAndLimits();
     showProgress();
@@ -287,10 +316,16 @@ async function printSelectedFiles(context: PrintContext, code: string): Promise<
     if (!(await file.saveOptions())) return file.problem;
   }
   const pins = files.map((file) => file.pin ?? '');
+  for (const file of files) {
+    if (!isJobInProgress(file.job)) file.supersededJobId = file.job?.id ?? null;
+  }
+  show();
   const refused = toProblem('print', await context.api.print(code, pins), context.configuration);
   if (!refused || ['qr-unknown', 'terminal-full', 'sample-mismatch'].includes(refused.key)) setClaim(null);
   showProblem('page-problem', null);
-  if (refused?.key === 'offline') return refused;
+  isPrintUnconfirmed = refused?.key === 'print-unconfirmed';
+  // During a long wait, a poll may already have found the job.
+  if (isPrintUnconfirmed) return files.some((file) => file.isSelected) ? refused : null;
   if (!refused) for (const file of files) file.isSelected = false;
   await Promise.all(files.map((file) => file.refresh()));
   show();
@@ -325,6 +360,7 @@ async function printNow(context: PrintContext, dialog: PrintDialog): Promise<voi
 
 function addEventListeners(context: PrintContext): void {
   const dialog = new PrintDialog(context.configuration.qrTokenPrefix, (code) => printOrWarn(context, code));
+  printDialog = dialog;
   const picker = getInput('picker');
   picker.accept = getAcceptedTypes(context.configuration.formats).join();
   picker.disabled = false;
@@ -366,7 +402,7 @@ function addEventListeners(context: PrintContext): void {
   byId('print-now').addEventListener('click', () => void printNow(context, dialog));
   for (const event of ['hashchange', 'online'])
     window.addEventListener(event, () => void claimTerminalFromLink(context));
-  window.addEventListener('online', () => retryUploads('offline'));
+  window.addEventListener('online', () => retryUploads('outage'));
   window.addEventListener('beforeunload', (event) => {
     const isSending = cards.some(({ file }) => ['waiting', 'sending', 'checking'].includes(file.phase));
     if (isSending) event.preventDefault();
@@ -396,17 +432,12 @@ function createPrinterPanel(context: PrintContext): PrinterPanel {
 }
 
 async function initialise(): Promise<void> {
-  printConfiguration = await getUntilSuccessful<PrintConfiguration>(
-    '/api/print/configuration',
-    retryDelayMs,
-    (isAnswered) =>
-      setText(byId('page-problem'), isAnswered ? '' : L('Cannot connect to the print service. Retrying…')),
-  );
+  printConfiguration = await getUntilSuccessful<PrintConfiguration>(configurationUrl, retryDelayMs);
   const context = createPrintContext(printConfiguration);
   addEventListeners(context);
   void claimTerminalFromLink(context);
-  void watchClaimedPrinter();
-  for (const file of loadSavedFiles(Date.now())) addCard(FileUpload.fromExistingPin(context, file), false);
+  pollWhileVisible(pollTerminal, printerPollMs);
+  for (const file of loadSavedFiles(getApiTime())) addCard(FileUpload.fromExistingPin(context, file), false);
   printerPanel = createPrinterPanel(context);
   void printerPanel.refresh();
   show();

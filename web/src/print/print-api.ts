@@ -1,6 +1,12 @@
 import type { PrintJob } from '../printing/jobs';
 import type { PrintOptions } from '../printing/pages';
-import { request, parseErrorResponse, type ApiResult, type RequestOptions } from '../ui/http';
+import {
+  request,
+  parseErrorResponse,
+  watchForSilence,
+  type ApiResult,
+  type RequestOptions,
+} from '../ui/http';
 import { ensureGuestKey, getGuestHeaders } from './guest-key';
 
 /** A file, as returned by the API. */
@@ -23,6 +29,9 @@ export interface PrintFile {
     readonly released?: number;
   } | null;
 }
+
+/** An upload that has made no progress for this long has failed. It leaves time for a queue of conversions. */
+const stalledUploadMs = 300_000;
 
 /** The member who owns a file. */
 export interface FileOwner {
@@ -74,7 +83,7 @@ export class PrintApi {
   }
 
   getFile(pin: string): Promise<ApiResult<PrintFile>> {
-    return send(this.buildUrl('/api/print/files', pin));
+    return send(this.buildUrl('/api/print/files', pin), { isPoll: true });
   }
 
   cancelJob(pin: string): Promise<ApiResult<unknown>> {
@@ -108,9 +117,15 @@ export class PrintApi {
       const form = new FormData();
       // Set the MIME type here, because a file picked on a phone may not have one.
       form.append('file', new File([file], file.name, { type: 'application/pdf' }));
-      xhr.upload.addEventListener('progress', ({ loaded, total }) => onProgress(loaded / total));
+      let stopWaiting = waitForProgress(xhr);
+      xhr.upload.addEventListener('progress', ({ loaded, total }) => {
+        stopWaiting();
+        stopWaiting = waitForProgress(xhr);
+        onProgress(loaded / total);
+      });
       // `loadend` fires on success, error and abort.
       xhr.addEventListener('loadend', () => {
+        stopWaiting();
         const { status, responseText } = xhr;
         if (status === 0) resolve({ kind: 'offline' });
         else if (status < 400) resolve({ kind: 'ok', value: null });
@@ -135,6 +150,17 @@ export class PrintApi {
     }).toString();
     return `${route}/${encodeURIComponent(pin)}${suffix}${query && '?'}${query}`;
   }
+}
+
+/** Reports an upload's silence and finally aborts it, unless the returned function is called first. */
+function waitForProgress(xhr: XMLHttpRequest): () => void {
+  const timer = setTimeout(() => xhr.abort(), stalledUploadMs);
+  let endSilence = () => {};
+  void watchForSilence(new Promise<void>((resolve) => (endSilence = resolve)));
+  return () => {
+    clearTimeout(timer);
+    endSilence();
+  };
 }
 
 const send = <T>(url: string, options: RequestOptions<T> = {}): Promise<ApiResult<T>> =>

@@ -54,6 +54,15 @@ export class PrintDialog {
     void this.startCamera();
   }
 
+  close(): void {
+    this.dialog.close();
+  }
+
+  /** Repeats the page's outage notice, which the dialog covers. */
+  showOutage(text: string): void {
+    setText(byId('print-outage'), text);
+  }
+
   private async startCamera(): Promise<void> {
     this.stopCamera();
     const { cameraGeneration } = this;

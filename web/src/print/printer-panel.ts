@@ -83,10 +83,10 @@ export class PrinterPanel {
     await this.importPrinterFromLink();
     const { secret } = this;
     if (secret === null || document.hidden) return this.show();
-    const result = await request<PersonalPrinter>(`${printersRoute}/${secret}`);
+    const result = await request<PersonalPrinter>(`${printersRoute}/${secret}`, { isPoll: true });
     if (secret !== this.secret) return;
     if (result.kind === 'ok') this.applyPrinterState(result.value);
-    else if (result.kind === 'refused' && result.status === 404)
+    else if (result.kind === 'refused' && result.code === 'printer_unknown')
       this.setPrinter(null, createProblem('printer-gone'));
     this.show();
     window.clearTimeout(this.pollTimer);
@@ -200,7 +200,7 @@ export class PrinterPanel {
       return;
     }
     const result = await request<PersonalPrinter>(`${printersRoute}/${linked}`);
-    if (result.kind !== 'ok') this.problem = this.toProblem(result);
+    if (result.kind !== 'ok') this.problem = toProblem('claim', result, this.page.configuration);
     else if (
       window.confirm(
         L(
@@ -215,7 +215,7 @@ export class PrinterPanel {
   private async hasPrinter(): Promise<boolean> {
     if (this.secret === null) return false;
     const result = await request(`${printersRoute}/${this.secret}`);
-    return result.kind !== 'refused' || result.status !== 404;
+    return result.kind !== 'refused' || result.code !== 'printer_unknown';
   }
 
   private async createPrinter(): Promise<void> {

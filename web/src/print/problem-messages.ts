@@ -5,6 +5,7 @@ import {
   describeGuestQuota,
   describeQuota,
 } from '../printing/quota-messages';
+import { describeCause, describeOutage, describeUnconfirmedChange, type Outage } from '../ui/outage';
 
 /** An error to display. It is translated each time it is shown, because the language can change. */
 export interface Problem {
@@ -32,6 +33,7 @@ export interface ProblemValues {
   readonly seconds?: number;
   /** The HTTP status. */
   readonly status?: number;
+  readonly outage?: Outage;
 }
 
 /** From this many seconds on, a wait is shown in minutes. */
@@ -39,9 +41,9 @@ const longWaitSeconds = 100;
 
 const messages = {
   // Any request
-  offline: () => L('Cannot connect. Check your internet connection and try again.'),
+  outage: ({ outage = 'service' }) => describeOutage(outage),
+  'change-unconfirmed': ({ outage = 'service' }) => describeUnconfirmedChange(outage),
   wait: ({ seconds = 0 }) => describeWait(seconds),
-  busy: () => L('The print service is busy. Try again in a moment.'),
   failed: ({ status = 0 }) =>
     L('Something went wrong (error {status}). Try again, and tell a member of staff if it keeps happening.', {
       status,
@@ -103,6 +105,8 @@ const messages = {
     ),
 
   // Printing
+  'print-unconfirmed': ({ outage = 'service' }) =>
+    `${describeCause(outage)} ${L('Your files may or may not have been sent. Check the terminal before you print again.')}`,
   'file-gone': () => L('One of the files has expired or been deleted. Upload it again.'),
   'not-uploaded': () => L('One of the files did not finish uploading. Upload it again.'),
   'qr-unknown': () => L('This code is wrong or has expired. Scan the code now shown on the terminal.'),

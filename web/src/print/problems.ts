@@ -1,5 +1,6 @@
 import { isBlocked, isDailyLimit, parseSheetsLeft } from '../printing/quota-messages';
 import type { ApiResult, ErrorResponse } from '../ui/http';
+import { findOutage, getNetworkOutage } from '../ui/outage';
 import { joinFormatNames } from './formats';
 import type { Problem, ProblemKey, ProblemValues } from './problem-messages';
 
@@ -41,7 +42,10 @@ export function toProblem(
   pages = 0,
 ): Problem | null {
   if (result.kind === 'ok') return null;
-  if (result.kind === 'offline') return createProblem('offline');
+  if (result.kind === 'offline') return createProblem(outageKeys[operation], { outage: getNetworkOutage() });
+  // A full queue has the status of an outage, and the print-api routes return no error code.
+  if (result.message.includes('queue is full')) return createProblem('terminal-full');
+  if (findOutage(result)) return createProblem(outageKeys[operation], { outage: 'service' });
   return createProblem(getProblemKey(operation, result), {
     ...getLimitMessageValues(limits),
     status: result.status,
@@ -94,8 +98,18 @@ const problemKeys: Readonly<Record<string, ProblemKey>> = {
   'register 422': 'bad-name',
   'print 422': 'qr-unknown',
   429: 'wait',
-  503: 'busy',
-  'print 503': 'terminal-full',
+};
+
+/** A request without an answer may still have arrived. That matters unless repeating it is harmless. */
+const outageKeys: Readonly<Record<PrintOperation, ProblemKey>> = {
+  register: 'outage',
+  upload: 'outage',
+  claim: 'outage',
+  change: 'change-unconfirmed',
+  cancel: 'change-unconfirmed',
+  remove: 'change-unconfirmed',
+  printer: 'change-unconfirmed',
+  print: 'print-unconfirmed',
 };
 
 function getProblemKey(operation: PrintOperation, { status, code, message }: ErrorResponse): ProblemKey {

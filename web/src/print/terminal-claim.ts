@@ -23,16 +23,20 @@ export function getCurrentClaim(): TerminalClaim | null {
 export const setClaim = (claim: TerminalClaim | null): void =>
   history.replaceState(claim, '', location.pathname);
 
+/** Returns whether the page had a claim that has ended unused. */
+export const hasClaimExpired = (): boolean => history.state !== null && getCurrentClaim() === null;
+
 /** Reads the claimed terminal's printer again, because a fault may have appeared or been fixed. */
 export async function refreshClaimedPrinter(): Promise<void> {
   const claim = getCurrentClaim();
   if (!claim) return;
-  const result = await readTerminalPrinter(claim.claim);
+  const result = await readTerminalPrinter(claim.claim, true);
   // The claim may have been used or replaced meanwhile.
   if (getCurrentClaim()?.claim !== claim.claim) return;
   if (result.kind === 'ok') history.replaceState({ ...claim, printer: result.value }, '');
   // Asking again about a claim that the API no longer knows would count as guessing.
-  else if (result.kind === 'refused' && result.status === 400) history.replaceState(null, '');
+  else if (result.kind === 'refused' && result.status === 400)
+    history.replaceState({ ...claim, expiresAt: 0 }, '');
 }
 
 export async function claimTerminal(qrToken: string): Promise<ApiResult<unknown>> {

@@ -3,6 +3,7 @@ import { describePrintFault } from '../printing/fault-messages';
 import type { OfferedOptions } from '../printing/jobs';
 import type { PrinterAbilities, PrintOptions } from '../printing/pages';
 import { request, type ApiResult } from '../ui/http';
+import { formatSince } from '../ui/outage-notice';
 
 /** The printer at the terminal that the user has chosen. */
 export interface TerminalPrinter {
@@ -10,11 +11,13 @@ export interface TerminalPrinter {
   readonly abilities: PrinterAbilities | null;
   /** Why the printer cannot print now, or null if it works. */
   readonly problem: string | null;
+  /** Since when the terminal has been offline, or null if it is connected. */
+  readonly offlineSince?: string | null;
 }
 
 /** Reads the printer at the terminal of a QR token or claim, which stays valid. */
-export const readTerminalPrinter = (qrToken: string): Promise<ApiResult<TerminalPrinter>> =>
-  request('/api/print/terminal-printer', { body: { qrToken } });
+export const readTerminalPrinter = (qrToken: string, isPoll = false): Promise<ApiResult<TerminalPrinter>> =>
+  request('/api/print/terminal-printer', { body: { qrToken }, isPoll });
 
 export function getPrinterOptions({ abilities }: TerminalPrinter): OfferedOptions {
   return {
@@ -23,8 +26,12 @@ export function getPrinterOptions({ abilities }: TerminalPrinter): OfferedOption
   };
 }
 
-/** Returns a warning about the printer's fault, or an empty string if it works. */
-export function describePrinterProblem({ problem }: TerminalPrinter): string {
+export const describeOfflineTerminal = (since: string): string =>
+  `${L('The terminal has been offline since {time}.', { time: formatSince(Date.parse(since)) })} ${L('Please tell a member of staff.')}`;
+
+/** Returns a warning about the terminal's or the printer's fault, or an empty string if both work. */
+export function describePrinterProblem({ problem, offlineSince }: TerminalPrinter): string {
+  if (offlineSince) return describeOfflineTerminal(offlineSince);
   if (problem === null) return '';
   return `${describePrintFault(problem)} ${L('Tell a member of staff or use another terminal.')}`;
 }
@@ -38,7 +45,7 @@ export function listPrinterWarnings(
   chosen: readonly PrintOptions[],
   offered: OfferedOptions,
 ): string[] {
-  const warnings = printer.problem === null ? [] : [describePrinterProblem(printer)];
+  const warnings = [describePrinterProblem(printer)].filter(Boolean);
   const { twoSided = true, colour = null } = printer.abilities ?? {};
   if (!twoSided && chosen.some((options) => options.twoSided))
     warnings.push(L('This terminal prints single-sided only, which uses more sheets.'));

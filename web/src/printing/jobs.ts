@@ -18,6 +18,8 @@ export interface PrintJob {
   readonly refunded?: number | null;
   /** Whether the file is set to double-sided, which this terminal cannot print. */
   readonly isSingleSidedInstead?: boolean;
+  /** For a job in progress, since when its terminal has been offline. Otherwise null. */
+  readonly terminalOfflineSince?: string | null;
 }
 
 /** How many of the terminals at which a file may be printed support an option. */

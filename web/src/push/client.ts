@@ -9,7 +9,7 @@ import {
   saveDeviceRegistration,
   loadDeviceRegistration,
 } from '../shared/push';
-import { request, ApiError, requestOrThrow } from '../ui/http';
+import { request, ApiError, requestOrThrow, watchForSilence } from '../ui/http';
 
 export { ApiError as PushError } from '../ui/http';
 
@@ -53,6 +53,7 @@ export async function subscribe(options: PushOptions): Promise<Subscribed> {
   if ((await Notification.requestPermission()) !== 'granted') {
     throw new ApiError('denied', 'Notification permission was denied.');
   }
+  await throwIfStorageIsFull();
   if (!(await isStorageAvailable())) throw new ApiError('unsupported', 'The browser blocks site data.');
   const own = await loadDeviceRegistration();
   if (own && (await fetchDeviceStatus(own.id, options)) !== 'listed') {
@@ -104,7 +105,19 @@ export async function unsubscribe(options: Partial<PushOptions> = {}): Promise<v
 const getBaseUrl = (options: PushOptions): string => (options.base ?? location.origin).replace(/\/$/, '');
 
 const getWorkerRegistration = async (options: Partial<PushOptions>) =>
-  options.worker ?? navigator.serviceWorker.ready;
+  options.worker ?? watchForSilence(navigator.serviceWorker.ready);
+
+/** A full device cannot install the service worker, and `serviceWorker.ready` would then wait forever. */
+async function throwIfStorageIsFull(): Promise<void> {
+  const name = 'actors-push-probe';
+  const probeBytes = 1 << 20;
+  try {
+    await (await caches.open(name)).put('/probe', new Response(new Uint8Array(probeBytes)));
+    await caches.delete(name);
+  } catch (error) {
+    if (error instanceof DOMException && error.name === 'QuotaExceededError') throw error;
+  }
+}
 
 /**
  * Reads the user ID from a user token, `usr_<payload>.<signature>`. The ID is the third line of the decoded
@@ -124,10 +137,12 @@ async function registerSubscription(options: PushOptions): Promise<Subscribed> {
     await subscription.unsubscribe();
     subscription = null;
   }
-  subscription ??= await worker.pushManager.subscribe({
-    userVisibleOnly: true,
-    applicationServerKey: decodeBase64Url(publicKey),
-  });
+  subscription ??= await watchForSilence(
+    worker.pushManager.subscribe({
+      userVisibleOnly: true,
+      applicationServerKey: decodeBase64Url(publicKey),
+    }),
+  );
   const replaces = (await loadDeviceRegistration())?.id ?? null;
   const { device, token } = await requestOrThrow<{ device: Subscribed; token: string }>(
     `${base}/push/subscriptions`,
@@ -136,7 +151,19 @@ async function registerSubscription(options: PushOptions): Promise<Subscribed> {
       body: { ...toSubscriptionBody(subscription.toJSON()), replaces },
     },
   );
-  await saveDeviceRegistration({ base, id: device.id, token, key: publicKey });
+  try {
+    await saveDeviceRegistration({ base, id: device.id, token, key: publicKey });
+  } catch (error) {
+    // The browser cannot remember a new device, so notifications would arrive although it says that they are off.
+    if (device.id !== replaces) {
+      await request(`${base}/push/subscriptions/${encodeURIComponent(device.id)}`, {
+        method: 'DELETE',
+        token,
+      });
+      await subscription.unsubscribe();
+    }
+    throw error;
+  }
   return device;
 }
 

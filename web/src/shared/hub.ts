@@ -1,4 +1,5 @@
 import type { HubConnection } from '@microsoft/signalr';
+import { watchForSilence } from '../ui/http';
 
 /** The handlers for the messages that a SignalR hub sends, by method name. */
 export type HubMethods = Readonly<Record<string, (message: never) => unknown>>;
@@ -50,7 +51,7 @@ export class ReconnectingHub {
    */
   async invoke<T>(method: string, value: unknown): Promise<T> {
     if (!this.connection) throw new Error('not connected');
-    return this.connection.invoke<T>(method, value);
+    return watchForSilence(this.connection.invoke<T>(method, value));
   }
 
   /** Connects. Call it again when the network may have returned, to skip the retry delay. */

@@ -6,6 +6,8 @@ import type { PrintConfiguration } from '../printing/jobs';
 import { isBlocked, isDailyLimit, parseSheetsLeft } from '../printing/quota-messages';
 import { request, getUntilSuccessful, sleep } from '../ui/http';
 import { button, byId, setPageTitle, setText } from '../ui/dom';
+import { OutageNotice } from '../ui/outage-notice';
+import { pollWhileVisible } from '../ui/polling';
 import { CatalogRecovery } from './catalog-recovery';
 import { IdleTimer } from './idle-timer';
 import { JobQueue } from './job-queue';
@@ -13,7 +15,7 @@ import { PinView } from './pin-view';
 import { PrintFailure } from './print-job';
 import { PrintedJobs } from './printed-jobs';
 import { QrView } from './qr-view';
-import { describeConnection, describeStoppedPrinter } from './status-messages';
+import { describeConnection, describeStoppedPrinter, describeTerminalOutage } from './status-messages';
 import { StatusView } from './status-view';
 import {
   getErrorCode,
@@ -37,6 +39,9 @@ import { TerminalPrinter } from './terminal-printer';
 
 const languageResetMs = 60_000;
 const retryDelayMs = 5_000;
+const pollIntervalMs = 10_000;
+/** It reads from the database, so the terminal also polls it to learn of an outage. */
+const configurationUrl = '/api/print/configuration';
 const maxDownloadAttempts = 5;
 /** With `retryDelayMs`, this is about the 30 minutes for which the API keeps a badge waiting. */
 const maxBadgeDownloadAttempts = 360;
@@ -44,9 +49,11 @@ const downloadTimeoutMs = 300_000;
 const rebootTimeoutMs = 60_000;
 
 const statusView = new StatusView();
+const notice = new OutageNotice(render);
 let connectionState: ConnectionState = 'connecting';
 /** Why the printer has stopped, or null if no fault is reported. */
 let printerFault: string | null = null;
+let isRestarting = false;
 let terminalName = '';
 let pinView: PinView | undefined;
 /**
@@ -113,14 +120,27 @@ function render(): void {
   );
   // Not a link: the browser has no Back button, and a terminal that leaves this page stops printing.
   setText(byId('legal'), L('Privacy and legal information: {address}', { address }));
-  const stopReason = connectionState === 'connected' ? printerFault : null;
-  const message =
-    stopReason === null ? describeConnection(connectionState) : describeStoppedPrinter(stopReason);
-  setText(byId('connection'), message);
-  byId('connection').dataset['state'] = stopReason === null ? connectionState : 'stands';
+  renderConnection();
   pinView?.render();
   statusView.render();
   renderPairing();
+}
+
+function renderConnection(): void {
+  const { outage } = notice;
+  let state: string = connectionState;
+  let message = describeConnection(connectionState);
+  if (outage !== null) {
+    state = 'outage';
+    message = describeTerminalOutage(outage);
+  } else if (connectionState === 'connected' && printerFault !== null) {
+    state = 'stands';
+    message = describeStoppedPrinter(printerFault);
+  }
+  // Once a restart is under way, the line says so until the page is gone.
+  if (isRestarting) message = L('Restarting…');
+  setText(byId('connection'), message);
+  byId('connection').dataset['state'] = state;
 }
 
 function renderPairing(): void {
@@ -154,7 +174,8 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
       execute: ({ command }) => {
         if (command !== 'reboot') return location.reload();
         printer.isRebootRequested = true;
-        setText(byId('connection'), L('Restarting…'));
+        isRestarting = true;
+        render();
         window.setTimeout(() => location.reload(), rebootTimeoutMs);
       },
       print: (job, onSheet, cancellation) => {
@@ -167,7 +188,7 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
         catalogRecovery.postpone();
         // A visitor may be using the screen, and the badge is not theirs.
         if (job.isBadge) return;
-        pinView?.clearAcceptedMessage();
+        pinView?.clearMessageAboutJob();
         statusView.show(report, job, waiting);
       },
       restart: async () => {
@@ -196,6 +217,8 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
         queue.clear();
       }
       render();
+      // The poll finds out whose fault it is, or that the fault is over.
+      void poll();
     },
     () => {
       if (isSampleToken(token)) return location.replace('/');
@@ -205,23 +228,34 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
   );
   const interrupted = printedJobs.findInterruptedJob();
   if (interrupted) hub.reportProgress(interrupted);
-  pinView = new PinView(configuration, (typed) => void printByPin(hub, typed));
+  const view = new PinView(configuration, (typed) => void printByPin(hub, view, typed));
+  pinView = view;
+  pollWhileVisible(poll, pollIntervalMs);
   isIdle = () => queue.isIdle && !printer.isRebootRequested;
   printer.start();
 }
 
-async function printByPin(hub: TerminalHub, typed: string): Promise<void> {
-  pinView?.showMessage('asking');
+const poll = (): Promise<unknown> => request(configurationUrl, { isPoll: true });
+
+async function printByPin(hub: TerminalHub, view: PinView, typed: string): Promise<void> {
+  if (!hub.isConnected) return view.showMessage('offline');
+  const { pinRevision } = view;
+  view.showMessage('asking');
   try {
     const job = await hub.printByPin(typed);
-    pinView?.showAccepted();
-    if (job.isSingleSidedInstead) pinView?.showMessage('single_sided');
+    if (view.pinRevision !== pinRevision) return;
+    view.showAccepted();
+    if (job.isSingleSidedInstead) view.showMessage('single_sided');
   } catch (error) {
-    pinView?.showError(getPinErrorCode(error), parseSheetsLeft(String(error)));
+    const code = getPinErrorCode(error);
+    if (view.pinRevision === pinRevision) view.showError(code, parseSheetsLeft(String(error)));
+    if (code === 'unconfirmed') await poll();
   }
 }
 
 function getPinErrorCode(error: unknown): string {
+  // The request may have been carried out before the connection or Actors failed.
+  if (['offline', 'unavailable', 'internal'].includes(getErrorCode(error))) return 'unconfirmed';
   if (isBlocked(String(error))) return 'blocked';
   if (isDailyLimit(String(error))) return 'daily_quota';
   return getErrorCode(error).replace('files_unknown', 'pin_unknown');
@@ -271,10 +305,7 @@ async function run(): Promise<void> {
   const identity = resolveIdentity() ?? (await runPairing(hash));
   terminalName = identity.name;
   render();
-  startTerminal(
-    identity,
-    await getUntilSuccessful<PrintConfiguration>('/api/print/configuration', retryDelayMs),
-  );
+  startTerminal(identity, await getUntilSuccessful<PrintConfiguration>(configurationUrl, retryDelayMs));
   // Staff may have renamed the terminal.
   const me = await request<{ name?: string }>('/auth/me', { token: identity.token });
   terminalName = (me.kind === 'ok' && me.value.name) || terminalName;

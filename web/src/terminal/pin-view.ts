@@ -32,6 +32,7 @@ const messages = {
   guest_quota_exceeded: describeGuestQuota,
   too_many_misses: () => L('Too many wrong PINs. Try again in a few minutes.'),
   offline: () => L('No connection. Nothing was printed. Try again.'),
+  unconfirmed: () => L('No answer. Your file may still print, so wait a moment before you try again.'),
   refused: () => L('This file cannot be printed right now.'),
 };
 
@@ -62,6 +63,8 @@ export class PinView {
   private message: PinMessage | null = null;
   private sheetsLeft: number | null = null;
   private isSingleSided = false;
+  /** Counts the changes to the PIN. An answer is shown only for the PIN that is still on the screen. */
+  pinRevision = 0;
 
   constructor(
     private readonly configuration: PrintConfiguration,
@@ -116,10 +119,11 @@ export class PinView {
   }
 
   /**
-   * Clears the message only if it is `accepted`. Any other message may belong to the next user, who is
-   * already entering a PIN.
+   * Clears the message only if it awaits a job. Any other message may belong to the next user, who is already
+   * entering a PIN.
    */
-  clearAcceptedMessage(): void {
+  clearMessageAboutJob(): void {
+    if (this.message === 'unconfirmed') this.reset();
     if (this.message === 'accepted') this.showMessage(null);
   }
 
@@ -145,7 +149,10 @@ export class PinView {
 
   private handleKey(key: string): boolean {
     const isHandled = this.entry.handleKey(key);
-    if (isHandled && key !== 'Enter') this.showMessage(null);
+    if (isHandled && key !== 'Enter') {
+      this.pinRevision++;
+      this.showMessage(null);
+    }
     return isHandled;
   }
 

@@ -1,4 +1,5 @@
 import { byId, setText } from '../ui/dom';
+import { getApiTime } from '../ui/http';
 import { createQrSvg } from '../ui/qr-svg';
 import type { QrToken } from './terminal-hub';
 
@@ -24,9 +25,9 @@ export class QrView {
     this.container.replaceChildren(createQrSvg(qrToken));
     this.container.dataset['token'] = qrToken;
     setText(byId('code'), groupCharactersInThrees(qrToken.slice(-this.typedCodeLength)));
-    // If the time left is under a second or over ten minutes, the device clock is probably wrong. Assume 30
-    // seconds.
-    const remainingMs = Date.parse(expires) - Date.now();
+    // If the time left is under a second or over ten minutes, the device clock has probably just been changed.
+    // Assume 30 seconds.
+    const remainingMs = Date.parse(expires) - getApiTime();
     const lifetimeMs = remainingMs > 1_000 && remainingMs < maxLifetimeMs ? remainingMs : 30_000;
     this.animation = this.countdownRing.animate([{ strokeDashoffset: 0 }, { strokeDashoffset: 1 }], {
       duration: lifetimeMs,

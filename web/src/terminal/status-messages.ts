@@ -1,5 +1,6 @@
 import { L, N } from '../i18n';
 import { describePrintFault } from '../printing/fault-messages';
+import { describeCause, type Outage } from '../ui/outage';
 import type { ConnectionState, ProgressReport } from './terminal-hub';
 
 /** The failure reasons that users can recover from without help from staff. */
@@ -17,6 +18,10 @@ export function describeConnection(state: ConnectionState): string {
       return L('This terminal is open in another window.');
   }
 }
+
+/** A visitor cannot check the terminal's connection, so the remedy differs from that on a phone. */
+export const describeTerminalOutage = (outage: Outage): string =>
+  `${describeCause(outage)} ${L('Tell a member of staff if this lasts.')}`;
 
 export function describeProgress({ state, sheet, of: total, reason = '' }: ProgressReport): string {
   switch (state) {

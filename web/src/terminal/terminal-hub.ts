@@ -99,6 +99,10 @@ export class TerminalHub {
     void this.hub.start();
   }
 
+  get isConnected(): boolean {
+    return this.hub.activeConnection !== null;
+  }
+
   /** Retries while the API is unavailable, because it sends a job only once on each connection. */
   async acknowledge(id: string): Promise<boolean> {
     for (;;) {

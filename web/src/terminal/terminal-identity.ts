@@ -75,7 +75,10 @@ export async function pairTerminal(
   wait = sleep,
 ): Promise<Pick<TerminalIdentity, 'token' | 'name'>> {
   for (;;) {
-    const pairing = await request<{ id: string; code: string }>('/api/print/pairings', { method: 'POST' });
+    const pairing = await request<{ id: string; code: string }>('/api/print/pairings', {
+      method: 'POST',
+      isPoll: true,
+    });
     show(pairing.kind === 'ok' ? pairing.value.code : null);
     if (pairing.kind !== 'ok') {
       await wait(retryDelayMs);
@@ -84,7 +87,9 @@ export async function pairTerminal(
     let pollResult: ApiResult<{ token: string | null; name: string | null }>;
     do {
       await wait(pollIntervalMs);
-      pollResult = await request(`/api/print/pairings/${encodeURIComponent(pairing.value.id)}`);
+      pollResult = await request(`/api/print/pairings/${encodeURIComponent(pairing.value.id)}`, {
+        isPoll: true,
+      });
       if (pollResult.kind === 'ok' && pollResult.value.token)
         return { token: pollResult.value.token, name: pollResult.value.name ?? '' };
       // Keep polling after transient failures. Only 404 means that the code has expired.

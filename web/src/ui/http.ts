@@ -23,15 +23,50 @@ export interface RequestOptions<T> {
   /** Whether the request continues after the page is unloaded. */
   readonly keepalive?: boolean;
   readonly timeoutMs?: number;
+  /** Whether the page repeats this request to stay up to date. The outage notice then reports its failure. */
+  readonly isPoll?: boolean;
   /** Reads the response body, by default as JSON. If it throws, the result is `offline`. */
   readonly read?: (response: Response) => Promise<T>;
 }
 
+/** Learns how the page's requests fare. */
+export interface RequestObserver {
+  /** Called when a request is sent. `answer` settles when the response begins, or the request fails. */
+  onSent(answer: Promise<unknown>, isPoll: boolean): void;
+  onPolled(url: string, result: ApiResult<unknown>): void;
+}
+
+/** A device clock that is this close to the API's is more exact than the `Date` header. */
+const clockToleranceMs = 5_000;
+
+let observer: RequestObserver | undefined;
+let clockOffsetMs = 0;
+
+/** Sets the page's only observer. */
+export function observeRequests(next: RequestObserver): void {
+  observer = next;
+}
+
+/** Lets the outage notice report it if `answer` is late. `request` does so by itself. */
+export function watchForSilence<T>(answer: Promise<T>, isPoll = false): Promise<T> {
+  observer?.onSent(answer, isPoll);
+  return answer;
+}
+
+/** Returns the time in Unix milliseconds. Unlike `Date.now`, it is right even if the device's date is wrong. */
+export const getApiTime = (): number => Date.now() + clockOffsetMs;
+
 /** Sends a request with a timeout. Never throws. */
 export async function request<T>(url: string, options: RequestOptions<T> = {}): Promise<ApiResult<T>> {
+  const result = await send(url, options);
+  if (options.isPoll) observer?.onPolled(url, result);
+  return result;
+}
+
+async function send<T>(url: string, options: RequestOptions<T>): Promise<ApiResult<T>> {
   const { token, body, keepalive = false, timeoutMs = 15_000, read = readJson<T> } = options;
   try {
-    const response = await fetch(url, {
+    const answer = fetch(url, {
       method: options.method ?? (body === undefined ? 'GET' : 'POST'),
       headers: {
         ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
@@ -43,6 +78,9 @@ export async function request<T>(url: string, options: RequestOptions<T> = {}): 
       keepalive,
       signal: AbortSignal.timeout(timeoutMs),
     });
+    const response = await watchForSilence(answer, options.isPoll);
+    const offsetMs = Date.parse(response.headers.get('date') ?? '') - Date.now();
+    if (!Number.isNaN(offsetMs)) clockOffsetMs = Math.abs(offsetMs) > clockToleranceMs ? offsetMs : 0;
     return response.ok
       ? { kind: 'ok', value: await read(response) }
       : parseErrorResponse(response.status, await response.text(), response.headers.get('retry-after'));
@@ -86,6 +124,8 @@ export class ApiError extends Error {
     message: string,
     /** Whether the API refused the request for a reason that does not pass by itself. */
     readonly isPermanent = false,
+    /** The HTTP status, or 0 if there was no response. */
+    readonly status = 0,
   ) {
     super(message);
   }
@@ -98,21 +138,13 @@ export async function requestOrThrow<T>(url: string, options?: RequestOptions<T>
   if (result.kind === 'offline') throw new ApiError('offline', 'The server does not answer.');
   const { status, code, message } = result;
   const isPermanent = status < 500 && ![408, 425, 429].includes(status);
-  throw new ApiError(code || String(status), message || String(status), isPermanent);
+  throw new ApiError(code || String(status), message || String(status), isPermanent, status);
 }
 
-/**
- * Repeats a GET request until it succeeds, and returns the response body.
- * @param onAttempt Called after each attempt. Its argument says whether the attempt succeeded.
- */
-export async function getUntilSuccessful<T>(
-  url: string,
-  retryDelayMs: number,
-  onAttempt?: (succeeded: boolean) => void,
-): Promise<T> {
+/** Repeats a GET request until it succeeds, and returns the response body. */
+export async function getUntilSuccessful<T>(url: string, retryDelayMs: number): Promise<T> {
   for (;;) {
-    const result = await request<T>(url);
-    onAttempt?.(result.kind === 'ok');
+    const result = await request<T>(url, { isPoll: true });
     if (result.kind === 'ok') return result.value;
     await sleep(retryDelayMs);
   }

@@ -17,6 +17,7 @@ const iso = (minutes: number) => new Date(at(minutes)).toISOString();
 
 const lobby: Lobby = {
   simulated: false,
+  unavailableSince: null,
   name: 'Rendez-vous',
   start: iso(0),
   duration: 30,
@@ -126,6 +127,7 @@ describe('a personal link', () => {
       cancelled: false,
       agentPresent: true,
       revision: 1,
+      unavailableSince: null,
     };
     expect(applyLobbyChange(own, change)).toMatchObject({
       running: true,

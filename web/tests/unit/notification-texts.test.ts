@@ -8,7 +8,7 @@ afterEach(() => vi.unstubAllGlobals());
 
 describe('describeSubscriptionError', () => {
   it.each([
-    ['offline', /^Keine Verbindung\./],
+    ['offline', /^Der Dienst ist nicht erreichbar\./],
     ['denied', /^Die Benachrichtigungen sind noch deaktiviert\./],
     ['unsupported', /^Ihr Browser blockiert Websitedaten\./],
     ['too_many_devices', /\(Zu viele Geräte\)/],
@@ -18,9 +18,16 @@ describe('describeSubscriptionError', () => {
   });
 
   it.each([
+    ['QuotaExceededError', 'storage is full'],
+    ['AbortError', 'push service is not responding'],
+  ])('names the cause of the browser’s %s', (name, words) => {
+    expect(describeSubscriptionError(new DOMException('', name))).toContain(words);
+  });
+
+  it.each([
     [400, 'Notification settings could not be changed (No).'],
     [429, 'Notification settings could not be changed (No). Try again in a moment.'],
-    [503, 'Notification settings could not be changed (No). Try again in a moment.'],
+    [503, 'The service is unavailable. The fault is on our side. Try again in a minute.'],
   ])('suggests another try after the status %i only if it can help', async (status, expected) => {
     vi.stubGlobal('fetch', () => Promise.resolve(new Response('{"detail":"No."}', { status })));
     expect(await requestOrThrow<string>('/subscribe').catch(describeSubscriptionError)).toBe(expected);

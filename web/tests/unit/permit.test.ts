@@ -132,15 +132,15 @@ describe('a check', () => {
 
   it.each([
     [200, '{"status":"invalid","data":[]}', {}, { kind: 'invalid' }],
-    [200, '{"status":"valid","data":[]}', {}, { kind: 'busy' }],
-    [200, '{}', {}, { kind: 'busy' }],
-    [200, 'null', {}, { kind: 'busy' }],
-    [200, '<p>Sign in to this network</p>', {}, { kind: 'busy' }],
-    [404, '{"status":"invalid","data":[]}', {}, { kind: 'busy' }],
+    [200, '{"status":"valid","data":[]}', {}, { kind: 'unchecked', outage: 'service' }],
+    [200, '{}', {}, { kind: 'unchecked', outage: 'service' }],
+    [200, 'null', {}, { kind: 'unchecked', outage: 'service' }],
+    [200, '<p>Sign in to this network</p>', {}, { kind: 'unchecked', outage: 'unreachable' }],
+    [404, '{"status":"invalid","data":[]}', {}, { kind: 'unchecked', outage: 'service' }],
     [429, '{}', { 'Retry-After': '540' }, { kind: 'limited', waitSeconds: 540 }],
     [429, '{}', {}, { kind: 'limited', waitSeconds: 60 }],
-    [500, '', {}, { kind: 'busy' }],
-    [503, '{"status":"invalid","data":[]}', {}, { kind: 'busy' }],
+    [500, '', {}, { kind: 'unchecked', outage: 'service' }],
+    [503, '{"status":"invalid","data":[]}', {}, { kind: 'unchecked', outage: 'service' }],
   ] as const)('answered with %i %s %j takes no failure for a no', async (status, body, headers, outcome) => {
     answer(status, body, headers);
     expect(await checkPermit(question)).toEqual(outcome);
@@ -148,7 +148,7 @@ describe('a check', () => {
 
   it('reports offline instead of a verdict without a network', async () => {
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')));
-    expect(await checkPermit(question)).toEqual({ kind: 'offline' });
+    expect(await checkPermit(question)).toEqual({ kind: 'unchecked', outage: 'unreachable' });
   });
 });
 
@@ -204,8 +204,8 @@ describe('the displayed result', () => {
 
   it.each([
     ['limited', { kind: 'limited', waitSeconds: 540 }],
-    ['busy', { kind: 'busy' }],
-    ['offline', { kind: 'offline' }],
+    ['busy', { kind: 'unchecked', outage: 'service' }],
+    ['offline', { kind: 'unchecked', outage: 'unreachable' }],
   ] as const)('to %s says that it tells nothing', (_, outcome) => {
     const answer = describeCheckResult(outcome, question, today);
     expect(answer.explanation).toContain('it may or may not be valid');

@@ -222,7 +222,7 @@ describe('uploading a file', () => {
     server.uploads = [{ kind: 'offline' }, refused(415, 'File has been already uploaded')];
     const file = chosen();
     await file.upload();
-    expect(file.problem?.key).toBe('offline');
+    expect(file.problem?.key).toBe('outage');
     await file.upload();
     expect(file.phase).toBe('ready');
     expect(server.asked).toEqual(['register a.pdf', 'upload AB12CD', 'upload AB12CD']);
@@ -449,7 +449,7 @@ describe('my files', () => {
   it('drop files that the API has deleted', async () => {
     addSavedFile({ pin: 'AB12CD', name: 'a', expiresAt: now + 1 }, now);
     const file = FileUpload.fromExistingPin(service, loadSavedFiles(now)[0]!);
-    server.found = refused(404);
+    server.found = { ...refused(404), code: 'pin_unknown' };
     await file.refresh();
     expect(file.phase).toBe('removed');
     expect(loadSavedFiles(now)).toEqual([]);

@@ -85,10 +85,14 @@ describe('an error response', () => {
     ['print', 403, '', 'quota'],
     ['print', 404, '', 'file-gone'],
     ['print', 415, '', 'not-uploaded'],
-    ['print', 503, '', 'terminal-full'],
+    ['print', 503, "The terminal's queue is full. Try again later.", 'terminal-full'],
+    ['print', 503, 'The service is unavailable. Retry later.', 'print-unconfirmed'],
+    ['print', 502, '', 'print-unconfirmed'],
+    ['cancel', 504, '', 'change-unconfirmed'],
     ['cancel', 409, '', 'job-taken'],
     ['remove', 403, '', 'not-yours'],
-    ['upload', 500, '', 'failed'],
+    ['upload', 500, '', 'outage'],
+    ['upload', 400, '', 'failed'],
   ])('to %s with %i %s is shown as %4$s', (deed, status, message, key) => {
     expect(toProblem(deed, refused(status, message), limits)?.key).toBe(key);
   });
@@ -114,7 +118,7 @@ describe('an error response', () => {
     expect(told('change', refused(413))).toContain('more than 50 sheets');
     expect(told('upload', refused(416))).toContain('not in this file');
     expect(told('upload', refused(416), 12)).toContain('only 12 pages');
-    expect(toProblem('upload', { kind: 'offline' }, limits)?.key).toBe('offline');
+    expect(toProblem('upload', { kind: 'offline' }, limits)?.key).toBe('outage');
     expect(toProblem('upload', { kind: 'ok', value: null }, limits)).toBeNull();
   });
 
