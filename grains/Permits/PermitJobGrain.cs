@@ -134,7 +134,7 @@ internal sealed partial class PermitJobGrain(
     {
         try
         {
-            var ended = await ExecuteJobAsync(run, cancellationToken);
+            var (ended, isSkipped) = await ExecuteJobAsync(run, cancellationToken);
             if (cancellationToken.IsCancellationRequested)
             {
                 // The grain is deactivating. Leave the run unfinished, so that the next activation restarts it.
@@ -142,7 +142,7 @@ internal sealed partial class PermitJobGrain(
             }
 
             await runs.WriteAsync(ended, cancellationToken);
-            await StoreAsync(GetStateAfterRun(ended));
+            await StoreAsync(GetStateAfterRun(ended, isSkipped));
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
@@ -155,12 +155,16 @@ internal sealed partial class PermitJobGrain(
         }
     }
 
-    private async Task<ScheduleRun> ExecuteJobAsync(ScheduleRun run, CancellationToken cancellationToken)
+    private async Task<(ScheduleRun Ended, bool IsSkipped)> ExecuteJobAsync(
+        ScheduleRun run,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            var done = await jobs.RunAsync(JobName, state.State.LastSuccess, run.Started, cancellationToken);
-            return run with { Ended = time.GetUtcNow(), Done = done };
+            var result = await jobs.RunAsync(JobName, state.State.LastSuccess, run.Started, cancellationToken);
+            var note = result.Note is { } code ? CodedText.Encode(code) : null;
+            return (run with { Ended = time.GetUtcNow(), Done = result.Done, Note = note }, result.IsSkipped);
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
@@ -172,11 +176,12 @@ internal sealed partial class PermitJobGrain(
                 // Store only the type of other exceptions. A timeout's message, for example, names the dossier.
                 _ => CodedText.Encode(RunError.Unexpected, exception.GetType().Name),
             };
-            return run with
+            var failed = run with
             {
                 Ended = time.GetUtcNow(),
                 Error = error.Length <= MaxErrorLength ? error : error[..MaxErrorLength],
             };
+            return (failed, IsSkipped: false);
         }
     }
 
@@ -184,12 +189,12 @@ internal sealed partial class PermitJobGrain(
     /// Returns the schedule's state after a run. A failed run is retried with exponential backoff, because the next
     /// scheduled run may be a month away.
     /// </summary>
-    private ScheduleState GetStateAfterRun(ScheduleRun run)
+    private ScheduleState GetStateAfterRun(ScheduleRun run, bool isSkipped)
     {
         var ended = state.State with { Run = null, Started = null };
         if (run.Error is null)
         {
-            return ended with { LastSuccess = run.Started, Failures = 0 };
+            return ended with { LastSuccess = isSkipped ? ended.LastSuccess : run.Started, Failures = 0 };
         }
 
         var retry = time.GetUtcNow() + (s_firstRetryDelay * (1 << Math.Min(ended.Failures, MaxBackoffDoublings)));

@@ -210,7 +210,7 @@ internal sealed class EventSessionsGrain(
             await writer.RequestPassAsync(session.Id, CancellationToken.None);
         }
 
-        return new(ScheduleStatus.Saved, saved);
+        return new(ScheduleStatus.Saved, saved, added.Count);
     }
 
     /// <summary>Returns why the event's sessions cannot be changed, or null.</summary>

@@ -37,12 +37,7 @@ internal static class ScheduleEndpoints
         var schedules = await scheduleService.ListSchedulesAsync(caller, cancellationToken);
         return schedules
             .Page(query)
-            .Select(schedule =>
-                schedule with
-                {
-                    Runs = [.. schedule.Runs.Select(run => TranslateError(run, language))],
-                }
-            );
+            .Select(schedule => schedule with { Runs = [.. schedule.Runs.Select(run => Translate(run, language))] });
     }
 
     private static async Task<Accepted<StartedRunResponse>> RunAsync(
@@ -65,11 +60,15 @@ internal static class ScheduleEndpoints
     )
     {
         var run = await schedules.GetRunAsync(caller, id, runId, cancellationToken);
-        return TranslateError(run, http.GetStaffLanguage());
+        return Translate(run, http.GetStaffLanguage());
     }
 
-    private static ScheduleRun TranslateError(ScheduleRun run, Language language) =>
-        run.Error is null ? run : run with { Error = language.Translate(RunErrorTexts.Describe(run.Error)) };
+    private static ScheduleRun Translate(ScheduleRun run, Language language) =>
+        run with
+        {
+            Error = run.Error is null ? null : language.Translate(RunErrorTexts.Describe(run.Error)),
+            Note = run.Note is null ? null : language.Translate(RunNoteTexts.Describe(run.Note)),
+        };
 }
 
 /// <summary>The id of the run that was started or is already in progress.</summary>

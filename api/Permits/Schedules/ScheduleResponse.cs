@@ -6,7 +6,9 @@ namespace Actors.Api.Permits;
 /// A six-field cron expression (second, minute, hour, day, month, day of week), or <c>-</c> for never.
 /// </param>
 /// <param name="Next">When the next run is due, or null if none is scheduled.</param>
-/// <param name="LastSuccess">When the last successful run started, or null.</param>
+/// <param name="LastSuccess">
+/// When the last successful run started, or null. A run that a setting kept from all of its work does not count.
+/// </param>
 /// <param name="Runs">The last 20 runs, newest first.</param>
 internal sealed record ScheduleResponse(
     string Id,

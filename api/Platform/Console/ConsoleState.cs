@@ -192,6 +192,13 @@ public sealed partial class ConsoleState(
         OnChanged?.Invoke();
     }
 
+    /// <summary>Reports the result of an action that may have found nothing to do.</summary>
+    /// <param name="count">The number of items that the action changed or sent.</param>
+    /// <param name="done">Says what was done.</param>
+    /// <param name="nothingDone">Says that nothing was done, and why.</param>
+    public void ShowCount(long count, string done, string nothingDone) =>
+        ShowNotice(count > 0 ? done : nothingDone, isProblem: count == 0);
+
     /// <summary>Refreshes the page after a successful action, then shows the success message, if any.</summary>
     public async Task ReportSuccessAsync(string? notice)
     {

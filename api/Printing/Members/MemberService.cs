@@ -153,17 +153,26 @@ internal sealed class MemberService(
     }
 
     /// <summary>Revokes all personal printers of a member, for example after a device is lost.</summary>
-    public Task EndMemberPrintersAsync(Caller caller, long id, CancellationToken cancellationToken) =>
-        WithMemberAsync(
+    /// <returns>The number of printers that were revoked.</returns>
+    public async Task<int> EndMemberPrintersAsync(Caller caller, long id, CancellationToken cancellationToken)
+    {
+        var count = 0;
+        await WithMemberAsync(
             caller,
             PrintAudit.EndMemberPrinters,
             PrintScopes.UserUpdate,
             id,
             change: "",
             async _ =>
-                await printerEraser.EraseAsync(await printers.ListAsync([id], cancellationToken), cancellationToken),
+            {
+                IReadOnlyCollection<PersonalPrinter> owned = await printers.ListAsync([id], cancellationToken);
+                await printerEraser.EraseAsync(owned, cancellationToken);
+                count = owned.Count;
+            },
             cancellationToken
         );
+        return count;
+    }
 
     /// <summary>Sets a member's individual sheet limits.</summary>
     public Task SetMemberLimitAsync(Caller caller, long id, MemberLimit body, CancellationToken cancellationToken) =>

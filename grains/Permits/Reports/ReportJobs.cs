@@ -13,7 +13,7 @@ public sealed class ReportJobs(
 {
     private const int MaxCatchUpMonths = 12;
 
-    public async Task<long> MailMonthlyReportsAsync(
+    internal async Task<JobResult> MailMonthlyReportsAsync(
         DateTimeOffset? since,
         DateOnly current,
         CancellationToken cancellationToken
@@ -38,7 +38,7 @@ public sealed class ReportJobs(
         return await ComputeReportsAsync(from, current, sendEmails: true, cancellationToken);
     }
 
-    public async Task<long> RecomputeAllReportsAsync(DateOnly current, CancellationToken cancellationToken)
+    internal async Task<JobResult> RecomputeAllReportsAsync(DateOnly current, CancellationToken cancellationToken)
     {
         var from = await reports.FindEarliestRemovedMonthAsync(cancellationToken) ?? current;
         if (
@@ -52,19 +52,34 @@ public sealed class ReportJobs(
         return await ComputeReportsAsync(from, current, sendEmails: false, cancellationToken);
     }
 
-    public async Task<long> MailDashboardAsync(DateOnly today, CancellationToken cancellationToken)
+    internal async Task<JobResult> MailDashboardAsync(
+        DateTimeOffset? since,
+        DateOnly today,
+        CancellationToken cancellationToken
+    )
     {
         var dashboard = await dashboards.BuildForWeekBeforeAsync(today, cancellationToken);
         dashboard = dashboard with { Groups = dashboard.Groups.RemoveAll(row => SampleIds.IsSample(row.Group.Id)) };
-        return await mails.SendDashboardAsync(dashboard, cancellationToken) ? dashboard.Groups.Length : 0;
+        if (!await mails.SendDashboardAsync(dashboard, cancellationToken))
+        {
+            return new(Done: 0, RunNote.NoDashboardRecipient);
+        }
+
+        // The email's ID is its week, so the queue ignores a repetition on the same day.
+        if (since is { } lastRun && calendar.GetLocalDate(lastRun) == today)
+        {
+            return new(Done: 0, RunNote.DashboardAlreadySent);
+        }
+
+        return new(dashboard.Groups.Length, dashboard.Groups.IsEmpty ? RunNote.DashboardEmpty : null);
     }
 
     /// <summary>
     /// Computes the reports of all departments for each month from <paramref name="from"/> (inclusive) to
     /// <paramref name="until"/> (exclusive).
     /// </summary>
-    /// <returns>The number of reports that were emailed, or that were computed if emailing is turned off.</returns>
-    private async Task<long> ComputeReportsAsync(
+    /// <returns>The number of reports that this call emailed, or that it computed if emailing is turned off.</returns>
+    private async Task<JobResult> ComputeReportsAsync(
         DateOnly from,
         DateOnly until,
         bool sendEmails,
@@ -73,6 +88,7 @@ public sealed class ReportJobs(
     {
         var departments = await reports.ListDepartmentsAsync(cancellationToken);
         var groups = departments.Where(group => group.Id.Length > 0 && !SampleIds.IsSample(group.Id)).ToList();
+        var lacksRecipient = false;
         var calls = new FanOut(FanOut.DefaultLimit);
         for (var month = from; month < until; month = month.AddMonths(1))
         {
@@ -82,13 +98,24 @@ public sealed class ReportJobs(
                 async group =>
                 {
                     var report = grains.GetReportGrain(new ReportKey(group.Id, reportMonth));
-                    await report.ComputeAsync(group.Label);
-                    return !sendEmails || await report.MailAsync() is { MailedAt: not null };
+                    var computed = await report.ComputeAsync(group.Label);
+                    if (!sendEmails)
+                    {
+                        return true;
+                    }
+
+                    if (await report.MailAsync() is { MailedAt: null })
+                    {
+                        lacksRecipient = true;
+                        return false;
+                    }
+
+                    return computed.MailedAt is null;
                 },
                 cancellationToken
             );
         }
 
-        return calls.GetCountOrThrow();
+        return new(calls.GetCountOrThrow(), lacksRecipient ? RunNote.NoReportRecipient : null);
     }
 }

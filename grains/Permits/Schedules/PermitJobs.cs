@@ -13,6 +13,7 @@ public sealed class PermitJobs(
     PermitStore permits,
     IGrainFactory grains,
     WorkCalendar calendar,
+    MailServerProvider mailServer,
     IOptions<PermitOptions> options
 )
 {
@@ -86,41 +87,56 @@ public sealed class PermitJobs(
     /// <summary>Runs a job once.</summary>
     /// <param name="since">When the last successful run started, or null if there was none.</param>
     /// <param name="now">When this run started.</param>
-    /// <returns>The number of items that were changed or sent.</returns>
-    internal Task<long> RunAsync(
+    internal async Task<JobResult> RunAsync(
         string job,
         DateTimeOffset? since,
         DateTimeOffset now,
         CancellationToken cancellationToken
-    ) =>
-        job switch
+    )
+    {
+        var today = calendar.GetLocalDate(now);
+        var month = calendar.GetFirstDayOfMonth(now);
+        return job switch
         {
-            FetchDossiersJob => FetchDossiersAsync(cancellationToken),
-            CleanupJob => DeleteExpiredPermitsAsync(calendar.GetLocalDate(now), cancellationToken),
-            EvaluateAlertsJob => EvaluateAlertsAsync(cancellationToken),
-            MailAlertsJob => MailAlertsAsync(cancellationToken),
-            MonthlyReportsJob => reportJobs.MailMonthlyReportsAsync(
-                since,
-                calendar.GetFirstDayOfMonth(now),
-                cancellationToken
+            FetchDossiersJob => await FetchDossiersAsync(cancellationToken),
+            CleanupJob => new(await DeleteExpiredPermitsAsync(today, cancellationToken)),
+            EvaluateAlertsJob => new(await EvaluateAlertsAsync(cancellationToken)),
+            MailAlertsJob => CheckMailServer(new(await MailAlertsAsync(cancellationToken))),
+            MonthlyReportsJob => CheckMailServer(
+                await reportJobs.MailMonthlyReportsAsync(since, month, cancellationToken)
             ),
-            RecomputeReportsJob => reportJobs.RecomputeAllReportsAsync(
-                calendar.GetFirstDayOfMonth(now),
-                cancellationToken
-            ),
-            MailDashboardJob => reportJobs.MailDashboardAsync(calendar.GetLocalDate(now), cancellationToken),
-            RemindHoldersJob => reminders.QueueDueAsync(now, cancellationToken),
+            RecomputeReportsJob => await reportJobs.RecomputeAllReportsAsync(month, cancellationToken),
+            MailDashboardJob => CheckMailServer(await reportJobs.MailDashboardAsync(since, today, cancellationToken)),
+            RemindHoldersJob => CheckMailServer(await RemindHoldersAsync(now, cancellationToken)),
             _ => throw new ArgumentOutOfRangeException(nameof(job), job, "There is no such job."),
         };
+    }
+
+    /// <summary>Emails are queued even without a mail server, so their number alone would look like a delivery.</summary>
+    private JobResult CheckMailServer(JobResult result) =>
+        result.Done > 0 && mailServer.Current.Host is null ? result with { Note = RunNote.NoMailServer } : result;
 
     /// <summary>Only this job fails for unreadable dossiers, so that they do not hold up alerts and reports.</summary>
-    private async Task<long> FetchDossiersAsync(CancellationToken cancellationToken)
+    private async Task<JobResult> FetchDossiersAsync(CancellationToken cancellationToken)
     {
+        if (!await synchronizer.CanSyncAsync(cancellationToken))
+        {
+            return new(Done: 0, RunNote.NoSource);
+        }
+
         var result = await synchronizer.SyncAsync(cancellationToken);
-        return result.Unreadable == 0
-            ? result.Changed
-            : throw DossierSourceException.Create(RunError.DossiersUnreadable, $"{result.Unreadable}");
+        if (result.Unreadable > 0)
+        {
+            throw DossierSourceException.Create(RunError.DossiersUnreadable, $"{result.Unreadable}");
+        }
+
+        return new(result.Changed);
     }
+
+    private async Task<JobResult> RemindHoldersAsync(DateTimeOffset now, CancellationToken cancellationToken) =>
+        await reminders.IsEnabledAsync(cancellationToken)
+            ? new(await reminders.QueueDueAsync(now, cancellationToken))
+            : new(Done: 0, RunNote.RemindersOff);
 
     private async Task<long> DeleteExpiredPermitsAsync(DateOnly today, CancellationToken cancellationToken) =>
         await Tables.DeleteInBatchesAsync(limit => permits.DeleteExpiredAsync(today, limit, cancellationToken));

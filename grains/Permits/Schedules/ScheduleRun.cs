@@ -9,11 +9,16 @@ namespace Actors.Permits;
 /// Why the run failed, or null if it did not. API responses describe the error in the language of the request. In
 /// storage, it is an error code with its arguments, or an exception message of at most 1,000 characters.
 /// </param>
+/// <param name="Note">
+/// Why a run that did not fail left its work, or a part of it, undone, such as a missing recipient. It is null
+/// otherwise. API responses give it in the language of the request.
+/// </param>
 public sealed record ScheduleRun(
     Guid Id,
     [property: JsonIgnore] string Schedule,
     DateTimeOffset Started,
     DateTimeOffset? Ended,
     long Done,
-    string? Error
+    string? Error,
+    string? Note = null
 );

@@ -8,10 +8,10 @@ public sealed class ScheduleRunStore(Tables tables)
         await tables.WriteAndSignalAsync(
             [PermitScheduler.SignalName],
             """
-            INSERT INTO permit_run (id, schedule, started, ended, done, error)
-            VALUES (@Id, @Schedule, @Started, @Ended, @Done, @Error)
+            INSERT INTO permit_run (id, schedule, started, ended, done, error, note)
+            VALUES (@Id, @Schedule, @Started, @Ended, @Done, @Error, @Note)
             ON CONFLICT (id) DO UPDATE SET schedule = excluded.schedule, started = excluded.started,
-              ended = excluded.ended, done = excluded.done, error = excluded.error
+              ended = excluded.ended, done = excluded.done, error = excluded.error, note = excluded.note
             """,
             run,
             cancellationToken
@@ -19,7 +19,7 @@ public sealed class ScheduleRunStore(Tables tables)
 
     public ValueTask<ScheduleRun?> FindAsync(Guid id, CancellationToken cancellationToken) =>
         tables.FindAsync<ScheduleRun>(
-            "SELECT id, schedule, started, ended, done, error FROM permit_run WHERE id = @id",
+            "SELECT id, schedule, started, ended, done, error, note FROM permit_run WHERE id = @id",
             new { id },
             cancellationToken
         );
@@ -32,7 +32,7 @@ public sealed class ScheduleRunStore(Tables tables)
     ) =>
         tables.ListAsync<ScheduleRun>(
             """
-            SELECT id, schedule, started, ended, done, error FROM permit_run
+            SELECT id, schedule, started, ended, done, error, note FROM permit_run
             WHERE schedule = @schedule ORDER BY started DESC LIMIT @limit
             """,
             new { schedule, limit },

@@ -10,6 +10,10 @@ public sealed class DossierSynchronizer(
     internal async Task<bool> HasSourceAsync(CancellationToken cancellationToken) =>
         options.Value.Source is not null || await store.HasConnectionAsync(cancellationToken);
 
+    /// <summary>Returns whether <see cref="SyncAsync"/> has a source to read.</summary>
+    internal async Task<bool> CanSyncAsync(CancellationToken cancellationToken) =>
+        await sources.FindAsync(cancellationToken) is not null;
+
     /// <summary>
     /// Reads the changes since the last synchronization. Reads all dossiers if there was none, or if a setting that
     /// affects them has changed since.

@@ -90,6 +90,9 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.SubmitAsync();
         page.ShouldHaveRow("Marie Dupont", "marie@example.org");
         page.ShouldHaveRow("Omar Haddad", "Link only");
+        await page.ClickAsync("Marie Dupont");
+        await page.ClickAsync("Resend invitation");
+        page.ShouldShow("Nothing was sent, because this invitation was queued less than a minute ago.");
         await page.ClickAsync("Omar Haddad");
         page.ShouldShow("/join/link/");
         await page.ClickAndConfirmAsync("Revoke", "Revoke the link for Omar Haddad?");

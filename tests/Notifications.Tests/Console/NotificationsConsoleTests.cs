@@ -290,6 +290,10 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await page.ClickAsync("Cancel");
 
         await page.ClickAsync("Parents 6/B");
+        await page.ClickAsync("Add members");
+        await page.FillAsync("User IDs", "ada\nomar");
+        await page.SubmitAsync();
+        page.ShouldShow("No one was added, because these users are already members.");
         await page.ClickAsync("omar");
         await page.ClickAndConfirmAsync("Remove", "Remove omar from the group Parents 6/B?");
 

@@ -46,6 +46,31 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
         );
     }
 
+    [Theory]
+    [InlineData(PermitJobs.MailDashboardJob, "Dashboard email", "Nothing was sent, because no recipient is set.")]
+    [InlineData(PermitJobs.RemindHoldersJob, "Email reminders", "because reminders are switched off.")]
+    [InlineData(PermitJobs.FetchDossiersJob, "Dossier import", "because no dossier source is connected.")]
+    public async Task Schedule_ThatCannotDoItsWork_SaysWhyAndClaimsNoSuccess(string job, string name, string reason)
+    {
+        await using var page = await host.OpenPageAsync("/console/permits/schedules");
+        var lastSuccess = await GetLastSuccessAsync();
+
+        await host.PostAsync($"/api/schedules/{job}/run", new { });
+        await page.RefreshUntilAsync(() =>
+            page.GetTexts($"[aria-label='{name}'] dd") is [not "Running now", _, not "Running", ..]
+        );
+
+        var note = Assert.Single(page.GetTexts($"[aria-label='{name}'] .note"));
+        Assert.Contains(reason, note, StringComparison.Ordinal);
+        Assert.Equal(lastSuccess, await GetLastSuccessAsync());
+
+        async Task<string?> GetLastSuccessAsync()
+        {
+            var schedules = await host.ListItemsAsync("/api/schedules");
+            return (string?)schedules.Single(schedule => (string?)schedule["id"] == job)["lastSuccess"];
+        }
+    }
+
     [Fact]
     public async Task Pages_ForAReadOnlyUser_OfferNoActions()
     {

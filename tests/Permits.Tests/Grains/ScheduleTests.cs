@@ -204,8 +204,10 @@ public sealed class ScheduleTests
             new SampleDossier().WithNumber(100_002).WithState("refused", new(2025, 12, 31, 23, 0, 0, TimeSpan.Zero))
         );
 
-        await world.RunScheduleAsync(PermitJobs.MonthlyReportsJob);
-        await world.RunScheduleAsync(PermitJobs.MonthlyReportsJob);
+        var first = await world.RunScheduleAsync(PermitJobs.MonthlyReportsJob);
+        var repeated = await world.RunScheduleAsync(PermitJobs.MonthlyReportsJob);
+        Assert.Equal((1, 0), (first.Done, repeated.Done));
+        Assert.Contains("no mail server", RunNoteTexts.Describe(first.Note!).ToString(), StringComparison.Ordinal);
         Assert.Equal(["75 2025-12 1"], world.Mails.ReportMailIds);
 
         await world.SaveDossierAsync(

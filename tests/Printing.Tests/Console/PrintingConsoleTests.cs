@@ -36,6 +36,9 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
         page.ShouldHaveRow("9000017", "2 sheets left");
         Assert.Equal(2, (int?)Assert.Single(await host.ListItemsAsync(Search))["left"]);
 
+        await page.ClickAndConfirmAsync("Revoke printer links", "Revoke all printer links");
+        page.ShouldShow("Nothing was revoked, because this member has no printer links.");
+
         await page.ClickAndConfirmAsync("Remove", "and cannot be undone");
         page.ShouldHaveNoRow("9000017");
         Assert.Empty(await host.ListItemsAsync(Search));

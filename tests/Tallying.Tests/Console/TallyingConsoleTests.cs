@@ -384,6 +384,9 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await page.ClickAsync("Send tickets");
         await page.SubmitAsync("Send 1 email");
         page.ShouldHaveRow("Zoé Müller", "Sending");
+        await page.ClickAsync("Send again");
+        await page.SubmitAsync();
+        page.ShouldShow("This ticket is already queued for sending.");
         Assert.Equal(
             "zoe@example.org",
             (string?)Assert.Single(await host.ListItemsAsync("/api/campaigns/gala/mails"))["email"]

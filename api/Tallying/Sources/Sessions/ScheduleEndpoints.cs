@@ -66,8 +66,8 @@ internal static class ScheduleEndpoints
         changes
             .MapPost(
                 "series/{id}/extend",
-                (Caller caller, ScheduleService schedule, string slug, Guid id, ExtendSeriesRequest body) =>
-                    schedule.ExtendSeriesAsync(caller, slug, id, body)
+                async (Caller caller, ScheduleService schedule, string slug, Guid id, ExtendSeriesRequest body) =>
+                    (await schedule.ExtendSeriesAsync(caller, slug, id, body)).Requested
             )
             .WithExample("""{"lastDay":"2036-06-30"}""")
             .WithName("extendEventSeries")
@@ -168,5 +168,9 @@ internal static class ScheduleEndpoints
         ScheduleService schedule,
         string slug,
         AddSessionsRequest body
-    ) => TypedResults.Created($"/api/campaigns/{slug}/sessions", await schedule.AddSessionsAsync(caller, slug, body));
+    )
+    {
+        var added = await schedule.AddSessionsAsync(caller, slug, body);
+        return TypedResults.Created($"/api/campaigns/{slug}/sessions", added.Requested);
+    }
 }

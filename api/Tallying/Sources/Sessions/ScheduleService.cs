@@ -21,22 +21,18 @@ internal sealed class ScheduleService(
 
     private static readonly TimeSpan s_maxWait = TimeSpan.FromSeconds(10);
 
-    public Task<ListPage<EventSessionView>> AddSessionsAsync(Caller caller, string slug, AddSessionsRequest request) =>
+    public Task<AddedSessions> AddSessionsAsync(Caller caller, string slug, AddSessionsRequest request) =>
         actions.RunAsync(caller, TallyAudit.AddSessions, slug, ToChange, async _ =>
         {
             var (times, series) = request.ToSessions(await rules.GetTimeZoneAsync(slug));
             return series is null
-                ? await ToViewsAsync(slug, await grains.GetEventSessionsGrain(slug).AddAsync(times, request.Places))
+                ? await ToAddedAsync(slug, await grains.GetEventSessionsGrain(slug).AddAsync(times, request.Places))
                 : await AddSeriesAsync(slug, series, times, adopted: []);
         });
 
     /// <summary>Adds the future sessions that a series would have with a later end. A retry adds none.</summary>
-    public Task<ListPage<EventSessionView>> ExtendSeriesAsync(
-        Caller caller,
-        string slug,
-        Guid id,
-        ExtendSeriesRequest request
-    ) => actions.RunAsync(caller, TallyAudit.ExtendSeries, slug, ToChange, $"{id}", async _ =>
+    public Task<AddedSessions> ExtendSeriesAsync(Caller caller, string slug, Guid id, ExtendSeriesRequest request) =>
+        actions.RunAsync(caller, TallyAudit.ExtendSeries, slug, ToChange, $"{id}", async _ =>
         {
             var known = await ReadSeriesAsync(slug, CancellationToken.None);
             var (series, adopted) = known.Items.FirstOrDefault(item => item.Series.Id == id)
@@ -50,7 +46,9 @@ internal sealed class ScheduleService(
             var result = rule.GenerateAfter(series.LastOriginal, request.LastDay, time.GetUtcNow());
             if (result.Problem is { } problem)
             {
-                return problem is RepeatProblem.Empty ? new([], 0) : throw ScheduleProblems.ForRule(problem, "lastDay");
+                return problem is RepeatProblem.Empty
+                    ? AddedSessions.None
+                    : throw ScheduleProblems.ForRule(problem, "lastDay");
             }
 
             var places = request.Places ?? (request.Unlimited ? null : series.Places);
@@ -204,7 +202,7 @@ internal sealed class ScheduleService(
         return await ToViewsAsync(slug, page, cancellationToken);
     }
 
-    private async Task<ListPage<EventSessionView>> AddSeriesAsync(
+    private async Task<AddedSessions> AddSeriesAsync(
         string slug,
         SessionSeries series,
         ImmutableArray<TimeWindow> times,
@@ -212,7 +210,7 @@ internal sealed class ScheduleService(
     )
     {
         var dates = times.Select(window => new NewSession(window, series.Places));
-        return await ToViewsAsync(
+        return await ToAddedAsync(
             slug,
             await grains.GetEventSessionsGrain(slug).AddSeriesAsync(series, [.. dates], adopted)
         );
@@ -255,10 +253,11 @@ internal sealed class ScheduleService(
         return period.ToWindow();
     }
 
-    private Task<ListPage<EventSessionView>> ToViewsAsync(string slug, ScheduleOutcome outcome)
+    private async Task<AddedSessions> ToAddedAsync(string slug, ScheduleOutcome outcome)
     {
         ScheduleProblems.ThrowIfRejected(outcome.Status);
-        return ToViewsAsync(slug, new(outcome.Sessions, outcome.Sessions.Length), CancellationToken.None);
+        var views = await ToViewsAsync(slug, new(outcome.Sessions, outcome.Sessions.Length), CancellationToken.None);
+        return new(views, outcome.AddedCount);
     }
 
     private async Task<ListPage<EventSessionView>> ToViewsAsync(

@@ -55,8 +55,9 @@ public sealed record PlaceLimit(int? Count);
 
 /// <summary>The result of a change to a campaign's sessions.</summary>
 /// <param name="Sessions">The requested sessions in order, or none if the change was rejected.</param>
+/// <param name="AddedCount">How many of them this call has added.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.schedule-outcome")]
-public sealed record ScheduleOutcome(ScheduleStatus Status, ImmutableArray<EventSession> Sessions);
+public sealed record ScheduleOutcome(ScheduleStatus Status, ImmutableArray<EventSession> Sessions, int AddedCount = 0);
 
 /// <summary>Indicates whether sessions were saved, or why they were rejected.</summary>
 [GenerateSerializer, Alias("actors.tallying.schedule-status")]

@@ -33,6 +33,48 @@ public sealed class ScheduleConsoleTests(ConsoleHost host) : IAsyncLifetime
         Assert.Equal(["2037-03-18T13:30:00+00:00", "2037-04-01T12:30:00+00:00"], await ListAsync("start"));
     }
 
+    [Theory]
+    [InlineData("2037-01-07", null, "Nothing was added, because this session already exists.")]
+    [InlineData("2037-01-07", "2037-01-14", "Nothing was added, because these sessions already exist.")]
+    [InlineData("2037-01-07", "2037-01-21", "1 session was added. 2 sessions already existed and were not changed.")]
+    [InlineData("2037-01-21", "2037-01-28", "2 sessions were added.")]
+    public async Task Add_BesideExistingSessions_SaysWhatWasAdded(string firstDay, string? lastDay, string notice)
+    {
+        await AddWednesdaysAsync();
+        await using var page = await OpenAsync("sessions");
+        await page.ClickAsync("Add sessions");
+        await page.FillAsync("First day", firstDay);
+        await page.FillAsync("Start time", "14:00");
+        await page.FillAsync("End time", "16:00");
+        if (lastDay is not null)
+        {
+            await page.SelectAsync("Repeat", "Every week");
+            await page.FillAsync("Last day", lastDay);
+        }
+
+        await page.SubmitAsync();
+
+        Assert.Equal([notice], page.GetTexts("#notice span"));
+    }
+
+    [Fact]
+    public async Task BulkActions_ThatChangeNoSession_SaySo()
+    {
+        await AddWednesdaysAsync();
+        await using var page = await OpenAsync("sessions");
+
+        await page.TickRowAsync("Select Wednesday 7 January 2037, 14:00–16:00");
+        await page.ClickAsync("Change the places");
+        await page.SubmitAsync();
+        page.ShouldShow("Nothing was changed.");
+
+        await page.ClickAsync("Delete unused sessions");
+        await page.FillAsync("First day", "2037-01-08");
+        await page.FillAsync("Last day", "2037-01-09");
+        await page.SubmitAsync();
+        page.ShouldShow("Nothing was deleted, because this period has no unused sessions.");
+    }
+
     [Fact]
     public async Task Extend_WithOnlyALastDay_ContinuesTheSeries()
     {

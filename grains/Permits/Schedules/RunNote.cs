@@ -1,0 +1,15 @@
+namespace Actors.Permits;
+
+/// <summary>
+/// Why a run that did not fail left its work, or a part of it, undone. The names are stored: never rename them.
+/// </summary>
+internal enum RunNote
+{
+    NoSource,
+    RemindersOff,
+    NoDashboardRecipient,
+    DashboardAlreadySent,
+    DashboardEmpty,
+    NoReportRecipient,
+    NoMailServer,
+}
