@@ -40,6 +40,9 @@ public static class Failures
         exception is DependencyUnavailableException or DirectoryNotFoundException
         || (exception is IOException && Array.IndexOf(s_diskErrorCodes, exception.HResult) >= 0);
 
+    /// <summary>Returns whether a process ran out of memory, even if a library has wrapped the exception.</summary>
+    public static bool IsOutOfMemory(Exception exception) => exception.GetBaseException() is OutOfMemoryException;
+
     /// <summary>
     /// Returns whether the exception was caused by the data of the item being processed, so that a retry would fail
     /// again.

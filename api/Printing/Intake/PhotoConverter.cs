@@ -23,12 +23,13 @@ internal static class PhotoConverter
     /// <summary>Overwrites a picture with its PDF.</summary>
     public static PdfCheckResult Convert(string path, PhotoLayout layout)
     {
+        using var file = File.Open(path, FileMode.Open);
         try
         {
-            using var file = File.Open(path, FileMode.Open);
             return Convert(file, layout);
         }
-        catch (Exception exception) when (exception is InvalidDataException or IOException)
+        catch (Exception exception)
+            when (exception is InvalidDataException or IOException && !Failures.IsDependencyUnavailable(exception))
         {
             return PdfCheckResult.Unreadable;
         }

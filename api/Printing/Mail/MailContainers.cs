@@ -62,10 +62,14 @@ internal static class MailContainers
                 _ => MimeEntity.Load(content, cancellationToken),
             };
         }
-        // The parsers report damaged input with many exception types. A false length in winmail.dat even causes an
-        // OutOfMemoryException, which must not stop the mailbox.
-        catch (Exception exception) when (exception is not OperationCanceledException)
+        catch (OutOfMemoryException) when (kind is MailContainerKind.Tnef)
         {
+            // The parser allocates whatever length winmail.dat declares.
+            return null;
+        }
+        catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
+        {
+            // The parsers report damaged input with many exception types.
             return null;
         }
     }

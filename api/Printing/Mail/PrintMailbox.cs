@@ -156,12 +156,12 @@ internal sealed partial class PrintMailbox(
 
             return null;
         }
-        catch (Exception exception)
-            when (exception is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
+        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
+            // A lack of memory is caught too. Otherwise, a large email would stop the process after every restart.
             LogMailFailed(Logger, exception, id.Id);
             var now = Time.GetUtcNow();
-            var isTransient = Outages.IsOutage(exception) || !client.IsConnected;
+            var isTransient = Outages.IsOutage(exception) || Failures.IsOutOfMemory(exception) || !client.IsConnected;
             var retryUntil = earlier?.RetryUntil ?? now + s_retryPeriod;
             _failedMails[id] = new FailedMail((earlier?.Attempts ?? 0) + 1, isTransient ? retryUntil : now);
             return exception;

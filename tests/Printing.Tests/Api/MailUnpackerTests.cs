@@ -23,6 +23,17 @@ public sealed class MailUnpackerTests
     public void Unpack_Sample_FindsItsDocument(string sample, string expected) =>
         Assert.Equal(expected, Describe(Encoding.UTF8.GetString(SampleFiles.Read($"mail/{sample}"))));
 
+    [Fact]
+    public void TryOpen_WhenMemoryRunsOut_DoesNotCallTheEmailUnreadable()
+    {
+        using var stream = new ExhaustedStream();
+        using var part = new MimePart { Content = new MimeContent(stream) };
+
+        Assert.Throws<InsufficientMemoryException>(() =>
+            MailContainers.TryOpen(part, MailContainerKind.Email, Cancellation)
+        );
+    }
+
     [Theory]
     [InlineData("forwarded twice")]
     [InlineData("eml file")]
@@ -170,5 +181,10 @@ public sealed class MailUnpackerTests
         var contents = MailUnpacker.Unpack(message, Cancellation);
         var omissions = contents.Omissions.Select(omission => $"{omission.Reason} {omission.Name}");
         return string.Join(", ", contents.Documents.Select(document => document.Name).Concat(omissions));
+    }
+
+    private sealed class ExhaustedStream : MemoryStream
+    {
+        public override int Read(byte[] buffer, int offset, int count) => throw new InsufficientMemoryException();
     }
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Actors.Api.Printing;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -61,6 +62,40 @@ public sealed class PdfCheckerProcessTests : IDisposable
         clock.Advance(TimeSpan.FromMinutes(2));
 
         await Assert.ThrowsAsync<TimeoutException>(() => counting);
+    }
+
+    [Fact]
+    public async Task Check_WhenTheSpoolFileCannotBeOpened_ReportsAnOutage()
+    {
+        using var checkers = new PdfCheckerPool(TimeProvider.System, NullLogger<PdfCheckerPool>.Instance);
+        var path = GetScratchPath("unmounted/upload");
+
+        await Assert.ThrowsAsync<DependencyUnavailableException>(() =>
+            checkers.CountPagesAsync(path, new("ada"), Cancellation)
+        );
+        await Assert.ThrowsAsync<DependencyUnavailableException>(() =>
+            checkers.ConvertPhotoAsync(path, new(Fill: false, Gray: false), new("ada"), Cancellation)
+        );
+    }
+
+    /// <summary>The kernel ends a process with SIGKILL when a container runs out of memory.</summary>
+    [Theory]
+    [InlineData("KILL", typeof(DependencyUnavailableException))]
+    [InlineData("SEGV", typeof(EndOfStreamException))]
+    public async Task Run_WhenASignalEndsTheWorker_BlamesTheFileOnlyForACrash(string signal, Type expected)
+    {
+        var start = new ProcessStartInfo("sh", ["-c", $"read request; kill -{signal} $$"])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            WorkingDirectory = _scratch.Folder,
+        };
+        using var checker = new PdfChecker(Process.Start(start)!);
+
+        await Assert.ThrowsAsync(expected, () =>
+            checker.RunAsync(new("good.pdf"), s_timeLimit, TimeProvider.System, Cancellation)
+        );
     }
 
     [Fact]

@@ -88,7 +88,8 @@ internal sealed class PdfChecker(Process process) : IDisposable
     /// <summary>Has the worker check or convert a file.</summary>
     /// <remarks>After any exception, the worker cannot be reused and must be disposed.</remarks>
     /// <param name="cpuTimeLimit">The maximum CPU time for the check.</param>
-    /// <exception cref="IOException">The check exceeded the CPU time limit, or the process exited.</exception>
+    /// <exception cref="IOException">The check exceeded the CPU time limit, or the file crashed the process.</exception>
+    /// <exception cref="DependencyUnavailableException">The process ended for a reason other than the file.</exception>
     /// <exception cref="WorkerMemoryException">A picture exceeded the memory limit.</exception>
     /// <exception cref="TimeoutException">The process did not respond within the wall-clock limit.</exception>
     /// <exception cref="OperationCanceledException">The caller cancelled while the process was busy.</exception>
@@ -131,7 +132,10 @@ internal sealed class PdfChecker(Process process) : IDisposable
             throw new WorkerMemoryException();
         }
 
-        throw new EndOfStreamException($"The PDF worker process exited. Standard error: {await _errorOutput}");
+        var message = $"The PDF worker process exited with {process.ExitCode}. Standard error: {await _errorOutput}";
+        throw IsCrash(process.ExitCode)
+            ? new EndOfStreamException(message)
+            : new DependencyUnavailableException(message);
     }
 
     public void Dispose()
@@ -148,10 +152,24 @@ internal sealed class PdfChecker(Process process) : IDisposable
         process.Dispose();
     }
 
+    /// <summary>
+    /// Returns whether a file can have caused an exit code. On Unix, those are 128 plus the signals from SIGILL to
+    /// SIGSEGV, except SIGKILL, which the kernel sends when the machine lacks memory. On Windows, they are negative.
+    /// </summary>
+    private static bool IsCrash(int exitCode) => exitCode is < 0 or (>= 132 and <= 139 and not 137);
+
     private async Task<string?> SendRequestAsync(string line)
     {
-        await process.StandardInput.WriteLineAsync(line);
-        await process.StandardInput.FlushAsync();
+        try
+        {
+            await process.StandardInput.WriteLineAsync(line);
+            await process.StandardInput.FlushAsync();
+        }
+        catch (IOException exception)
+        {
+            throw new DependencyUnavailableException("The PDF worker process ended before it got the file.", exception);
+        }
+
         return await process.StandardOutput.ReadLineAsync();
     }
 

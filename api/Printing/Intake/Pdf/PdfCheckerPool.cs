@@ -33,11 +33,13 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
 
     /// <summary>Checks that a file is a printable PDF, and counts its pages.</summary>
     /// <exception cref="TimeoutException">The machine is overloaded, or the queue is full.</exception>
+    /// <exception cref="DependencyUnavailableException">The worker was killed, or its disk has failed.</exception>
     public Task<PdfCheckResult> CountPagesAsync(string path, QueueCaller sender, CancellationToken cancellationToken) =>
         RunAsync(new(path), s_cpuTimePerFile, sender, cancellationToken);
 
     /// <summary>Overwrites a JPEG or PNG with a one-page PDF.</summary>
     /// <exception cref="TimeoutException">The machine is overloaded, or the queue is full.</exception>
+    /// <exception cref="DependencyUnavailableException">The worker was killed, or its disk has failed.</exception>
     public Task<PdfCheckResult> ConvertPhotoAsync(
         string path,
         PhotoLayout layout,
@@ -71,7 +73,7 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
             checker = null;
             return pages;
         }
-        catch (IOException exception)
+        catch (IOException exception) when (!Failures.IsDependencyUnavailable(exception))
         {
             LogCheckFailed(exception.Message);
             return PdfCheckResult.Unreadable;

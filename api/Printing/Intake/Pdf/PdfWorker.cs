@@ -14,17 +14,28 @@ public static partial class PdfWorker
     /// <summary>The command-line argument that runs the program as a PDF worker.</summary>
     public const string CommandName = "check-pdf";
 
+    /// <summary>The exit code when the disk fails, which is not the file's fault (EX_IOERR in sysexits.h).</summary>
+    private const int DiskFailureExitCode = 74;
+
     public static int Run()
     {
-        while (Console.In.ReadLine() is { } line)
+        try
         {
-            var (path, photo) = PdfWorkerRequest.FromLine(line);
-            var result = photo is null ? Check(path) : Convert(path, photo);
-            Console.Out.WriteLine(result.ToLine());
-            Console.Out.Flush();
-        }
+            while (Console.In.ReadLine() is { } line)
+            {
+                var (path, photo) = PdfWorkerRequest.FromLine(line);
+                var result = photo is null ? Check(path) : Convert(path, photo);
+                Console.Out.WriteLine(result.ToLine());
+                Console.Out.Flush();
+            }
 
-        return 0;
+            return 0;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            Console.Error.WriteLine(exception.Message);
+            return DiskFailureExitCode;
+        }
     }
 
     private static PdfCheckResult Convert(string path, PhotoLayout layout)
@@ -37,9 +48,9 @@ public static partial class PdfWorker
 
     private static PdfCheckResult Check(string path)
     {
+        using var file = File.OpenRead(path);
         try
         {
-            using var file = File.OpenRead(path);
             if (IsTruncated(file))
             {
                 return PdfCheckResult.Refused(PrintProblems.FileTruncated);
@@ -59,10 +70,9 @@ public static partial class PdfWorker
         {
             return PdfCheckResult.Refused(PrintProblems.PasswordProtected);
         }
-#pragma warning disable CA1031 // Any exception from the PDF parser means that the file is unreadable.
-        catch (Exception)
-#pragma warning restore CA1031
+        catch (Exception exception) when (!Failures.IsDependencyUnavailable(exception))
         {
+            // This includes running out of memory: the heap has a fixed limit, and holds only this file.
             return PdfCheckResult.Unreadable;
         }
     }
