@@ -60,14 +60,17 @@ public sealed partial class Charset(Encoding? declared)
     }
 
     /// <summary>Converts a whole body to UTF-8. Returns false if its encoding cannot be determined reliably.</summary>
+    /// <remarks>The result may share its memory with <paramref name="body"/>.</remarks>
     public bool TryConvertBody(ReadOnlySequence<byte> body, out ReadOnlyMemory<byte> utf8)
     {
         var (multiByte, bomLength) = DetectEncoding(body);
-        var bytes = body.Slice(bomLength).ToArray();
-        return TryConvertToUtf8(
-            multiByte is null ? bytes : Encoding.Convert(multiByte, Encoding.UTF8, bytes),
-            out utf8
-        );
+        var content = body.Slice(bomLength);
+        if (multiByte is not null)
+        {
+            return TryConvertToUtf8(Encoding.Convert(multiByte, Encoding.UTF8, content.ToArray()), out utf8);
+        }
+
+        return TryConvertToUtf8(content.IsSingleSegment ? content.First : content.ToArray(), out utf8);
     }
 
     /// <summary>Converts a line or a field. Returns false if its encoding cannot be determined reliably.</summary>

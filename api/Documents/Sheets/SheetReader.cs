@@ -1,3 +1,5 @@
+using System.Buffers;
+using System.IO.Pipelines;
 using System.Text.RegularExpressions;
 using Actors.Importing;
 using Actors.Spreadsheets;
@@ -46,11 +48,14 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
     /// </summary>
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
 
+    private readonly CellTextPool _texts = new();
+    private readonly HeapGuard _heap = new();
     private long _visitedCells;
     private (int Lines, long Cells, long Characters) _totals;
 
     /// <summary>Reads a file and returns its visible, non-empty sheets. Throws if there are none.</summary>
     /// <exception cref="SheetException">The file is too large or cannot be read.</exception>
+    /// <exception cref="OutOfMemoryException">The file is within the limits, but does not fit into memory.</exception>
     public static Sheet[] Read(byte[] content, Charset charset, CancellationToken cancellationToken)
     {
         try
@@ -61,13 +66,17 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
             var nonEmpty = sheets.Where(sheet => sheet.Rows.Count > 0).ToArray();
             return nonEmpty.Length > 0 ? nonEmpty : throw new SheetException(SheetError.Unreadable);
         }
-        catch (Exception exception) when (exception is not SheetException)
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            cancellationToken.ThrowIfCancellationRequested();
-
-            // Catch everything, because CsvHelper and ExcelDataReader throw many exception types for a damaged file.
-            var isTooLarge = exception is OperationCanceledException or RecordTooLongException;
-            throw new SheetException(isTooLarge ? SheetError.TooLarge : SheetError.Unreadable);
+            throw new SheetException(
+                SheetError.TooLarge,
+                Translatable("Reading the file took too long. Split it, or try again when the server is less busy.")
+            );
+        }
+        catch (Exception exception) when (exception is not SheetException && Failures.IsCausedByInvalidItem(exception))
+        {
+            // CsvHelper and ExcelDataReader throw many exception types for a damaged file.
+            throw new SheetException(exception is RecordTooLongException ? SheetError.TooLarge : SheetError.Unreadable);
         }
     }
 
@@ -194,8 +203,9 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
             throw new SheetException(isBinary ? SheetError.Unreadable : SheetError.CharsetUnknown);
         }
 
-        var text = Encoding.UTF8.GetString(utf8.Span);
-        if (MarkupRegex().IsMatch(text))
+        // Only the start is decoded, because the whole text would take twice the memory of the file.
+        var start = Encoding.UTF8.GetString(utf8.Span[..Math.Min(utf8.Length, DelimiterSampleLength)]);
+        if (MarkupRegex().IsMatch(start))
         {
             // Some shops give an HTML or XML table the extension .xls. Its lines must not become attendees.
             throw new SheetException(SheetError.Unreadable);
@@ -203,18 +213,17 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
 
         // Choose the delimiter that occurs in the most lines. CsvHelper's own detection needs the delimiter in every
         // line, so it fails on files with title rows.
-        var sample = QuotedTextRegex()
-            .Replace(text[..Math.Min(text.Length, DelimiterSampleLength)], "")
-            .Split('\r', '\n');
+        var sample = QuotedTextRegex().Replace(start, "").Split('\r', '\n');
         var delimiter = "\t;,".MaxBy(character =>
             sample.Count(line => line.Contains(character, StringComparison.Ordinal))
         );
-        foreach (var line in text.AsSpan().EnumerateLines())
+        foreach (var line in utf8.Span.SplitAny("\r\n"u8))
         {
-            EnsureWithinLimit(line.Count(delimiter) < MaxColumns);
+            EnsureWithinLimit(utf8.Span[line].Count((byte)delimiter) < MaxColumns);
         }
 
-        using var limited = new RecordLimitStream(new MemoryStream(utf8.ToArray()), MaxRowBytes);
+        var bytes = PipeReader.Create(new ReadOnlySequence<byte>(utf8)).AsStream();
+        using var limited = new RecordLimitStream(bytes, MaxRowBytes);
         using var csv = new CsvParser(
             new StreamReader(limited),
             new CsvConfiguration(CultureInfo.InvariantCulture)
@@ -239,8 +248,9 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
             throw CreateUnclosedQuoteException(csv.Row);
         }
 
-        var spacedCount = text.AsSpan().Count($"{delimiter} ");
-        return new("CSV", rows) { HasSpacedDelimiters = spacedCount * 2 > text.AsSpan().Count(delimiter) };
+        ReadOnlySpan<byte> spacedDelimiter = [(byte)delimiter, (byte)' '];
+        var spacedCount = utf8.Span.Count(spacedDelimiter);
+        return new("CSV", rows) { HasSpacedDelimiters = spacedCount * 2 > utf8.Span.Count((byte)delimiter) };
     }
 
     /// <summary>
@@ -264,6 +274,7 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
     private void AddRow(List<SheetRow> rows, int line, string[] cells, RowMark mark)
     {
         cancellationToken.ThrowIfCancellationRequested();
+        _heap.EnsureHeadroom();
         _totals.Characters += cells.Sum(cell => (long)cell.Length);
         EnsureWithinLimit(_totals.Characters <= MaxCharacters);
 
@@ -272,7 +283,7 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
         var kept = isOversized
             ? Array.ConvertAll(cells, cell => ColumnText.Truncate(cell, SheetLimits.MaxCellLength))
             : cells;
-        ImmutableArray<string> texts = [.. kept.Select(NormalizeCellText)];
+        ImmutableArray<string> texts = [.. kept.Select(cell => _texts.Share(NormalizeCellText(cell)))];
         if (texts.Any(text => text.Length > 0))
         {
             var exact = Array.ConvertAll(kept, TrimInvisibleCharacters);

@@ -283,6 +283,11 @@ public sealed partial class ConsoleState(
             failures.Record(Operation, hasFailed: true);
             var reference = TokenSecret.CreateId();
             LogFailure(exception, Caller.MethodAndPath, reference);
+            if (Failures.IsOutOfMemory(exception))
+            {
+                return new Notice(PageLanguage.Translate(Problem.OutOfMemoryText), NoticeTone.Warning);
+            }
+
             var text = L(
                 "Something went wrong. The server’s log has the cause, under the reference {reference}.",
                 reference

@@ -23,6 +23,7 @@ public static class ImportEndpoints
     )
     {
         ProblemException.ThrowIfInvalid(query);
+        HeapGuard.MakeRoomFor(Math.Min(http.Request.ContentLength ?? ImportFile.MaxBytes, ImportFile.MaxBytes));
         var content = await RequestBodies.ReadAsync(http, ImportFile.MaxBytes, body => body.ToArray());
         var sheets = await ImportFile.ReadAsync(
             QueueCaller.ForRequest(http),

@@ -69,6 +69,15 @@ public sealed record Problem(string Code, int Status, LocalizableText Title)
         Translatable("The service is unavailable. Retry later.")
     );
 
+    /// <summary>
+    /// The detail of <see cref="Internal"/> when memory has run out. The status is not 503, because clients would
+    /// repeat the request that used it up.
+    /// </summary>
+    internal static readonly LocalizableText OutOfMemoryText = Translatable(
+        "The server ran out of memory. Ask your administrator to give it more, or try again with less data at a "
+            + "time, for example by splitting a file."
+    );
+
     /// <summary>A limit has refused this caller. On the wire, it is <see cref="Unavailable"/>.</summary>
     public static readonly Problem Busy = Unavailable with { IsRefusal = true };
     private const string TypePrefix = "urn:actors:problem:";

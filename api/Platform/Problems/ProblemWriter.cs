@@ -88,6 +88,7 @@ internal sealed class ProblemWriter(
         {
             ProblemException thrown => thrown,
             ListQueryException list => ProblemException.ForField(list.Parameter, list.Text),
+            not null when Failures.IsOutOfMemory(exception) => new(Problem.FromStatus(status), Problem.OutOfMemoryText),
             _ when texts is not null => null,
             _ when problem is HttpValidationProblemDetails => new(Problem.Invalid, FindFirstValidationError(problem)),
             _ when status is StatusCodes.Status400BadRequest => ExplainBindingFailure(http),

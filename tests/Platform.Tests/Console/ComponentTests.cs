@@ -59,6 +59,7 @@ public sealed class ComponentTests(ConsoleHost host)
     [Theory]
     [InlineData(typeof(OperationCanceledException), "could not confirm whether this was done.")]
     [InlineData(typeof(InvalidOperationException), "has the cause, under the reference")]
+    [InlineData(typeof(OutOfMemoryException), "The server ran out of memory.")]
     public async Task FormDialog_WhenItsActionThrows_StaysOpenAndHidesTheException(Type exception, string message)
     {
         await using var page = await host.RenderAsync<FormDialog>(dialog =>
