@@ -73,6 +73,7 @@ public sealed partial class ConsoleState(
     private (string Path, TimeZoneInfo Zone)? _timeZoneScope;
     private PageContext? _page;
     private AddressFilters? _filters;
+    private ListPositions? _lists;
 
     /// <summary>
     /// Called when <see cref="Notice"/> or a component's load error changes, so that the layout can render again.
@@ -94,6 +95,8 @@ public sealed partial class ConsoleState(
     public string Path => GetPage().Path;
 
     public AddressFilters Filters => _filters ??= new(new Uri(navigation.Uri), ReplaceQuery);
+
+    public ListPositions Lists => _lists ??= new(StoreListPositions);
 
     /// <summary>The language area of the current page.</summary>
     public string PageArea => GetPage().Area;
@@ -139,8 +142,23 @@ public sealed partial class ConsoleState(
         navigation.LocationChanged += (_, change) =>
         {
             RecordActivity();
-            Filters.Follow(new Uri(change.Location));
+            var target = new Uri(change.Location);
+            Filters.Follow(target);
+            Lists.Follow(target.AbsolutePath, isLink: change.IsNavigationIntercepted);
         };
+    }
+
+    /// <summary>Has the browser delete what other users left in this tab, and loads this user's list positions.</summary>
+    public async Task ClaimTabAsync()
+    {
+        try
+        {
+            Lists.Load(await browser.InvokeAsync<string?>("staffConsole.claimTab", Caller.Id));
+        }
+        catch (Exception exception) when (exception is JSException or JSDisconnectedException or TaskCanceledException)
+        {
+            // The lists open at their start.
+        }
     }
 
     /// <summary>Restarts the session's idle timeout. Called for UI events and navigation, never for polling.</summary>
@@ -360,6 +378,9 @@ public sealed partial class ConsoleState(
     /// <summary>It does not navigate, because that would bring back a user who has just followed a link.</summary>
     private void ReplaceQuery(string path, string query) =>
         _ = browser.InvokeVoidAsync("staffConsole.replaceQuery", path, query).AsTask();
+
+    private void StoreListPositions(string positions) =>
+        _ = browser.InvokeVoidAsync("staffConsole.saveListPositions", Caller.Id, positions).AsTask();
 
     private async Task ReloadIfSessionChangedAsync(Task<AuthenticationState> state)
     {

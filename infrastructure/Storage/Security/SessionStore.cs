@@ -11,10 +11,9 @@ public sealed class SessionStore(Tables tables, SecretCipher cipher, TimeProvide
     private const string ColumnsWithRoles = $"""
         {Columns}, (SELECT a.roles FROM staff_account a WHERE a.id = subject) AS roles
         """;
-    private const string IsValidSql = """
-        expires_at > @now
-        AND idle_expires_at > @now
-        AND NOT EXISTS (
+    private const string IsValidSql = $"expires_at > @now AND idle_expires_at > @now AND {HasValidCredentialSql}";
+    private const string HasValidCredentialSql = """
+        NOT EXISTS (
             SELECT 1 FROM api_token t WHERE t.id = subject AND (t.revoked_at IS NOT NULL OR t.expires_at <= @now))
         AND (account_stamp IS NULL OR account_stamp = (SELECT a.stamp FROM staff_account a WHERE a.id = subject))
         """;
@@ -102,6 +101,17 @@ public sealed class SessionStore(Tables tables, SecretCipher cipher, TimeProvide
             (SessionRow row) => row.ToSession(),
             cancellationToken
         );
+
+    /// <summary>Returns whether a session has been idle for too long, while its token or account is unchanged.</summary>
+    public async Task<bool> IsIdleAsync(byte[] hash, CancellationToken cancellationToken)
+    {
+        var ids = await tables.ListAsync<string>(
+            $"SELECT id FROM console_session WHERE hash = @hash AND idle_expires_at <= @now AND {HasValidCredentialSql}",
+            new { hash, now = time.GetUtcNow() },
+            cancellationToken
+        );
+        return !ids.IsEmpty;
+    }
 
     public ValueTask<ImmutableArray<StaffSession>> FindValidAsync(
         IReadOnlyCollection<string> ids,

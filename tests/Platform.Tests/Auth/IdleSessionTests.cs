@@ -20,6 +20,30 @@ public sealed class IdleSessionTests(AdjustableClockApi api)
         Assert.Equal(HttpStatusCode.OK, await GetConsoleStatusCodeAsync(active, accept: "text/html"));
     }
 
+    [Fact]
+    public async Task SignInPage_KeepsTheDraftsOfATab_OnlyAfterATimeOut()
+    {
+        var cookie = await SessionTests.SignInAsync(api);
+        Assert.False(await KeepsDraftsAsync(cookie));
+
+        api.AdvanceClock(TimeSpan.FromMinutes(31));
+        Assert.True(await KeepsDraftsAsync(cookie));
+        Assert.False(await KeepsDraftsAsync("actors-session=unknown"));
+
+        // Any sign-in deletes the rows of expired sessions.
+        api.AdvanceClock(TimeSpan.FromHours(12));
+        await SessionTests.SignInAsync(api);
+        Assert.True(await KeepsDraftsAsync(cookie));
+    }
+
+    private async Task<bool> KeepsDraftsAsync(string cookie)
+    {
+        using var client = api.CreateDefaultClient();
+        client.DefaultRequestHeaders.Add("Cookie", cookie);
+        var page = await client.GetStringAsync("/console/sign-in".ToUri(), TestContext.Current.CancellationToken);
+        return page.Contains("data-timed-out", StringComparison.Ordinal);
+    }
+
     private async Task<HttpStatusCode> GetConsoleStatusCodeAsync(string cookie, string accept)
     {
         using var client = api.CreateDefaultClient();

@@ -1,6 +1,7 @@
 // A draft is what the user has typed into a form so far. It is kept in session storage, so that the form can
-// be filled in again after a reload or a lost connection. Passwords, secrets and files are not saved.
+// be filled in again after a reload, a lost connection or a time-out. Passwords, secrets and files are not saved.
 import { sessionData } from '../ui/site-data';
+import { getStorageKey } from './user-data';
 
 type Drafts = Record<string, Record<string, string | boolean> | undefined>;
 
@@ -8,12 +9,10 @@ const draftFieldSelector = 'form[data-draft] [name]:not([type=password], [type=f
 /** A draft gets this key, next to its field names, when its form is submitted. */
 const submittedMarker = '(sent)';
 const seenElements = new WeakSet<Element>();
-const storageKeyPrefix = 'drafts:';
 
-const getStorageKey = (): string =>
-  storageKeyPrefix + (document.querySelector('main')?.dataset['user'] ?? '');
-const loadDrafts = (): Drafts => JSON.parse(sessionData.getItem(getStorageKey()) ?? '{}') as Drafts;
-const storeDrafts = (drafts: Drafts): boolean => sessionData.setItem(getStorageKey(), JSON.stringify(drafts));
+const loadDrafts = (): Drafts => JSON.parse(sessionData.getItem(getStorageKey('drafts')) ?? '{}') as Drafts;
+const storeDrafts = (drafts: Drafts): boolean =>
+  sessionData.setItem(getStorageKey('drafts'), JSON.stringify(drafts));
 const getDraftName = (field: HTMLInputElement): string => field.form?.dataset['draft'] ?? '';
 
 /**
@@ -60,19 +59,6 @@ export function forgetSubmittedDrafts(): void {
   storeDrafts(
     Object.fromEntries(Object.entries(loadDrafts()).filter(([, draft]) => !draft?.[submittedMarker])),
   );
-}
-
-/** Deletes the drafts of all users in this tab. */
-export function forgetDrafts(): void {
-  sessionData.removeItem(getStorageKey());
-  try {
-    // eslint-disable-next-line no-restricted-globals -- sessionData cannot list its keys.
-    for (const key of Object.keys(sessionStorage)) {
-      if (key.startsWith(storageKeyPrefix)) sessionData.removeItem(key);
-    }
-  } catch {
-    // Storage is blocked, so it holds no drafts.
-  }
 }
 
 /**

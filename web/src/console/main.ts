@@ -7,25 +7,19 @@ import { startActionMenus } from './action-menu';
 import { hideAnswerOnInput, hideLateAnswers, hidePreviousAnswer } from './answers';
 import { followRender, startBlazor, startHeartbeat, trackAction, updateBanner } from './connection';
 import './console.css';
-import {
-  forgetDraft,
-  forgetDrafts,
-  markDraftRefused,
-  markDraftSubmitted,
-  restoreDrafts,
-  saveDraft,
-} from './drafts';
+import { forgetDraft, markDraftRefused, markDraftSubmitted, restoreDrafts, saveDraft } from './drafts';
 import { startSvgRasterising } from './logo-file';
 import { defineMailPreview } from './mail-preview';
 import { checkProxy } from './proxy-check';
 import { hasBlazorMarkers, startRecovery } from './recovery';
 import { closePanelOnEscape, updatePanelFocus } from './side-panel';
+import { claimTab, forgetUserData, saveListPositions } from './user-data';
 
-export { forgetDraft, markDraftRefused, startHeartbeat };
+export { claimTab, forgetDraft, markDraftRefused, saveListPositions, startHeartbeat };
 
 /** Loads a page anew after a change to the organisation's look or menu. The saved form must not be restored. */
 export function reloadAt(url: string): void {
-  forgetDrafts();
+  forgetUserData();
   location.replace(url);
 }
 
@@ -139,7 +133,7 @@ document.addEventListener('click', ({ target }) => {
   const button = (target as Element).closest('button');
   if (!button) return;
   if (button.matches('[data-close]')) button.closest('dialog')?.close();
-  if (button.matches('[data-sign-out] *')) forgetDrafts();
+  if (button.matches('[data-sign-out] *')) forgetUserData();
   if (button.matches('[data-copy]'))
     copyToClipboard(button, button.previousElementSibling ?? button).catch(() => undefined);
   if (button.matches('[data-language]')) reloadInLanguage(button.lang);
@@ -181,7 +175,7 @@ function start(): void {
   if (!document.getElementById('blazor-error-ui')) {
     // The pages without Blazor are for people who are signed out. Every open tab ends up on one when its session
     // ends. Clear-Site-Data is not used, because it would also delete the unsent scans of a scanner.
-    forgetDrafts();
+    if (!document.querySelector('[data-timed-out]')) forgetUserData();
   } else if (hasBlazorMarkers()) {
     startInteractivePage();
   } else {

@@ -22,6 +22,7 @@ public sealed partial class SessionService(
     public const string SignInPath = "/console/sign-in";
     public const string AddressClaim = "address";
     public const string BaseUrlClaim = "site";
+    private const char ExpirySeparator = '.';
     private static readonly TimeSpan s_maxSessionLifetime = TimeSpan.FromHours(12);
 
     /// <summary>
@@ -80,6 +81,24 @@ public sealed partial class SessionService(
                 new(BaseUrlClaim, address.GetSignInBaseUrl(http.Request)),
             ]);
         return user;
+    }
+
+    /// <summary>
+    /// Returns whether the request's session has expired or was idle for too long, as opposed to being signed out or
+    /// ended. The answer grants no access.
+    /// </summary>
+    public async Task<bool> HasTimedOutAsync(HttpContext http)
+    {
+        if (http.Request.Cookies[GetCookieName(http.Request)] is not { Length: > 0 } secret)
+        {
+            return false;
+        }
+
+        var hasExpired =
+            secret.Split(ExpirySeparator) is [_, var expiry]
+            && long.TryParse(expiry, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
+            && seconds <= time.GetUtcNow().ToUnixTimeSeconds();
+        return hasExpired || await store.IsIdleAsync([.. TokenSecret.Hash(secret)], http.RequestAborted);
     }
 
     /// <summary>Returns the current credentials of those sessions that are still valid.</summary>
@@ -229,7 +248,8 @@ public sealed partial class SessionService(
             await store.DeleteAsync(replaced.Id, http.RequestAborted);
         }
 
-        var secret = TokenSecret.Create();
+        // The cookie carries its expiry for HasTimedOutAsync, because the row of an expired session is deleted.
+        var secret = $"{TokenSecret.Create()}{ExpirySeparator}{session.ExpiresAt.ToUnixTimeSeconds()}";
         await store.InsertAsync(session, [.. TokenSecret.Hash(secret)], login, http.RequestAborted);
         await audit.AddAsync(
             caller.WithRequest(http),

@@ -165,8 +165,11 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
 
         await Store.RevokeAsync("a", Now, Cancellation);
         Assert.Equal("2", Assert.Single(await sessions.FindValidAsync(["1", "2"], Cancellation)).Id);
+        Assert.False(await sessions.IsIdleAsync([2], Cancellation));
         Storage.Clock.Advance(TimeSpan.FromHours(1));
         Assert.Null(await sessions.FindAsync([2], Cancellation));
+        Assert.True(await sessions.IsIdleAsync([2], Cancellation));
+        Assert.False(await sessions.IsIdleAsync([1], Cancellation));
     }
 
     [Fact]

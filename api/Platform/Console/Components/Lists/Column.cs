@@ -28,6 +28,17 @@ public sealed class Column<TRow> : TemplateColumn<TRow>
     [CascadingParameter]
     private DataTable<TRow> Table { get; set; } = null!;
 
+    /// <summary>Gives the grid the order that the table has restored.</summary>
+    protected override void OnInitialized()
+    {
+        if (Sort is not null && Sort == Table.Query.Sort)
+        {
+            IsDefaultSortColumn = true;
+            InitialSortDirection = Table.Query.Descending ? SortDirection.Descending : SortDirection.Ascending;
+            _isShown = true;
+        }
+    }
+
     protected override bool IsSortableByDefault() => Sort is not null;
 
     /// <summary>A column joins its grid by rendering.</summary>
