@@ -38,6 +38,9 @@ public sealed partial class ConsoleState(
     /// </summary>
     public const string ShellArea = "console/*";
 
+    /// <summary>The state that the console's script gives a history entry on Back and Forward.</summary>
+    private const string ReturnState = "return";
+
     private const int MinPollSeconds = 2;
     private const int MaxPollSeconds = 30;
 
@@ -144,7 +147,7 @@ public sealed partial class ConsoleState(
             RecordActivity();
             var target = new Uri(change.Location);
             Filters.Follow(target);
-            Lists.Follow(target.AbsolutePath, isLink: change.IsNavigationIntercepted);
+            Lists.Follow(target.AbsolutePath, isReturn: change.HistoryEntryState == ReturnState);
         };
     }
 

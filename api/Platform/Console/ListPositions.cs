@@ -27,10 +27,11 @@ public sealed class ListPositions(Action<string> store)
     public void Load(string? stored) => _entries = Parse<List<Entry>>(stored) ?? [];
 
     /// <summary>Prepares for the page to which the browser has navigated.</summary>
-    public void Follow(string path, bool isLink)
+    /// <param name="isReturn">Whether the user went Back or Forward, instead of following a link.</param>
+    public void Follow(string path, bool isReturn)
     {
         _shown.Clear();
-        if (isLink && _entries.RemoveAll(entry => entry.Path == path) > 0)
+        if (!isReturn && _entries.RemoveAll(entry => entry.Path == path) > 0)
         {
             store(JsonSerializer.Serialize(_entries));
         }

@@ -37,7 +37,7 @@ public sealed class InterruptionTests
 
         await OpenPermitAsync();
         await clerk.Page.ReloadAsync();
-        await Expect(clerk.MainContent).ToContainTextAsync("All permits");
+        await Expect(clerk.PageHeading).ToContainTextAsync("Permit ");
         await clerk.Page.GoBackAsync();
         await AssertPositionAsync();
 
@@ -52,7 +52,8 @@ public sealed class InterruptionTests
         async Task OpenPermitAsync()
         {
             await clerk.Row("Lovelacea").Locator("a").ClickAsync();
-            await Expect(clerk.MainContent).ToContainTextAsync("All permits");
+            await Expect(pager).ToHaveCountAsync(0);
+            await Expect(clerk.PageHeading).ToContainTextAsync("Permit ");
         }
 
         async Task AssertPositionAsync()

@@ -13,7 +13,7 @@ import { defineMailPreview } from './mail-preview';
 import { checkProxy } from './proxy-check';
 import { hasBlazorMarkers, startRecovery } from './recovery';
 import { closePanelOnEscape, updatePanelFocus } from './side-panel';
-import { claimTab, forgetUserData, saveListPositions } from './user-data';
+import { claimTab, forgetUserData, markReturn, saveListPositions } from './user-data';
 
 export { claimTab, forgetDraft, markDraftRefused, saveListPositions, startHeartbeat };
 
@@ -151,6 +151,7 @@ function startInteractivePage(): void {
   document.addEventListener('submit', markDraftSubmitted);
   document.addEventListener('submit', preventNativeSubmit);
   window.addEventListener('click', ignoreSecondClick, { capture: true });
+  window.addEventListener('popstate', markReturn);
   new MutationObserver(() => {
     updateDialogs();
     updatePanelFocus();

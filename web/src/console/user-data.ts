@@ -24,6 +24,14 @@ export function saveListPositions(user: string, positions: string): void {
   sessionData.setItem(getStorageKey('lists', user), positions);
 }
 
+/**
+ * Marks the history entry that Back or Forward has reached, because Blazor reports both like a followed link.
+ * It must run before Blazor's own `popstate` listener, which sends `userState` to the server.
+ */
+export function markReturn(): void {
+  history.replaceState({ ...(history.state as object | null), userState: 'return' }, '');
+}
+
 /** Deletes the data of all users in this tab. */
 export function forgetUserData(): void {
   for (const key of [...kinds.map((kind) => getStorageKey(kind)), ...listKeys()]) sessionData.removeItem(key);
