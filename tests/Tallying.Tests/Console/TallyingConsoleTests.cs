@@ -384,6 +384,10 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await page.ClickAsync("Send tickets");
         await page.SubmitAsync("Send 1 email");
         page.ShouldHaveRow("Zoé Müller", "Sending");
+
+        // The first request moves the email ahead of the mailing, which leaves nothing to do for the second.
+        await page.ClickAsync("Send again");
+        await page.SubmitAsync();
         await page.ClickAsync("Send again");
         await page.SubmitAsync();
         page.ShouldShow("This ticket is already queued for sending.");
