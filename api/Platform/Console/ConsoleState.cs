@@ -218,7 +218,7 @@ public sealed partial class ConsoleState(
     /// <param name="done">Says what was done.</param>
     /// <param name="nothingDone">Says that nothing was done, and why.</param>
     public void ShowCount(long count, string done, string nothingDone) =>
-        ShowNotice(count > 0 ? done : nothingDone, isProblem: count == 0);
+        ShowNotice(count > 0 ? new Notice(done, NoticeTone.Success) : new Notice(nothingDone, NoticeTone.Warning));
 
     /// <summary>Refreshes the page after a successful action, then shows the success message, if any.</summary>
     public async Task ReportSuccessAsync(string? notice)

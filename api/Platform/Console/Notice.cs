@@ -25,6 +25,6 @@ public enum NoticeTone
     /// <summary>The answer is no, or the input is wrong.</summary>
     Refusal,
 
-    /// <summary>Neither a success nor a refusal, such as a fault of Actors.</summary>
+    /// <summary>Neither a success nor a refusal, such as a fault of Actors or an action with nothing to do.</summary>
     Warning,
 }

@@ -17,7 +17,7 @@ public static class FaultTable
                 (NetworkRefused, "Check this device’s connection"),
                 (ActorsStopped, "Actors is out of service"),
                 (DatabaseStopped, "Actors is out of service"),
-                (SignInExpired, "Sign in to the console"),
+                (SignInExpired, "Your sign-in has timed out"),
             ];
 
         [Theory, MemberData(nameof(Cells))]
@@ -32,7 +32,7 @@ public static class FaultTable
                 (NetworkRefused, "Check this device’s connection"),
                 (ActorsStopped, "Actors is out of service"),
                 (DatabaseStopped, "Actors is out of service"),
-                (SignInExpired, "Sign in to the console"),
+                (SignInExpired, "Your sign-in has timed out"),
             ];
 
         [Theory, MemberData(nameof(Cells))]
@@ -47,7 +47,7 @@ public static class FaultTable
                 (NetworkRefused, "Check this device’s connection"),
                 (ActorsStopped, "Actors is out of service"),
                 (DatabaseStopped, "Actors is out of service"),
-                (SignInExpired, "Sign in to the console"),
+                (SignInExpired, "Your sign-in has timed out"),
             ];
 
         [Theory, MemberData(nameof(Cells))]
@@ -63,15 +63,13 @@ public static class FaultTable
                 (NetworkRefused, "Check this device’s connection"),
                 (ActorsStopped, "Actors is out of service"),
                 (DatabaseStopped, "Actors is out of service"),
-                (SignInExpired, "Sign in to the console"),
+                (SignInExpired, "Your sign-in has timed out"),
             ];
 
         [Theory, MemberData(nameof(Cells))]
         public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) =>
             CheckAsync<WardenPage>(fault, words);
     }
-
-    // (gap)
 
     public sealed class Scanner
     {
@@ -124,8 +122,6 @@ public static class FaultTable
         public Task Page_UnderFault_SaysSoAndRecovers(Fault fault, string words) =>
             CheckAsync<ScannerFiguresPage>(fault, words);
     }
-
-    // (gap)
 
     public sealed class PublicCheck
     {
@@ -217,8 +213,6 @@ public static class FaultTable
             CheckAsync<NotificationsPage>(fault, words);
     }
 
-    // (gap)
-
     /// <summary>The cells that every change waits for. All others run in <c>.ci/run --full</c>.</summary>
     [Trait("Category", "Gate")]
     public sealed class Gate
@@ -229,6 +223,13 @@ public static class FaultTable
 
         [Fact]
         public Task Live_WhileActorsIsStopped_SaysSoAndRecovers() => CheckAsync<LivePage>(ActorsStopped, Live.Cells);
+
+        [Fact]
+        public Task Scanner_WithAFullStorage_SaysSoAndRecovers() => CheckAsync<ScannerPage>(StorageFull, Scanner.Cells);
+
+        [Fact]
+        public Task Meeting_WhileBigBlueButtonIsDown_SaysSoAndRecovers() =>
+            CheckAsync<MeetingPage>(PartnerDown, Meeting.Cells);
     }
 
     private static Task CheckAsync<TPage>(Fault fault, TheoryData<Fault, string> row)
