@@ -36,6 +36,7 @@ public sealed class GuardTests(CallGraph graph, TallyApi api) : IClassFixture<Ca
             "OwnAccountService.RenamePasskeyAsync",
             "SampleMailService.GetOwnAddressAsync",
             "SessionService.EndOwnAsync",
+            "SessionService.HasTimedOutAsync",
             "SessionService.ListOwnAsync",
             "SessionService.SignInAsync",
             "TokenService.EnsurePermanentAsync",
