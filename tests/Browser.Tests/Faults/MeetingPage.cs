@@ -60,7 +60,8 @@ public sealed class MeetingPage : PhonePageUnderFault
     protected override Task AssertNoFalseAnswerAsync(Fault fault) =>
         fault switch
         {
-            Fault.PartnerDown or Fault.SignInExpired => AssertAbsentAsync("Waiting for the host"),
+            Fault.PartnerDown => AssertOutageIsShownToGuestAndStaffAsync(),
+            Fault.SignInExpired => AssertAbsentAsync("Waiting for the host"),
             Fault.WrongDate => AssertAbsentAsync("not today"),
 
             // The meeting's grain answers from memory, so the page is still up to date.
@@ -83,6 +84,13 @@ public sealed class MeetingPage : PhonePageUnderFault
         using var joined = await host.GetAsync(_hostPath.ToUri(), Cancellation);
         joined.EnsureSuccessStatusCode();
         await Expect(State).ToHaveTextAsync("The meeting has started");
+    }
+
+    private async Task AssertOutageIsShownToGuestAndStaffAsync()
+    {
+        await AssertAbsentAsync("Waiting for the host");
+        await using var staff = await ConsoleBrowser.OpenAsync(Site.Address, "/console/meetings?show=all");
+        await Expect(staff.Row("Housing advice")).ToContainTextAsync("BigBlueButton is not responding");
     }
 
     private async Task OpenLinkAsync(string id)
