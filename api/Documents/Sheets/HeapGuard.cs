@@ -40,7 +40,9 @@ public sealed class HeapGuard
         var used = GC.GetTotalMemory(forceFullCollection: false);
         if (used > _heapLimit * MaxUsedShare)
         {
+#pragma warning disable MA0012 // This is the exception for a check that is made before allocating, as in MemoryFailPoint.
             throw new InsufficientMemoryException($"The heap is nearly full: {used >> 20} of {_heapLimit >> 20} MB.");
+#pragma warning restore MA0012
         }
     }
 }

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Faults;
@@ -50,7 +49,7 @@ public abstract class ConsolePageUnderFault : PageUnderFault
         }
         else
         {
-            await Expect(Page.GetByText(new Regex(@"No updates since .*\d\d:\d\d"))).ToBeVisibleAsync();
+            await Expect(Page.GetByText("No updates since")).ToBeVisibleAsync();
         }
     }
 

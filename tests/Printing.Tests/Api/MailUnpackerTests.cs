@@ -185,6 +185,8 @@ public sealed class MailUnpackerTests
 
     private sealed class ExhaustedStream : MemoryStream
     {
+#pragma warning disable MA0012 // The test needs the runtime's own exception.
         public override int Read(byte[] buffer, int offset, int count) => throw new InsufficientMemoryException();
+#pragma warning restore MA0012
     }
 }

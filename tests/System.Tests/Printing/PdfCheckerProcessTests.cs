@@ -89,6 +89,7 @@ public sealed class PdfCheckerProcessTests : IDisposable
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            UseShellExecute = false,
             WorkingDirectory = _scratch.Folder,
         };
         using var checker = new PdfChecker(Process.Start(start)!);
