@@ -162,6 +162,25 @@ public sealed class PrintPageTests
     }
 
     [Fact]
+    public async Task File_DeletedElsewhere_LosesItsPin()
+    {
+        await using var api = await PrintTestSetup.StartApiAsync();
+        await PrintTestSetup.CreateMemberAndTerminalAsync(api);
+        await using var phone = await Phone.CreateAsync();
+        var page = await PrintPage.OpenAsync(phone, api, cameras: 0);
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
+        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.WithPageCount(1)));
+        await page.ExpectTextAsync(".expiry", "Valid until");
+        using var other = api.CreateClient(admin: false);
+
+        var file = $"/print/file/{await page.Pins.InnerTextAsync()}?surname=Ivanov&number=1015000";
+        using var deleted = await other.DeleteAsync(file.ToUri(), Cancellation);
+
+        deleted.EnsureSuccessStatusCode();
+        await page.ExpectTextAsync(".file", "This file is no longer available.");
+    }
+
+    [Fact]
     public async Task Files_PrintedByScanningTheCode_CanBeCancelledAndDeleted()
     {
         await using var api = await PrintTestSetup.StartApiAsync();

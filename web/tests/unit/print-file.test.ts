@@ -449,7 +449,7 @@ describe('my files', () => {
   it('drop files that the API has deleted', async () => {
     addSavedFile({ pin: 'AB12CD', name: 'a', expiresAt: now + 1 }, now);
     const file = FileUpload.fromExistingPin(service, loadSavedFiles(now)[0]!);
-    server.found = { ...refused(404), code: 'pin_unknown' };
+    server.found = { ...refused(404), code: 'files_unknown' };
     await file.refresh();
     expect(file.phase).toBe('removed');
     expect(loadSavedFiles(now)).toEqual([]);
