@@ -390,6 +390,8 @@ export class ScanEvaluator {
 
   private async decideLocally(db: ActorsDb, stored: CheckedCertificate): Promise<ScanResult> {
     const { clockState } = this.session;
+    // This small write might fit, but the phone has missed the other doors' scans since its storage filled up.
+    if (this.session.isStorageFull) return { ...stored, tone: 'unchecked', reason: 'storage-full' };
     const checked = { ...stored, reliesOnClock: this.reliesOnClock(stored) };
     if (checked.reliesOnClock && isClockDoubt(clockState))
       return { ...checked, tone: 'unchecked', reason: `clock-${clockState}` };

@@ -73,6 +73,13 @@ describe('a phone whose storage is full', () => {
     expect(countEntries()).toBe(0);
   });
 
+  it('decides nothing offline from old data, even if the scan itself would fit', async () => {
+    room = Infinity;
+    scanner.session.isStorageFull = true;
+    setOffline(true);
+    expect(await scan()).toMatchObject({ tone: 'unchecked', reason: 'storage-full' });
+  });
+
   it('knows its entries offline once it has room, even after a reload', async () => {
     await scan();
     room = Infinity;
