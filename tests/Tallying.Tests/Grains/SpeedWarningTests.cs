@@ -119,6 +119,15 @@ public sealed class SpeedWarningTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Sync_FloodOfExitsOfAnAbsentAttendee_IsNotAllStored()
+    {
+        await FloodAsync(() => _world.CreateScan(_ticket) with { Type = TallyEventType.Exit, Answer = ScanAnswer.Ask });
+
+        Assert.Equal(150, await CountRowsAsync());
+        await WaitForWarningAsync();
+    }
+
+    [Fact]
     public async Task Sync_DuringAFloodOfRefusals_StillDecidesAndStoresWhatChangesPresence()
     {
         var other = await _world.CreateCertificateAsync();
