@@ -187,6 +187,12 @@ public sealed class DateChangeTests(SharedCluster shared) : IClassFixture<Shared
 
         var statuses = await Task.WhenAll(changes.Select(Grain.ChangeDateAsync));
 
+        // A change in progress holds its new places twice, so the session may have looked full to the others.
+        foreach (var index in Enumerable.Range(0, statuses.Length).Where(i => statuses[i] == ChangeDateStatus.Full))
+        {
+            statuses[index] = await Grain.ChangeDateAsync(changes[index]);
+        }
+
         var refused = Array.IndexOf(statuses, ChangeDateStatus.ShareReached);
         Assert.Equal(50, (await CountTicketsAsync())[2]);
         await CleanUpAndReloadAsync();
