@@ -72,6 +72,7 @@ public sealed partial class ConsoleState(
     private long? _pollingSince;
     private ClaimsPrincipal _user = new();
     private bool _isConnected;
+    private bool _wasDisconnected;
     private DateTimeOffset _activityRecordedAt;
     private (string Path, TimeZoneInfo Zone)? _timeZoneScope;
     private PageContext? _page;
@@ -177,15 +178,20 @@ public sealed partial class ConsoleState(
 
     public override Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken)
     {
-        // Polling pauses without a connection, so the figures are old when it returns.
         _isConnected = true;
-        _ = RefreshDueAsync();
+        if (_wasDisconnected)
+        {
+            // Polling pauses without a connection, so the figures are old by now.
+            _ = RefreshDueAsync();
+        }
+
         return Task.CompletedTask;
     }
 
     public override Task OnConnectionDownAsync(Circuit circuit, CancellationToken cancellationToken)
     {
         _isConnected = false;
+        _wasDisconnected = true;
         return Task.CompletedTask;
     }
 

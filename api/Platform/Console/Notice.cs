@@ -8,6 +8,8 @@ public sealed class Notice(string text, NoticeTone tone)
 {
     public string Text => text;
 
+    public NoticeTone Tone => tone;
+
     public string StyleClass =>
         tone switch
         {

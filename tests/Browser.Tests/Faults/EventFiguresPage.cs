@@ -42,16 +42,3 @@ public abstract class EventFiguresPage(string path) : ConsolePageUnderFault
         Assert.Equal("first", await _campaign.ScanAsync(_reader, id, Cancellation));
     }
 }
-
-/// <summary>An event's <i>Live</i> page.</summary>
-public sealed class LivePage() : EventFiguresPage(path: "")
-{
-    protected override ILocator LocateFigure(int attendees) =>
-        Page.GetByRole(AriaRole.Link, new() { Name = $"Arrived {attendees}", Exact = true });
-}
-
-/// <summary>An event's attendance list.</summary>
-public sealed class AttendanceListPage() : EventFiguresPage("/roll?state=present")
-{
-    protected override ILocator LocateFigure(int attendees) => Staff.Row().Nth(attendees - 1);
-}

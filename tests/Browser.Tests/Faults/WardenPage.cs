@@ -23,7 +23,13 @@ public sealed class WardenPage : ConsolePageUnderFault
         response.EnsureSuccessStatusCode();
 
         await SignInAsync("/console/permits/lookup");
-        await AskAsync(ValidNumber);
+
+        // An impatient second tap must not change the answer.
+        var field = Staff.MainContent.Locator("[type=search]");
+        await field.FillAsync(ValidNumber);
+        await field.EvaluateAsync("field => { field.form.requestSubmit(); field.form.requestSubmit(); }");
+        await Expect(Staff.MainContent.Locator("h2.good")).ToBeVisibleAsync();
+        await Expect(Staff.MainContent.Locator("[type=submit]")).ToBeEnabledAsync();
         await Expect(Staff.MainContent.Locator("h2.good")).ToHaveTextAsync("Valid");
     }
 
