@@ -57,7 +57,8 @@ internal sealed partial class CertificateGrain(
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             var row = await BuildRowAsync(scan, rules);
-            var isLogged = !scan.IsOverAllowance || row.Scan.IsAlwaysLogged || row.Counts is not null;
+            var undoesPassage = !row.Scan.IsPassage && row.Counts is not null;
+            var isLogged = !scan.IsOverAllowance || row.Scan.IsAlwaysLogged || undoesPassage;
             if (isLogged && await AppendAsync(row) is { } position)
             {
                 _passages.Apply(row);
