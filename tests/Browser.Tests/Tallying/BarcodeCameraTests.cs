@@ -37,7 +37,7 @@ public sealed class BarcodeCameraTests
 
         // The case of a barcode matters, so this one is unknown.
         var unknown = await phone.ScanAsync(offline.TypedBarcode.ToUpperInvariant());
-        Assert.StartsWith("refused:", unknown, StringComparison.Ordinal);
+        Assert.StartsWith("unchecked:", unknown, StringComparison.Ordinal);
         Assert.Contains("may have been sold since the last sync", unknown, StringComparison.Ordinal);
 
         phone.GoOnline();

@@ -31,6 +31,30 @@ public sealed class SilentServerTests
     }
 
     [Fact]
+    public async Task Tick_WhenTheApiDoesNotRespond_IsUnconfirmedUntilTheResponseArrives()
+    {
+        await using var api = await ApiProcess.StartAsync(Cancellation);
+        using var door = await CampaignClient.CreateAsync(api, "concert", Cancellation);
+        await door.AddCertificateAsync("Ada Lovelace", Cancellation);
+        await using var phone = await Phone.CreateAsync();
+        await phone.OpenAsync("en-GB", cameras: 0);
+        var page = new ReaderPage(phone);
+        await page.OpenAsync(await door.AddReaderAsync("Bus", Cancellation, holdsNames: true));
+        await page.WaitUntilReadyForOfflineUseAsync();
+        await phone.Page.Locator("#open-roll").ClickAsync();
+        var row = phone.Page.Locator("#roll-list > li:has-text('Ada Lovelace')");
+        await row.WaitForAsync();
+
+        await api.FreezeAsync();
+        await row.ClickAsync();
+        await page.ExpectResultAsync("unconfirmed");
+        await api.ResumeAsync();
+
+        await Assertions.Expect(phone.Page.Locator("#answer-word")).ToBeHiddenAsync();
+        await Assertions.Expect(phone.Page.GetByLabel("Undo, Ada Lovelace")).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task Scan_AfterAnUnansweredQuestion_IsDecidedOfflineUntilTheApiResponds()
     {
         await using var api = await ApiProcess.StartAsync(Cancellation);

@@ -9,6 +9,7 @@ import {
 } from '../shared/certificate';
 import { estimateApiTime } from '../shared/clock';
 import {
+  checkRoom,
   openDatabase,
   runWithDatabase,
   type ActorsDb,
@@ -389,10 +390,11 @@ export class ScanEvaluator {
   }
 
   private async decideLocally(db: ActorsDb, stored: CheckedCertificate): Promise<ScanResult> {
-    const { clockState } = this.session;
-    // This small write might fit, but the phone has missed the other doors' scans since its storage filled up.
-    if (this.session.isStorageFull) return { ...stored, tone: 'unchecked', reason: 'storage-full' };
-    const checked = { ...stored, reliesOnClock: this.reliesOnClock(stored) };
+    const { clockState, isStorageFull: wasFull } = this.session;
+    // One scan might fit into a full storage. Even with room, the phone has missed what the other doors have seen.
+    if (wasFull) await checkRoom(db);
+    const incomplete = stored.incomplete === true || wasFull;
+    const checked = { ...stored, incomplete, reliesOnClock: this.reliesOnClock(stored) };
     if (checked.reliesOnClock && isClockDoubt(clockState))
       return { ...checked, tone: 'unchecked', reason: `clock-${clockState}` };
     const record = await recordLocalScan(

@@ -112,7 +112,8 @@ export class ScanResultView {
   show(result: ScanResult, reader: StoredReader, now: number): void {
     if (isAcceptedTick(result)) {
       // The note or question of this tick is settled. The refusal of an earlier tick stays until it has been read.
-      if (this.hasChosen || this.result?.attempt === result.attempt) this.dismiss();
+      const isSameTicket = this.result?.certificate?.certificate === result.certificate?.certificate;
+      if (this.hasChosen || isSameTicket) this.dismiss();
       this.hasChosen = false;
       return;
     }

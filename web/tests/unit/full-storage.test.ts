@@ -73,11 +73,21 @@ describe('a phone whose storage is full', () => {
     expect(countEntries()).toBe(0);
   });
 
-  it('decides nothing offline from old data, even if the scan itself would fit', async () => {
+  it('decides nothing offline while only a small write fits, and then warns that its data is old', async () => {
     room = Infinity;
     scanner.session.isStorageFull = true;
     setOffline(true);
+    const put = Reflect.get(IDBObjectStore.prototype, 'put');
+    const largeWrites = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(function (
+      this: IDBObjectStore,
+      ...parameters
+    ) {
+      if (parameters[1] === 'room') throw new DOMException('Full.', 'QuotaExceededError');
+      return put.apply(this, parameters);
+    });
     expect(await scan()).toMatchObject({ tone: 'unchecked', reason: 'storage-full' });
+    largeWrites.mockRestore();
+    expect(await scan()).toMatchObject({ tone: 'admitted', incomplete: true });
   });
 
   it('knows its entries offline once it has room, even after a reload', async () => {
