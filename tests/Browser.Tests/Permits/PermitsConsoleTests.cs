@@ -141,7 +141,8 @@ public sealed class PermitsConsoleTests
         await desk.ClickAsync("Exécuter maintenant", schedule);
         await desk.SubmitDialogAsync();
         await schedule.GetByText("Dernières exécutions").ClickAsync();
-        await Expect(schedule).ToContainTextAsync("Réussie en");
+        await Expect(schedule).ToContainTextAsync("Terminée après");
+        await Expect(schedule).ToContainTextAsync("créés mais pas envoyés");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-schedules");
 
         await desk.ClickAsync("Rapports");

@@ -57,6 +57,9 @@ public sealed partial class PrintLimitTests
         await page.ExpectTextAsync("#selection-words", "4 sheets");
         await GuessUntilRateLimitedAsync(api);
 
+        // A neighbour's wrong PINs do not block an upload, even once the member's own files are no longer exempt.
+        await page.ChooseFilesAsync(("letter.pdf", PdfBuilder.WithPageCount(1)));
+        await page.ExpectTextAsync("#selection-words", "2 files");
         await page.PrintAsync(
             (string)(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]!
         );
@@ -64,28 +67,22 @@ public sealed partial class PrintLimitTests
         // The page shows the wait in minutes or seconds, depending on how much of the rate-limit window remains.
         await Expect(phone.Page.Locator("#print-problem")).ToContainTextAsync(WaitTimePattern());
         await page.SaveScreenshotAsync("print-too-many");
-        await phone.Page.Locator("#print-close").ClickAsync();
-
-        // An upload is rate limited too, and the page offers to retry it.
-        await GuessUntilRateLimitedAsync(api);
-        await page.ChooseFilesAsync(("letter.pdf", PdfBuilder.WithPageCount(1)));
-        await page.ExpectTextInNewestFileAsync(".problem", "Too many wrong PINs or codes from your network");
-        await page.ExpectTextInNewestFileAsync("> .commands", "Try again");
     }
 
     [GeneratedRegex(@"in [0-9]+ minutes?,|in [0-9]+ seconds?[.]", RegexOptions.None, 1_000)]
     private static partial Regex WaitTimePattern();
 
-    /// <summary>Guesses PINs from the same IP address until the rate limit applies.</summary>
+    /// <summary>Uses up the network's wrong PINs, and then those that exempt this member's own files (ADR 20).</summary>
     private static async Task GuessUntilRateLimitedAsync(ApiServer api)
     {
         using var client = api.CreateClient(admin: false);
-        HttpStatusCode status;
-        do
+        var status = HttpStatusCode.NotFound;
+        for (var guess = 0; guess < 10; guess++)
         {
-            using var response = await client.GetAsync("/print/file/NONE00", Cancellation);
+            using var response = await client.GetAsync("/print/file/NONE00?surname=Ivanov", Cancellation);
             status = response.StatusCode;
-        } while (status is HttpStatusCode.NotFound);
+        }
+
         Assert.Equal(HttpStatusCode.TooManyRequests, status);
     }
 }
