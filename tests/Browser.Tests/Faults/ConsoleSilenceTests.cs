@@ -69,6 +69,29 @@ public sealed class ConsoleSilenceTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Refusal_ThatArrivesWhileTheNextNameIsTyped_IsShownWithItsName()
+    {
+        await CheckInAgainWithoutANetworkAsync();
+        await SearchField.FillAsync("Grace Hop");
+        _network.RestoreTraffic();
+
+        await Expect(_staff.Dialog.GetByText("Ada Lovelace")).ToBeVisibleAsync();
+        await _staff.ClickAsync("Cancel");
+        await Expect(_staff.MainContent.Locator("section[aria-label='Ada Lovelace']")).ToBeHiddenAsync();
+    }
+
+    [Fact]
+    public async Task Refusal_ThatArrivesAfterTheNextSearch_IsStillReported()
+    {
+        await CheckInAgainWithoutANetworkAsync();
+        await SearchAsync("Grace Hopper");
+        _network.RestoreTraffic();
+
+        await Expect(LocateResult("Grace Hopper")).ToBeVisibleAsync();
+        await Expect(_staff.StatusNotice.GetByText("Nothing was recorded for Ada Lovelace")).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task Questions_ThatArriveTogether_EndWithTheAnswerToTheLast()
     {
         await Expect(SearchField).ToBeVisibleAsync();
@@ -99,6 +122,16 @@ public sealed class ConsoleSilenceTests : IAsyncLifetime
         _network.RestoreTraffic();
         await Expect(_staff.Row()).ToHaveCountAsync(1);
         await Expect(_staff.Row("Grace")).ToBeVisibleAsync();
+    }
+
+    private async Task CheckInAgainWithoutANetworkAsync()
+    {
+        await SearchAsync("Ada Lovelace");
+        await _staff.ClickAsync("Check in");
+        await Expect(_staff.StatusNotice).ToContainTextAsync("Checked in");
+        await Expect(_staff.MainContent.Locator("[data-action][aria-disabled]")).ToHaveCountAsync(0);
+        _network.PauseTraffic();
+        await _staff.ClickAsync("Check in");
     }
 
     private Task ExpectBannerAsync(string text) => Expect(Banner.GetByText(text)).ToBeVisibleAsync();

@@ -21,13 +21,17 @@ export function hideAnswerOnInput({ target }: Event): void {
     hidePreviousAnswer(target.form);
 }
 
-/** Hides an answer that arrives when its form already has another text. */
+/**
+ * Hides an answer that arrives when its form already has another text. An answer with a dialog, such as a late
+ * refusal, is shown until that is closed. A hidden modal dialog would block the page.
+ */
 export function hideLateAnswers(): void {
   for (const form of document.querySelectorAll<HTMLFormElement>('form[data-question]')) {
     const text = form.querySelector('input')?.value ?? '';
     for (const answer of findAnswers(form)) {
       const subject = answer.dataset['subject'] ?? text;
-      if (text !== '' && text !== subject) answer.hidden = true;
+      if (answer.querySelector('dialog')) answer.hidden = false;
+      else if (text !== '' && text !== subject) answer.hidden = true;
     }
   }
 }

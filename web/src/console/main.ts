@@ -153,12 +153,12 @@ function startInteractivePage(): void {
   window.addEventListener('click', ignoreSecondClick, { capture: true });
   window.addEventListener('popstate', markReturn);
   new MutationObserver(() => {
+    hideLateAnswers();
     updateDialogs();
     updatePanelFocus();
     revealDialogErrors();
     keepFocusInList();
     restoreDrafts();
-    hideLateAnswers();
     followRender();
   }).observe(document.body, { childList: true, subtree: true });
   startActionMenus();
