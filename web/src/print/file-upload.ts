@@ -288,7 +288,8 @@ export class FileUpload {
     if (this.isRemoved() || pin !== this.pin) return;
     if (result.kind === 'ok') this.applyFileState(result.value, savedOptions);
     // Check the code, because a proxy's 404 must not make the device forget the PIN.
-    else if (result.kind === 'refused' && result.code === 'files_unknown') return this.handleDeleted(this.pin);
+    else if (result.kind === 'refused' && result.code === 'files_unknown')
+      return this.handleDeleted(this.pin);
     const isLimited = result.kind === 'refused' && result.status === 429;
     this.pollProblem = isLimited ? this.toProblem('change', result) : null;
     this.onChange();
