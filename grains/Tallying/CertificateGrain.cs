@@ -57,8 +57,7 @@ internal sealed partial class CertificateGrain(
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             var row = await BuildRowAsync(scan, rules);
-            var undoesPassage = !row.Scan.IsPassage && row.Counts is not null;
-            var isLogged = !scan.IsOverAllowance || row.Scan.IsAlwaysLogged || undoesPassage;
+            var isLogged = !scan.IsOverAllowance || RefusalAllowance.IsExempt(row, _state.State);
             if (isLogged && await AppendAsync(row) is { } position)
             {
                 _passages.Apply(row);

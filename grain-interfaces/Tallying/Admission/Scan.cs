@@ -34,7 +34,7 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="IsOverAllowance">
 /// Whether the reader has used up its allowance of events that change nothing. The scan is then answered as usual, but
-/// logged only if it <see cref="IsAlwaysLogged"/> or undoes a passage. This flag is not saved in the scan log.
+/// logged only if it can change who is present. This flag is not saved in the scan log.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan")]
 public sealed record Scan(
@@ -60,12 +60,6 @@ public sealed record Scan(
 )
 {
     public string ZoneId => Zone ?? Tallying.Zone.MainId;
-
-    /// <summary>
-    /// Whether the scan is logged whatever the reader's allowance. An exit that was answered online with "not inside"
-    /// is a refusal like any other.
-    /// </summary>
-    public bool IsAlwaysLogged => IsPassage && (Offline || Answer != ScanAnswer.Absent);
 
     /// <summary>
     /// Whether a person went through the door. That is true for an admitted entry, and for any exit with a certificate

@@ -118,13 +118,30 @@ public sealed class SpeedWarningTests : IAsyncLifetime
         await WaitForWarningAsync();
     }
 
-    [Fact]
-    public async Task Sync_FloodOfExitsOfAnAbsentAttendee_IsNotAllStored()
+    [Theory]
+    [InlineData(ScanAnswer.Ask, false)]
+    [InlineData(ScanAnswer.Left, false)]
+    [InlineData(ScanAnswer.Left, true)]
+    [InlineData(ScanAnswer.Unconfirmed, true)]
+    public async Task Sync_FloodOfExitsOfAnAbsentAttendee_IsNotAllStored(ScanAnswer answer, bool isOffline)
     {
-        await FloodAsync(() => _world.CreateScan(_ticket) with { Type = TallyEventType.Exit, Answer = ScanAnswer.Ask });
+        await FloodAsync(() => CreateExit(_ticket) with { Answer = answer, Offline = isOffline });
 
         Assert.Equal(150, await CountRowsAsync());
         await WaitForWarningAsync();
+    }
+
+    [Fact]
+    public async Task Sync_DuringAFloodOfRefusals_StoresAnExitWhoseEntryArrivesLater()
+    {
+        var entry = _world.CreateScan(_ticket) with { Answer = ScanAnswer.Admitted, Offline = true };
+        await FloodAsync(CreateRefusal);
+        var before = await CountRowsAsync();
+
+        await _world.ScanAsync(_reader, CreateExit(_ticket) with { Answer = ScanAnswer.Left, Offline = true });
+        await _world.ScanAsync(_reader, entry);
+
+        Assert.Equal(before + 2, await CountRowsAsync());
     }
 
     [Fact]
@@ -169,6 +186,8 @@ public sealed class SpeedWarningTests : IAsyncLifetime
 
         Assert.Equal(240, await CountRowsAsync());
     }
+
+    private ScanReport CreateExit(Guid ticket) => _world.CreateScan(ticket) with { Type = TallyEventType.Exit };
 
     private ScanReport CreateRefusal() =>
         _world.CreateScan(Guid.Empty) with

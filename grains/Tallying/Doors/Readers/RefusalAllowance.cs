@@ -1,7 +1,8 @@
 namespace Actors.Tallying.Doors;
 
 /// <summary>
-/// Bounds the log rows of one reader that change nothing: refusals, unknown tickets, resolutions and rejected undos.
+/// Bounds the log rows of one reader that change nothing: refusals, unknown tickets, resolutions, rejected undos and
+/// exits of attendees who were not inside.
 /// </summary>
 /// <remarks>
 /// It is a token bucket that fills as fast as people can walk through one door, also while the reader is offline, so
@@ -17,6 +18,18 @@ internal sealed class RefusalAllowance(int perMinute)
 
     private double _rows = InitialMinutes * perMinute;
     private DateTimeOffset? _filledAt;
+
+    /// <summary>Returns whether a row is logged even if its reader has used up the allowance.</summary>
+    /// <param name="before">The certificate's state without the row.</param>
+    public static bool IsExempt(TallyRow row, AdmissionState before) =>
+        row.Scan switch
+        {
+            // The entry may still be on an offline phone, so a ticket's first exit is kept even without an effect.
+            { Type: TallyEventType.Exit, IsPassage: true } => row.Decision.Effect is ScanEffect.CheckedOut
+                || before.GetVisit(row.Scan.ZoneId).LastExit is null,
+            { Type: TallyEventType.Undo } => row.Counts is not null,
+            _ => row.Scan.IsPassage,
+        };
 
     /// <param name="createdAt">When the reader was created, or null if that is unknown.</param>
     public bool IsUsedUp(DateTimeOffset? createdAt, DateTimeOffset now)

@@ -100,8 +100,8 @@ internal sealed partial class SpeedMonitor(
     /// <summary>Undos count too, because undoing genuine entries makes their tickets usable again.</summary>
     private static bool ChangesPresence(ScanResponse response) =>
         response
-            is { Stored.IsAlwaysLogged: true }
-                or { Decision.Effect: ScanEffect.CheckInUndone or ScanEffect.CheckOutUndone };
+            is { Stored: { Type: TallyEventType.Seen, IsPassage: true } }
+                or { Decision.Effect: ScanEffect.CheckedOut or ScanEffect.CheckInUndone or ScanEffect.CheckOutUndone };
 
     private async Task SaveSpeedWarningAsync(SpeedWarning warning)
     {
