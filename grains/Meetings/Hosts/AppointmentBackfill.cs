@@ -1,6 +1,6 @@
 namespace Actors.Meetings;
 
-/// <summary>Lists the hosts and guests of the meetings that version 2.0 created or that a restore changed.</summary>
+/// <summary>Lists the hosts and guests of the meetings that a restore changed.</summary>
 internal sealed class AppointmentBackfill(
     AppointmentStore appointments,
     IGrainFactory grains,
