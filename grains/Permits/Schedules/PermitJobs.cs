@@ -101,7 +101,7 @@ public sealed class PermitJobs(
             FetchDossiersJob => await FetchDossiersAsync(cancellationToken),
             CleanupJob => new(await DeleteExpiredPermitsAsync(today, cancellationToken)),
             EvaluateAlertsJob => new(await EvaluateAlertsAsync(cancellationToken)),
-            MailAlertsJob => CheckMailServer(new(await MailAlertsAsync(cancellationToken))),
+            MailAlertsJob => CheckMailServer(await MailAlertsAsync(cancellationToken)),
             MonthlyReportsJob => CheckMailServer(
                 await reportJobs.MailMonthlyReportsAsync(since, month, cancellationToken)
             ),
@@ -152,11 +152,24 @@ public sealed class PermitJobs(
         );
     }
 
-    private Task<long> MailAlertsAsync(CancellationToken cancellationToken) =>
-        KeysetPaging.FanOutAsync(
+    private async Task<JobResult> MailAlertsAsync(CancellationToken cancellationToken)
+    {
+        RunNote? note = null;
+        var sent = await KeysetPaging.FanOutAsync(
             alerts.ReadPagesAsync(new AlertFilter(IsOpen: true, Mail: AlertMail.ToSend), cancellationToken),
             FanOut.DefaultLimit,
-            async alert => await grains.GetDossierGrain(alert.Key).MailAlertAsync(alert.Code) is AlertMail.Sent,
+            async alert =>
+            {
+                var mail = await grains.GetDossierGrain(alert.Key).MailAlertAsync(alert.Code);
+                if (mail is AlertMail.Blocked)
+                {
+                    note = RunNote.AlertMailsBlocked;
+                }
+
+                return mail is AlertMail.Sent;
+            },
             cancellationToken
         );
+        return new(sent, note);
+    }
 }

@@ -12,4 +12,5 @@ internal enum RunNote
     DashboardEmpty,
     NoReportRecipient,
     NoMailServer,
+    AlertMailsBlocked,
 }

@@ -26,6 +26,10 @@ public static class RunNoteTexts
                 "The emails were queued but not sent, because no mail server is set up. Ask your administrator to "
                     + "set one up."
             ),
+            RunNote.AlertMailsBlocked => Translatable(
+                "Some applicants were not emailed, because they have no valid address or the decision is too old. "
+                    + "Contact them from the list of alerts."
+            ),
             _ => Verbatim(stored),
         };
 }

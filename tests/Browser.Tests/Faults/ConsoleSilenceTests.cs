@@ -36,6 +36,43 @@ public sealed class ConsoleSilenceTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Silence_ForFourSecondsOfThePagesClock_IsReported()
+    {
+        var clock = _staff.Page.Clock;
+        await clock.InstallAsync();
+        await _staff.Page.ReloadAsync();
+        await Expect(SearchField).ToBeVisibleAsync();
+        await Expect(Banner).ToBeHiddenAsync();
+
+        // The clock then stands still, so SignalR's own timeout of 30 seconds cannot be what reports it.
+        await clock.PauseAtAsync(TimeProvider.System.GetUtcNow().UtcDateTime.AddSeconds(10));
+        _network.PauseTraffic();
+        await clock.RunForAsync(4_000);
+
+        await ExpectBannerAsync("Check this device’s connection");
+    }
+
+    [Fact]
+    public async Task Answer_AfterAKeystrokeThatWasTakenBack_IsShown()
+    {
+        await Expect(SearchField).ToBeVisibleAsync();
+        await _staff.Page.EvaluateAsync(
+            """
+            () => new MutationObserver((_, observer) => {
+              // The server has started to search, and has replaced the previous answer with an empty one.
+              if (!document.querySelector('[data-subject="Ada Lovelace"]')) return;
+              observer.disconnect();
+              document.querySelector('main [type=search]').dispatchEvent(new Event('input', { bubbles: true }));
+            }).observe(document.body, { childList: true, subtree: true })
+            """
+        );
+
+        await SearchAsync("Ada Lovelace");
+
+        await Expect(LocateResult("Ada Lovelace")).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task CheckIn_ThatIsLostWithItsConnection_IsNeitherASuccessNorAFailure()
     {
         await SearchAsync("Ada Lovelace");
@@ -48,6 +85,7 @@ public sealed class ConsoleSilenceTests : IAsyncLifetime
         _network.RestoreTraffic();
 
         await Expect(_staff.Page.GetByText("The connection was interrupted.")).ToBeVisibleAsync();
+        await Expect(_staff.Page.GetByText("Ada Lovelace · Check in")).ToBeVisibleAsync();
         await Expect(Banner).ToBeHiddenAsync();
         await Expect(_staff.StatusNotice).ToHaveTextAsync("");
         await _staff.ClickAsync("Check in");

@@ -94,7 +94,7 @@ public static class FaultTable
         public static TheoryData<Fault, string> Cells =>
             [
                 (NetworkSilent, "The server is not answering"),
-                (NetworkRefused, "Typed codes need an internet connection"),
+                (NetworkRefused, "Typed codes need the server"),
                 (ActorsStopped, "The server is not answering"),
                 (DatabaseStopped, "The server is not answering"),
                 (StorageFull, "This device’s storage is full"),

@@ -31,6 +31,7 @@ public sealed class WardenPage : ConsolePageUnderFault
         await Expect(Staff.MainContent.Locator("h2.good")).ToBeVisibleAsync();
         await Expect(Staff.MainContent.Locator("[type=submit]")).ToBeEnabledAsync();
         await Expect(Staff.MainContent.Locator("h2.good")).ToHaveTextAsync("Valid");
+        await Expect(Staff.MainContent.GetByText("Result as of")).ToBeVisibleAsync();
     }
 
     protected override Task AskAgainAsync(Fault fault) =>
@@ -44,7 +45,12 @@ public sealed class WardenPage : ConsolePageUnderFault
 
     protected override async Task ExpectRecoveryAsync(Fault fault)
     {
-        await AskAsync(MadeUpNumber);
+        // After a lost connection, the page repeats the question by itself.
+        if (fault is Fault.SignInExpired or Fault.DatabaseStopped)
+        {
+            await AskAsync(MadeUpNumber);
+        }
+
         await Expect(Staff.MainContent.GetByText($"No permit has the number “{MadeUpNumber}”.")).ToBeVisibleAsync();
         await AssertNotShownAsync("Valid");
     }

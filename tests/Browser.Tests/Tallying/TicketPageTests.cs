@@ -40,18 +40,17 @@ public sealed class TicketPageTests
     [Fact]
     public async Task Ticket_AsTimePasses_UpdatesItsValidityWarning()
     {
-        var api = await SharedServer.GetAsync();
-        using var campaign = await api.CreateCampaignAsync("day-ticket");
-        var (uuid, _) = await campaign.AddCertificateAsync("Amara Okafor", Cancellation, TimeSpan.FromDays(1));
-        using var admin = api.CreateClient();
-        var saved = await admin.GetFromJsonAsync<JsonNode>($"/qrcode/day-ticket/get-certificate/{uuid}", Cancellation);
+        var clock = new ServerClock();
+        await using var api = await TestApi.StartAsync(clock);
+        var url = await IssueDayTicketAsync(api);
         await using var browser = await SharedBrowser.NewContextAsync(new() { Locale = "en-GB" });
         var page = await browser.NewPageAsync();
         var warning = page.Locator(".validity h2:visible");
         var now = TimeProvider.System.GetUtcNow().UtcDateTime;
 
-        await page.Clock.SetFixedTimeAsync(now.AddDays(-2));
-        await page.GotoAsync((string)saved!["data"]!["ticket_url"]!);
+        clock.Advance(TimeSpan.FromDays(-2));
+        await page.Clock.SetFixedTimeAsync(clock.GetUtcNow().UtcDateTime);
+        await page.GotoAsync(url);
         await Expect(warning).ToHaveTextAsync("This ticket is not valid yet");
         await page.AssertAccessibleAndResponsiveAsync("ticket-early");
 
@@ -61,5 +60,44 @@ public sealed class TicketPageTests
         await page.Clock.SetFixedTimeAsync(now.AddDays(2));
         await Expect(warning).ToHaveTextAsync("This ticket has expired");
         await page.AssertAccessibleAndResponsiveAsync("ticket-expired");
+    }
+
+    [Theory]
+    [InlineData(-400, true)]
+    [InlineData(400, true)]
+    [InlineData(-400, false)]
+    public async Task Ticket_OnADeviceWithAWrongDate_ShowsNoWarning(int days, bool isOnline)
+    {
+        var url = await IssueDayTicketAsync(await SharedServer.GetAsync());
+        await using var browser = await SharedBrowser.NewContextAsync(new() { Locale = "en-GB" });
+        var page = await browser.NewPageAsync();
+        await page.GotoAsync(url);
+        await Expect(page.GetByText("Saved on this device")).ToBeVisibleAsync();
+
+        // Show both warnings until the script decides, so that the test can wait for that.
+        await page.AddInitScriptAsync(
+            """
+            new MutationObserver((_, observer) => {
+              if (!document.querySelector('.validity p')) return;
+              observer.disconnect();
+              for (const warning of document.querySelectorAll('.validity h2')) warning.hidden = false;
+            }).observe(document, { childList: true, subtree: true });
+            """
+        );
+        await page.Clock.SetFixedTimeAsync(TimeProvider.System.GetUtcNow().UtcDateTime.AddDays(days));
+        await browser.SetOfflineAsync(!isOnline);
+        await page.ReloadAsync();
+
+        await Expect(page.Locator(".validity h2[hidden]")).ToHaveCountAsync(2);
+    }
+
+    private static async Task<string> IssueDayTicketAsync(ApiServer api)
+    {
+        var slug = TestApi.NewCampaignSlug();
+        using var campaign = await api.CreateCampaignAsync(slug);
+        var (uuid, _) = await campaign.AddCertificateAsync("Amara Okafor", Cancellation, TimeSpan.FromDays(1));
+        using var admin = api.CreateClient();
+        var saved = await admin.GetFromJsonAsync<JsonNode>($"/qrcode/{slug}/get-certificate/{uuid}", Cancellation);
+        return (string)saved!["data"]!["ticket_url"]!;
     }
 }

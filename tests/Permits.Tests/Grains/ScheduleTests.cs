@@ -190,6 +190,23 @@ public sealed class ScheduleTests
     }
 
     [Fact]
+    public async Task AlertMailJob_ThatRunsTooLateForItsEmails_SaysSo()
+    {
+        await using var world = await PermitWorld.StartAsync(options =>
+            options.AlertMailsCron = PermitJobs.DisabledCron
+        );
+        await world.SaveDossierAsync(
+            new SampleDossier().WithState("closed", world.Now).WithDates(s_firstOfJanuary, ends: null)
+        );
+        world.Advance(TimeSpan.FromDays(3));
+
+        var run = await world.RunScheduleAsync(PermitJobs.MailAlertsJob);
+
+        Assert.Equal(0, run.Done);
+        Assert.Contains("were not emailed", RunNoteTexts.Describe(run.Note!).ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Reports_AreMailedOnceForEachRevision()
     {
         await using var world = await PermitWorld.StartAsync();

@@ -40,7 +40,7 @@ let silentBeats = 0;
 /** What an HTTP request found since the circuit last answered. */
 let probedCause: Cause | undefined;
 /** The last action, until the circuit has confirmed that it has finished. */
-let unconfirmedAction: Event | undefined;
+let unconfirmedAction: { readonly name: string; readonly isTick: boolean } | undefined;
 
 /** Called by the circuit when it starts. */
 export function startHeartbeat(circuit: Heartbeat): void {
@@ -49,9 +49,9 @@ export function startHeartbeat(circuit: Heartbeat): void {
 }
 
 /** Records an action that changes data. Without a connection it is not sent, so a checkbox must not change. */
-export function trackAction(action: Event): void {
-  if (isOffline()) action.preventDefault();
-  else unconfirmedAction = action;
+export function trackAction(event: Event, control: Element): void {
+  if (isOffline()) event.preventDefault();
+  else unconfirmedAction = { name: nameAction(control), isTick: control instanceof HTMLInputElement };
 }
 
 /** Asks at once instead of at the next beat, because a render may show that an action has ended or a load has failed. */
@@ -107,6 +107,13 @@ export async function startBlazor(): Promise<void> {
       reconnectionHandler: { onConnectionDown: reconnect, onConnectionUp: () => undefined },
     },
   });
+}
+
+/** Returns a text such as "Ada Lovelace · Check in". The page may show another person by the time it is needed. */
+function nameAction(control: Element): string {
+  const button = control instanceof HTMLFormElement ? control.querySelector('[type=submit]') : control;
+  const subject = control.closest('section[aria-label]')?.ariaLabel;
+  return [subject, button?.ariaLabel ?? button?.textContent.trim()].filter(Boolean).join(' · ');
 }
 
 const isOffline = (): boolean => rootClasses.contains('offline');
@@ -176,9 +183,10 @@ async function reconnect(): Promise<void> {
     if (!response || response.status >= 500) continue;
 
     // Blazor would not take back a tick that it has never received.
-    const mayHaveLostTick = unconfirmedAction?.target instanceof HTMLInputElement;
+    const mayHaveLostTick = unconfirmedAction?.isTick === true;
     if (!response.ok || mayHaveLostTick || !(await Blazor.reconnect().catch(() => false))) {
-      if (unconfirmedAction) rememberWarning('interrupted');
+      // The name can be a person's, and after a sign-out someone else may sign in.
+      if (unconfirmedAction) rememberWarning('interrupted', response.ok ? unconfirmedAction.name : '');
       return location.reload();
     }
 
@@ -188,7 +196,7 @@ async function reconnect(): Promise<void> {
 
 function resume(): void {
   // What was sent over the previous connection may be lost, and its answer never comes.
-  if (unconfirmedAction) showWarning('interrupted');
+  if (unconfirmedAction) showWarning('interrupted', unconfirmedAction.name);
   unconfirmedAction = undefined;
   isAsking = false;
   silentBeats = 0;

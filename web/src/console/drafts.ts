@@ -14,27 +14,35 @@ const loadDrafts = (): Drafts => JSON.parse(sessionData.getItem(getStorageKey('d
 const storeDrafts = (drafts: Drafts): boolean =>
   sessionData.setItem(getStorageKey('drafts'), JSON.stringify(drafts));
 const getDraftName = (field: HTMLInputElement): string => field.form?.dataset['draft'] ?? '';
+const isQuestion = (form: HTMLFormElement | null): boolean => form?.matches('[data-question]') === true;
 
 /**
  * Saves a field's value in its form's draft. The field moves to the end of the draft, so the draft lists the
  * fields in the order they were edited. They are restored in that order, because changing one field may reset
  * another.
  */
-export function saveDraft({ target }: Event): void {
+export function saveDraft({ target }: Pick<Event, 'target'>): void {
   const field = target as HTMLInputElement;
   if (!field.matches(draftFieldSelector)) return;
   const drafts = loadDrafts();
-  const others = Object.entries(drafts[getDraftName(field)] ?? {}).filter(([name]) => name !== field.name);
+  // An edited question has not been asked yet.
+  const obsolete = isQuestion(field.form) ? [field.name, submittedMarker] : [field.name];
+  const others = Object.entries(drafts[getDraftName(field)] ?? {}).filter(
+    ([name]) => !obsolete.includes(name),
+  );
   const value = field.type === 'checkbox' ? field.checked : field.value;
   storeDrafts({ ...drafts, [getDraftName(field)]: Object.fromEntries([...others, [field.name, value]]) });
 }
 
 /**
  * Marks a form's draft as submitted. If the draft is restored later, the form warns that it was already sent.
+ * A question changes nothing, so it is asked again instead.
  */
 export function markDraftSubmitted({ target }: Event): void {
+  const form = target as HTMLFormElement;
+  // A question can be repeated without an edit, and then has no draft yet.
+  if (isQuestion(form)) for (const field of form.elements) saveDraft({ target: field });
   const drafts = loadDrafts();
-  const form = target as HTMLElement;
   const draft = drafts[form.dataset['draft'] ?? ''];
   form.removeAttribute('data-sent');
   form.removeAttribute('data-restored');
@@ -76,12 +84,16 @@ export function restoreDrafts(resend = false): void {
   for (const form of document.querySelectorAll<HTMLFormElement>('form[data-draft]')) {
     const draft = drafts[form.dataset['draft'] ?? ''] ?? {};
     const order = Object.keys(draft);
-    if (markIfNew(form) && order.length > 0)
+    const isNew = markIfNew(form);
+    if (isNew && order.length > 0 && !isQuestion(form))
       form.toggleAttribute(draft[submittedMarker] ? 'data-sent' : 'data-restored');
     const inputs = [...form.querySelectorAll<HTMLInputElement>(draftFieldSelector)];
     for (const field of inputs.sort((a, b) => order.indexOf(a.name) - order.indexOf(b.name))) {
       restoreField(field, draft[field.name], resend);
     }
+    // Without an answer, the question would look as if nothing had been found.
+    const isUnanswered = isQuestion(form) && draft[submittedMarker] === true;
+    if (isUnanswered && (isNew || resend) && form.checkValidity()) form.requestSubmit();
   }
 }
 

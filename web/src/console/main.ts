@@ -114,7 +114,7 @@ function beginAction(event: Event): void {
   const control = (event.target as Element).closest(selector);
   if (!control) return;
   hidePreviousAnswer(control instanceof HTMLFormElement ? control : null);
-  if (!control.matches('[data-question]')) trackAction(event);
+  if (!control.matches('[data-question]')) trackAction(event, control);
 }
 
 /** Once Blazor has stopped, the browser would submit its forms itself, and put what was typed into the URL. */

@@ -8,29 +8,36 @@ type Interruption = 'stopped' | 'interrupted';
 
 const stoppedAtKey = 'console-stopped-at';
 const noticeKey = 'console-recovered';
+const actionKey = 'console-recovered-action';
 /** A page that stops again this soon waits for the user, so that it cannot reload in a loop. */
 const minReloadIntervalMs = 60_000;
 
 /** Reloads the page when Blazor stops, and then warns against repeating the last action. */
 export function startRecovery(): void {
   const notice = byId('recovered');
-  showWarning(sessionData.getItem(noticeKey) as Interruption | null);
+  showWarning(sessionData.getItem(noticeKey) as Interruption | null, sessionData.getItem(actionKey) ?? '');
   sessionData.removeItem(noticeKey);
+  sessionData.removeItem(actionKey);
   notice.querySelector('button')?.addEventListener('click', () => showWarning(null));
   new MutationObserver(recover).observe(byId('blazor-error-ui'), { attributeFilter: ['style'] });
 }
 
-/** Warns against repeating the last action, whose outcome is unknown. Null hides the warning. */
-export function showWarning(interruption: Interruption | null): void {
+/**
+ * Warns against repeating the last action, whose outcome is unknown. Null hides the warning.
+ * @param action Names the action and its subject, if they are known.
+ */
+export function showWarning(interruption: Interruption | null, action = ''): void {
   const notice = byId('recovered');
+  byId('recovered-action').textContent = action;
   notice.hidden = interruption === null;
   for (const cause of notice.querySelectorAll<HTMLElement>('[data-when]'))
     cause.hidden = cause.dataset['when'] !== interruption;
 }
 
 /** Makes the page show the warning after its next reload. */
-export function rememberWarning(interruption: Interruption): void {
+export function rememberWarning(interruption: Interruption, action = ''): void {
   sessionData.setItem(noticeKey, interruption);
+  sessionData.setItem(actionKey, action);
 }
 
 /** Returns whether the comments from which Blazor starts have arrived. HTML minifiers remove them. */

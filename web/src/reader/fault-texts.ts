@@ -51,7 +51,7 @@ export function explainFault(fault: ScanFault, now: number): string[] {
     case 'no-answer':
       return [describeSilence()];
     case 'offline-code':
-      return [L('Typed codes need an internet connection. Scan the QR code or search by name.')];
+      return [L('Typed codes need the server, which cannot be reached. Scan the QR code or search by name.')];
     case 'limited-code':
       return [L('Too many attempts. Wait a moment and try again.')];
     case 'unsynced-barcode':

@@ -9,6 +9,7 @@ import {
   explainRefusal,
   formatShortTime,
   getZoneName,
+  isToday,
   type RefusalContext,
 } from './refusal-texts';
 import type { Sheets } from './sheets';
@@ -85,7 +86,7 @@ export class RecentScansView {
     const zone = record.zone ?? reader.zone;
     const context = { rules: reader.rules, zone, ticket: certificate, now };
     const time = formatShortTime(record.time, context);
-    const { tone, icon, text } = describeScan(scan, time, { ...context, now: record.time });
+    const { tone, icon, text } = describeScan(scan, context);
     const name = getName(scan);
     const [type] = tone === 'success' ? createTicketTypeLabel(context.rules, certificate) : [];
     const details = type ? [text, ' · ', type] : [text];
@@ -135,18 +136,21 @@ function getName({ certificate, record }: RecentScan): string {
   return readHolder(certificate?.data).name || L('Ticket');
 }
 
-/** @param context Its time is that of the scan, so that a refusal is explained as it was then. */
-function describeScan(
-  { answer, record, isUndone }: RecentScan,
-  time: string,
-  context: RefusalContext,
-): RowStatus {
+function describeScan({ answer, record, isUndone }: RecentScan, current: RefusalContext): RowStatus {
   if (isUndone) return { tone: 'neutral', icon: 'undone', text: L('Scan undone.') };
+  const time = formatShortTime(record.time, current);
+  const wasToday = isToday(record.time, current);
+  // A refusal is explained as it was at the time of the scan.
+  const context = { ...current, now: record.time };
   switch (answer) {
-    case 'admitted':
-      return { tone: 'success', icon: 'admitted', text: L('Checked in at {time}', { time }) };
-    case 'left':
-      return { tone: 'success', icon: 'left', text: L('Checked out at {time}', { time }) };
+    case 'admitted': {
+      const text = wasToday ? L('Checked in at {time}', { time }) : L('Checked in on {time}', { time });
+      return { tone: 'success', icon: 'admitted', text };
+    }
+    case 'left': {
+      const text = wasToday ? L('Checked out at {time}', { time }) : L('Checked out on {time}', { time });
+      return { tone: 'success', icon: 'left', text };
+    }
     case 'absent':
       return { tone: 'warning', icon: 'left', text: P('scan result', 'No current check-in') };
     case 'ask':

@@ -291,7 +291,7 @@ function describeSearchProblem(problem: OnlineSearchProblem): string | null {
       // The status line says so.
       return null;
     case 'offline':
-      return L('This search needs an internet connection.');
+      return L('This search needs the server, which cannot be reached.');
     case 'limited':
       return L('Too many attempts. Wait a moment and try again.');
     case 'no-answer':
@@ -321,7 +321,7 @@ function describeCodeProblem(problem: ShortCodeProblem): string {
     case 'not-found':
       return L('No ticket has this code. Check it and try again.');
     case 'offline':
-      return L('Typed codes need an internet connection. Scan the QR code or search by name.');
+      return L('Typed codes need the server, which cannot be reached. Scan the QR code or search by name.');
     case 'no-answer':
       return describeSilence();
     case 'limited':

@@ -1,9 +1,12 @@
 // The API renders the ticket page (TicketPage.razor in api/Tallying). This script saves it for offline use, and
 // keeps its validity warnings up to date.
 import { getTicketCacheKey, ticketAssets, ticketCacheName } from '../shared/ticket-cache';
+import { getApiTime, request } from '../ui/http';
 import './ticket.css';
 
 const warningIntervalMs = 5_000;
+const maxFreshAgeMs = 60_000;
+const clockTimeoutMs = 3_000;
 
 /** Returns once the ticket can be reopened without a network. */
 async function saveTicket(key: string): Promise<void> {
@@ -36,15 +39,24 @@ function waitUntilActive(registration: ServiceWorkerRegistration): Promise<void>
 }
 
 /** A saved copy or an open tab can be days old, so the ticket may have become valid or expired since. */
-function updateValidityWarnings(): void {
-  const now = Date.now();
+function updateValidityWarnings(renderedAt: number): void {
+  // Without a network, a device clock that is behind cannot be corrected. The page is not from the future, though.
+  const now = Math.max(getApiTime(), renderedAt);
   for (const warning of document.querySelectorAll<HTMLElement>('.validity h2')) {
     warning.hidden = now < Number(warning.dataset.from) || now >= Number(warning.dataset.until);
   }
 }
 
-updateValidityWarnings();
-setInterval(updateValidityWarnings, warningIntervalMs);
+async function followValidity(renderedAt: number): Promise<void> {
+  // Either the page is a saved copy, or the device's clock is wrong. Any response has the API's time.
+  if (Math.abs(Date.now() - renderedAt) > maxFreshAgeMs)
+    await request('/_ticket/ticket.js', { method: 'HEAD', timeoutMs: clockTimeoutMs });
+  updateValidityWarnings(renderedAt);
+  setInterval(() => updateValidityWarnings(renderedAt), warningIntervalMs);
+}
+
+const validity = document.querySelector<HTMLElement>('[data-rendered-at]');
+if (validity) void followValidity(Number(validity.dataset.renderedAt));
 
 // Only the page of a valid ticket has this note.
 const savedNote = document.getElementById('saved');

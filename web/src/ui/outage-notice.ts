@@ -34,7 +34,7 @@ export class OutageNotice implements RequestObserver {
     if (isStale && updatedAt !== null)
       sentences.push(L('Not updated since {time}.', { time: formatSince(updatedAt) }));
     if (outage !== 'service') sentences.push(L('Check your connection.'));
-    if (isStale) sentences.push(L('This page keeps trying.'));
+    if (isStale) sentences.push(L('This page will update by itself.'));
     return sentences.join(' ');
   }
 
