@@ -168,6 +168,19 @@
       href: architecture.md
     - name: Design decisions
       href: decisions.md
+      items:
+        - name: Tallying
+          href: ../grains/Tallying/decisions.md
+        - name: Printing
+          href: ../grains/Printing/decisions.md
+        - name: Meetings
+          href: ../grains/Meetings/decisions.md
+        - name: Notifications
+          href: ../grains/Notifications/decisions.md
+        - name: Permits
+          href: ../grains/Permits/decisions.md
+        - name: Platform
+          href: ../grains/Platform/decisions.md
     - name: Translating
       href: translating.md
     - name: Report a vulnerability
