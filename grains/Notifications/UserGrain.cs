@@ -1,6 +1,10 @@
 namespace Actors.Notifications;
 
-/// <inheritdoc cref="IUserGrain"/>
+/// <summary>Owns a user's devices and preferences, and plans the deliveries of the user's notifications.</summary>
+/// <remarks>
+/// Every change is stored before the answer, and a failed write deactivates the grain. The notifications and their
+/// deliveries are unbounded, so they are rows, which <see cref="UserInbox"/> reads and writes.
+/// </remarks>
 internal sealed class UserGrain(
     [PersistentState(UserState.Name)] IPersistentState<UserState> state,
     NotificationStore notifications,
@@ -19,14 +23,13 @@ internal sealed class UserGrain(
     /// </summary>
     private DateTimeOffset _erasedAt = DateTimeOffset.MinValue;
 
+    private DateTimeOffset _activityRecordedAt = DateTimeOffset.MinValue;
+
     private string UserId => this.GetPortalId();
 
-    private UserRegistration Registration => field ??= new(state, this, UserId, users, time);
+    private List<StoredDevice> Devices => state.State.Devices;
 
-    private UserDevices Devices => field ??= new(state, this, UserId, Registration, deliveries, time);
-
-    private UserInbox Inbox =>
-        field ??= new(state, UserId, Registration, notifications, deliveries, messages, GrainFactory, time, logger);
+    private UserInbox Inbox => field ??= new(UserId, notifications, deliveries, messages, GrainFactory, time, logger);
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -34,14 +37,146 @@ internal sealed class UserGrain(
         return Task.CompletedTask;
     }
 
+    public async Task<DeviceInfo> SubscribeDeviceAsync(SubscribeDevice command)
+    {
+        await RecordActivityAsync();
+        var (devices, subscribed, gone) = DeviceRules.Subscribe(
+            Devices,
+            command,
+            UserState.MaxDevices,
+            time.GetUtcNow()
+        );
+
+        // Point pending deliveries at the new subscription before saving the device. If the device were saved first, a
+        // crash could leave its deliveries addressed to the old subscription.
+        var target = DeliveryPlan.GetTarget(UserId, subscribed);
+        await deliveries.UpdatePendingTargetAsync(UserId, subscribed.Id, target, CancellationToken.None);
+        var endpoint = command.Subscription.Endpoint;
+        await deliveries.SetEndpointOwnerAsync(UserId, subscribed.Id, endpoint, CancellationToken.None);
+        await StoreDevicesAsync(devices);
+        foreach (var device in gone)
+        {
+            await CleanUpRemovedDeviceAsync(device.Id);
+        }
+
+        return DeviceRules.ToInfo(subscribed, lastSuccess: null);
+    }
+
+    public async Task<ImmutableArray<DeviceInfo>> GetDevicesAsync()
+    {
+        if (Devices.Count == 0)
+        {
+            return [];
+        }
+
+        var successes = await deliveries.ListLastSuccessesAsync(UserId, CancellationToken.None);
+        return
+        [
+            .. Devices.Select(device =>
+                DeviceRules.ToInfo(device, successes.FirstOrDefault(success => success.Device == device.Id)?.At)
+            ),
+        ];
+    }
+
+    public Task<bool> HasDeviceAsync(string device) => Task.FromResult(FindDevice(device) is not null);
+
+    public Task<DateTimeOffset?> FindDeliveryTimeAsync(string device, string origin, DateTimeOffset now) =>
+        Task.FromResult(
+            FindDevice(device) is { } known ? DeliveryPlan.FindDeliveryTime(state.State, known, origin, now) : null
+        );
+
+    public async Task<DeviceInfo?> ChangeDeviceAsync(ChangeDevice command)
+    {
+        if (FindDevice(command.Id) is not { } device)
+        {
+            return null;
+        }
+
+        await RecordActivityAsync();
+        await StoreDeviceAsync(DeviceRules.ApplyChange(device, command));
+        if (command.IsOn is false)
+        {
+            await deliveries.CancelPendingAsync(UserId, device.Id, CancellationToken.None);
+        }
+
+        if (command.Preferences is not null)
+        {
+            await RescheduleHeldDeliveriesAsync();
+        }
+
+        return (await GetDevicesAsync()).Single(changed => changed.Id == command.Id);
+    }
+
+    public async Task<int> RemoveDevicesAsync(string? device)
+    {
+        if (device is null && state.State.Expired is not null)
+        {
+            await this.StoreAsync(state, state.State with { Expired = null });
+        }
+
+        var gone = Devices.FindAll(known => device is null || known.Id == device);
+        if (gone.Count > 0)
+        {
+            await StoreDevicesAsync(Devices.Where(known => !gone.Contains(known)));
+        }
+
+        foreach (var known in gone)
+        {
+            await CleanUpRemovedDeviceAsync(known.Id);
+        }
+
+        return gone.Count;
+    }
+
+    public async Task RemoveStaleDeviceAsync(string device, string endpoint)
+    {
+        if (FindDevice(device) is not { } known)
+        {
+            // The device is already removed, but a crash may have interrupted its cleanup.
+            await CleanUpRemovedDeviceAsync(device);
+        }
+        else if (known.Subscription.Endpoint == endpoint)
+        {
+            await RemoveDevicesAsync(device);
+        }
+    }
+
+    public async Task ExpireDeviceAsync(string device, string endpoint)
+    {
+        if (FindDevice(device)?.Subscription.Endpoint == endpoint)
+        {
+            var expired = (state.State.Expired ?? []).Append(device).TakeLast(UserState.MaxDevices);
+            await this.StoreAsync(state, state.State with { Expired = [.. expired] });
+        }
+
+        await RemoveStaleDeviceAsync(device, endpoint);
+    }
+
+    public Task<ImmutableArray<string>> GetExpiredDevicesAsync() =>
+        Task.FromResult<ImmutableArray<string>>([.. state.State.Expired ?? []]);
+
+    public Task<bool> HasEndpointWithDifferentSecretAsync(PushSubscription subscription) =>
+        Task.FromResult(Devices.Exists(device => DeviceRules.HasEndpointWithDifferentSecret(device, subscription)));
+
+    public async Task RecordRejectionAsync(string device, int status)
+    {
+        if (FindDevice(device) is { } known)
+        {
+            await StoreDeviceAsync(DeviceRules.AddStrike(known, status, time.GetUtcNow()));
+        }
+    }
+
+    public Task<TestNotificationOutcome> SendTestNotificationAsync(string device, NotificationContent content) =>
+        Inbox.SendTestAsync(FindDevice(device), content);
+
     public Task<PushPreferences> GetPreferencesAsync() =>
         Task.FromResult(state.State.Preferences ?? new PushPreferences([], Quiet: null));
 
     public async Task SetPreferencesAsync(PushPreferences preferences)
     {
-        await Registration.RecordActivityAsync();
+        await RecordActivityAsync();
         await this.StoreAsync(state, state.State with { Preferences = preferences });
-        await Devices.RescheduleHeldDeliveriesAsync();
+        await RescheduleHeldDeliveriesAsync();
     }
 
     public async Task<ImmutableArray<string>> NotifyAsync(NotifyUser command)
@@ -52,18 +187,40 @@ internal sealed class UserGrain(
             return [];
         }
 
-        return await Inbox.AddAsync(command, replacementKey: null);
+        return await Inbox.AddAsync(state.State, command, replacementKey: null);
     }
 
-    public Task<bool> HasDeviceAsync(string device) => Task.FromResult(Devices.Find(device) is not null);
+    public async Task<NotificationPage> ListNotificationsAsync(ListNotifications command)
+    {
+        var page = await Inbox.ListAsync(command);
+        if (state.RecordExists || !page.Items.IsEmpty)
+        {
+            // A user without devices who reads the list must stay in their groups.
+            await RecordActivityAsync();
+        }
 
-    public Task<DateTimeOffset?> FindDeliveryTimeAsync(string device, string origin, DateTimeOffset now) =>
-        Task.FromResult(
-            Devices.Find(device) is { } known ? DeliveryPlan.FindDeliveryTime(state.State, known, origin, now) : null
-        );
+        return page;
+    }
 
-    public Task<TestNotificationOutcome> SendTestNotificationAsync(string device, NotificationContent content) =>
-        Inbox.SendTestAsync(Devices.Find(device), content);
+    public async Task<NotificationStatus> MarkNotificationAsync(
+        string notification,
+        NotificationMark mark,
+        string? device
+    )
+    {
+        await RecordActivityIfStoredAsync();
+        return await Inbox.MarkAsync(state.State, notification, mark, device);
+    }
+
+    public async Task<NotificationStatus> MarkShownAsync(string notification, string device)
+    {
+        await RecordActivityIfStoredAsync();
+        var isKnown = await deliveries.MarkShownAsync(notification, device, time.GetUtcNow(), CancellationToken.None);
+        return isKnown ? NotificationStatus.Done : NotificationStatus.Unknown;
+    }
+
+    public Task<bool> ReplaceNotificationAsync(string key, NotificationContent content) =>
+        Inbox.ReplaceAsync(state.State, key, content);
 
     public async Task<bool> EraseAsync()
     {
@@ -72,7 +229,7 @@ internal sealed class UserGrain(
 
         // A second activation of this grain may have created the state.
         await state.ReadStateAsync();
-        await Registration.DeleteStateAsync();
+        await DeleteStateAsync();
 
         // Keep the delivery rows until the queues have dropped them. They tell a repeated call which queues to ask.
         await userData.CancelDeliveriesAsync(UserId, CancellationToken.None);
@@ -98,44 +255,76 @@ internal sealed class UserGrain(
         }
         else if (await users.FindLastActivityAsync(UserId, CancellationToken.None) < cutoff)
         {
-            await Devices.RemoveAsync(device: null);
-            await Registration.DeleteStateAsync();
+            await RemoveDevicesAsync(device: null);
+            await DeleteStateAsync();
             DeactivateOnIdle();
         }
     }
-
-    public Task<DeviceInfo> SubscribeDeviceAsync(SubscribeDevice command) => Devices.SubscribeAsync(command);
-
-    public Task<ImmutableArray<DeviceInfo>> GetDevicesAsync() => Devices.ListAsync();
-
-    public Task<DeviceInfo?> ChangeDeviceAsync(ChangeDevice command) => Devices.ChangeAsync(command);
-
-    public Task<int> RemoveDevicesAsync(string? device) => Devices.RemoveAsync(device);
-
-    public Task RemoveStaleDeviceAsync(string device, string endpoint) => Devices.RemoveStaleAsync(device, endpoint);
-
-    public Task ExpireDeviceAsync(string device, string endpoint) => Devices.ExpireAsync(device, endpoint);
-
-    public Task<ImmutableArray<string>> GetExpiredDevicesAsync() => Devices.ListExpiredAsync();
-
-    public Task<bool> HasEndpointWithDifferentSecretAsync(PushSubscription subscription) =>
-        Devices.HasEndpointWithDifferentSecretAsync(subscription);
-
-    public Task RecordRejectionAsync(string device, int status) => Devices.RecordRejectionAsync(device, status);
-
-    public Task<bool> ReplaceNotificationAsync(string key, NotificationContent content) =>
-        Inbox.ReplaceAsync(key, content);
-
-    public Task<NotificationPage> ListNotificationsAsync(ListNotifications command) => Inbox.ListAsync(command);
-
-    public Task<NotificationStatus> MarkNotificationAsync(string notification, NotificationMark mark, string? device) =>
-        Inbox.MarkAsync(notification, mark, device);
-
-    public Task<NotificationStatus> MarkShownAsync(string notification, string device) =>
-        Inbox.MarkShownAsync(notification, device);
 
     public Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId) =>
         Inbox.WatchAsync(subscription, knownActivationId);
 
     public Task UnwatchAsync(PageSubscription subscription) => Inbox.UnwatchAsync(subscription);
+
+    private StoredDevice? FindDevice(string device) => Devices.Find(known => known.Id == device);
+
+    private Task StoreDeviceAsync(StoredDevice device) =>
+        StoreDevicesAsync(Devices.Select(known => known.Id == device.Id ? device : known));
+
+    private Task StoreDevicesAsync(IEnumerable<StoredDevice> devices) =>
+        this.StoreAsync(state, state.State with { Devices = [.. devices] });
+
+    private async Task CleanUpRemovedDeviceAsync(string device)
+    {
+        await deliveries.CancelPendingAsync(UserId, device, CancellationToken.None);
+        await deliveries.RemoveEndpointOwnerAsync(UserId, device, CancellationToken.None);
+    }
+
+    /// <summary>Applies the current quiet hours to the deliveries that earlier ones are holding.</summary>
+    private async Task RescheduleHeldDeliveriesAsync()
+    {
+        var now = time.GetUtcNow();
+        foreach (var device in Devices)
+        {
+            var end = DeliveryPlan.GetQuietHoursEnd(state.State, device, now);
+            await deliveries.RescheduleHeldAsync(UserId, device.Id, end, now, CancellationToken.None);
+        }
+    }
+
+    /// <summary>Lists the user as active. Call it before creating state, so that retention finds the state.</summary>
+    private async Task RecordActivityAsync()
+    {
+        var now = time.GetUtcNow();
+        if ((now - _activityRecordedAt).Duration() >= NotificationRetention.ActivityPrecision)
+        {
+            await users.RecordActivityAsync(UserId, now, CancellationToken.None);
+            _activityRecordedAt = now;
+        }
+    }
+
+    private async Task RecordActivityIfStoredAsync()
+    {
+        if (state.RecordExists)
+        {
+            await RecordActivityAsync();
+        }
+    }
+
+    /// <summary>Deletes the state's row, whose key holds the user ID, and then the rows that list the user.</summary>
+    private async Task DeleteStateAsync()
+    {
+        _activityRecordedAt = DateTimeOffset.MinValue;
+        if (state.RecordExists)
+        {
+            await this.WriteOrDeactivateAsync(async () =>
+            {
+                await state.ClearStateAsync();
+
+                // Reload, so that the activation continues with an empty state and no version.
+                await state.ReadStateAsync();
+            });
+        }
+
+        await users.DeleteAsync(UserId, CancellationToken.None);
+    }
 }

@@ -75,6 +75,19 @@ internal static class DeviceRules
                 : device.Preferences,
         };
 
+    /// <param name="status">The HTTP status with which the push service rejected a message for the device.</param>
+    public static StoredDevice AddStrike(StoredDevice device, int status, DateTimeOffset now) =>
+        device with
+        {
+            Strikes = device.Strikes + 1,
+            LastStatus = status,
+            LastStrike = now,
+        };
+
+    public static bool HasEndpointWithDifferentSecret(StoredDevice device, PushSubscription subscription) =>
+        device.Subscription.Endpoint == subscription.Endpoint
+        && !CryptographicOperations.FixedTimeEquals(device.Subscription.Auth.AsSpan(), subscription.Auth.AsSpan());
+
     /// <param name="lastSuccess">When the push service last accepted a message for the device, or null.</param>
     public static DeviceInfo ToInfo(StoredDevice device, DateTimeOffset? lastSuccess)
     {

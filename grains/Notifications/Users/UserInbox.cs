@@ -2,9 +2,7 @@ namespace Actors.Notifications;
 
 /// <summary>Stores a user's notifications with their deliveries, and pushes changes to the user's open pages.</summary>
 internal sealed class UserInbox(
-    IPersistentState<UserState> state,
     string userId,
-    UserRegistration registration,
     NotificationStore notifications,
     DeliveryStore deliveries,
     MessageStore messages,
@@ -20,11 +18,11 @@ internal sealed class UserInbox(
     private readonly List<DateTimeOffset> _recentTestTimes = [];
 
     /// <returns>The keys of the queues that must be woken.</returns>
-    public async Task<ImmutableArray<string>> AddAsync(NotifyUser command, string? replacementKey)
+    public async Task<ImmutableArray<string>> AddAsync(UserState user, NotifyUser command, string? replacementKey)
     {
         var plan = DeliveryPlan.CreateDeliveries(
             userId,
-            state.State,
+            user,
             command,
             DeliveryRules.GiveUpAfter,
             time.GetUtcNow()
@@ -35,7 +33,7 @@ internal sealed class UserInbox(
             command.Message,
             command.Created,
             command.Content.ValidTo,
-            DeliveryPlan.CreateDeviceSnapshots(state.State.Devices, plan),
+            DeliveryPlan.CreateDeviceSnapshots(user.Devices, plan),
             replacementKey
         );
         var isAdded = await notifications.AddAsync(notification, plan, CancellationToken.None);
@@ -54,7 +52,7 @@ internal sealed class UserInbox(
         return GetQueueKeys(plan);
     }
 
-    public async Task<bool> ReplaceAsync(string key, NotificationContent content)
+    public async Task<bool> ReplaceAsync(UserState user, string key, NotificationContent content)
     {
         var encoded = NotificationContentCodec.Encode(content);
         var earlier = await notifications.FindByReplacementKeyAsync(userId, key, CancellationToken.None);
@@ -67,7 +65,7 @@ internal sealed class UserInbox(
         var id = Guid.NewGuid().ToString("n");
         var now = time.GetUtcNow();
         await AddFinishedMessageAsync(id, content, now);
-        var queues = await AddAsync(new NotifyUser(id, id, content, now, IsBulk: false), key);
+        var queues = await AddAsync(user, new NotifyUser(id, id, content, now, IsBulk: false), key);
         grains.WakeQueues(queues);
         if (earlier is not null)
         {
@@ -125,26 +123,19 @@ internal sealed class UserInbox(
             command.Limit + 1,
             CancellationToken.None
         );
-        if (state.RecordExists || listed.Length > 0)
-        {
-            // A user without devices who reads the list must stay in their groups.
-            await registration.RecordActivityAsync();
-        }
-
         ImmutableArray<NotificationInfo> page = [.. listed.Take(command.Limit).Select(ToInfo)];
         var next = listed.Length > command.Limit ? new NotificationCursor(page[^1].Created, page[^1].Id) : null;
         return new(page, await CountUnreadAsync(), next);
     }
 
-    public async Task<NotificationStatus> MarkAsync(string notification, NotificationMark mark, string? device)
+    public async Task<NotificationStatus> MarkAsync(UserState user, string notification, NotificationMark mark, string? device)
     {
-        await registration.RecordActivityIfStoredAsync();
         var now = time.GetUtcNow();
         var sent = await deliveries.ListAsync(notification, UserState.MaxDevices * 2, CancellationToken.None);
         var mine = sent.Where(delivery => delivery.User == userId).ToList();
         var removals = DeliveryPlan.CreateRemovalDeliveries(
             userId,
-            state.State,
+            user,
             notification,
             mine,
             device,
@@ -171,14 +162,6 @@ internal sealed class UserInbox(
         }
 
         return NotificationStatus.Done;
-    }
-
-    public async Task<NotificationStatus> MarkShownAsync(string notification, string device)
-    {
-        await registration.RecordActivityIfStoredAsync();
-        return await deliveries.MarkShownAsync(notification, device, time.GetUtcNow(), CancellationToken.None)
-            ? NotificationStatus.Done
-            : NotificationStatus.Unknown;
     }
 
     public async Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId)

@@ -19,7 +19,6 @@ public sealed class GrainStateTests
         );
     }
 
-    /// <summary>The three parts of <c>UserGrain</c> are older than this rule (ADR 155).</summary>
     [Fact]
     public void PersistentState_IsHeldOnlyByGrains()
     {
@@ -32,7 +31,17 @@ public sealed class GrainStateTests
                 && field.FieldType.GetGenericTypeDefinition() == typeof(IPersistentState<>)
             select type.Name;
 
-        Assert.Equal(["UserDevices", "UserInbox", "UserRegistration"], holders.Order(StringComparer.Ordinal));
+        Assert.Empty(holders);
+    }
+
+    /// <summary>ADR 155 names the one exception.</summary>
+    [Fact]
+    public void WriteOrDeactivate_IsCalledOnlyByGrains()
+    {
+        var callers = FindFilesContaining(nameof(GrainStateExtensions.WriteOrDeactivateAsync))
+            .Where(file => !file.EndsWith("Grain.cs", StringComparison.Ordinal));
+
+        Assert.Equal(["GrainStateExtensions.cs", "LifecycleTracker.cs"], callers);
     }
 
     private static string[] FindFilesContaining(string text) =>
