@@ -1,5 +1,3 @@
-using System.Reflection;
-using System.Security.Cryptography;
 using Actors.Api.Auth;
 using Microsoft.AspNetCore.Identity;
 
@@ -23,12 +21,12 @@ public sealed class SignInFloodTests
     [InlineData("2001:db8:1:{0:x2}00::1", "2001:db8:2::1", false)]
     public async Task SignIn_WhileStrangersFillTheQueue_Succeeds(string strangers, string address, bool isKnownBrowser)
     {
-        using var salts = new GatedSalts();
-        await using var server = await ApiServer.StartAsync(salts.AddTo);
+        using var hasher = new GatedHasher();
+        await using var server = await ApiServer.StartAsync(hasher.AddTo);
         using var knownBrowser = new StaffBrowser(server.CreateClientFromIpAddress(address));
         using var newBrowser = new StaffBrowser(server.CreateClientFromIpAddress(address));
         await JoinAsync(server, knownBrowser);
-        salts.Gate.Reset();
+        hasher.Gate.Reset();
         var flood = Enumerable
             .Range(0, Math.Max(1, Environment.ProcessorCount / 2) + Capacity + Excess)
             .Select(index => GuessAsync(server, string.Format(CultureInfo.InvariantCulture, strangers, index)))
@@ -44,7 +42,7 @@ public sealed class SignInFloodTests
         }
         finally
         {
-            salts.Gate.Set();
+            hasher.Gate.Set();
         }
 
         await Task.WhenAll(flood);
@@ -70,27 +68,20 @@ public sealed class SignInFloodTests
     /// <summary>
     /// Holds each new password hash until the gate opens. A sign-in to an unknown account computes one.
     /// </summary>
-    private sealed class GatedSalts : RandomNumberGenerator
+    private sealed class GatedHasher()
+        : PasswordHasher<object>(Options.Create(new PasswordHasherOptions { IterationCount = 1 })),
+            IDisposable
     {
         public ManualResetEventSlim Gate { get; } = new(initialState: true);
 
-        public void AddTo(IServiceCollection services) =>
-            services.Configure<PasswordHasherOptions>(hasher =>
-                typeof(PasswordHasherOptions)
-                    .GetProperty("Rng", BindingFlags.Instance | BindingFlags.NonPublic)!
-                    .SetValue(hasher, this)
-            );
+        public void AddTo(IServiceCollection services) => services.AddSingleton<IPasswordHasher<object>>(this);
 
-        public override void GetBytes(byte[] data)
+        public override string HashPassword(object user, string password)
         {
             Gate.Wait();
-            Fill(data);
+            return base.HashPassword(user, password);
         }
 
-        protected override void Dispose(bool disposing)
-        {
-            Gate.Dispose();
-            base.Dispose(disposing);
-        }
+        public void Dispose() => Gate.Dispose();
     }
 }

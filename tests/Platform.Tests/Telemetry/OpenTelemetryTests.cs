@@ -34,7 +34,7 @@ public sealed class OpenTelemetryTests(SharedApiFactory plain)
         Assert.Null(plain.Services.GetService<TracerProvider>());
         Assert.Null(plain.Services.GetService<MeterProvider>());
         Assert.DoesNotContain(plain.Services.GetServices<IOutgoingGrainCallFilter>(), filter =>
-            filter.GetType().Name.StartsWith("Activity", StringComparison.Ordinal)
+            filter.GetType().Assembly == typeof(ClientBuilderExtensions).Assembly
         );
     }
 }

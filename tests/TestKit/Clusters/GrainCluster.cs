@@ -180,7 +180,6 @@ public sealed class GrainCluster : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        DisableConnectionMaintainer();
         ShortenShutdown();
         await StopAsync();
         if (_options.ShareStorageWith is null)
@@ -200,23 +199,6 @@ public sealed class GrainCluster : IAsyncDisposable
         foreach (var services in SiloServices)
         {
             services.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout = TimeSpan.FromSeconds(3);
-        }
-    }
-
-    /// <summary>
-    /// Saves memory by unsubscribing Orleans' <c>SiloConnectionMaintainer</c> from silo status changes. When a silo
-    /// stops, that class starts a ten-second timer, which keeps the silos in memory. If Orleans renames the class,
-    /// this method does nothing and the tests still pass.
-    /// </summary>
-    private void DisableConnectionMaintainer()
-    {
-        foreach (var services in _cluster.Silos.Select(silo => silo.ServiceProvider))
-        {
-            var listeners = services.GetServices<ILifecycleParticipant<ISiloLifecycle>>().OfType<ISiloStatusListener>();
-            foreach (var listener in listeners.Where(listener => listener.GetType().Name is "SiloConnectionMaintainer"))
-            {
-                services.GetRequiredService<ISiloStatusOracle>().UnSubscribeFromSiloStatusEvents(listener);
-            }
         }
     }
 

@@ -26,6 +26,7 @@ internal static class AccountExtensions
         services.AddSingleton<InitialAdminLink>();
         services.AddSingleton<InitialLocale>();
         services.AddSingleton<OwnAccountService>();
+        services.AddSingleton<IPasswordHasher<object>, PasswordHasher<object>>();
         services.AddSingleton<PasswordService>();
         services.AddSingleton<SignInLimiter>();
         services.AddSingleton<TeamService>();

@@ -3,14 +3,13 @@ using Microsoft.AspNetCore.Identity;
 namespace Actors.Api.Auth;
 
 /// <summary>Hashes and verifies passwords. It uses at most half of the processors, so that scans never wait.</summary>
-internal sealed class PasswordService(StaffAccountStore accounts, IOptions<PasswordHasherOptions> options)
+internal sealed class PasswordService(StaffAccountStore accounts, IPasswordHasher<object> hasher)
 {
     private const int MaxQueuedHashes = 64;
 
     /// <summary>Identity's hasher takes a user, but ignores it.</summary>
     private static readonly object s_anyUser = new();
 
-    private readonly PasswordHasher<object> _hasher = new(options);
     private readonly FairQueue _queue = new(Math.Max(1, Environment.ProcessorCount / 2), MaxQueuedHashes);
 
     /// <summary>Checks a new password against the <see cref="PasswordPolicy"/>, and returns its hash.</summary>
@@ -19,7 +18,7 @@ internal sealed class PasswordService(StaffAccountStore accounts, IOptions<Passw
     {
         PasswordPolicy.EnsureAcceptable(password, account);
         using var lease = await AcquireAsync(QueueCaller.ForAccount(account.Id), cancellationToken);
-        return _hasher.HashPassword(s_anyUser, password);
+        return hasher.HashPassword(s_anyUser, password);
     }
 
     /// <summary>Checks a password, and counts a wrong one towards the account's lockout.</summary>
@@ -40,11 +39,11 @@ internal sealed class PasswordService(StaffAccountStore accounts, IOptions<Passw
             || (!isKnownBrowser && !await accounts.TryCountAttemptAsync(account.Id, cancellationToken))
         )
         {
-            _ = _hasher.HashPassword(s_anyUser, password);
+            _ = hasher.HashPassword(s_anyUser, password);
             return false;
         }
 
-        if (_hasher.VerifyHashedPassword(s_anyUser, hash, password) is PasswordVerificationResult.Failed)
+        if (hasher.VerifyHashedPassword(s_anyUser, hash, password) is PasswordVerificationResult.Failed)
         {
             return false;
         }
