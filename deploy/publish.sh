@@ -14,7 +14,7 @@ fail() { echo "publish: $*" >&2; exit 1; }
 step=$1 tag=$2
 version=$(sed -n 's|.*<Version>\(.*\)</Version>.*|\1|p' Directory.Build.props)
 [ "$tag" = "v$version" ] || fail "the tag is $tag, but Directory.Build.props has the version $version. Use v$version."
-[[ ${IMAGE_PREFIX:-} == [!/]*/* ]] || fail "set IMAGE_PREFIX to <registry>/<owner>/actors (see CONTRIBUTING.md)."
+[[ ${IMAGE_PREFIX:-} == [!/]*/* ]] || fail "set IMAGE_PREFIX to <registry>/<owner>/actors (see docs/contribute/release.md)."
 # Unlike GitHub's owners, the names of images must be in lower case.
 prefix=${IMAGE_PREFIX,,}
 targets=(api silo converter)

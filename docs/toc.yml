@@ -181,6 +181,14 @@
           href: ../grains/Permits/decisions.md
         - name: Platform
           href: ../grains/Platform/decisions.md
+    - name: Recipes
+      href: contribute/recipes.md
+    - name: Tests
+      href: contribute/tests.md
+    - name: Add a module
+      href: contribute/add-a-module.md
+    - name: Make a release
+      href: contribute/release.md
     - name: Translating
       href: translating.md
     - name: Report a vulnerability

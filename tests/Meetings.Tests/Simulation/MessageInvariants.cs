@@ -45,7 +45,7 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
         var isFirst = link?.CalendarUid is null;
         link?.CalendarUid ??= entry.Uid;
 
-        // After an outage, an invitee gets the latest email "even if that is a cancellation" (docs/how-to/meetings.md).
+        // After an outage, an invitee gets only the latest email, which can be a cancellation (docs/how-to/meetings.md).
         if (wereDelayed && entry.IsCancelled && link is null)
         {
             var hasEnded = world.Links.Exists(held => !held.IsActive && held.Person.GetEmail() == email.To);

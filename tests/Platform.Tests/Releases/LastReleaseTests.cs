@@ -2,7 +2,7 @@ namespace Actors.Platform.Tests.Releases;
 
 /// <summary>
 /// Checks that this build can read what the last release stored, which the <c>last-release.txt</c> files describe.
-/// CONTRIBUTING.md explains when to update them.
+/// docs/contribute/release.md explains when to update them.
 /// </summary>
 public sealed class LastReleaseTests
 {
