@@ -64,6 +64,51 @@ public sealed class PermitHolderTests(PermitApi api)
         Assert.True(await IsValidAsync($"761004/{permit["checkCode"]}"));
     }
 
+    [Theory]
+    [InlineData(761_007, Born, "Hawken", false)]
+    [InlineData(761_008, Born, "Jelbert", true)]
+    [InlineData(761_009, null, "Kitto", false)]
+    public async Task NewHolder_EndsTheFormerSheetAndQrCode(long number, string? born, string successor, bool isInFile)
+    {
+        var grains = api.Services.GetRequiredService<IGrainFactory>();
+        await grains.GetCampaignGrain("successors").ApplyAsync(new CampaignChange("Successors"));
+        var body = Describe("Tamsin", $"Bolitho {number}", born);
+        body["number"] = number;
+        var permit = await SendAsync(HttpMethod.Post, "/api/permits", body);
+        var formerLink = permit["checkUrl"]!.ToString().Split('#')[1];
+        var dossier = grains.GetDossierGrain($"{permit["id"]}");
+        var formerCode = (await dossier.IssueCertificateAsync("successors")).Certificate!.Id;
+        Assert.True(await IsValidAsync(formerLink));
+
+        if (isInFile)
+        {
+            var row = $"{number},Grace,{successor},{born},2020-01-01,2098-01-01";
+            await ImportAsync(Header + row, "&answers=corrections:transfer");
+        }
+        else
+        {
+            await SendAsync(HttpMethod.Put, $"/api/permits/{permit["id"]}", Describe("Grace", successor, born));
+        }
+
+        Assert.False(await IsValidAsync(formerLink));
+        Assert.True((await grains.GetCertificateGrain(formerCode).GetAsync())!.Revoked);
+        var newCode = (await dossier.IssueCertificateAsync("successors")).Certificate!.Id;
+        Assert.False((await grains.GetCertificateGrain(newCode).GetAsync())!.Revoked);
+    }
+
+    [Fact]
+    public async Task Import_ChangesTheBirthDateOfAPermitWithACheckCode_KeepsItsSheet()
+    {
+        var path = await EnterAsync(761_010, "Lowenna", "Nance");
+        var successor = await SendAsync(HttpMethod.Put, path, Describe("Digory", "Spargo", Born));
+
+        var import = await ImportAsync($"{Header}761010,Digory,Spargo,1961-04-06,2020-01-01,2098-01-01");
+
+        Assert.Equal("""{"updated":1}""", import["counts"]!.ToJsonString());
+        Assert.DoesNotContain("needs_new_sheet", import["warnings"]!.AsArray().Select(item => (string?)item!["code"]));
+        Assert.True(await IsValidAsync(successor["checkUrl"]!.ToString().Split('#')[1]));
+    }
+
     [Fact]
     public async Task Export_OfANewHolder_HasNoTermOrCheckOfTheFormerOne()
     {
@@ -120,7 +165,12 @@ public sealed class PermitHolderTests(PermitApi api)
         Assert.True(await IsValidAsync("761005/1970-01-02"));
     }
 
-    private static JsonObject Describe(string firstName, string lastName, string birthDate, bool? isNewHolder = null) =>
+    private static JsonObject Describe(
+        string firstName,
+        string lastName,
+        string? birthDate,
+        bool? isNewHolder = null
+    ) =>
         new()
         {
             ["firstName"] = firstName,

@@ -105,6 +105,21 @@ public sealed class PermitRegisterTests(PermitApi api)
             (int)(await SendAsync($"/api/permits/imports/{import["id"]}/undo"))["count"]!;
     }
 
+    [Fact]
+    public async Task UndoImport_PermitWithdrawnSince_KeepsItWithdrawn()
+    {
+        const string Rows = Header + "720131,Prideaux,1965-02-03,2020-01-31,2098-01-31";
+        var path = $"/api/permits/{ManualPermits.GetKey(720_131)}";
+        var import = await ImportAsync(Rows);
+        using var withdrawn = await api.SendAsync(HttpMethod.Post, $"{path}/withdraw");
+
+        Assert.Equal(0, (int)(await SendAsync($"/api/permits/imports/{import["id"]}/undo"))["count"]!);
+        await ImportAsync(Rows);
+
+        Assert.Equal("withdrawn", (string?)(await api.GetJsonAsync(path))["status"]);
+        Assert.False(await IsValidAsync(720_131));
+    }
+
     [Theory]
     [InlineData(720_121, "correct")]
     [InlineData(720_122, "renew")]
@@ -366,6 +381,23 @@ public sealed class PermitRegisterTests(PermitApi api)
         using var removed = await api.SendAsync(HttpMethod.Delete, $"{path}/terms/2098-01-02");
         using var only = await api.SendAsync(HttpMethod.Delete, $"{path}/terms/2020-01-01");
         Assert.Equal("only_term", (string?)(await only.ReadJsonAsync())["code"]);
+    }
+
+    [Fact]
+    public async Task Renew_AfterTheQrCodeWasReplacedTwice_ExtendsTheNewestCode()
+    {
+        const string Campaign = """{"campaignId":"replaced"}""";
+        var id = (await SendAsync("/api/permits", Describe("Rosewarne")))["id"];
+        await Grains.GetCampaignGrain("replaced").ApplyAsync(new CampaignChange("Replaced"));
+        var first = await SendAsync($"/api/dossiers/{id}/certificate", Campaign);
+        var second = await SendAsync($"/api/campaigns/replaced/certificates/{first["id"]}/replace");
+        var newest = (Guid)(await SendAsync($"/api/campaigns/replaced/certificates/{second["id"]}/replace"))["id"]!;
+
+        await SendAsync($"/api/permits/{id}/renew", """{"starts":"2098-01-02","ends":"2099-06-01"}""");
+
+        var certificate = (await Grains.GetCertificateGrain(newest).GetAsync())!;
+        Assert.Equal((false, 2099), (certificate.Revoked, certificate.ValidityEnd?.Year));
+        Assert.Equal(newest, (Guid)(await SendAsync($"/api/dossiers/{id}/certificate", Campaign))["id"]!);
     }
 
     [Fact]

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http;
 namespace Actors.Permits.Tests.Grains;
 
 /// <summary>Tests importing dossiers from the GraphQL API of démarche numérique over real HTTP.</summary>
-public sealed class DemarcheTests : IAsyncLifetime
+public sealed class DemarcheTests(SharedCluster cluster) : IClassFixture<SharedCluster>, IAsyncLifetime
 {
     private DemarcheDouble _source = null!;
     private PermitWorld _world = null!;
@@ -15,7 +15,7 @@ public sealed class DemarcheTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _source = await DemarcheDouble.StartAsync();
-        _world = await PermitWorld.StartAsync(settings => settings.ChecksCron = "-", usesRealSource: true);
+        _world = await cluster.CreateWorldAsync();
         await SaveSettingsAsync(DossierMapping.Default);
     }
 

@@ -1,14 +1,16 @@
 namespace Actors.Permits.Tests.Grains;
 
 /// <summary>Tests dossiers and their alerts.</summary>
-public sealed class DossierTests
+public sealed class DossierTests(SharedCluster cluster) : IClassFixture<SharedCluster>
 {
     private static readonly DateOnly s_firstOfJanuary = new(2026, 1, 1);
+
+    private readonly string _campaign = $"permits-{Guid.NewGuid():N}";
 
     [Fact]
     public async Task Save_SameOrOlderVersion_ChangesNothing()
     {
-        await using var world = await PermitWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var dossier = new SampleDossier().WithState("closed", world.Now);
 
         Assert.Equal(SaveDossierStatus.Saved, await world.SaveDossierAsync(dossier));
@@ -42,7 +44,7 @@ public sealed class DossierTests
     [Fact]
     public async Task Alert_CauseIsFixed_ClosesWithAReason_AndReopensIfItRecurs()
     {
-        await using var world = await PermitWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_firstOfJanuary, ends: null);
         await world.SaveDossierAsync(dossier);
         await world
@@ -70,7 +72,7 @@ public sealed class DossierTests
     [Fact]
     public async Task Permit_CorrectedOrWithdrawn_IsUpdatedOrRemoved()
     {
-        await using var world = await PermitWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var dossier = new SampleDossier()
             .WithState("closed", world.Now)
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(30));
@@ -91,19 +93,19 @@ public sealed class DossierTests
     [Fact]
     public async Task PermitQrCode_IsIssuedOnce_AndRevokedWhenTheDossierIsRefused()
     {
-        await using var world = await PermitWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var dossier = new SampleDossier()
             .WithState("closed", world.Now)
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
         await world.SaveDossierAsync(dossier);
         Assert.Equal(
             IssueStatus.UnknownCampaign,
-            (await world.GetDossierGrain(dossier).IssueCertificateAsync("permits")).Status
+            (await world.GetDossierGrain(dossier).IssueCertificateAsync(_campaign)).Status
         );
-        await world.Cluster.Grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
+        await world.Cluster.Grains.GetCampaignGrain(_campaign).ApplyAsync(new CampaignChange("Permis"));
 
-        var issued = await world.GetDossierGrain(dossier).IssueCertificateAsync("permits");
-        var again = await world.GetDossierGrain(dossier).IssueCertificateAsync("permits");
+        var issued = await world.GetDossierGrain(dossier).IssueCertificateAsync(_campaign);
+        var again = await world.GetDossierGrain(dossier).IssueCertificateAsync(_campaign);
         var certificate = world.Cluster.Grains.GetCertificateGrain(issued.Certificate!.Id);
         Assert.Equal((IssueStatus.Issued, issued.Certificate), (again.Status, again.Certificate));
         Assert.Equal(
@@ -127,25 +129,25 @@ public sealed class DossierTests
         bool isRevoked
     )
     {
-        await using var world = await PermitWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var dossier = new SampleDossier()
             .WithState("closed", world.Now)
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
         await world.SaveDossierAsync(dossier);
         var grains = world.Cluster.Grains;
-        await grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
-        var issued = (await world.GetDossierGrain(dossier).IssueCertificateAsync("permits")).Certificate!;
+        await grains.GetCampaignGrain(_campaign).ApplyAsync(new CampaignChange("Permis"));
+        var issued = (await world.GetDossierGrain(dossier).IssueCertificateAsync(_campaign)).Certificate!;
         var tickets = world.Cluster.Services.GetRequiredService<Actors.Tallying.Ticketing.Tickets>();
-        var second = (await tickets.ReplaceAsync("permits", issued.Id))!.Value;
+        var second = (await tickets.ReplaceAsync(_campaign, issued.Id))!.Value;
         if (isTransferred)
         {
             // Earlier versions transferred a permit's ticket like any other.
-            await tickets.ChangeAsync("permits", second, new(Fields: new([], []), Origin: EditOrigin.Permit));
+            await tickets.ChangeAsync(_campaign, second, new(Fields: new([], []), Origin: EditOrigin.Permit));
         }
 
         var third = isTransferred
-            ? (await tickets.TransferAsync("permits", second, new(Name: "Bo Kern"))).Certificate!.Id
-            : (await tickets.ReplaceAsync("permits", second))!.Value;
+            ? (await tickets.TransferAsync(_campaign, second, new(Name: "Bo Kern"))).Certificate!.Id
+            : (await tickets.ReplaceAsync(_campaign, second))!.Value;
         var before = (await grains.GetCertificateGrain(third).GetAsync())!;
 
         await world.SaveDossierAsync(
@@ -161,15 +163,15 @@ public sealed class DossierTests
     [Fact]
     public async Task PermitQrCode_RevokedByStaffBeforeThePermitChanged_CannotBeRevived()
     {
-        await using var world = await PermitWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var dossier = new SampleDossier()
             .WithState("closed", world.Now)
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
         await world.SaveDossierAsync(dossier);
-        await world.Cluster.Grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
-        var issued = (await world.GetDossierGrain(dossier).IssueCertificateAsync("permits")).Certificate!;
+        await world.Cluster.Grains.GetCampaignGrain(_campaign).ApplyAsync(new CampaignChange("Permis"));
+        var issued = (await world.GetDossierGrain(dossier).IssueCertificateAsync(_campaign)).Certificate!;
         var tickets = world.Cluster.Services.GetRequiredService<Actors.Tallying.Ticketing.Tickets>();
-        await tickets.RevokeAsync("permits", issued.Id);
+        await tickets.RevokeAsync(_campaign, issued.Id);
 
         await world.SaveDossierAsync(
             dossier
@@ -177,7 +179,30 @@ public sealed class DossierTests
                 .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(200))
         );
 
-        Assert.Null(await tickets.ReplaceAsync("permits", issued.Id));
+        Assert.Null(await tickets.ReplaceAsync(_campaign, issued.Id));
+    }
+
+    [Fact]
+    public async Task UndoImport_OfAPastEndDate_MakesTheQrCodeValidAgain()
+    {
+        await using var world = await cluster.CreateWorldAsync();
+        var entry = new PermitEntry("Ada", "Veld", new(1990, 1, 1), s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
+        var grain = world.Cluster.Grains.GetDossierGrain(ManualPermits.GetKey(100_001));
+        await grain.EnterAsync(new(entry));
+        await world.Cluster.Grains.GetCampaignGrain(_campaign).ApplyAsync(new CampaignChange("Permis"));
+        var issued = (await grain.IssueCertificateAsync(_campaign)).Certificate!;
+        var certificate = world.Cluster.Grains.GetCertificateGrain(issued.Id);
+        var originalEnd = (await certificate.GetAsync())!.ValidityEnd;
+        var import = Guid.NewGuid();
+        await grain.EnterAsync(new(entry with { Ends = s_firstOfJanuary }, MayReplace: true, ImportId: import));
+        Assert.True((await certificate.GetAsync())!.ValidityEnd < world.Now);
+        Assert.Equal(1, (await world.RunScheduleAsync(PermitJobs.CleanupJob)).Done);
+
+        Assert.True(await grain.UndoImportAsync(import));
+
+        var restored = (await certificate.GetAsync())!;
+        Assert.Equal((false, originalEnd), (restored.Revoked, restored.ValidityEnd));
+        Assert.Equal(entry.Ends, (await world.FindPermitAsync(100_001))!.Ends);
     }
 
     [Fact]
@@ -188,9 +213,9 @@ public sealed class DossierTests
             .WithState("closed", world.Now)
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
         await world.SaveDossierAsync(dossier);
-        await world.Cluster.Grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
+        await world.Cluster.Grains.GetCampaignGrain(_campaign).ApplyAsync(new CampaignChange("Permis"));
 
-        var issued = await world.GetDossierGrain(dossier).IssueCertificateAsync("permits");
+        var issued = await world.GetDossierGrain(dossier).IssueCertificateAsync(_campaign);
 
         var certificate = await world.Cluster.Grains.GetCertificateGrain(issued.Certificate!.Id).GetAsync();
         Assert.Equal("Autorisation Prénom Nom Naissance", string.Join(' ', certificate!.Data.Select(pair => pair.Key)));
@@ -199,14 +224,14 @@ public sealed class DossierTests
     [Fact]
     public async Task IssuePermitQrCode_InAnUnknownCampaign_KeepsTheExistingQrCode()
     {
-        await using var world = await PermitWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var dossier = new SampleDossier()
             .WithState("closed", world.Now)
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
         await world.SaveDossierAsync(dossier);
-        await world.Cluster.Grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
+        await world.Cluster.Grains.GetCampaignGrain(_campaign).ApplyAsync(new CampaignChange("Permis"));
         var grain = world.GetDossierGrain(dossier);
-        var issued = (await grain.IssueCertificateAsync("permits")).Certificate!;
+        var issued = (await grain.IssueCertificateAsync(_campaign)).Certificate!;
 
         var refused = await grain.IssueCertificateAsync("misspelled");
 
@@ -218,7 +243,7 @@ public sealed class DossierTests
     [Fact]
     public async Task Delete_RemovesAlertsAndPermit()
     {
-        await using var world = await PermitWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var dossier = new SampleDossier()
             .WithState("closed", world.Now)
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(800));

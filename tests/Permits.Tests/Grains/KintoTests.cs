@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http;
 namespace Actors.Permits.Tests.Grains;
 
 /// <summary>Tests importing dossiers from a Kinto bucket over real HTTP.</summary>
-public sealed class KintoTests : IAsyncLifetime
+public sealed class KintoTests(SharedCluster cluster) : IClassFixture<SharedCluster>, IAsyncLifetime
 {
     private KintoDouble _kinto = null!;
     private PermitWorld _world = null!;
@@ -11,16 +11,10 @@ public sealed class KintoTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _kinto = await KintoDouble.StartAsync();
-        _world = await PermitWorld.StartAsync(
-            settings =>
-            {
-                settings.Source = _kinto.Address;
-                settings.SourceLogin = "wif";
-                settings.SourcePassword = "sécret";
-                settings.ChecksCron = "-";
-            },
-            usesRealSource: true
-        );
+        _world = await cluster.CreateWorldAsync();
+        _world.Settings.Source = _kinto.Address;
+        _world.Settings.SourceLogin = "wif";
+        _world.Settings.SourcePassword = "sécret";
     }
 
     public async ValueTask DisposeAsync()

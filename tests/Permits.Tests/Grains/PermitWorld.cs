@@ -17,11 +17,15 @@ internal sealed class PermitWorld : IAsyncDisposable
 
     public GrainCluster Cluster { get; }
 
+    public PermitOptions Settings => Cluster.Services.GetRequiredService<IOptions<PermitOptions>>().Value;
+
     public RecordedMails Mails { get; }
 
     public ScriptedDossierSource DossierSource { get; }
 
     public DateTimeOffset Now => Cluster.Services.GetRequiredService<TimeProvider>().GetUtcNow();
+
+    private bool OwnsCluster { get; init; } = true;
 
     /// <param name="configure">Changes the settings.</param>
     /// <param name="usesRealSource">Whether to use a source over HTTP instead of <see cref="DossierSource"/>.</param>
@@ -61,6 +65,9 @@ internal sealed class PermitWorld : IAsyncDisposable
         // With a real source, keep the fake clock still while a test waits. Advancing it would time out the requests.
         return new PermitWorld(cluster, mails, source, usesRealSource ? TimeSpan.Zero : TimeSpan.FromSeconds(5));
     }
+
+    /// <summary>Returns a world on the same cluster. Disposing it leaves the cluster running.</summary>
+    public PermitWorld Share() => new(Cluster, Mails, DossierSource, _clockStep) { OwnsCluster = false };
 
     public IDossierGrain GetDossierGrain(SampleDossier dossier) => Cluster.Grains.GetDossierGrain(dossier.Key);
 
@@ -112,7 +119,7 @@ internal sealed class PermitWorld : IAsyncDisposable
             .. (
                 await Cluster
                     .Services.GetRequiredService<ScheduleRunStore>()
-                    .ListAsync(schedule, 100, TestContext.Current.CancellationToken)
+                    .ListAsync(schedule, int.MaxValue, TestContext.Current.CancellationToken)
             ).Where(run => run.Ended is not null),
         ];
 
@@ -129,5 +136,5 @@ internal sealed class PermitWorld : IAsyncDisposable
         return run!;
     }
 
-    public ValueTask DisposeAsync() => Cluster.DisposeAsync();
+    public ValueTask DisposeAsync() => OwnsCluster ? Cluster.DisposeAsync() : ValueTask.CompletedTask;
 }

@@ -36,60 +36,6 @@ public sealed class PermitSimulationTests : SimulationTests
         };
 
     [Fact]
-    public Task Alert_ClosedDuringAnOutage_IsNotEmailed() =>
-        ReplayAsync(
-            """
-            PermitOffice(MidJune)
-            StopMailServer()
-            SendDossier(AcceptedWithoutEnd, Current, AsFile: true)
-            Wait(ADay)
-            Wait(ADay)
-            SendDossier(Refused, Current, AsFile: true)
-            StartMailServer()
-            """
-        );
-
-    [Fact]
-    public Task UndoImport_PermitWithdrawnSince_KeepsItWithdrawn() =>
-        ReplayAsync(
-            """
-            PermitOffice(MidJune)
-            Import(Ada, Current, Usual)
-            Withdraw(Ada)
-            UndoImport()
-            Import(Ada, Current, Usual)
-            """
-        );
-
-    [Fact]
-    public Task UndoImport_OfAPastEndDate_MakesTheQrCodeValidAgain() =>
-        ReplayAsync(
-            """
-            PermitOffice(MidJune, HasPermits: true)
-            IssueCode(Ada)
-            Import(Ada, Past, Usual)
-            RunJob(ValidityCleaning)
-            UndoImport()
-            ScanCode(Ada)
-            """
-        );
-
-    [Fact]
-    public Task Renew_AfterTheQrCodeWasReplacedTwice_ExtendsTheNewestCode() =>
-        ReplayAsync(
-            """
-            PermitOffice(MidJune, HasPermits: true)
-            IssueCode(Ada)
-            ReplaceCode(Ada)
-            Renew(Ada)
-            IssueCode(Ada)
-            ReplaceCode(Ada)
-            Renew(Ada)
-            ScanCode(Ada)
-            """
-        );
-
-    [Fact]
     public Task QrCode_OfAnExpiredPermit_CannotBeExtendedOrTransferredAtTheEvent() =>
         ReplayAsync(
             """
@@ -117,34 +63,6 @@ public sealed class PermitSimulationTests : SimulationTests
             {steps}
             Restore()
             Wait(ADay)
-            """
-        );
-
-    [Theory]
-    [InlineData("NameSuccessor(Ada)")]
-    [InlineData("NameSuccessor(Ada, InFile: true)")]
-    [InlineData("NameSuccessor(Bob)")]
-    public Task NewHolder_EndsTheFormerSheetAndQrCode(string step) =>
-        ReplayAsync(
-            $"""
-            PermitOffice(MidJune, HasPermits: true)
-            IssueCode(Ada)
-            IssueCode(Bob)
-            {step}
-            IssueCode(Ada)
-            ScanCode(Ada)
-            ScanCode(Bob)
-            """
-        );
-
-    [Fact]
-    public Task Import_ChangesTheBirthDateOfAPermitWithACheckCode_KeepsItsSheet() =>
-        ReplayAsync(
-            """
-            PermitOffice(MidJune, HasPermits: true)
-            NameSuccessor(Ada)
-            Correct(Ada, Current, Usual)
-            Import(Ada, Current, OtherBirthDate)
             """
         );
 
