@@ -4,8 +4,11 @@ namespace Actors.Printing.Tests.Api;
 internal sealed class Guest : IDisposable
 {
     public Guest(Uri server)
+        : this(new HttpClient(new ContractHandler()) { BaseAddress = server }) { }
+
+    public Guest(HttpClient client)
     {
-        Client = new HttpClient(new ContractHandler()) { BaseAddress = server };
+        Client = client;
         Client.DefaultRequestHeaders.Add("X-Guest-Key", Guid.NewGuid().ToString("N"));
     }
 

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace Actors.Printing.Tests.Api;
 
-/// <summary>All guests share the limits, so a test that counts their sheets or files has its own API.</summary>
+/// <summary>A test that counts the sheets or files of all guests, or needs other settings, has its own API.</summary>
 public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>
 {
     private const string NotAMember = "User is not found in trade union list";
@@ -207,16 +207,15 @@ public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>
     [Fact]
     public async Task Upload_ToAFileThatStoppedCounting_IsRefusedAtTheFileLimit()
     {
-        await using var own = await PrintApi.StartAsync();
-        await SetUpGuestsAsync(own, isEnabled: true);
-        using var guest = new Guest(own.BaseAddress);
-        var early = await RegisterEmptyFileAsync(own, guest);
+        await SetUpGuestsAsync(api, isEnabled: true);
+        using var guest = new Guest(api.Server.CreateClientFromIpAddress("192.0.2.7"));
+        var early = await RegisterEmptyFileAsync(api, guest);
 
         // This has the same effect as leaving the file empty for 15 minutes.
-        await own.Server.Services.GetRequiredService<StorageUsageStore>().RemoveAsync(early.Id, Cancellation);
+        await api.Server.Services.GetRequiredService<StorageUsageStore>().RemoveAsync(early.Id, Cancellation);
         for (var count = 1; count < 20; count++)
         {
-            await RegisterEmptyFileAsync(own, guest);
+            await RegisterEmptyFileAsync(api, guest);
         }
 
         await guest.NewFileAsync(pages: 1);

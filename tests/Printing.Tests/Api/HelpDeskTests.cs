@@ -260,6 +260,48 @@ public sealed class HelpDeskTests(PrintApi api)
     }
 
     [Fact]
+    public async Task Cancel_LaterJobWasPrintedElsewhere_ConfirmsTheCancellation()
+    {
+        var (_, file, pin) = await NewMemberWithFileAsync("Hurried");
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        var waiting = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        await PrintAtAnotherKioskAsync(pin);
+
+        await SendExpectingStatusAsync(NoContent, "DELETE", $"{file}/job");
+
+        Assert.False(await kiosk.AcknowledgeAsync(waiting));
+    }
+
+    [Fact]
+    public async Task Cancel_EarlierJobRemainsAndTheLatestIsDone_KeepsShowingTheLatest()
+    {
+        var (_, _, pin) = await NewMemberWithFileAsync("Persistent");
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        await kiosk.AcknowledgeAsync((string)(await kiosk.PrintAsync(pin))["id"]!);
+        await PrintAtAnotherKioskAsync(pin);
+
+        await SendExpectingStatusAsync(Conflict, "DELETE", $"files/{pin}/job", client: api.AnonymousClient);
+
+        Assert.Equal("done", (string?)(await api.DownloadFileAsync(pin)).File["job"]!["state"]);
+        Assert.Equal("done", (string?)(await GetSingleItemAsync("desk/files?search=persistent"))["state"]);
+    }
+
+    [Fact]
+    public async Task File_OptionsChangedWhileAJobWaits_KeepsTheNewSheets()
+    {
+        var (_, _, pin) = await NewMemberWithFileAsync("Undecided");
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        await SendExpectingStatusAsync(OK, "PATCH", $"/print/file/{pin}", new { options = new { copies = 2 } });
+
+        await kiosk.AcknowledgeAsync(job);
+        await kiosk.ReportProgressAsync(job, "done");
+
+        var listed = await GetSingleItemAsync("desk/files?search=undecided");
+        Assert.Equal(("done", 4), ((string)listed["state"]!, (int)listed["sheets"]!));
+    }
+
+    [Fact]
     public async Task Pin_IsShownOnRequest_AndIsNeitherListedNorLogged()
     {
         var (_, file, pin) = await NewMemberWithFileAsync("Forgetful");
@@ -378,6 +420,14 @@ public sealed class HelpDeskTests(PrintApi api)
             $"desk/files/{(await GetSingleItemAsync($"desk/files?search={surname}"))["id"]}",
             pin
         );
+    }
+
+    private async Task PrintAtAnotherKioskAsync(string pin)
+    {
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        Assert.True(await kiosk.AcknowledgeAsync(job));
+        await kiosk.ReportProgressAsync(job, "done");
     }
 
     private async Task<JsonNode> GetSingleItemAsync(string path) =>

@@ -1,14 +1,15 @@
 namespace Actors.Printing.Tests.Grains;
 
 /// <summary>Tests how a terminal's queue treats badges differently from documents.</summary>
-public sealed class BadgeQueueTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class BadgeQueueTests(SharedCluster shared)
 {
     private static readonly TerminalAbilities s_kiosk = new(Acknowledges: true, Reports: true);
 
     [Fact]
     public async Task Connect_AfterALongOutage_CancelsTheWaitingBadgesButNoDocument()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var document = world.CreatePrintRequest();
         var badge = CreateBadge(world);
         await world.Terminal.QueueJobAsync(document);
@@ -26,7 +27,7 @@ public sealed class BadgeQueueTests
     [Fact]
     public async Task Queue_ABadge_KeepsTheQrTokenOnTheScreen()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var screen = new TerminalScreen();
         var shown = (await ConnectAsync(world, screen)).Token;
 
@@ -38,7 +39,7 @@ public sealed class BadgeQueueTests
     [Fact]
     public async Task Queue_AsManyBadgesAsFit_LeavesRoomForADocument()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var status = QueueStatus.Queued;
         while (status is QueueStatus.Queued)
         {
@@ -52,7 +53,7 @@ public sealed class BadgeQueueTests
     private static QueuePrintJob CreateBadge(PrintWorld world)
     {
         var now = world.Cluster.Clock.GetUtcNow();
-        return new BadgeJob(Guid.NewGuid(), "expo", Guid.NewGuid(), PrintWorld.TerminalId, "roll", now).ToCommand();
+        return new BadgeJob(Guid.NewGuid(), "expo", Guid.NewGuid(), world.TerminalId, "roll", now).ToCommand();
     }
 
     private static Task<ConnectOutcome> ConnectAsync(PrintWorld world, TerminalScreen screen) =>

@@ -1,12 +1,13 @@
 namespace Actors.Printing.Tests.Grains;
 
 /// <summary>Tests several new connections of a terminal that is already connected.</summary>
-public sealed class CompetingConnectionTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class CompetingConnectionTests(SharedCluster shared)
 {
     [Fact]
     public async Task Connect_WithSeveralCompetitors_DecidesEachAfterOnePing()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var silent = new TerminalScreen();
         var observer = world.Cluster.Grains.CreateObjectReference<ITerminalObserver>(silent);
         await ConnectAsync(Guid.NewGuid(), isRepeated: false);

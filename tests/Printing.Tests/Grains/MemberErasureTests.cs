@@ -3,59 +3,63 @@ using Actors.Privacy;
 namespace Actors.Printing.Tests.Grains;
 
 /// <summary>Tests that erasure and retention remove a member's data from grains as well as from tables.</summary>
-public sealed class MemberErasureTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class MemberErasureTests(SharedCluster shared)
 {
-    private static readonly string s_memberId = $"{PrintWorld.MemberId}";
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Erase_MemberWhoLeftTheList_IsFoundAndLeavesNoFileOrJob()
     {
-        await using var world = await PrintWorld.StartAsync();
+        await using var cluster = await GrainCluster.StartAsync();
+        var world = await PrintWorld.CreateAsync(cluster, new GrainFaults());
+        var memberId = $"{world.MemberId}";
         var handler = GetHandler(world);
-        var submissions = world.Cluster.Grains.GetPrintSubmissionGrain(PrintWorld.TerminalId);
+        var submissions = world.Cluster.Grains.GetPrintSubmissionGrain(world.TerminalId);
         var earlier = world.CreatePrintRequest();
-        await world.File.FetchForPrintingAsync(PrintWorld.TerminalId);
+        await world.File.FetchForPrintingAsync(world.TerminalId);
         await submissions.SubmitAsync(earlier);
-        await world.Cluster.Grains.GetPrintSubmissionGrain("library").SubmitAsync(world.CreatePrintRequest());
+        await world
+            .Cluster.Grains.GetPrintSubmissionGrain(world.OtherTerminalId)
+            .SubmitAsync(world.CreatePrintRequest());
         await world
             .Cluster.Services.GetRequiredService<Tables>()
             .WriteAsync("DELETE FROM print_member", parameters: null, Cancellation);
 
-        Assert.Equal(s_memberId, Assert.Single(await handler.FindAsync(new("Ada Lovelace"), Cancellation)).Id);
-        Assert.Single(await handler.FindAsync(new("01815"), Cancellation));
-        Assert.Empty(await handler.FindAsync(new("181"), Cancellation));
-        var sections = await handler.ExportAsync(s_memberId, Cancellation);
+        Assert.Equal(memberId, Assert.Single(await handler.FindAsync(new("Ada Lovelace"), Cancellation)).Id);
+        Assert.Single(await handler.FindAsync(new($"0{world.UnionNumber}"), Cancellation));
+        Assert.Empty(await handler.FindAsync(new(world.UnionNumber[..^1]), Cancellation));
+        var sections = await handler.ExportAsync(memberId, Cancellation);
         Assert.Equal(
             ["member", "files", "prints"],
             sections!.Where(section => section.Items.Count > 0).Select(section => section.Name)
         );
-        Assert.Contains((await handler.FindTracesAsync(s_memberId, Cancellation)).Audit, trace =>
-            trace.Subject == PrintAuditSubjects.Member(1)
+        Assert.Contains((await handler.FindTracesAsync(memberId, Cancellation)).Audit, trace =>
+            trace.Subject == PrintAuditSubjects.Member(world.MemberId)
         );
 
-        Assert.True(await handler.EraseAsync(s_memberId, Cancellation));
+        Assert.True(await handler.EraseAsync(memberId, Cancellation));
 
-        Assert.Null(await handler.ExportAsync(s_memberId, Cancellation));
+        Assert.Null(await handler.ExportAsync(memberId, Cancellation));
         Assert.Empty(await handler.FindAsync(new("Ada"), Cancellation));
         Assert.False(await world.Cluster.HasStoredStateAsync(world.File, PrintFileState.Name));
         Assert.False(await world.Cluster.HasStoredStateAsync(world.Quota, "print-quota"));
         Assert.Equal(PrintState.Cancelled, (await world.Terminal.GetJobAsync(earlier.Id))!.Progress.State);
-        Assert.True(await handler.EraseAsync(s_memberId, Cancellation));
+        Assert.True(await handler.EraseAsync(memberId, Cancellation));
     }
 
     [Fact]
     public async Task Retention_AfterThreeYears_LeavesNothingOfTheMemberOrOfAJobAtAnOfflineTerminal()
     {
-        await using var world = await PrintWorld.StartAsync();
-        await world.File.FetchForPrintingAsync(PrintWorld.TerminalId);
+        await using var cluster = await GrainCluster.StartAsync();
+        var world = await PrintWorld.CreateAsync(cluster, new GrainFaults());
+        await world.File.FetchForPrintingAsync(world.TerminalId);
         await world.Terminal.QueueJobAsync(world.CreatePrintRequest());
 
         world.Cluster.Clock.Advance(TimeSpan.FromDays(3 * 365));
 
         await world.Cluster.AdvanceUntilAsync(
-            async () => await GetHandler(world).ExportAsync(s_memberId, Cancellation) is null,
+            async () => await GetHandler(world).ExportAsync($"{world.MemberId}", Cancellation) is null,
             TimeSpan.FromMinutes(1),
             Cancellation
         );
@@ -66,11 +70,12 @@ public sealed class MemberErasureTests
     [Fact]
     public async Task CleanUp_MemberMergedByAnImport_DeletesThePrinterButKeepsTheFile()
     {
-        await using var world = await PrintWorld.StartAsync();
+        await using var cluster = await GrainCluster.StartAsync();
+        var world = await PrintWorld.CreateAsync(cluster, new GrainFaults());
         var services = world.Cluster.Services;
         var printers = services.GetRequiredService<PrinterStore>();
         var id = new string('a', 64);
-        await printers.AddAsync(new PersonalPrinter(id, PrintWorld.MemberId, "ADA", "en", Mail: null), Cancellation);
+        await printers.AddAsync(new PersonalPrinter(id, world.MemberId, "ADA", "en", Mail: null), Cancellation);
         await services
             .GetRequiredService<Tables>()
             .WriteAsync("DELETE FROM print_member", parameters: null, Cancellation);
@@ -84,15 +89,15 @@ public sealed class MemberErasureTests
     [Fact]
     public async Task Export_NumberThatAnotherPersonHadBefore_HasOnlyTheMembersOwnPrinter()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var printers = world.Cluster.Services.GetRequiredService<PrinterStore>();
         var directory = world.Cluster.Services.GetRequiredService<MemberDirectory>();
-        var surname = (await directory.ListAsync([PrintWorld.MemberId], Cancellation))[0].Surname;
-        var own = new PersonalPrinter(new string('a', 64), PrintWorld.MemberId, surname, "en", Mail: null);
+        var surname = (await directory.ListAsync([world.MemberId], Cancellation))[0].Surname;
+        var own = new PersonalPrinter(new string('a', 64), world.MemberId, surname, "en", Mail: null);
         await printers.AddAsync(own, Cancellation);
         await printers.AddAsync(own with { Id = new string('b', 64), Surname = "Babbage" }, Cancellation);
 
-        var sections = await GetHandler(world).ExportAsync(s_memberId, Cancellation);
+        var sections = await GetHandler(world).ExportAsync($"{world.MemberId}", Cancellation);
 
         var printer = Assert.Single(sections!.Single(section => section.Name == "printers").Items);
         Assert.Contains(printer, field => Equals(field.Value, surname));

@@ -3,14 +3,15 @@ namespace Actors.Printing.Tests.Grains;
 /// <summary>
 /// Tests that submitting a print job is idempotent, and that an interrupted submission is later completed or undone.
 /// </summary>
-public sealed class PrintSubmissionTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class PrintSubmissionTests(SharedCluster shared)
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Submit_InterruptedAfterTheTerminalAccepted_LinksTheJobToTheFileLater()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var job = world.CreatePrintRequest();
         world.Faults.FailNextCall(world.File, nameof(IPrintFileGrain.RecordJobAsync));
         Assert.Equal(QueueStatus.Queued, (await GetSubmissionGrain(world).SubmitAsync(job)).Status);
@@ -25,7 +26,7 @@ public sealed class PrintSubmissionTests
     [Fact]
     public async Task Submit_InterruptedBeforeTheTerminalAccepted_FreesTheReservedQuotaLater()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         world.Faults.FailNextCall(world.Terminal, nameof(ITerminalGrain.QueueJobAsync));
         world.Faults.FailNextCall(world.Quota, nameof(IPrintQuotaGrain.ReleaseAsync));
         await Assert.ThrowsAsync<InvalidOperationException>(() =>
@@ -42,12 +43,12 @@ public sealed class PrintSubmissionTests
     [Fact]
     public async Task Recovery_OfAnOlderSubmission_KeepsTheFileLinkedToTheNewerJob()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         world.Faults.FailNextCall(world.File, nameof(IPrintFileGrain.RecordJobAsync));
         await GetSubmissionGrain(world).SubmitAsync(world.CreatePrintRequest());
         world.Cluster.Clock.Advance(TimeSpan.FromSeconds(1));
         var newer = world.CreatePrintRequest();
-        await world.Cluster.Grains.GetPrintSubmissionGrain("library").SubmitAsync(newer);
+        await world.Cluster.Grains.GetPrintSubmissionGrain(world.OtherTerminalId).SubmitAsync(newer);
 
         await RecoverAsync(world);
 
@@ -57,7 +58,7 @@ public sealed class PrintSubmissionTests
     [Fact]
     public async Task Submit_RetriedAfterTheJobEnded_ReservesNoQuota()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var job = world.CreatePrintRequest();
         await GetSubmissionGrain(world).SubmitAsync(job);
         await world.Terminal.CancelJobAsync(job.Id);
@@ -71,7 +72,7 @@ public sealed class PrintSubmissionTests
     [Fact]
     public async Task Submit_FileDeletedMeanwhile_CancelsTheJob()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var job = world.CreatePrintRequest();
         await world.File.DeleteAsync();
 
@@ -82,7 +83,7 @@ public sealed class PrintSubmissionTests
     }
 
     private static IPrintSubmissionGrain GetSubmissionGrain(PrintWorld world) =>
-        world.Cluster.Grains.GetPrintSubmissionGrain(PrintWorld.TerminalId);
+        world.Cluster.Grains.GetPrintSubmissionGrain(world.TerminalId);
 
     private static async Task<Guid?> GetFilesPrintJobIdAsync(PrintWorld world) =>
         (await world.File.GetAsync())!.Job?.Job;

@@ -1,47 +1,51 @@
 namespace Actors.Printing.Tests.Grains;
 
-/// <summary>A test cluster with one member, who has a monthly sheet quota and one uploaded file.</summary>
-internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAsyncDisposable
+/// <summary>A member with a monthly sheet quota and one uploaded file, and two terminals.</summary>
+internal sealed class PrintWorld
 {
-    public const string TerminalId = "hall";
     public const int SheetsInFile = 3;
 
-    /// <summary>The ID of the first member in a new database.</summary>
-    public const long MemberId = 1;
-
-    private const string Pin = "AB12CD";
-    private const string StoredFileName = "stored.pdf";
     private const int MonthlySheetQuota = 10;
 
+    private static int s_count;
+
+    private readonly int _number = Interlocked.Increment(ref s_count);
     private readonly Guid _fileId = Guid.NewGuid();
 
     private DateTimeOffset _fileExpiresAt;
 
-    public GrainCluster Cluster => cluster;
-
-    public GrainFaults Faults => faults;
-
-    public IPrintFileGrain File => cluster.Grains.GetPrintFileGrain(Pin);
-
-    public IPrintQuotaGrain Quota => cluster.Grains.GetPrintQuotaGrain(MemberId);
-
-    public ITerminalGrain Terminal => cluster.Grains.GetTerminalGrain(TerminalId);
-
-    public static async Task<PrintWorld> StartAsync()
+    private PrintWorld(GrainCluster cluster, GrainFaults faults)
     {
-        var filter = new GrainFaults();
-        var started = await GrainCluster.StartAsync(options =>
-            options.ConfigureServices = services => services.AddSingleton<IIncomingGrainCallFilter>(filter)
-        );
-        var world = new PrintWorld(started, filter);
-        var owner = new PrintOwner(MemberId, "ADA", UnionNumber: "1815", StudentNumber: null);
-        await started
-            .Services.GetRequiredService<MemberDirectory>()
-            .AddAsync(new(owner.Surname, owner.UnionNumber, StudentNumber: null), CancellationToken.None);
-        await world.Quota.SetLimitAsync(MonthlySheetQuota);
-        var file = await world.File.ReserveAsync(new(world._fileId, "a.pdf", Source: "", owner, PrintOptions.Default));
-        world._fileExpiresAt = file!.ExpiresAt;
-        await world.File.AttachContentAsync(new(StoredFileName, Pages: SheetsInFile, Bytes: 3));
+        Cluster = cluster;
+        Faults = faults;
+    }
+
+    public GrainCluster Cluster { get; }
+
+    public GrainFaults Faults { get; }
+
+    public long MemberId { get; private set; }
+
+    public string UnionNumber => $"1815{_number:D4}";
+
+    public string TerminalId => $"hall-{_number}";
+
+    public string OtherTerminalId => $"library-{_number}";
+
+    public IPrintFileGrain File => Cluster.Grains.GetPrintFileGrain(Pin);
+
+    public IPrintQuotaGrain Quota => Cluster.Grains.GetPrintQuotaGrain(MemberId);
+
+    public ITerminalGrain Terminal => Cluster.Grains.GetTerminalGrain(TerminalId);
+
+    private string Pin => $"AB{_number:D4}";
+
+    private string StoredFileName => $"stored-{_number}.pdf";
+
+    public static async Task<PrintWorld> CreateAsync(GrainCluster cluster, GrainFaults faults)
+    {
+        var world = new PrintWorld(cluster, faults);
+        await world.AddMemberAndFileAsync();
         return world;
     }
 
@@ -65,5 +69,16 @@ internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAs
             ]
         );
 
-    public ValueTask DisposeAsync() => cluster.DisposeAsync();
+    private async Task AddMemberAndFileAsync()
+    {
+        var member = new NewMember("ADA", UnionNumber, StudentNumber: null);
+        var id = await Cluster.Services.GetRequiredService<MemberDirectory>().AddAsync(member, CancellationToken.None);
+        MemberId = id!.Value;
+        await Quota.SetLimitAsync(MonthlySheetQuota);
+
+        var owner = new PrintOwner(MemberId, member.Surname, UnionNumber, StudentNumber: null);
+        var file = await File.ReserveAsync(new(_fileId, "a.pdf", Source: "", owner, PrintOptions.Default));
+        _fileExpiresAt = file!.ExpiresAt;
+        await File.AttachContentAsync(new(StoredFileName, Pages: SheetsInFile, Bytes: 3));
+    }
 }

@@ -1,16 +1,15 @@
 namespace Actors.Printing.Tests.Grains;
 
 /// <summary>Tests that a member gets reserved quota back even if the first attempt to release it fails.</summary>
-public sealed class SheetReleaseTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class SheetReleaseTests(SharedCluster shared)
 {
     [Fact]
     public async Task QuotaReservation_WhenItsReleaseFails_ExpiresWithinMinutes()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         world.Faults.FailNextCall(world.Quota, nameof(IPrintQuotaGrain.ReleaseAsync));
-        await Assert.ThrowsAsync<InvalidOperationException>(() =>
-            world.File.FetchForPrintingAsync(PrintWorld.TerminalId)
-        );
+        await Assert.ThrowsAsync<InvalidOperationException>(() => world.File.FetchForPrintingAsync(world.TerminalId));
 
         world.Cluster.Clock.Advance(TimeSpan.FromMinutes(3));
 
@@ -20,7 +19,7 @@ public sealed class SheetReleaseTests
     [Fact]
     public async Task CancelJob_WhenTheQuotaReleaseFails_RetriesItOnTheNextTerminalChange()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var job = world.CreatePrintRequest();
         await world.Quota.ReserveAsync([new SheetReservation(job.Files[0].Print, PrintWorld.SheetsInFile)]);
         await world.Terminal.QueueJobAsync(job);

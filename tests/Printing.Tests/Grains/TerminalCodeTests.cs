@@ -1,14 +1,17 @@
 namespace Actors.Printing.Tests.Grains;
 
 /// <summary>Tests a terminal's QR codes, which are generated in advance, valid once and deleted after use.</summary>
-public sealed class TerminalCodeTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class TerminalCodeTests(SharedCluster shared)
 {
     private static readonly TimeSpan s_cleanupDelay = TimeSpan.FromSeconds(1.5);
+
+    private readonly string _terminalId = $"hall-{Guid.NewGuid():N}";
 
     [Fact]
     public async Task QrTokens_AfterUse_AreDeletedFromStorage()
     {
-        await using var cluster = await GrainCluster.StartAsync();
+        var cluster = shared.Cluster;
         var screen = new TerminalScreen();
         var code = await ConnectAsync(cluster, screen);
         var used = new List<string>();
@@ -34,7 +37,7 @@ public sealed class TerminalCodeTests
     [Fact]
     public async Task QrToken_NoLongerDisplayed_IsValidOnlyForTheGracePeriod()
     {
-        await using var cluster = await GrainCluster.StartAsync();
+        var cluster = shared.Cluster;
         var options = cluster.Services.GetRequiredService<IOptions<PrintingOptions>>().Value;
         var (displayTime, gracePeriod) = (
             TimeSpan.FromSeconds(options.QrTokenTtl),
@@ -59,9 +62,31 @@ public sealed class TerminalCodeTests
     }
 
     [Fact]
+    public async Task QrToken_GrainReactivated_IsReplacedWhenItExpires()
+    {
+        var cluster = shared.Cluster;
+        var options = cluster.Services.GetRequiredService<IOptions<PrintingOptions>>().Value;
+        var halfTheDisplayTime = TimeSpan.FromSeconds(options.QrTokenTtl) / 2;
+        var (screen, connection) = (new TerminalScreen(), Guid.NewGuid());
+        var first = await ConnectAsync(cluster, screen, connection);
+        await cluster.DeactivateAllAsync();
+        cluster.Clock.Advance(halfTheDisplayTime);
+        await GetTerminalGrain(cluster)
+            .RenewConnectionAsync(
+                new(connection, TerminalAbilities.None),
+                cluster.Grains.CreateObjectReference<ITerminalObserver>(screen)
+            );
+
+        cluster.Clock.Advance(halfTheDisplayTime);
+
+        Assert.NotEqual(first, (await screen.WaitForQrTokenAsync()).Text);
+        GC.KeepAlive(screen);
+    }
+
+    [Fact]
     public async Task ClaimToken_OutlivesTheDisplayedQrToken_AndAllowsOnePrintBeforeItExpires()
     {
-        await using var cluster = await GrainCluster.StartAsync();
+        var cluster = shared.Cluster;
         var (terminal, screen, lifetime) = (GetTerminalGrain(cluster), new TerminalScreen(), TimeSpan.FromMinutes(10));
         var code = await ConnectAsync(cluster, screen);
         for (var i = 0; i <= 30; i++)
@@ -77,7 +102,7 @@ public sealed class TerminalCodeTests
         Assert.Equal(QueueStatus.Queued, await PrintAsync(cluster, code));
 
         cluster.Clock.Advance(lifetime - TimeSpan.FromSeconds(1));
-        Assert.Equal("hall", await cluster.Grains.GetQrTokenGrain("claim1").FindTerminalAsync());
+        Assert.Equal(_terminalId, await cluster.Grains.GetQrTokenGrain("claim1").FindTerminalAsync());
         Assert.Equal(QueueStatus.Queued, await PrintAsync(cluster, "claim1"));
         Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, "claim1"));
         cluster.Clock.Advance(TimeSpan.FromSeconds(1));
@@ -87,7 +112,7 @@ public sealed class TerminalCodeTests
     [Fact]
     public async Task Job_SentBeforeTheTerminalDeclaredAcknowledgementSupport_CountsAsReceivedOnDownload()
     {
-        await using var cluster = await GrainCluster.StartAsync();
+        var cluster = shared.Cluster;
         var terminal = GetTerminalGrain(cluster);
         var connection = Guid.NewGuid();
         var code = await ConnectAsync(cluster, new TerminalScreen(), connection);
@@ -124,7 +149,7 @@ public sealed class TerminalCodeTests
     [Fact]
     public async Task LastOnlineTime_AfterTheApiProcessDies_IsWhenTheConnectionWasLastRenewed()
     {
-        await using var cluster = await GrainCluster.StartAsync();
+        var cluster = shared.Cluster;
         var (screen, connection) = (new TerminalScreen(), Guid.NewGuid());
         await ConnectAsync(cluster, screen, connection);
         cluster.Clock.Advance(TimeSpan.FromSeconds(20));
@@ -142,9 +167,9 @@ public sealed class TerminalCodeTests
         Assert.Equal(lastRenewal, (await GetTerminalGrain(cluster).GetAsync()).SeenAt);
     }
 
-    private static ITerminalGrain GetTerminalGrain(GrainCluster cluster) => cluster.Grains.GetTerminalGrain("hall");
+    private ITerminalGrain GetTerminalGrain(GrainCluster cluster) => cluster.Grains.GetTerminalGrain(_terminalId);
 
-    private static async Task<string> ConnectAsync(GrainCluster cluster, TerminalScreen screen, Guid? connection = null)
+    private async Task<string> ConnectAsync(GrainCluster cluster, TerminalScreen screen, Guid? connection = null)
     {
         var reference = cluster.Grains.CreateObjectReference<ITerminalObserver>(screen);
         var outcome = await GetTerminalGrain(cluster)
@@ -155,7 +180,7 @@ public sealed class TerminalCodeTests
         return outcome.Token!.Text;
     }
 
-    private static Task<QueueStatus> PrintAsync(GrainCluster cluster, string code, Guid? job = null) =>
+    private Task<QueueStatus> PrintAsync(GrainCluster cluster, string code, Guid? job = null) =>
         GetTerminalGrain(cluster)
             .QueueJobAsync(
                 new QueuePrintJob(

@@ -1,7 +1,8 @@
 namespace Actors.Printing.Tests.Grains;
 
 /// <summary>Tests what is charged and delivered after a printer fails, a silo restarts or a file disappears.</summary>
-public sealed class TerminalOutcomeTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class TerminalOutcomeTests(SharedCluster shared)
 {
     private static readonly TerminalAbilities s_kiosk = new(Acknowledges: true, Reports: true);
 
@@ -23,7 +24,7 @@ public sealed class TerminalOutcomeTests
         long sheets
     )
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var job = world.CreatePrintRequest();
         job = job with { Files = [job.Files[0], job.Files[0] with { Print = Guid.NewGuid() }] };
         await SubmitAsync(world, job);
@@ -38,9 +39,10 @@ public sealed class TerminalOutcomeTests
         }
 
         var now = world.Cluster.Clock.GetUtcNow();
-        var totals = await world
+        var allTotals = await world
             .Cluster.Services.GetRequiredService<PrintLog>()
-            .GetTotalsAsync(PrintSumBy.Member, now.AddDays(-1), now.AddDays(1), TimeZoneInfo.Utc, 10, Cancellation);
+            .GetTotalsAsync(PrintSumBy.Member, now.AddDays(-1), now.AddDays(1), TimeZoneInfo.Utc, 1_000, Cancellation);
+        var totals = allTotals.Where(total => total.Key == $"{world.MemberId}").ToList();
         Assert.Equal((prints, sheets), (totals.Sum(total => total.Prints), totals.Sum(total => total.Sheets)));
         Assert.Equal(PrintState.Failed, await GetStateAsync(world.Terminal, job));
         Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());
@@ -51,7 +53,7 @@ public sealed class TerminalOutcomeTests
     [InlineData(false)]
     public async Task Connect_AfterTheFileExpired_CancelsItsJob(bool isKiosk)
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var job = world.CreatePrintRequest();
         job = job with { Files = [job.Files[0] with { ExpiresAt = world.Cluster.Clock.GetUtcNow().AddSeconds(5) }] };
         await SubmitAsync(world, job);
@@ -67,7 +69,7 @@ public sealed class TerminalOutcomeTests
     [Fact]
     public async Task Acknowledge_AfterTheFileExpired_IsRefused()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var job = world.CreatePrintRequest();
         job = job with { Files = [job.Files[0] with { ExpiresAt = world.Cluster.Clock.GetUtcNow().AddSeconds(5) }] };
         await SubmitAsync(world, job);
@@ -82,7 +84,7 @@ public sealed class TerminalOutcomeTests
     [Fact]
     public async Task TryMarkFileDownloaded_FileDeletedBeforeARestart_IsRefused()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         await ConnectAsync(world, TerminalAbilities.None);
         var job = world.CreatePrintRequest();
         await SubmitAsync(world, job);
@@ -90,27 +92,27 @@ public sealed class TerminalOutcomeTests
 
         await world.Cluster.DeactivateAllAsync();
 
-        var terminal = world.Cluster.Grains.GetTerminalGrain(PrintWorld.TerminalId);
+        var terminal = world.Cluster.Grains.GetTerminalGrain(world.TerminalId);
         Assert.False(await terminal.TryMarkFileDownloadedAsync(job.Files[0].StoredName));
     }
 
     [Fact]
     public async Task DeleteFile_QueuedSeveralTimes_CancelsEveryJob()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         await ConnectAsync(world, TerminalAbilities.None);
         var first = world.CreatePrintRequest();
         var second = world.CreatePrintRequest();
         var elsewhere = world.CreatePrintRequest();
         await SubmitAsync(world, first);
         await SubmitAsync(world, second);
-        await world.Cluster.Grains.GetPrintSubmissionGrain("library").SubmitAsync(elsewhere);
+        await world.Cluster.Grains.GetPrintSubmissionGrain(world.OtherTerminalId).SubmitAsync(elsewhere);
 
         await world.File.DeleteAsync();
 
         Assert.Equal(PrintState.Cancelled, await GetStateAsync(world.Terminal, first));
         Assert.Equal(PrintState.Cancelled, await GetStateAsync(world.Terminal, second));
-        var library = world.Cluster.Grains.GetTerminalGrain("library");
+        var library = world.Cluster.Grains.GetTerminalGrain(world.OtherTerminalId);
         Assert.Equal(PrintState.Cancelled, await GetStateAsync(library, elsewhere));
         Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());
     }
@@ -118,13 +120,13 @@ public sealed class TerminalOutcomeTests
     [Fact]
     public async Task ReportedFault_WhenTheLastJobFinishes_StaysUntilAPrintApiTerminalTakesOver()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var job = world.CreatePrintRequest();
         await SubmitAsync(world, job);
         await ConnectAsync(world, s_kiosk);
         await world.Terminal.AcknowledgeAsync(_connection, job.Id);
         var report = new PrinterReport(new PrinterAbilities(TwoSided: false, Colour: true, []), "paper-out");
-        var printer = world.Cluster.Grains.GetTerminalGrain(PrintWorld.TerminalId);
+        var printer = world.Cluster.Grains.GetTerminalGrain(world.TerminalId);
         await printer.ReportPrinterAsync(_connection, report);
 
         await world.Terminal.ReportProgressAsync(_connection, job.Id, new(PrintState.Done, 3, 3, Reason: null));
@@ -143,7 +145,7 @@ public sealed class TerminalOutcomeTests
     [Fact]
     public async Task ReleasedJob_AfterAFailureAndARestart_PrintsExactlyOnce()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var file = (await world.File.GetAsync())!;
         await world.Quota.SetLimitAsync(monthlySheets: null, dailySheets: 1);
         Assert.True(await world.Quota.ReleaseJobAsync(file.Id, file.Sheets, total: 2, file.ExpiresAt));
@@ -155,7 +157,7 @@ public sealed class TerminalOutcomeTests
             await SubmitAsync(world, job);
             Assert.True(await world.Terminal.AcknowledgeAsync(_connection, job.Id));
             await world.Cluster.DeactivateAllAsync();
-            Assert.False((await world.File.FetchForPrintingAsync("annexe")).IsInQuota);
+            Assert.False((await world.File.FetchForPrintingAsync(world.OtherTerminalId)).IsInQuota);
             Assert.False(await world.Quota.WithdrawJobReleaseAsync(file.Id));
             await world.Terminal.ReportProgressAsync(
                 _connection,
@@ -172,7 +174,7 @@ public sealed class TerminalOutcomeTests
     [Fact]
     public async Task ReleasedJob_ThatOutlastsItsFile_HoldsNoReleasedSheet()
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var file = (await world.File.GetAsync())!;
         var almostALifetime = file.ExpiresAt - world.Cluster.Clock.GetUtcNow() - TimeSpan.FromMinutes(1);
         await world.Quota.SetLimitAsync(monthlySheets: null, dailySheets: 1);
@@ -193,7 +195,7 @@ public sealed class TerminalOutcomeTests
     [InlineData(false)]
     public async Task CleanUp_ADayAfterATerminalVanishedMidJob_FreesTheSheets(bool isNoticed)
     {
-        await using var world = await PrintWorld.StartAsync();
+        var world = await shared.CreateWorldAsync();
         var job = world.CreatePrintRequest();
         await SubmitAsync(world, job);
         await ConnectAsync(world, s_kiosk);
@@ -215,12 +217,50 @@ public sealed class TerminalOutcomeTests
         Assert.Equal(PrintState.Unknown, await GetStateAsync(world.Terminal, job));
     }
 
+    [Fact]
+    public async Task SetLimit_JobWaitsSinceBefore_CountsItsSheets()
+    {
+        var world = await shared.CreateWorldAsync();
+        await world.Quota.SetLimitAsync(monthlySheets: null);
+        var file = (await world.File.GetAsync())!;
+        Assert.Null(await world.Quota.GetAllowanceAsync(file.Id));
+        await SubmitAsync(world, world.CreatePrintRequest());
+
+        await world.Quota.SetLimitAsync(monthlySheets: null, dailySheets: PrintWorld.SheetsInFile + 1);
+
+        Assert.Equal(1, (await world.Quota.GetAllowanceAsync(file.Id))!.Left);
+        Assert.False((await world.File.FetchForPrintingAsync(world.OtherTerminalId)).IsInQuota);
+    }
+
+    [Fact]
+    public async Task Progress_TerminalDownloadsOneOfTwoFiles_IsShownForEach()
+    {
+        var world = await shared.CreateWorldAsync();
+        var job = world.CreatePrintRequest();
+        var first = job.Files[0];
+        var second = first with { File = Guid.NewGuid(), StoredName = "second.pdf", Print = Guid.NewGuid() };
+        await ConnectAsync(world, TerminalAbilities.None);
+        await world.Terminal.QueueJobAsync(job with { Files = [first, second] });
+
+        await world.Terminal.TryMarkFileDownloadedAsync(first.StoredName);
+        Assert.Equal([PrintState.Taken, PrintState.Queued], await ListFileStatesAsync());
+
+        await world.Terminal.ForceCancelJobAsync(job.Id);
+        Assert.Equal([PrintState.Taken, PrintState.Cancelled], await ListFileStatesAsync());
+
+        async Task<List<PrintState>> ListFileStatesAsync()
+        {
+            var info = (await world.Terminal.GetJobAsync(job.Id))!;
+            return [.. info.FileIds!.Value.Select(file => FileProgress.From(file, world.TerminalId, info).State)];
+        }
+    }
+
     private static async Task<PrintState> GetStateAsync(ITerminalGrain terminal, QueuePrintJob job) =>
         (await terminal.GetJobAsync(job.Id))!.Progress.State;
 
     private static async Task SubmitAsync(PrintWorld world, QueuePrintJob job)
     {
-        var outcome = await world.Cluster.Grains.GetPrintSubmissionGrain(PrintWorld.TerminalId).SubmitAsync(job);
+        var outcome = await world.Cluster.Grains.GetPrintSubmissionGrain(world.TerminalId).SubmitAsync(job);
         Assert.Equal(QueueStatus.Queued, outcome.Status);
     }
 

@@ -24,6 +24,16 @@ public sealed class PrintJobInfoTests
         Assert.Equal(new PrintProgress(PrintState.Printing, Sheet: 2, Of: 3, Reason: null), job.Progress);
     }
 
+    [Fact]
+    public void FileProgress_JobFailsAtALaterFile_ShowsTheFirstAsPrinted()
+    {
+        var job = CreateJob(new(PrintState.Failed, Sheet: 9, Of: 9, "aborted", Printed: 8));
+
+        var states = s_files.Select(file => FileProgress.From(file, "hall", job).State);
+
+        Assert.Equal([PrintState.Done, PrintState.Done, PrintState.Failed], states);
+    }
+
     private static PrintJobInfo CreateJob(PrintProgress progress) =>
         new(Guid.NewGuid(), Files: 3, Sheets: 9, progress, DateTimeOffset.UnixEpoch, s_files, s_sheets);
 }

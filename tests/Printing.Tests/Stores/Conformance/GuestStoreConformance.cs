@@ -55,6 +55,20 @@ public abstract class GuestStoreConformance<THarness> : StorageConformance<THarn
         Assert.Equal(deleted.File, Assert.Single(await Guests.ListFileIdsAsync("device", "AB12CD", Cancellation)));
     }
 
+    [Fact]
+    public async Task File_ExpiredButNotYetDeleted_NoLongerCountsForItsDevice()
+    {
+        var file = await AddFileAsync(until: s_midnightInParis);
+        Storage.Clock.SetUtcNow(s_midnightInParis);
+        await AddPrintAsync(file, GuestAccount.Id, s_midnightInParis, sheets: 2);
+
+        var usage = Assert.Single(await Guests.ListSheetsOfTodayAsync(TimeZones.Find("Europe/Paris"), Cancellation));
+
+        Assert.Null(usage.Device);
+        Assert.Equal(2, usage.Amount);
+        Assert.Empty(await Guests.ListFilesAsync([file.File], Cancellation));
+    }
+
     private async Task<GuestFile> AddFileAsync(DateTimeOffset until)
     {
         var file = new GuestFile(Guid.NewGuid(), "AB12CD", "device", "192.0.2.1", until);
