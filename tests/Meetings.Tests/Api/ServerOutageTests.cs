@@ -17,7 +17,7 @@ public sealed class ServerOutageTests(MeetingApi api) : IClassFixture<MeetingApi
 
         api.StandaloneBbb.Fault = BbbFault.Status500;
 
-        await Eventually.TrueAsync(async () => await ReadPushedOutageAsync(page) is JsonValueKind.String);
+        await RenewUntilPushedAsync(page, JsonValueKind.String);
         await api.WaitForLobbyAsync(meeting, lobby => lobby["unavailableSince"] is not null);
         Assert.NotNull((await GetAsync($"/api/meetings/{meeting["guid"]}"))["unavailableSince"]);
         Assert.NotNull((await api.GetDataAsync(meeting["url"]!))["unavailable_since"]);
@@ -31,7 +31,7 @@ public sealed class ServerOutageTests(MeetingApi api) : IClassFixture<MeetingApi
 
         api.StandaloneBbb.Fault = BbbFault.None;
 
-        await Eventually.TrueAsync(async () => await ReadPushedOutageAsync(page) is JsonValueKind.Null);
+        await RenewUntilPushedAsync(page, JsonValueKind.Null);
         Assert.Equal("""{"err":0,"data":false}""", (await GetAsync((string)meeting["is_running_url"]!)).ToJsonString());
     }
 
@@ -60,6 +60,14 @@ public sealed class ServerOutageTests(MeetingApi api) : IClassFixture<MeetingApi
             .WaitAsync(TimeSpan.FromMinutes(2), TimeProvider.System, Cancellation);
         return state.Argument.GetProperty("unavailableSince").ValueKind;
     }
+
+    /// <summary>A server that is down reports nothing, so only a renewal tells the page about it.</summary>
+    private Task RenewUntilPushedAsync(HubClient page, JsonValueKind outage) =>
+        Eventually.TrueAsync(async () =>
+        {
+            api.Renewals.RenewNow();
+            return page.Events.TryPeek(out _) && await ReadPushedOutageAsync(page) == outage;
+        });
 
     private Task<JsonNode> CreateMeetingAsync(string slug) =>
         api.CreateMeetingAsync(

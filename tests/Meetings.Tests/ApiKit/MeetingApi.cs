@@ -17,6 +17,8 @@ public sealed class MeetingApi : IAsyncLifetime
 
     public ManualBbbTimeouts BbbTimeouts { get; } = new();
 
+    public SubscriptionRenewalTrigger Renewals { get; } = new();
+
     public BbbDouble StandaloneBbb { get; private set; } = null!;
 
     public IReadOnlyList<BbbDouble> BbbPool { get; private set; } = [];
@@ -130,6 +132,7 @@ public sealed class MeetingApi : IAsyncLifetime
     private void ConfigureServices(IServiceCollection services)
     {
         BbbTimeouts.RegisterServices(services);
+        Renewals.RegisterServices(services);
 
         // Make the API stop retrying almost at once, so that a request fails when its first BigBlueButton call fails.
         services.GetSettings<MeetingOptions>().RetryTimeout = TimeSpan.FromMilliseconds(100);

@@ -2,7 +2,8 @@ using Actors.Privacy;
 
 namespace Actors.Meetings.Tests.Grains;
 
-public sealed class HandOverTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class HandOverTests(SharedCluster cluster)
 {
     private static readonly LinkDefinition s_guest = MeetingWorld.CreateLinkContent(email: "m@example.org");
 
@@ -43,7 +44,7 @@ public sealed class HandOverTests
     [Fact]
     public async Task Meeting_PassedOnTwice_RemembersItsFirstHostAndIgnoresALateRepeat()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var anna = await AddColleagueAsync(world, "Anna");
         var karim = await AddColleagueAsync(world, "Karim") with { ReplacedLink = 1 };
         await world.Meeting.AssignHostAsync(anna);
@@ -60,7 +61,7 @@ public sealed class HandOverTests
     [Fact]
     public async Task HostsInvitation_IsUpdatedForTheFirstGuestsOnly_AndReplacedIfAGuestIsErased()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         await world.Meeting.AssignHostAsync(await AddColleagueAsync(world, "Anna"));
         foreach (var name in (string[])["Marie", "Omar", "Paul", "Rita", "Sam", "Tom"])
         {
@@ -82,7 +83,7 @@ public sealed class HandOverTests
     [Fact]
     public async Task HostsCancellation_NamesTheGuests_AndIsReplacedIfOneIsErased()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         await world.AddLinkAsync(s_guest with { Id = "Marie", Name = "Marie" });
         await world.AddLinkAsync(s_guest with { Id = "Omar", Name = "Omar" });
         await world.Meeting.AssignHostAsync(await AddColleagueAsync(world, "Anna"));
@@ -106,7 +107,7 @@ public sealed class HandOverTests
     [InlineData(false, "")]
     public async Task Meeting_WhoseHostIsDeactivated_KeepsThatHostOnlyIfItWasOver(bool wasOver, string expected)
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var anna = await AddColleagueAsync(world, "Anna");
         await world.Meeting.AssignHostAsync(anna);
         world.AdvanceDays(wasOver ? 7 : 0);
@@ -123,9 +124,37 @@ public sealed class HandOverTests
     }
 
     [Fact]
+    public async Task PastMeeting_WhoseHostLosesTheRole_KeepsThatHost()
+    {
+        await using var world = await cluster.CreateWorldAsync();
+        var anna = await AddColleagueAsync(world, "Anna");
+        await world.Meeting.AssignHostAsync(anna);
+        world.AdvanceDays(7);
+
+        await world.SetRolesAsync(anna.Account, "[]");
+        Assert.Equal("Anna", (await ReadAsync(world)).HostNames);
+        await world.Meeting.UpdateListAsync();
+        Assert.Equal("Anna", (await ReadAsync(world)).HostNames);
+    }
+
+    [Fact]
+    public async Task Close_RightAfterItsHostWasDeactivated_SendsThatHostNothing()
+    {
+        await using var world = await cluster.CreateWorldAsync();
+        var anna = await AddColleagueAsync(world, "Anna");
+        await world.Meeting.AssignHostAsync(anna);
+        Assert.Single(await world.DequeueInvitationMailsAsync());
+        await DeactivateAsync(world, anna);
+
+        Assert.Equal(MeetingStatus.Done, await world.Meeting.EndConferenceAsync(close: true));
+
+        Assert.Empty(await world.DequeueInvitationMailsAsync());
+    }
+
+    [Fact]
     public async Task AssignHost_InPlaceOfAPastHostWhoHasLeft_AddsTheNewHost()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var anna = await AddColleagueAsync(world, "Anna");
         await world.Meeting.AssignHostAsync(anna);
         world.AdvanceDays(7);
@@ -139,7 +168,7 @@ public sealed class HandOverTests
     [Fact]
     public async Task AssignHost_AfterReactivation_UpdatesTheEventInTheHostsCalendar()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var services = world.Cluster.Services;
         var anna = await AddColleagueAsync(world, "Anna");
         await world.Meeting.AssignHostAsync(anna);
@@ -182,7 +211,7 @@ public sealed class HandOverTests
         var services = world.Cluster.Services;
         var page = await services
             .GetRequiredService<MeetingList>()
-            .ListAsync(new(), only: null, from: null, Cancellation);
+            .ListAsync(new(), [world.MeetingId], from: null, Cancellation);
         return Assert.Single(
             await services.GetRequiredService<AppointmentStore>().DescribeAsync(page.Items, Cancellation)
         );

@@ -1,7 +1,8 @@
 namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>Tests that host links end with their holder's staff account.</summary>
-public sealed class HostAccountTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class HostAccountTests(SharedCluster cluster)
 {
     private const string Email = "marie@example.org";
 
@@ -10,7 +11,7 @@ public sealed class HostAccountTests
     [Fact]
     public async Task HostLinks_StopWorkingAtDeactivation_AndStayEndedAfterDeletion()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var accounts = world.Cluster.Services.GetRequiredService<StaffAccountStore>();
         var guest = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(email: Email));
         var host = guest.Content with { Role = MeetingRole.Agent };
@@ -63,8 +64,8 @@ public sealed class HostAccountTests
         MeetingStatus expected
     )
     {
-        await using var world = await MeetingWorld.StartAsync();
-        await world.CreateAccountAsync("Marie", role);
+        await using var world = await cluster.CreateWorldAsync();
+        var id = await world.CreateAccountAsync("Marie", role);
         var link = await world.AddLinkAsync(
             MeetingWorld.CreateLinkContent(email: Email) with
             {
@@ -72,9 +73,7 @@ public sealed class HostAccountTests
             }
         );
 
-        await world
-            .Cluster.Services.GetRequiredService<Tables>()
-            .WriteAsync("UPDATE staff_account SET roles = @later", new { later }, Cancellation);
+        await world.SetRolesAsync(id, later);
 
         Assert.Equal(expected, (await world.JoinAsync(link)).Status);
     }
@@ -82,7 +81,7 @@ public sealed class HostAccountTests
     [Fact]
     public async Task FormerHost_IsListedAsRevoked_AndGetsNoEmailUntilInvitedAgain()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var accounts = world.Cluster.Services.GetRequiredService<StaffAccountStore>();
         var id = await world.CreateAccountAsync("Marie");
         var host = MeetingWorld.CreateLinkContent(email: Email) with { Role = MeetingRole.Agent };
@@ -108,7 +107,7 @@ public sealed class HostAccountTests
     [Fact]
     public async Task Meeting_WhoseHostJoinedFromTheConsoleAndLeft_IsNoLongerOpenById()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var id = await world.CreateAccountAsync("Marie");
         var own = MeetingWorld.CreateLinkContent() with { Id = "host Marie", Role = MeetingRole.Agent };
         await world.Meeting.AddLinkAsync(new AddLink(own, Invites: false, "https://example.org", id));

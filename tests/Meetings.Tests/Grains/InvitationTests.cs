@@ -1,14 +1,15 @@
 namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>Tests that each invitation is mailed exactly once, despite failures.</summary>
-public sealed class InvitationTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class InvitationTests(SharedCluster cluster)
 {
     private static readonly LinkDefinition s_linkWithEmail = MeetingWorld.CreateLinkContent(email: "marie@example.org");
 
     [Fact]
     public async Task Invite_Repeated_SendsOneMailEvenAfterTheQueueIsPurged()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
 
         await world.AddLinkAsync(s_linkWithEmail, invites: true);
         await world.AddLinkAsync(s_linkWithEmail, invites: true);
@@ -24,7 +25,7 @@ public sealed class InvitationTests
     [Fact]
     public async Task Invite_ResentThenRevoked_IncrementsTheCalendarSequenceNumber()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         await world.AddLinkAsync(s_linkWithEmail);
         Assert.Empty(await world.DequeueInvitationMailsAsync());
 
@@ -44,13 +45,12 @@ public sealed class InvitationTests
     [Fact]
     public async Task Reschedule_AfterALinkHasExpired_DoesNotEmailItsHolder()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         await world.AddLinkAsync(s_linkWithEmail with { NotAfter = world.Now.AddMinutes(1) }, invites: true);
         Assert.Single(await world.DequeueInvitationMailsAsync());
         world.Advance(TimeSpan.FromMinutes(2));
 
-        var start = new DateTimeOffset(2026, 1, 7, 9, 0, 0, TimeSpan.Zero);
-        Assert.Equal(RescheduleStatus.Done, await world.Meeting.RescheduleAsync(new(start, Venue: "Shelter")));
+        Assert.Equal(RescheduleStatus.Done, await world.Meeting.RescheduleAsync(new(world.Start, Venue: "Shelter")));
 
         Assert.Empty(await world.DequeueInvitationMailsAsync());
     }
@@ -58,7 +58,7 @@ public sealed class InvitationTests
     [Fact]
     public async Task Resend_AUsedSingleUseLink_ReplacesItOnce()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var link = await world.AddLinkAsync(s_linkWithEmail with { IsSingle = true }, invites: true);
         await world.JoinAsync(link, "phone");
 
@@ -73,7 +73,7 @@ public sealed class InvitationTests
     [Fact]
     public async Task RevokeLink_WithoutNotifying_NeverSendsMail()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var link = await world.AddLinkAsync(s_linkWithEmail, invites: true);
 
         await world.Meeting.RevokeLinkAsync("marie", notifies: false);
@@ -86,7 +86,7 @@ public sealed class InvitationTests
     [Fact]
     public async Task RevokeLink_NoInvitationWasSent_SendsNoMail()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         await world.AddLinkAsync(s_linkWithEmail);
 
         await world.Meeting.RevokeLinkAsync("marie");
@@ -123,7 +123,7 @@ public sealed class InvitationTests
     [Fact]
     public async Task Invite_EnqueueResponseLost_IsSentOnce()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         world.MailFaults.ShouldFailAfterStoring = true;
         await Assert.ThrowsAnyAsync<Exception>(() => world.AddLinkAsync(s_linkWithEmail, invites: true));
         world.MailFaults.ShouldFailAfterStoring = false;
@@ -136,7 +136,7 @@ public sealed class InvitationTests
     [Fact]
     public async Task Reschedule_RepeatedAndThenCancelled_SendsOneUpdateAndOneCancellationPerInvitee()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         await world.AddLinkAsync(s_linkWithEmail, invites: true);
         await world.AddLinkAsync(s_linkWithEmail with { Id = "paul", Email = "paul@example.org" }, invites: true);
         await world.AddLinkAsync(s_linkWithEmail with { Id = "never-invited" });
@@ -159,7 +159,7 @@ public sealed class InvitationTests
     [Fact]
     public async Task Reschedule_Interrupted_SendsTheUpdateAMinuteLater()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         await world.AddLinkAsync(s_linkWithEmail, invites: true);
         await world.DequeueInvitationMailsAsync();
         // Keep the wait for the reminder from matching another one-minute timer.
@@ -173,6 +173,34 @@ public sealed class InvitationTests
 
         await world.WaitForQueuedMailAsync();
         Assert.Equal(["PUBLISH 1"], await world.DequeueInvitationMailsAsync());
+    }
+
+    [Fact]
+    public async Task Review_AfterAMoveAndASilentRevocation_RecallsTheOutdatedInvitations()
+    {
+        await using var world = await cluster.CreateWorldAsync();
+        var cancellation = TestContext.Current.CancellationToken;
+        var services = world.Cluster.Services;
+        await world.AddLinkAsync(s_linkWithEmail, invites: true);
+        await world.AddLinkAsync(s_linkWithEmail with { Id = "paul", Email = "paul@example.org" }, invites: true);
+        await world.Meeting.RescheduleAsync(new(world.Start.AddHours(1)));
+        await world.Meeting.RevokeLinkAsync("paul", notifies: false);
+
+        var store = services.GetRequiredService<MailStore>();
+        var current = new List<OutgoingMail>();
+        foreach (var row in await store.ClaimDueAsync(world.Now, world.Now.AddYears(1), 10, cancellation))
+        {
+            var mail = row.ReadMail()!;
+            var reviewer = services.GetServices<IMailReviewer>().Single(candidate => candidate.CanReview(mail.Id));
+            if (await reviewer.ReviewAsync(new(row.Id, mail, world.Now), cancellation) is { } reviewed)
+            {
+                current.Add(reviewed);
+            }
+        }
+
+        var update = Assert.Single(current);
+        Assert.Contains("marie@example.org", JsonSerializer.Serialize(update), StringComparison.Ordinal);
+        Assert.Contains("SEQUENCE:1", update.Calendar!.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,12 +1,13 @@
 namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>Tests the validity period of personal links, and concurrent use of them.</summary>
-public sealed class LinkTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class LinkTests(SharedCluster cluster)
 {
     [Fact]
     public async Task Join_OutsideTheValidityPeriod_IsRejected()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var (opens, closes) = (world.Now.AddHours(1), world.Now.AddHours(2));
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(opens: opens, closes: closes));
 
@@ -30,7 +31,7 @@ public sealed class LinkTests
     [Fact]
     public async Task Join_SingleUseLink_CanBeRetriedByTheSameBrowserForTwoMinutes()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(single: true));
 
         Assert.Equal(MeetingStatus.NeedsConfirmation, (await world.JoinAsync(link, "a", confirms: false)).Status);
@@ -47,7 +48,7 @@ public sealed class LinkTests
     [Fact]
     public async Task Join_BigBlueButtonUnavailable_DoesNotConsumeTheLink()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(single: true));
         world.AdvanceSeconds(5);
         world.Bbb.IsUnavailable = true;
@@ -66,7 +67,7 @@ public sealed class LinkTests
     [Fact]
     public async Task Join_StateWriteFails_FailsWithoutConsumingTheLink()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(single: true));
 
         world.StateFaults.StateNameToFail = "meeting";
@@ -80,7 +81,7 @@ public sealed class LinkTests
     [Fact]
     public async Task Join_ResponseLost_CanBeRetriedOnlyByTheSameBrowser()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(single: true));
 
         world.StateFaults.StateNameToFailAfterWrite = "meeting";
@@ -94,7 +95,7 @@ public sealed class LinkTests
     [Fact]
     public async Task Revoke_DuringAJoin_RejectsOnlyLaterJoins()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent());
         world.AdvanceSeconds(5);
         var (created, held) = (world.Bbb.CreateCallCount, new TaskCompletionSource());
@@ -115,7 +116,7 @@ public sealed class LinkTests
     [Fact]
     public async Task Revoke_DuringConcurrentJoins_ReportsTheNumberOfSuccessfulJoins()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent());
 
         var joins = Enumerable.Range(0, 40).Select(i => Task.Run(() => world.JoinAsync(link, $"v{i}"))).ToList();

@@ -3,7 +3,8 @@ using Actors.Privacy;
 namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>Tests the erasure of participants and meetings, and that every meeting expires.</summary>
-public sealed class MeetingErasureTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class MeetingErasureTests(SharedCluster cluster)
 {
     private const string Origin = "https://counter.example.org";
 
@@ -12,7 +13,7 @@ public sealed class MeetingErasureTests
     [Fact]
     public async Task Erase_AParticipantAndThenTheMeeting_DisablesTheLinksAndRejectsRetriedRequests()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var handlers = world.Cluster.Services.GetServices<IPersonalDataHandler>().ToList();
         var participants = handlers.OfType<ParticipantDataHandler>().Single();
         var meetings = handlers.OfType<MeetingDataHandler>().Single();
@@ -49,7 +50,7 @@ public sealed class MeetingErasureTests
     [Fact]
     public async Task Meeting_RenamedTwice_IsFoundAndTracedByEverySubject()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var meetings = world.Cluster.Services.GetServices<IPersonalDataHandler>().OfType<MeetingDataHandler>().Single();
         var first = (await world.Meeting.GetAsync())!.Content;
         await world.Meeting.RescheduleAsync(new(world.Now.AddDays(1), Name: "Omar Haddad"));

@@ -1,7 +1,8 @@
 namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>Tests meeting retention and how often BigBlueButton servers are polled.</summary>
-public sealed class MeetingTimeTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class MeetingTimeTests(SharedCluster cluster)
 {
     [Fact]
     public async Task Meeting_Unused_ExpiresWithItsLinks()
@@ -38,7 +39,7 @@ public sealed class MeetingTimeTests
     [Fact]
     public async Task Close_Interrupted_CancelsTheInvitationsAMinuteLater()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         await world.AddLinkAsync(MeetingWorld.CreateLinkContent(email: "marie@example.org"), invites: true);
         await world.DequeueInvitationMailsAsync();
         // The wait below looks for a timer that is due in one minute. Advance by a second first, so that it cannot
@@ -58,7 +59,7 @@ public sealed class MeetingTimeTests
     [Fact]
     public async Task Close_WhileBigBlueButtonIsUnavailable_StillStoresTheClosingTime()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var (list, cancel) = (
             world.Cluster.Services.GetRequiredService<MeetingList>(),
             TestContext.Current.CancellationToken
@@ -76,7 +77,7 @@ public sealed class MeetingTimeTests
     [Fact]
     public async Task Join_TwiceWithinASecond_CallsBigBlueButtonOnce()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent());
         world.AdvanceSeconds(10);
         var before = world.Bbb.CreateCallCount;

@@ -18,12 +18,16 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     private const string PublicOrigin = "https://counter.example.org";
 
+    private readonly List<string> _accountIds = [];
+
     private MeetingWorld(GrainCluster cluster, ScriptedBbb bbb, MailQueueFaults mails, GrainStateFaults states)
     {
         Cluster = cluster;
         Bbb = bbb;
         MailFaults = mails;
         StateFaults = states;
+        var paris = TimeZones.Find("Europe/Paris");
+        Start = paris.ToInstant(paris.ToLocalTime(Now).Date.AddDays(2).AddHours(10));
     }
 
     public GrainCluster Cluster { get; }
@@ -36,10 +40,16 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     public Guid MeetingId { get; } = Guid.NewGuid();
 
+    /// <summary>When the meeting starts: at 10:00 in Paris, two days after it was created.</summary>
+    public DateTimeOffset Start { get; }
+
     public DateTimeOffset Now => Cluster.Clock.GetUtcNow();
 
     public IMeetingGrain Meeting => Cluster.Grains.GetMeetingGrain(MeetingId);
 
+    private bool OwnsCluster { get; init; }
+
+    /// <summary>Starts a cluster for one test. Most tests can use <see cref="SharedCluster"/> instead.</summary>
     public static async Task<MeetingWorld> StartAsync(int? keepForDays = null, int maxLinks = 200)
     {
         var (bbb, mails, states) = (new ScriptedBbb(), new MailQueueFaults(), new GrainStateFaults());
@@ -75,7 +85,17 @@ internal sealed class MeetingWorld : IAsyncDisposable
         await cluster
             .Services.GetRequiredService<RetentionStore>()
             .SavePeriodsAsync(periods, TestContext.Current.CancellationToken);
-        var world = new MeetingWorld(cluster, bbb, mails, states);
+        var world = new MeetingWorld(cluster, bbb, mails, states) { OwnsCluster = true };
+        await world.CreateMeetingAsync();
+        return world;
+    }
+
+    /// <summary>Creates a meeting in the cluster of another world.</summary>
+    public static async Task<MeetingWorld> CreateBesideAsync(MeetingWorld owner)
+    {
+        // The server's grain may remember the outage of an earlier test.
+        await owner.Cluster.Grains.GetBbbServerGrain(BbbServerName).ForcePollAsync();
+        var world = new MeetingWorld(owner.Cluster, owner.Bbb, owner.MailFaults, owner.StateFaults);
         await world.CreateMeetingAsync();
         return world;
     }
@@ -95,7 +115,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
                             [],
                             UserFullName: null,
                             AgentFullName: null,
-                            """{"start":"2026-01-07T09:00:00Z"}""",
+                            $$"""{"start":"{{Start.UtcDateTime:s}}Z"}""",
                             NotBefore: null,
                             NotAfter: null
                         ),
@@ -119,8 +139,19 @@ internal sealed class MeetingWorld : IAsyncDisposable
             new(Guid.NewGuid().ToByteArray(), Now),
             TestContext.Current.CancellationToken
         );
+        _accountIds.Add(account.Id);
         return account.Id;
     }
+
+    /// <summary>Replaces the roles of a staff account with a JSON array.</summary>
+    public async Task SetRolesAsync(string id, string roles) =>
+        await Cluster
+            .Services.GetRequiredService<Tables>()
+            .WriteAsync(
+                "UPDATE staff_account SET roles = @roles WHERE id = @id",
+                new { id, roles },
+                TestContext.Current.CancellationToken
+            );
 
     public static LinkDefinition CreateLinkContent(
         bool single = false,
@@ -201,7 +232,39 @@ internal sealed class MeetingWorld : IAsyncDisposable
     public static Task WaitUntilAsync(Func<Task<bool>> condition) =>
         Poll.UntilAsync(condition, TestContext.Current.CancellationToken);
 
-    public ValueTask DisposeAsync() => Cluster.DisposeAsync();
+    /// <summary>Removes the faults, meeting, accounts and mails that could reach a later test.</summary>
+    public async Task CleanUpAsync()
+    {
+        Bbb.IsUnavailable = false;
+        Bbb.CreateCallBlocker?.TrySetResult();
+        Bbb.CreateCallBlocker = null;
+        MailFaults.ShouldFailEnqueue = false;
+        MailFaults.ShouldFailAfterStoring = false;
+        StateFaults.StateNameToFail = null;
+        StateFaults.StateNameToFailAfterWrite = null;
+
+        if (await Meeting.GetAsync() is { } meeting)
+        {
+            await Meeting.EraseAsync(MeetingRecord.GetId(MeetingId, MeetingRecord.NoLink, meeting.Created));
+        }
+
+        // An erasure leaves the reminder for push notifications to the daily check.
+        await Meeting.DeleteIfExpiredAsync();
+
+        var accounts = Cluster.Services.GetRequiredService<StaffAccountStore>();
+        foreach (var id in _accountIds)
+        {
+            // The last administrator cannot be deleted while active.
+            await accounts.TryDeactivateAsync(id, allowLastAdmin: true, CancellationToken.None);
+            Assert.True(await accounts.TryDeleteAsync(id, CancellationToken.None));
+        }
+
+        await Cluster
+            .Services.GetRequiredService<Tables>()
+            .WriteAsync("DELETE FROM mail", parameters: null, CancellationToken.None);
+    }
+
+    public ValueTask DisposeAsync() => OwnsCluster ? Cluster.DisposeAsync() : new(CleanUpAsync());
 
     private static string GetCalendarValue(string calendar, string name) =>
         calendar.Split("\r\n").Single(line => line.StartsWith(name, StringComparison.Ordinal))[name.Length..];

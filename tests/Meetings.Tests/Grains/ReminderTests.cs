@@ -1,16 +1,16 @@
 namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>Tests that the holder of a personal link gets a notification shortly before the meeting starts.</summary>
-public sealed class ReminderTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class ReminderTests(SharedCluster cluster)
 {
     private const string ReminderName = "remind";
-    private static readonly DateTimeOffset s_meetingStart = new(2026, 1, 7, 9, 0, 0, TimeSpan.Zero);
 
     [Fact]
     public async Task LinkHolder_IsRemindedOnce_FifteenMinutesBeforeTheMeeting()
     {
-        await using var world = await StartAsync();
-        var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { User = "marie" });
+        await using var world = await CreateWorldAsync();
+        var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { User = GetUserId(world, "marie") });
         await AdvanceAsync(world, TimeSpan.FromMinutes(44));
         Assert.Empty(await ListNotificationsAsync(world, "marie"));
 
@@ -33,7 +33,7 @@ public sealed class ReminderTests
             reminder.Body
         );
         Assert.Equal($"https://counter.example.org/meeting/{world.MeetingId:D}#link={link.Key}", reminder.Url);
-        Assert.Equal(s_meetingStart.AddHours(1), reminder.ValidTo);
+        Assert.Equal(world.Start.AddHours(1), reminder.ValidTo);
         world.Advance(TimeSpan.FromMinutes(10));
         Assert.Single(await ListNotificationsAsync(world, "marie"));
     }
@@ -41,14 +41,26 @@ public sealed class ReminderTests
     [Fact]
     public async Task Reminder_IsSkippedForARevokedLink_AndDelayedForALinkThatOpensLater()
     {
-        await using var world = await StartAsync();
-        await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { Id = "gone", User = "gone" });
-        await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { Id = "there", User = "there" });
+        await using var world = await CreateWorldAsync();
         await world.AddLinkAsync(
-            MeetingWorld.CreateLinkContent(opens: s_meetingStart.AddMinutes(30)) with
+            MeetingWorld.CreateLinkContent() with
+            {
+                Id = "gone",
+                User = GetUserId(world, "gone"),
+            }
+        );
+        await world.AddLinkAsync(
+            MeetingWorld.CreateLinkContent() with
+            {
+                Id = "there",
+                User = GetUserId(world, "there"),
+            }
+        );
+        await world.AddLinkAsync(
+            MeetingWorld.CreateLinkContent(opens: world.Start.AddMinutes(30)) with
             {
                 Id = "later",
-                User = "later",
+                User = GetUserId(world, "later"),
             }
         );
         await world.Meeting.RevokeLinkAsync("gone");
@@ -56,7 +68,7 @@ public sealed class ReminderTests
         await AdvanceAsync(world, TimeSpan.FromMinutes(50));
         await AdvanceUntilRemindedAsync(world, "there");
         Assert.Empty(await ListNotificationsAsync(world, "later"));
-        await WaitForReminderScheduledAsync(world, s_meetingStart.AddMinutes(15));
+        await WaitForReminderScheduledAsync(world, world.Start.AddMinutes(15));
         await AdvanceAsync(world, TimeSpan.FromMinutes(30));
 
         await AdvanceUntilRemindedAsync(world, "later");
@@ -66,10 +78,10 @@ public sealed class ReminderTests
     [Fact]
     public async Task User_InvitedAtTheLastMinute_IsRemindedImmediately()
     {
-        await using var world = await StartAsync();
+        await using var world = await CreateWorldAsync();
         world.Advance(TimeSpan.FromMinutes(55));
 
-        await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { User = "marie" });
+        await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { User = GetUserId(world, "marie") });
 
         await AdvanceUntilRemindedAsync(world, "marie");
     }
@@ -77,10 +89,10 @@ public sealed class ReminderTests
     [Fact]
     public async Task Reminder_AfterTheMeetingWasMoved_NamesTheNewTime()
     {
-        await using var world = await StartAsync();
-        await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { User = "marie" });
+        await using var world = await CreateWorldAsync();
+        await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { User = GetUserId(world, "marie") });
 
-        await world.Meeting.RescheduleAsync(new(s_meetingStart.AddMinutes(-55)));
+        await world.Meeting.RescheduleAsync(new(world.Start.AddMinutes(-55)));
 
         await AdvanceUntilRemindedAsync(world, "marie");
         var reminder = Assert.Single(await ListNotificationsAsync(world, "marie"));
@@ -88,13 +100,14 @@ public sealed class ReminderTests
     }
 
     /// <summary>Creates a meeting that starts in an hour.</summary>
-    private static async Task<MeetingWorld> StartAsync()
+    private async Task<MeetingWorld> CreateWorldAsync()
     {
-        var world = await MeetingWorld.StartAsync();
-        world.AdvanceDays(2);
-        Assert.Equal(s_meetingStart, world.Now.AddHours(1));
+        var world = await cluster.CreateWorldAsync();
+        world.Advance(world.Start.AddHours(-1) - world.Now);
         return world;
     }
+
+    private static string GetUserId(MeetingWorld world, string name) => $"{name}-{world.MeetingId:N}";
 
     /// <summary>
     /// Advances the clock until the user has a notification. The clock must move because delivery runs on a timer.
@@ -130,7 +143,7 @@ public sealed class ReminderTests
     ) =>
         (
             await world
-                .Cluster.Grains.GetUserGrain(user)
+                .Cluster.Grains.GetUserGrain(GetUserId(world, user))
                 .ListNotificationsAsync(new ListNotifications(IsNew: true, Before: null, 10))
         ).Items;
 }

@@ -1,11 +1,12 @@
 namespace Actors.Meetings.Tests.Grains;
 
-public sealed class WaitingRoomTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class WaitingRoomTests(SharedCluster cluster)
 {
     [Fact]
     public async Task Report_ForManyVisits_IsBoundedPerMeetingAndExpiresUnlessRepeated()
     {
-        await using var world = await MeetingWorld.StartAsync();
+        await using var world = await cluster.CreateWorldAsync();
         var room = world.Cluster.Grains.GetWaitingRoomGrain();
         for (var i = 0; i <= WaitingRoomGrain.MaxGuestsPerMeeting; i++)
         {

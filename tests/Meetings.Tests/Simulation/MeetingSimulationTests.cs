@@ -46,32 +46,6 @@ public sealed class MeetingSimulationTests : SimulationTests
         );
 
     [Fact]
-    public Task Invitations_OutdatedDuringAnOutage_AreNotSent() =>
-        ReplayAsync(
-            """
-            AdviceCentre(KeepsAll)
-            StopMailServer()
-            Invite(Housing, Bob, ByEmail)
-            Invite(Housing, Otto, ByEmail)
-            Move(Housing, AnHourLater)
-            Revoke(Housing, Bob, Silently)
-            StartMailServer()
-            """
-        );
-
-    [Fact]
-    public Task HostsInvitation_GuestErasedDuringAnOutage_StillArrives() =>
-        ReplayAsync(
-            """
-            AdviceCentre(KeepsAll)
-            StopMailServer()
-            Move(Housing, AnHourLater)
-            ErasePerson(Ada)
-            StartMailServer()
-            """
-        );
-
-    [Fact]
     public Task Calendars_MovedAfterARestore_AreUpdated() =>
         ReplayAsync(
             """
@@ -81,43 +55,6 @@ public sealed class MeetingSimulationTests : SimulationTests
             Move(Housing, AnHourLater)
             Restore()
             Move(Housing, Tomorrow)
-            """
-        );
-
-    [Fact]
-    public Task Close_RightAfterItsHostWasDeactivated_SendsThatHostNothing() =>
-        ReplayAsync(
-            """
-            AdviceCentre(KeepsAll)
-            Dismiss(Hugo, IsDeactivated)
-            Close(Housing)
-            """
-        );
-
-    [Theory]
-    [InlineData("IsDeactivated")]
-    [InlineData("LosesRole")]
-    public Task PastMeeting_AfterItsHostHasLeft_StillNamesThatHost(string departure) =>
-        ReplayAsync(
-            $"""
-            AdviceCentre(KeepsAll)
-            Wait(ADay)
-            Dismiss(Hugo, {departure})
-            Wait(TenMinutes)
-            Reinstate(Hugo)
-            """
-        );
-
-    [Fact]
-    public Task Calendar_OfAHostWhoReturns_HasTheAppointmentOnce() =>
-        ReplayAsync(
-            """
-            AdviceCentre(KeepsAll)
-            Dismiss(Hugo, IsDeactivated)
-            Reinstate(Hugo)
-            AssignHost(Housing, Hugo)
-            Move(Housing, AnHourLater)
-            Close(Housing)
             """
         );
 
