@@ -10,7 +10,7 @@ public sealed class BroadcastTests
     public async Task Series_AfterAnOutage_SendsOnlyTheDateThatIsStillRelevant_AlsoToANewMember()
     {
         await using var world = await NotificationWorld.StartAsync();
-        var subscription = new PushSubscription($"{NotificationWorld.PushServiceUrl}/public", [4], [1], Expires: null);
+        var subscription = new PushSubscription($"{world.PushServiceUrl}/public", [4], [1], Expires: null);
         await world
             .Cluster.Services.GetRequiredService<PublicDeviceStore>()
             .TrySaveAsync(subscription, [], networkGroup: 0, world.Now, Cancellation);
@@ -69,7 +69,7 @@ public sealed class BroadcastTests
         var devices = services.GetRequiredService<PublicDeviceStore>();
         for (var number = 0; number < PublicDevices; number++)
         {
-            var endpoint = $"{NotificationWorld.PushServiceUrl}/public/{number}";
+            var endpoint = $"{world.PushServiceUrl}/public/{number}";
             await devices.TrySaveAsync(
                 new(endpoint, [4], [1], Expires: null),
                 [],

@@ -1,7 +1,8 @@
 namespace Actors.Notifications.Tests.Grains;
 
 /// <summary>Tests the timing of sending, retrying and expiring notifications.</summary>
-public sealed class DeliveryTimeTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class DeliveryTimeTests(SharedCluster cluster)
 {
     /// <summary>
     /// How far the fake clock advances each time a test checks its condition. A slow machine checks many times, so a
@@ -14,7 +15,7 @@ public sealed class DeliveryTimeTests
     [Fact]
     public async Task Delivery_PushServiceNeverResponds_IsRetriedWithBackoffForADay()
     {
-        await using var world = await NotificationWorld.StartAsync();
+        await using var world = cluster.CreateWorld();
         world.Sender.Respond = _ => ScriptedPushSender.NoResponse;
         await world.SubscribeNewDeviceAsync("ada");
         var started = world.Now;
@@ -35,7 +36,7 @@ public sealed class DeliveryTimeTests
 
         async Task<bool> JumpToRetryAsync()
         {
-            var queue = new PushQueueKey(NotificationWorld.PushServiceUrl, DeliveryRules.GetPartition("ada"));
+            var queue = new PushQueueKey(world.PushServiceUrl, DeliveryRules.GetPartition(world.GetUserId("ada")));
             var due = await world
                 .Cluster.Services.GetRequiredService<DeliveryStore>()
                 .GetNextDueTimeAsync(queue, TestContext.Current.CancellationToken);
@@ -51,7 +52,7 @@ public sealed class DeliveryTimeTests
     [Fact]
     public async Task Message_WithAShortLifetime_ExpiresEarly()
     {
-        await using var world = await NotificationWorld.StartAsync();
+        await using var world = cluster.CreateWorld();
         world.Sender.Respond = _ => ScriptedPushSender.NoResponse;
         await world.SubscribeNewDeviceAsync("ada");
         var started = world.Now;
@@ -79,7 +80,7 @@ public sealed class DeliveryTimeTests
     [Fact]
     public async Task RetryAfter_ForOneDevice_DelaysOnlyThatDevice()
     {
-        await using var world = await NotificationWorld.StartAsync();
+        await using var world = cluster.CreateWorld();
         world.Sender.Respond = message =>
             message.Endpoint.AbsolutePath is "/1"
                 ? new PushResponse(PushAnswerKind.Retry, 429, TimeSpan.FromHours(20))
@@ -176,9 +177,9 @@ public sealed class DeliveryTimeTests
     [Fact]
     public async Task QuietHours_DeferNonUrgentMessagesUntilTheyEnd()
     {
-        await using var world = await NotificationWorld.StartAsync();
+        await using var world = cluster.CreateWorld();
         await world.SubscribeNewDeviceAsync("ada");
-        // It is 8:00 UTC, which is 9:00 in Paris.
+        // It is 9:00 in Paris.
         await world
             .GetUserGrain("ada")
             .SetPreferencesAsync(new PushPreferences([], new QuietHours(From: 8 * 60, To: 10 * 60, "Europe/Paris")));
@@ -202,7 +203,7 @@ public sealed class DeliveryTimeTests
     [InlineData(false, 9 * 60 + 30)]
     public async Task QuietHours_RemovedOrShortened_ReleaseThePushThatTheyHold(bool isForDevice, int? newEnd)
     {
-        await using var world = await NotificationWorld.StartAsync();
+        await using var world = cluster.CreateWorld();
         var device = await world.SubscribeNewDeviceAsync("ada");
         var started = world.Now;
         // It is 9:00 in Paris, so the message would expire in the quiet hours.
@@ -227,9 +228,69 @@ public sealed class DeliveryTimeTests
     }
 
     [Fact]
+    public async Task QuietHours_OfTheUserEndWithinTheDevices_HoldThePushForBoth()
+    {
+        await using var world = cluster.CreateWorld();
+        var device = await world.SubscribeNewDeviceAsync("ada");
+        var user = world.GetUserGrain("ada");
+        // It is 9:00 in Paris, so only the user's quiet hours have begun.
+        await user.SetPreferencesAsync(new([], new(8 * 60, 11 * 60, "Europe/Paris")));
+        await user.ChangeDeviceAsync(
+            new(device, Name: null, IsOn: null, new([], new(10 * 60, 12 * 60, "Europe/Paris")))
+        );
+
+        Assert.Equal(world.Now.AddHours(3), await user.FindDeliveryTimeAsync(device, "permits", world.Now));
+    }
+
+    [Fact]
+    public async Task QuietHours_BeginWhileAPushIsRetried_HoldItUntilTheyEnd()
+    {
+        await using var world = cluster.CreateWorld();
+        var end = await HoldARetryAsync(world);
+
+        world.Cluster.Clock.Advance(end - s_oneMinute - world.Now);
+        await world.AdvanceUntilAcceptedAsync(s_oneSecond, "Calm");
+
+        Assert.True(world.Sender.Attempts.Last().At >= end, "Sent before the quiet hours ended.");
+    }
+
+    [Fact]
+    public async Task QuietHours_RemovedAfterTheyHeldARetry_ReleaseIt()
+    {
+        await using var world = cluster.CreateWorld();
+        var end = await HoldARetryAsync(world);
+
+        await world.GetUserGrain("ada").SetPreferencesAsync(new([], Quiet: null));
+
+        await world.AdvanceUntilAcceptedAsync(s_smallClockStep, "Calm");
+        Assert.True(world.Sender.Attempts.Last().At < end, "Held until the removed quiet hours ended.");
+    }
+
+    [Fact]
+    public async Task Mute_WhileAPushWaits_DropsIt()
+    {
+        await using var world = cluster.CreateWorld();
+        await world.SubscribeNewDeviceAsync("ada");
+        var untilTen = new QuietHours(8 * 60, 10 * 60, "Europe/Paris");
+        await world.GetUserGrain("ada").SetPreferencesAsync(new([], untilTen));
+        var id = await world.SendAsync("ada", "New books", content => content with { Origin = "library" });
+        await world.AdvanceUntilAsync(async () => await world.GetDeliveriesAsync(id) is [_], s_smallClockStep);
+
+        await world.GetUserGrain("ada").SetPreferencesAsync(new(["library"], untilTen));
+        world.Cluster.Clock.Advance(TimeSpan.FromHours(1));
+
+        await world.AdvanceUntilAsync(
+            async () => await world.GetDeliveriesAsync(id) is [{ State: not DeliveryState.Pending }],
+            s_oneSecond
+        );
+        Assert.Equal(DeliveryState.Expired, Assert.Single(await world.GetDeliveriesAsync(id)).State);
+        Assert.Empty(world.Sender.Attempts);
+    }
+
+    [Fact]
     public async Task Message_Scheduled_IsListedAndSentAtItsStartTime()
     {
-        await using var world = await NotificationWorld.StartAsync();
+        await using var world = cluster.CreateWorld();
         await world.SubscribeNewDeviceAsync("ada");
         var from = world.Now.AddHours(3);
 
@@ -257,7 +318,7 @@ public sealed class DeliveryTimeTests
     [Fact]
     public async Task Message_FromAMutedSender_IsListedButNotPushed()
     {
-        await using var world = await NotificationWorld.StartAsync();
+        await using var world = cluster.CreateWorld();
         await world.SubscribeNewDeviceAsync("ada");
         await world.GetUserGrain("ada").SetPreferencesAsync(new PushPreferences(["library"], Quiet: null));
 
@@ -292,7 +353,7 @@ public sealed class DeliveryTimeTests
 
         await world.AdvanceUntilAsync(async () => Sum(await StatisticsAsync(started), 201) == 3, s_oneSecond / 10);
         Assert.Equal(
-            [(NotificationWorld.PushServiceUrl, 0, 1L), (NotificationWorld.PushServiceUrl, 201, 3L)],
+            [(world.PushServiceUrl, 0, 1L), (world.PushServiceUrl, 201, 3L)],
             (await StatisticsAsync(started)).Select(sum => (sum.Service, sum.Status, sum.Count))
         );
 
@@ -315,6 +376,25 @@ public sealed class DeliveryTimeTests
 
         static long Sum(ImmutableArray<PushResponseStats> answers, int status) =>
             answers.Where(sum => sum.Status == status).Sum(sum => sum.Count);
+    }
+
+    /// <summary>Fails a push and then sets quiet hours that hold its retry. Returns when they end.</summary>
+    private static async Task<DateTimeOffset> HoldARetryAsync(NotificationWorld world)
+    {
+        // It is 9:00 in Paris.
+        var end = world.Now.AddHours(14);
+        world.Sender.Respond = _ => ScriptedPushSender.NoResponse;
+        await world.SubscribeNewDeviceAsync("ada");
+        var id = await world.SendAsync("ada", "Calm");
+        await world.AdvanceUntilAsync(() => IsRetryingAsync(world, id), s_smallClockStep);
+
+        await world.GetUserGrain("ada").SetPreferencesAsync(new([], new(8 * 60, 23 * 60, "Europe/Paris")));
+        await world.AdvanceUntilAsync(
+            async () => await world.GetDeliveriesAsync(id) is [{ State: DeliveryState.Pending }],
+            s_oneSecond / 2
+        );
+        world.Sender.Respond = _ => ScriptedPushSender.Success;
+        return end;
     }
 
     private static async Task<bool> IsRetryingAsync(NotificationWorld world, string message) =>

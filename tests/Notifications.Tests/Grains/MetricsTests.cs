@@ -4,9 +4,9 @@ using System.Diagnostics.Metrics;
 namespace Actors.Notifications.Tests.Grains;
 
 /// <summary>Tests the push metrics that a collector receives.</summary>
-public sealed class MetricsTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class MetricsTests(SharedCluster cluster)
 {
-    private const string PushServiceUrl = "https://measured.example.org";
     private static readonly TimeSpan s_oneSecond = TimeSpan.FromSeconds(1);
 
     private readonly ConcurrentDictionary<string, double> _measurements = new(StringComparer.Ordinal);
@@ -14,7 +14,7 @@ public sealed class MetricsTests
     [Fact]
     public async Task Metrics_AreTaggedByServiceAndStatus()
     {
-        await using var world = await NotificationWorld.StartAsync();
+        await using var world = cluster.CreateWorld();
         using var listener = new MeterListener
         {
             InstrumentPublished = static (instrument, listener) =>
@@ -26,14 +26,14 @@ public sealed class MetricsTests
             },
         };
         listener.SetMeasurementEventCallback<long>(
-            (instrument, value, tags, _) => RecordMeasurement(instrument, value, tags)
+            (instrument, value, tags, _) => RecordMeasurement(world.PushServiceUrl, instrument, value, tags)
         );
         listener.SetMeasurementEventCallback<double>(
-            (instrument, value, tags, _) => RecordMeasurement(instrument, value, tags)
+            (instrument, value, tags, _) => RecordMeasurement(world.PushServiceUrl, instrument, value, tags)
         );
         listener.Start();
         world.Sender.Respond = _ => ScriptedPushSender.Success;
-        await world.SubscribeNewDeviceAsync("ada", PushServiceUrl);
+        await world.SubscribeNewDeviceAsync("ada");
         await world.SendAsync("ada", "one");
         await world.AdvanceUntilAcceptedAsync(s_oneSecond / 10, "one");
         world.Sender.Respond = _ => ScriptedPushSender.NoResponse;
@@ -64,6 +64,7 @@ public sealed class MetricsTests
     /// other push services come from other tests and are ignored.
     /// </summary>
     private void RecordMeasurement(
+        string service,
         Instrument instrument,
         double value,
         ReadOnlySpan<KeyValuePair<string, object?>> tags
@@ -72,7 +73,7 @@ public sealed class MetricsTests
         var (isTestService, status) = (false, "");
         foreach (var (name, tag) in tags)
         {
-            isTestService |= name == "service" && (string?)tag == PushServiceUrl;
+            isTestService |= name == "service" && (string?)tag == service;
             status = name == "status" ? string.Create(CultureInfo.InvariantCulture, $" {tag}") : status;
         }
 

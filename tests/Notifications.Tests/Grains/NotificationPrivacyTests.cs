@@ -4,7 +4,8 @@ using Actors.Privacy;
 namespace Actors.Notifications.Tests.Grains;
 
 /// <summary>Tests the search, export, erasure and retention of notification users.</summary>
-public sealed class NotificationPrivacyTests
+[Collection(SharedClusterCollection.Name)]
+public sealed class NotificationPrivacyTests(SharedCluster cluster)
 {
     private const string Kind = "notification-user";
 
@@ -13,7 +14,7 @@ public sealed class NotificationPrivacyTests
     [Fact]
     public async Task Message_ToSeveralRecipients_IsFoundByANameInItsTextAndErased()
     {
-        await using var world = await NotificationWorld.StartAsync();
+        await using var world = cluster.CreateWorld();
         var handler = world.Cluster.Services.GetServices<IPersonalDataHandler>().OfType<BulkMessageHandler>().Single();
         var content = NotificationContentCodec.Decode(
             """{"origin":"club","summary":"Capsized","body":"Maisie Cole is safe."}"""u8.ToArray()

@@ -3,13 +3,16 @@ namespace Actors.Notifications.Tests.Grains;
 /// <summary>A test cluster with scripted push services and a fake clock.</summary>
 internal sealed class NotificationWorld : IAsyncDisposable
 {
-    public const string PushServiceUrl = "https://push.example.org";
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
+
+    /// <summary>Ends the IDs of this world in a shared cluster. It is empty if the world owns the cluster.</summary>
+    private readonly string _suffix;
     private int _deviceCount;
     private int _messageCount;
 
-    private NotificationWorld(GrainCluster cluster, ScriptedPushSender sender)
+    private NotificationWorld(GrainCluster cluster, ScriptedPushSender sender, string suffix)
     {
+        _suffix = suffix;
         Cluster = cluster;
         Sender = sender;
     }
@@ -20,6 +23,9 @@ internal sealed class NotificationWorld : IAsyncDisposable
 
     public DateTimeOffset Now => Cluster.Clock.GetUtcNow();
 
+    public string PushServiceUrl => $"https://push{_suffix}.example.org";
+
+    /// <summary>Starts a cluster for one test. See <see cref="SharedCluster"/> for when that is needed.</summary>
     public static async Task<NotificationWorld> StartAsync(short siloCount = 1)
     {
         var sender = new ScriptedPushSender();
@@ -33,15 +39,21 @@ internal sealed class NotificationWorld : IAsyncDisposable
                     return sender;
                 });
         });
-        return new NotificationWorld(cluster, sender);
+        return new NotificationWorld(cluster, sender, suffix: "");
     }
 
-    public IUserGrain GetUserGrain(string id) => Cluster.Grains.GetUserGrain(id);
+    /// <summary>Creates a world in a shared cluster.</summary>
+    public static NotificationWorld CreateIn(GrainCluster cluster, int number) =>
+        new(cluster, new() { Time = cluster.Clock }, string.Create(CultureInfo.InvariantCulture, $"-{number}"));
+
+    public string GetUserId(string name) => name + _suffix;
+
+    public IUserGrain GetUserGrain(string name) => Cluster.Grains.GetUserGrain(GetUserId(name));
 
     /// <summary>Subscribes a new device for a user and returns the device ID.</summary>
-    public async Task<string> SubscribeNewDeviceAsync(string user, string service = PushServiceUrl)
+    public async Task<string> SubscribeNewDeviceAsync(string user, string? service = null)
     {
-        var endpoint = string.Create(CultureInfo.InvariantCulture, $"{service}/{++_deviceCount}");
+        var endpoint = string.Create(CultureInfo.InvariantCulture, $"{service ?? PushServiceUrl}/{++_deviceCount}");
         return (
             await GetUserGrain(user)
                 .SubscribeDeviceAsync(
@@ -61,7 +73,7 @@ internal sealed class NotificationWorld : IAsyncDisposable
         Func<NotificationContent, NotificationContent>? change = null
     )
     {
-        var id = string.Create(CultureInfo.InvariantCulture, $"m{++_messageCount}");
+        var id = string.Create(CultureInfo.InvariantCulture, $"m{++_messageCount}{_suffix}");
         var content = new NotificationContent(
             "permits",
             title,
@@ -79,7 +91,7 @@ internal sealed class NotificationWorld : IAsyncDisposable
         );
         var sent = await Cluster
             .Grains.GetMessageGrain(id)
-            .SendAsync(new SendMessage([1], change?.Invoke(content) ?? content, user, [], Group: null));
+            .SendAsync(new SendMessage([1], change?.Invoke(content) ?? content, GetUserId(user), [], Group: null));
         Assert.Equal(SendStatus.Accepted, sent);
         return id;
     }
@@ -115,5 +127,10 @@ internal sealed class NotificationWorld : IAsyncDisposable
         Assert.Equal(titles, Sender.AcceptedTitles);
     }
 
-    public ValueTask DisposeAsync() => Cluster.DisposeAsync();
+    public ValueTask DisposeAsync()
+    {
+        // Let the deliveries that still wait succeed, so that they are not retried during later tests.
+        Sender.Respond = _ => ScriptedPushSender.Success;
+        return _suffix is "" ? Cluster.DisposeAsync() : ValueTask.CompletedTask;
+    }
 }

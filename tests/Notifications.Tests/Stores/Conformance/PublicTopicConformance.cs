@@ -111,6 +111,19 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
     }
 
     [Fact]
+    public async Task Device_LeavesATopic_LosesItsWaitingDeliveries_AndOthersKeepTheirs()
+    {
+        await SubscribeAsync("1", "roads");
+        await SubscribeAsync("2", "roads");
+        await QueueAsync(await AddMessageAsync("roads"), limit: 10);
+
+        await SubscribeAsync("2", "roads");
+        Assert.Equal(2, (await ReportAsync()).Waiting);
+        await SubscribeAsync("1", "schools");
+        Assert.Equal(1, (await ReportAsync()).Waiting);
+    }
+
+    [Fact]
     public async Task Retention_KeepsOnlyReachedDevices_AndDoesNotFalsifyTheOutcome()
     {
         var reached = await SubscribeAsync("1", "roads");
