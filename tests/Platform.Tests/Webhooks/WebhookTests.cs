@@ -106,15 +106,16 @@ public sealed partial class WebhookTests : IAsyncLifetime
         _receiver.ResponseStatusCode = 500;
         await PrintAsync("PIN001", "first");
         await PrintAsync("PIN002", "second");
-        await AdvanceUntilAsync(async () =>
+        while (await WebhookStore.FindAsync(WebhookId, Cancellation) is { Enabled: true } hook)
         {
             // Jump to five seconds before the next retry. Advance the last seconds in small steps, so that the test
             // notices if the retry comes too early.
-            var hook = await WebhookStore.FindAsync(WebhookId, Cancellation);
-            var remaining = (hook!.RetryAt ?? _world.Now) - _world.Now;
+            var remaining = (hook.RetryAt ?? _world.Now) - _world.Now;
             _world.AdvanceSeconds(Math.Max(0, remaining.TotalSeconds - 5));
-            return !hook.Enabled;
-        });
+            await AdvanceUntilAsync(async () =>
+                (await WebhookStore.FindAsync(WebhookId, Cancellation))!.Failures > hook.Failures
+            );
+        }
 
         var posts = new List<ReceivedWebhook>();
         while (_receiver.UnreadCount > 0)
@@ -213,11 +214,11 @@ public sealed partial class WebhookTests : IAsyncLifetime
         return post.Data;
     }
 
-    private Task AdvanceUntilAsync(Func<Task<bool>> condition) =>
+    private Task AdvanceUntilAsync(Func<Task<bool>> condition, int stepSeconds = 1) =>
         Poll.UntilAsync(
             () =>
             {
-                _world.AdvanceSeconds(1);
+                _world.AdvanceSeconds(stepSeconds);
                 return condition();
             },
             Cancellation

@@ -25,7 +25,7 @@ public sealed partial class WebhookTests
         foreach (var isKilled in (bool[])[true, false])
         {
             _bbb.SetParticipantCount(id, 2);
-            await AdvanceUntilAsync(async () => (await events.ListStartedConferencesAsync(Cancellation)).Length == 1);
+            await WaitForRunningConferencesAsync(1);
             Assert.Equal(0, _receiver.UnreadCount);
 
             if (isKilled)
@@ -39,10 +39,18 @@ public sealed partial class WebhookTests
                 await Grains.GetMeetingGrain(id).EndConferenceAsync(close: true);
             }
 
+            await WaitForRunningConferencesAsync(0);
             var ended = await WaitForWebhookEventAsync("meeting.ended");
             Assert.Equal("visio form-1 RDV", $"{ended["slug"]} {ended["idempotentId"]} {ended["name"]}");
             Assert.DoesNotMatch($"{id}", $"{ended}");
         }
+
+        // Conferences are polled only every 30 seconds, so take larger steps.
+        Task WaitForRunningConferencesAsync(int count) =>
+            AdvanceUntilAsync(
+                async () => (await events.ListStartedConferencesAsync(Cancellation)).Length == count,
+                stepSeconds: 5
+            );
     }
 
     partial void AddConferenceServer(IServiceCollection services)
