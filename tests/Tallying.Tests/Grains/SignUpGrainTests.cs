@@ -10,6 +10,8 @@ public sealed class SignUpGrainTests(SharedCluster shared) : IClassFixture<Share
 
     private ISignUpGrain Grain => _world.Cluster.Grains.GetSignUpGrain(Slug);
 
+    private IEventSessionsGrain Schedule => _world.Cluster.Grains.GetEventSessionsGrain(Slug);
+
     private SignUpPageStore Pages => _world.Cluster.Services.GetRequiredService<SignUpPageStore>();
 
     private SignUpStore Store => _world.Cluster.Services.GetRequiredService<SignUpStore>();
@@ -112,6 +114,80 @@ public sealed class SignUpGrainTests(SharedCluster shared) : IClassFixture<Share
     }
 
     [Fact]
+    public async Task RequestToConfirm_ShortlyBeforeItsSession_ExpiresWithIt()
+    {
+        var end = _world.Now.AddHours(2);
+        var form = SignUpForms.Create() with { Sessions = [await AddSessionAsync(new(end.AddHours(-1), end))] };
+
+        await Grain.SubmitAsync(form);
+
+        var queued = Assert.Single(await ListQueuedNoticesAsync(form, SignUpNoticeKind.Confirmation));
+        Assert.Equal(end, queued.Mail.ExpiresAt);
+    }
+
+    [Fact]
+    public async Task RequestToConfirm_SessionMovedWhileItIsQueued_HasTheNewDate()
+    {
+        var session = await AddSessionAsync(InMarch(16));
+        var form = SignUpForms.Create() with { Sessions = [session], Language = "en" };
+        await Grain.SubmitAsync(form);
+
+        await Schedule.ChangeAsync(session, new(InMarch(17)));
+
+        var mail = Assert.Single(await ReviewNoticesAsync(form, SignUpNoticeKind.Confirmation));
+        Assert.Contains("17 March 2090", mail.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("16 March 2090", mail.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task RequestToConfirm_SessionCalledOffWhileItIsQueued_IsSentOnlyForTheOthers()
+    {
+        var first = await AddSessionAsync(InMarch(16));
+        var both = SignUpForms.Create() with
+        {
+            Sessions = [first, await AddSessionAsync(InMarch(17))],
+            Language = "en",
+        };
+        var onlyFirst = SignUpForms.Create() with { Sessions = [first] };
+        await Grain.SubmitAsync(both);
+        await Grain.SubmitAsync(onlyFirst);
+        Assert.Single(await ReviewNoticesAsync(onlyFirst, SignUpNoticeKind.Confirmation));
+
+        await Schedule.CallOffAsync(first, site: "", text: null);
+        await Grain.CloseAsync(first);
+
+        Assert.Empty(await ReviewNoticesAsync(onlyFirst, SignUpNoticeKind.Confirmation));
+        var mail = Assert.Single(await ReviewNoticesAsync(both, SignUpNoticeKind.Confirmation));
+        Assert.Contains("17 March 2090", mail.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("16 March 2090", mail.Text, StringComparison.Ordinal);
+        Assert.Equal(ConfirmSignUpStatus.Booked, await Grain.ConfirmAsync(both.Id));
+    }
+
+    [Fact]
+    public async Task Offer_SessionMovedWhileItIsQueued_HasTheNewDate()
+    {
+        var session = await AddSessionAsync(InMarch(16));
+        var form = await GetOfferAsync(session);
+
+        await Schedule.ChangeAsync(session, new(InMarch(17)));
+
+        var mail = Assert.Single(await ReviewNoticesAsync(form, SignUpNoticeKind.Offer));
+        Assert.Contains("17 March 2090", mail.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("16 March 2090", mail.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Offer_PlaceGivenWhileItIsQueued_IsNotSent()
+    {
+        var form = await GetOfferAsync(await AddSessionAsync(InMarch(16)));
+        Assert.Single(await ReviewNoticesAsync(form, SignUpNoticeKind.Offer));
+
+        await Grain.GivePlaceAsync(form.Id);
+
+        Assert.Empty(await ReviewNoticesAsync(form, SignUpNoticeKind.Offer));
+    }
+
+    [Fact]
     public async Task Confirm_SameChildInManyFormsAtOnce_GivesOnePlace()
     {
         var forms = Enumerable.Range(0, 3).Select(_ => SignUpForms.Create(email: "roy@example.org")).ToList();
@@ -172,6 +248,64 @@ public sealed class SignUpGrainTests(SharedCluster shared) : IClassFixture<Share
         var copy = await Pages.FindEventAsync("next", Cancellation);
         Assert.Equal(closing.AddDays(9), copy!.Settings.ClosesAt);
         Assert.False(copy.IsPublic);
+    }
+
+    private static TimeWindow InMarch(int day)
+    {
+        var start = new DateTimeOffset(2090, 3, day, 12, 0, 0, TimeSpan.Zero);
+        return new(start, start.AddHours(1));
+    }
+
+    private async Task<Guid> AddSessionAsync(TimeWindow times) =>
+        (await Schedule.AddAsync([times], places: 1)).Sessions[0].Id;
+
+    /// <summary>Joins the waiting list of a full session, which then gets one more place.</summary>
+    private async Task<SubmitSignUp> GetOfferAsync(Guid session)
+    {
+        var booked = SignUpForms.Create() with { Sessions = [session] };
+        var waiting = SignUpForms.Create() with { Sessions = [session], Language = "en" };
+        foreach (var form in new[] { booked, waiting })
+        {
+            await Grain.SubmitAsync(form);
+            await Grain.ConfirmAsync(form.Id);
+        }
+
+        await Schedule.ChangeAsync(session, new(Places: new(2)));
+        await Grain.RefreshAsync();
+        return waiting;
+    }
+
+    /// <summary>This cluster sends no email, so its notices stay in the queue, as they do during an outage.</summary>
+    private async Task<List<WaitingMail>> ListQueuedNoticesAsync(SubmitSignUp form, SignUpNoticeKind kind)
+    {
+        var services = _world.Cluster.Services;
+        var ids = await services
+            .GetRequiredService<Tables>()
+            .ListAsync<string>(
+                "SELECT id FROM mail WHERE id LIKE @pattern",
+                new { pattern = $"%:{kind}:%>{form.Email}" },
+                Cancellation
+            );
+        var store = services.GetRequiredService<MailStore>();
+        var rows = await Task.WhenAll(ids.Select(id => store.ReadAsync(id, Cancellation).AsTask()));
+        return [.. rows.Select(row => row!.ToWaiting())];
+    }
+
+    /// <summary>Returns the notices that would be sent if the mail server returned now.</summary>
+    private async Task<List<OutgoingMail>> ReviewNoticesAsync(SubmitSignUp form, SignUpNoticeKind kind)
+    {
+        var reviewers = _world.Cluster.Services.GetServices<IMailReviewer>().ToList();
+        var mails = new List<OutgoingMail>();
+        foreach (var queued in await ListQueuedNoticesAsync(form, kind))
+        {
+            var reviewer = reviewers.Single(candidate => candidate.CanReview(queued.Mail.Id));
+            if (await reviewer.ReviewAsync(queued, Cancellation) is { } mail)
+            {
+                mails.Add(mail);
+            }
+        }
+
+        return mails;
     }
 
     private async Task<Guid> JoinAsync(int places)

@@ -161,6 +161,74 @@ public sealed class PresenceTests(SettlingApi api) : IClassFixture<SettlingApi>,
     }
 
     [Fact]
+    public async Task Entry_UploadedAfterItsSessionWasLengthened_LastsUntilTheNewEnd()
+    {
+        var door = await TestDoor.CreateAsync(_campaign);
+        var session = await AddSessionAsync(10, 11);
+        var ann = await IssueAsync(session);
+        await MoveToAsync(10.5);
+        await SetEndAsync(session, 14);
+
+        await door.SendAsync(new DoorEvent(ann, "admitted") { Timestamp = At(10).ToUnixTimeSeconds() });
+
+        await MoveToAsync(14);
+        Assert.Equal(("inside", "present"), await GetStateAsync(ann));
+    }
+
+    [Fact]
+    public async Task Exit_UndoneAfterItsSessionWasLengthened_ResumesTheStayUntilTheNewEnd()
+    {
+        var session = await AddSessionAsync(10, 11);
+        var ann = await IssueAsync(session);
+        await ScanAtAsync(10, ann);
+        await MoveToAsync(10.25);
+        var exit = await PostAsync($"/certificates/{ann}/check-out");
+        await SetEndAsync(session, 14);
+        await MoveToAsync(10.5);
+
+        using var undone = await _campaign.StaffClient.PostAsync(
+            GetUrl($"/certificates/{ann}/scans/{exit["eventId"]}/undo"),
+            content: null,
+            Cancellation
+        );
+
+        undone.EnsureSuccessStatusCode();
+        await MoveToAsync(14);
+        Assert.Equal(("inside", "present"), await GetStateAsync(ann));
+    }
+
+    [Fact]
+    public async Task Stay_ClearedBeforeAReplacement_StaysCleared()
+    {
+        var ann = await IssueAsync(await AddSessionAsync(10, 11));
+        await ScanAtAsync(10, ann);
+        await MoveToAsync(12);
+        await PostAsync($"/certificates/{ann}/clear-stay");
+
+        var replacement = await ReplaceAsync(ann);
+
+        Assert.Equal(("left", "no-exit-recorded"), await GetStateAsync(replacement));
+        Assert.Equal("absent", await ScanAtAsync(12.5, replacement, "check-out"));
+    }
+
+    [Fact]
+    public async Task Replace_RevokedTicketWhoseHolderHasLeftSince_KeepsTheExit()
+    {
+        var ann = await IssueAsync(null);
+        await ScanAtAsync(10, ann);
+        await MoveToAsync(11);
+        await _campaign.RevokeAsync(ann);
+        await MoveToAsync(12);
+        await PostAsync("/check-out");
+        await api.Clock.SettleAsync();
+        await MoveToAsync(13);
+
+        var replacement = await ReplaceAsync(await ReplaceAsync(ann));
+
+        Assert.Equal(("left", "checked-out"), await GetStateAsync(replacement));
+    }
+
+    [Fact]
     public async Task CheckEverybodyOut_InTheAddedTime_IncludesTheProlongedStays()
     {
         var session = await AddSessionAsync(10, 11);
@@ -233,6 +301,22 @@ public sealed class PresenceTests(SettlingApi api) : IClassFixture<SettlingApi>,
     }
 
     [Fact]
+    public async Task Sleepover_Lengthened_ProlongsTheStayOfATicketForAllDates()
+    {
+        var sleepover = await AddSessionAsync(10, 24 + 8);
+        await AddSessionAsync(72 + 10, 72 + 17);
+        var ann = await IssueAsync(null);
+        await ScanAtAsync(10, ann);
+
+        await SetEndAsync(sleepover, 24 + 12);
+
+        await MoveToAsync(24 + 12);
+        Assert.Equal(("inside", "present"), await GetStateAsync(ann));
+        await MoveToAsync(48 + 5);
+        Assert.Equal(0, (int)(await _campaign.GetAsync("/statistics"))["inside"]!);
+    }
+
+    [Fact]
     public async Task Sleepover_AfterMidnight_HasItsAttendeesPresentAndArrivedToday()
     {
         var session = await AddSessionAsync(20, 24 + 8);
@@ -298,6 +382,13 @@ public sealed class PresenceTests(SettlingApi api) : IClassFixture<SettlingApi>,
         var id = $"{Guid.NewGuid()}";
         await _campaign.PutAsync($"/certificates/{id}", new { data = new { name = "Ann" }, sessionId });
         return id;
+    }
+
+    private async Task<string> ReplaceAsync(string ticket)
+    {
+        var replacement = await PostAsync($"/certificates/{ticket}/replace");
+        await api.Clock.SettleAsync();
+        return (string)replacement["id"]!;
     }
 
     private async Task<string?> ScanAtAsync(

@@ -181,6 +181,15 @@ public sealed class SessionImportTests
     }
 
     [Fact]
+    public void Import_AfterAnEventWithoutSessionsWasCalledOff_IsRefused()
+    {
+        _event.Tickets.Sessions.Clear();
+        _event.ChangeRules(new(CallOff: true));
+
+        Assert.Equal("Refused session_called_off", Import("Name\nAda"));
+    }
+
+    [Fact]
     public void Import_BeyondThePlaces_Warns()
     {
         Assert.Equal("New, New", Import("Name;Date\nAda;2027-01-06\nBob;2027-01-06"));

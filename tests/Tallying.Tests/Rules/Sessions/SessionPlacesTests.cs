@@ -158,6 +158,18 @@ public sealed class SessionPlacesTests
     }
 
     [Fact]
+    public void Confirm_AgainWhileWaitingWithAnotherTicket_KeepsThePosition()
+    {
+        var claim = _claims.Find(JoinWaitingList().Id)!;
+        _owned.Add(new(claim.Mailbox, _weeks[0].Id, TicketType: null, claim.ListNames()[0], IsFromSignUp: false));
+
+        Assert.Equal(ConfirmSignUpStatus.HasTicket, Load().Confirm(claim.Id));
+
+        var kept = _claims.Find(claim.Id)!;
+        Assert.Equal((SignUpState.Waiting, claim.QueueNumber), (kept.State, kept.QueueNumber));
+    }
+
+    [Fact]
     public void Offer_TwoWaitingClaimsForOneName_GoesToTheFirstOnly()
     {
         var first = _claims.Find(JoinWaitingList().Id)!;
