@@ -14,6 +14,9 @@ internal sealed class StorageFaults : GrainStateFaults
     /// <summary>The number of upcoming log reads that fail.</summary>
     public int LogReadsToFail { get; set; }
 
+    /// <summary>If set, only this campaign's reads fail, and count against <see cref="LogReadsToFail"/>.</summary>
+    public string? CampaignOfLogReads { get; set; }
+
     /// <summary>
     /// Whether log reads query the database, as they do on PostgreSQL once the cache's last check is old.
     /// </summary>
@@ -27,6 +30,19 @@ internal sealed class StorageFaults : GrainStateFaults
 
     /// <summary>The cutoff time passed to each <c>DeleteBeforeAsync</c> call on the scan log, from all silos.</summary>
     public ConcurrentQueue<DateTimeOffset> LogDeletionCutoffs { get; } = new();
+
+    /// <summary>Ends all failures.</summary>
+    public void Reset()
+    {
+        ShouldFailLogAppend = false;
+        ShouldFailAfterLogAppend = false;
+        LogReadsToFail = 0;
+        ShouldBypassLogCache = false;
+        ShouldFailLogLookup = false;
+        UnreadableCertificateId = null;
+        StateNameToFail = null;
+        StateNameToFailAfterWrite = null;
+    }
 
     /// <summary>Wraps the registered stores with the fault-injecting ones.</summary>
     public new void Install(IServiceCollection services)
@@ -74,13 +90,13 @@ internal sealed class StorageFaults : GrainStateFaults
 
         public Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken)
         {
-            BeforeRead();
+            BeforeRead(campaign);
             return log.ReadAsync(campaign, after, limit, cancellationToken);
         }
 
         public Task<EventPage> ReadFromAsync(LogSource source, string campaign, long after, int limit)
         {
-            BeforeRead();
+            BeforeRead(campaign);
             return log.ReadFromAsync(faults.ShouldBypassLogCache ? LogSource.Database : source, campaign, after, limit);
         }
 
@@ -90,16 +106,19 @@ internal sealed class StorageFaults : GrainStateFaults
 
         public async Task FillTailAsync(string campaign)
         {
-            ThrowIf(faults.LogReadsToFail > 0);
+            ThrowIf(ShouldFailRead(campaign));
             await log.FillTailAsync(campaign);
         }
 
         public Task<long> GetLastPositionAsync(string campaign, CancellationToken cancellationToken) =>
             log.GetLastPositionAsync(campaign, cancellationToken);
 
-        private void BeforeRead()
+        private bool ShouldFailRead(string campaign) =>
+            faults.LogReadsToFail > 0 && (faults.CampaignOfLogReads is null || faults.CampaignOfLogReads == campaign);
+
+        private void BeforeRead(string campaign)
         {
-            var fails = faults.LogReadsToFail > 0;
+            var fails = ShouldFailRead(campaign);
             if (fails)
             {
                 faults.LogReadsToFail--;

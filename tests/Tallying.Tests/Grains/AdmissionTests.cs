@@ -1,12 +1,13 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests entry rules, undos and zone counts with the real grains.</summary>
-public sealed class AdmissionTests(SharedCluster shared) : IClassFixture<SharedCluster>
+[Collection(nameof(SharedCluster))]
+public sealed class AdmissionTests(SharedCluster shared)
 {
     [Fact]
     public async Task ChangeRules_TakesEffectAtOnceOnEverySilo()
     {
-        await using var world = await TallyWorld.StartOnTwoSilosAsync();
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         var certificate = await world.CreateCertificateAsync();
         var door = await world.CreateReaderAsync();
         var caches = world.Cluster.SiloServices.Select(silo => silo.GetRequiredService<EntryRulesCache>()).ToList();
@@ -191,7 +192,7 @@ public sealed class AdmissionTests(SharedCluster shared) : IClassFixture<SharedC
     [Fact]
     public async Task Sync_ConcurrentEntriesToASmallZone_AdmitNoMoreThanItsCapacity()
     {
-        await using var world = await TallyWorld.StartOnTwoSilosAsync();
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         await world.SaveZoneAsync(new Zone("workshop", Capacity: 3, RefuseWhenFull: true));
         var door = await world.CreateReaderAsync(zone: "workshop");
         var certificates = await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => world.CreateCertificateAsync()));

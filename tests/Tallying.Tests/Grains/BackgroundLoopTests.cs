@@ -1,15 +1,15 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests that the loops behind scans continue after an exception.</summary>
-public sealed class BackgroundLoopTests
+[Collection(nameof(SharedCluster))]
+public sealed class BackgroundLoopTests(SharedCluster shared)
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task PageFeed_AfterAPushFailed_SendsItsEventsAndLaterOnes()
     {
-        var faults = new StorageFaults();
-        await using var world = await TallyWorld.StartAsync(options => options.ConfigureServices = faults.Install);
+        await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync();
         var (page, _) = await ConnectedReaderPage.OpenAsync(world, reader);
         await page.WaitForPushAsync<CountersPush>();
@@ -17,7 +17,7 @@ public sealed class BackgroundLoopTests
         for (var attempt = 0; attempt < 2; attempt++)
         {
             var scan = world.CreateScan(Guid.NewGuid());
-            faults.LogReadsToFail = 2;
+            shared.Faults.LogReadsToFail = 2;
             await world.ScanAsync(reader, scan);
 
             Assert.Equal(scan.EventId, Assert.Single((await page.WaitForPushAsync<EventsPush>()).Events).EventId);

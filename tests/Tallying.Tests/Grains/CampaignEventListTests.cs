@@ -1,11 +1,12 @@
 namespace Actors.Tallying.Tests.Grains;
 
-public sealed class CampaignEventListTests
+[Collection(nameof(SharedCluster))]
+public sealed class CampaignEventListTests(SharedCluster shared)
 {
     [Fact]
     public async Task ReadEvents_AfterTheDatabaseLostACachedScan_DoesNotListIt()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync();
         var lost = world.CreateScan(await world.CreateCertificateAsync());
         var kept = world.CreateScan(await world.CreateCertificateAsync());

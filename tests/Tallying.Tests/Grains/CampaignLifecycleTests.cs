@@ -2,26 +2,27 @@ using Actors.Privacy;
 
 namespace Actors.Tallying.Tests.Grains;
 
-public sealed class CampaignLifecycleTests
+public sealed class CampaignLifecycleTests(CampaignLifecycleTests.Fixture shared)
+    : IClassFixture<CampaignLifecycleTests.Fixture>
 {
-    private const string Slug = TallyWorld.CampaignSlug;
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Erase_WithActiveGrains_AnonymisesAndThenDeletes()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var grains = world.Cluster.Grains;
         var ticket = await world.CreateCertificateAsync();
         var reader = await world.CreateReaderAsync("Marie");
         await grains.GetReaderGrain(reader).UpdateAsync(new ReaderChange("Marie", "North", ReaderDirection.Both));
         await world.ScanAsync(reader, world.CreateScan(ticket));
-        await grains.GetCheckOutGrain(Slug, zone: null).StartAsync(BulkScanCommand.CreateCheckOut(Slug, zone: null));
+        await grains
+            .GetCheckOutGrain(world.Slug, zone: null)
+            .StartAsync(BulkScanCommand.CreateCheckOut(world.Slug, zone: null));
         var key = Assert.Single((await world.CampaignGrain.GetAsync())!.Keys);
 
-        await grains.GetCampaignGrain(Slug).RequestErasureAsync(CampaignErasure.Anonymisation);
-        var late = await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(Slug, new());
+        await grains.GetCampaignGrain(world.Slug).RequestErasureAsync(CampaignErasure.Anonymisation);
+        var late = await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(world.Slug, new());
         Assert.Equal(SaveCertificateStatus.CampaignClosed, late.Status);
         await EraseAsync(world, CampaignErasure.Anonymisation);
 
@@ -43,38 +44,34 @@ public sealed class CampaignLifecycleTests
         Assert.False(await world.Cluster.HasStoredStateAsync(world.GetReaderGrain(reader), "reader"));
         Assert.False(await world.Cluster.HasStoredStateAsync(world.CampaignGrain, "campaign"));
         Assert.False(await world.Cluster.HasStoredStateAsync(world.CampaignGrain, "campaign-zone-counts"));
-        Assert.Null(await grains.GetCheckOutGrain(Slug, zone: null).GetProgressAsync());
+        Assert.Null(await grains.GetCheckOutGrain(world.Slug, zone: null).GetProgressAsync());
         await world.Cluster.DeactivateAllAsync();
-        Assert.Null(await grains.GetCampaignGrain(Slug).CreateAsync(Guid.NewGuid(), new CampaignChange("Again")));
+        Assert.Null(await grains.GetCampaignGrain(world.Slug).CreateAsync(Guid.NewGuid(), new CampaignChange("Again")));
     }
 
     [Fact]
     public async Task Secret_CachedByAnotherProcess_FollowsAnonymisationAndDeletion()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var secrets = new CertificateSecrets(world.Cluster.Grains, world.Cluster.Clock);
-        var before = (await secrets.FindAsync(Slug))!.GetAttendeeId("ada@example.org");
+        var before = (await secrets.FindAsync(world.Slug))!.GetAttendeeId("ada@example.org");
 
         await EraseAsync(world, CampaignErasure.Anonymisation);
         world.AdvanceSeconds(5);
         await Poll.UntilAsync(
-            async () => (await secrets.FindAsync(Slug))!.GetAttendeeId("ada@example.org") != before,
+            async () => (await secrets.FindAsync(world.Slug))!.GetAttendeeId("ada@example.org") != before,
             Cancellation
         );
 
         await EraseAsync(world, CampaignErasure.Deletion);
         world.AdvanceSeconds(5);
-        await Poll.UntilAsync(async () => await secrets.FindAsync(Slug) is null, Cancellation);
+        await Poll.UntilAsync(async () => await secrets.FindAsync(world.Slug) is null, Cancellation);
     }
 
     [Fact]
     public async Task Retention_UnusedCampaign_WarnsFirstAndSparesValidTickets()
     {
-        // The test applies retention itself, so the hourly job must not run at the same time.
-        await using var world = await TallyWorld.StartAsync(options =>
-            options.ConfigureServices = services =>
-                services.Remove(services.Single(service => service.ImplementationType == typeof(LogRetention)))
-        );
+        await using var world = await shared.CreateWorldAsync();
         var card = await world.CreateCertificateAsync();
         var expired = await world.CreateCertificateAsync(end: world.Now.AddDays(1));
         var valid = await world.CreateCertificateAsync(end: world.Now.AddDays(1_000));
@@ -91,7 +88,7 @@ public sealed class CampaignLifecycleTests
         // The campaign is overdue, but staff still get their 14 days, and can postpone.
         var warned = await ApplyRetentionAsync(world, afterDays: 400);
         Assert.Equal(world.Now.AddDays(14), warned.AnonymiseAt);
-        await world.Cluster.Grains.GetCampaignGrain(Slug).PostponeAsync(world.Now.AddDays(60));
+        await world.Cluster.Grains.GetCampaignGrain(world.Slug).PostponeAsync(world.Now.AddDays(60));
         Assert.Null((await ApplyRetentionAsync(world, afterDays: 20)).AnonymiseAt);
         Assert.NotNull((await ApplyRetentionAsync(world, afterDays: 50)).AnonymiseAt);
         Assert.Equal([expired], await ListErasedAsync(world, card, expired, valid));
@@ -109,11 +106,11 @@ public sealed class CampaignLifecycleTests
         await using var world = await TallyWorld.StartAsync(options =>
             options.ConfigureServices = services =>
             {
-                services.Remove(services.Single(service => service.ImplementationType == typeof(LogRetention)));
+                RemoveHourlyJob(services);
                 services.AddSingleton(new MailOptions { Enabled = true, Host = "mail.example.org" });
             }
         );
-        var coordinator = await AddCoordinatorAsync(world, Slug);
+        var coordinator = await AddCoordinatorAsync(world, world.Slug);
         var stranger = await AddCoordinatorAsync(world, "gala");
         var expired = await world.CreateCertificateAsync(end: world.Now.AddDays(1));
         world.Advance(TimeSpan.FromDays(60));
@@ -143,10 +140,7 @@ public sealed class CampaignLifecycleTests
     [Fact]
     public async Task Retention_CardsAreVerifiedOrRenewed_KeepsThem()
     {
-        await using var world = await TallyWorld.StartAsync(options =>
-            options.ConfigureServices = services =>
-                services.Remove(services.Single(service => service.ImplementationType == typeof(LogRetention)))
-        );
+        await using var world = await shared.CreateWorldAsync();
         var card = await world.CreateCertificateAsync();
         var reader = await world.CreateReaderAsync(tally: false);
 
@@ -158,16 +152,16 @@ public sealed class CampaignLifecycleTests
         var due = (await world.GetCertificateGrain(card).GetAsync())!;
         await world
             .GetCertificateGrain(card)
-            .SaveAsync(Slug, new(Fields: new(due.Data, []), Validity: new(null, world.Now.AddDays(365))));
+            .SaveAsync(world.Slug, new(Fields: new(due.Data, []), Validity: new(null, world.Now.AddDays(365))));
         var eraser = world.Cluster.Services.GetRequiredService<CertificateEraser>();
-        await eraser.AnonymiseAsync(Slug, card, due.Revision, Cancellation);
+        await eraser.AnonymiseAsync(world.Slug, card, due.Revision, Cancellation);
         Assert.Empty(await ListErasedAsync(world, card));
     }
 
     [Fact]
     public async Task Retention_InAnUnusedSeriesThatGoesOn_CountsFromEachSessionsEnd()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var services = world.Cluster.Services;
         var period = await services
             .GetRequiredService<RetentionPeriods>()
@@ -175,7 +169,7 @@ public sealed class CampaignLifecycleTests
         var start = DateTimeOffset.FromUnixTimeSeconds(world.Now.ToUnixTimeSeconds());
         int[] days = [10, 20, period.Days + 100];
         var added = await world
-            .Cluster.Grains.GetEventSessionsGrain(Slug)
+            .Cluster.Grains.GetEventSessionsGrain(world.Slug)
             .AddAsync(
                 [.. days.Select(day => new TimeWindow(start.AddDays(day), start.AddDays(day).AddHours(1)))],
                 places: null
@@ -185,13 +179,17 @@ public sealed class CampaignLifecycleTests
         {
             await services
                 .GetRequiredService<Tickets>()
-                .IssueAsync(Slug, new NewTicket(id, new(Name: "Ada", SessionId: session.Id)));
+                .IssueAsync(world.Slug, new NewTicket(id, new(Name: "Ada", SessionId: session.Id)));
         }
 
         await ApplyRetentionAsync(world, afterDays: period.Days + 11);
 
         Assert.Equal([ids[0]], await ListErasedAsync(world, ids));
     }
+
+    /// <summary>The tests erase and apply retention themselves, so the job must not run at the same time.</summary>
+    private static void RemoveHourlyJob(IServiceCollection services) =>
+        services.Remove(services.Single(service => service.ImplementationType == typeof(LogRetention)));
 
     private static async Task<string> AddCoordinatorAsync(TallyWorld world, string campaign)
     {
@@ -218,7 +216,7 @@ public sealed class CampaignLifecycleTests
     private static Task EraseAsync(TallyWorld world, CampaignErasure erasure)
     {
         var eraser = world.Cluster.Services.GetRequiredService<CampaignEraser>();
-        return Poll.UntilAsync(() => eraser.EraseAsync(Slug, erasure, Cancellation), Cancellation);
+        return Poll.UntilAsync(() => eraser.EraseAsync(world.Slug, erasure, Cancellation), Cancellation);
     }
 
     private static async Task<CampaignLifecycle> ApplyRetentionAsync(TallyWorld world, int afterDays)
@@ -232,5 +230,10 @@ public sealed class CampaignLifecycleTests
     {
         var certificates = await Task.WhenAll(tickets.Select(id => world.GetCertificateGrain(id).GetAsync()));
         return [.. certificates.Where(certificate => certificate!.Erased).Select(certificate => certificate!.Id)];
+    }
+
+    public sealed class Fixture : SharedCluster
+    {
+        protected override void ConfigureServices(IServiceCollection services) => RemoveHourlyJob(services);
     }
 }

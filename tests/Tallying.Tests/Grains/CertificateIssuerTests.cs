@@ -1,11 +1,12 @@
 namespace Actors.Tallying.Tests.Grains;
 
-public sealed class CertificateIssuerTests
+[Collection(nameof(SharedCluster))]
+public sealed class CertificateIssuerTests(SharedCluster shared)
 {
     [Fact]
     public async Task Issue_MixedCommands_CreatesOnlyNewCertificatesWithFreeBarcodes()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var existing = CreateSave("Ada", barcode: "taken");
         await world.GetCertificateGrain(existing.Id).SaveAsync(world.Slug, existing.Details);
         var added = CreateSave("Grace", barcode: "free");
@@ -35,7 +36,7 @@ public sealed class CertificateIssuerTests
     [Fact]
     public async Task Issue_WhileTheirGrainsAreActiveAndEmpty_IsSeenByReadsChangesAndScans()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync();
         NewTicket[] saves = [CreateSave("Read"), CreateSave("Revoked"), CreateSave("Scanned")];
         var grains = Array.ConvertAll(saves, save => world.GetCertificateGrain(save.Id));
@@ -44,12 +45,12 @@ public sealed class CertificateIssuerTests
         await IssueAsync(world, saves);
 
         Assert.NotNull(await grains[0].GetAsync());
-        Assert.Equal(RevokeStatus.Revoked, await grains[1].RevokeAsync(TallyWorld.CampaignSlug));
+        Assert.Equal(RevokeStatus.Revoked, await grains[1].RevokeAsync(world.Slug));
         Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(reader, world.CreateScan(saves[2].Id))).GetEffect());
     }
 
     private static Task<ImmutableArray<CertificateInfo>> IssueAsync(TallyWorld world, params NewTicket[] saves) =>
-        world.Cluster.Grains.GetCertificateIssuerGrain(TallyWorld.CampaignSlug).IssueAsync([.. saves]);
+        world.Cluster.Grains.GetCertificateIssuerGrain(world.Slug).IssueAsync([.. saves]);
 
     private static NewTicket CreateSave(string name, string? barcode = null)
     {

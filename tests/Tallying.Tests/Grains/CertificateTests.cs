@@ -1,7 +1,8 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests certificates and the campaigns that sign them.</summary>
-public sealed class CertificateTests(SharedCluster shared) : IClassFixture<SharedCluster>
+[Collection(nameof(SharedCluster))]
+public sealed class CertificateTests(SharedCluster shared)
 {
     private static readonly TicketEdit s_details = new(Fields: new([new("name", "Ada")], [new("seat", "12")]));
 
@@ -29,7 +30,7 @@ public sealed class CertificateTests(SharedCluster shared) : IClassFixture<Share
     [Fact]
     public async Task Save_ChangedData_IncrementsTheVersion()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var certificate = world.GetCertificateGrain(Guid.NewGuid());
         var first = (await certificate.SaveAsync(world.Slug, s_details)).Certificate!;
 
@@ -41,7 +42,7 @@ public sealed class CertificateTests(SharedCluster shared) : IClassFixture<Share
         Assert.Equal((first.Version, first.QrText), (same.Version, same.QrText));
         Assert.Equal(first.Version + 1, changed.Version);
         Assert.NotEqual(first.QrText, changed.QrText);
-        await world.Cluster.RestartAsync();
+        await world.Cluster.RestartAsync(graceful: false);
         Assert.Equal(changed.QrText, (await world.GetCertificateGrain(first.Id).GetAsync())!.QrText);
     }
 
@@ -120,14 +121,14 @@ public sealed class CertificateTests(SharedCluster shared) : IClassFixture<Share
     [Fact]
     public async Task Revoke_IsAllowedOnlyForItsCampaign_AndIsPermanent()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var id = await world.CreateCertificateAsync();
 
         Assert.Equal(RevokeStatus.Unknown, await world.GetCertificateGrain(id).RevokeAsync("other"));
         Assert.Equal(RevokeStatus.Unknown, await world.GetCertificateGrain(Guid.NewGuid()).RevokeAsync(world.Slug));
         Assert.Equal(RevokeStatus.Revoked, await world.GetCertificateGrain(id).RevokeAsync(world.Slug));
         Assert.Equal(RevokeStatus.AlreadyRevoked, await world.GetCertificateGrain(id).RevokeAsync(world.Slug));
-        await world.Cluster.RestartAsync();
+        await world.Cluster.RestartAsync(graceful: false);
         Assert.True((await world.GetCertificateGrain(id).GetAsync())!.Revoked);
     }
 
@@ -162,11 +163,11 @@ public sealed class CertificateTests(SharedCluster shared) : IClassFixture<Share
     [Fact]
     public async Task RotateKey_OldSignatures_StayValid()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var before = (await world.GetCertificateGrain(await world.CreateCertificateAsync()).GetAsync())!;
         var rotated = await world.CampaignGrain.RotateKeyAsync();
         var after = (await world.GetCertificateGrain(await world.CreateCertificateAsync()).GetAsync())!;
-        await world.Cluster.RestartAsync();
+        await world.Cluster.RestartAsync(graceful: false);
         var keys = (await world.CampaignGrain.GetAsync())!.Keys;
 
         Assert.Equal((RotateKeyStatus.Rotated, 2), (rotated.Status, rotated.Campaign!.Keys.Length));

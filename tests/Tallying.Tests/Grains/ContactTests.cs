@@ -3,12 +3,13 @@ namespace Actors.Tallying.Tests.Grains;
 /// <summary>
 /// Tests that the time when each reader was last online is recorded, even for a reader that scans nothing.
 /// </summary>
-public sealed class ContactTests
+[Collection(nameof(SharedCluster))]
+public sealed class ContactTests(SharedCluster shared)
 {
     [Fact]
     public async Task LastContactTimes_OfConnectedOrSyncingReaders_AreListed()
     {
-        await using var world = await TallyWorld.StartOnTwoSilosAsync();
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         var (north, south, east) = (
             await world.CreateReaderAsync("North"),
             await world.CreateReaderAsync("South"),
@@ -38,7 +39,7 @@ public sealed class ContactTests
     /// </summary>
     private static async Task<ImmutableArray<ReaderContact>> WaitForLastContactTimesAsync(TallyWorld world, int count)
     {
-        var directory = world.Cluster.Grains.GetReaderDirectoryGrain(TallyWorld.CampaignSlug);
+        var directory = world.Cluster.Grains.GetReaderDirectoryGrain(world.Slug);
         var contacts = ImmutableArray<ReaderContact>.Empty;
         await Poll.UntilAsync(AreAllKnownAsync, TestContext.Current.CancellationToken);
         return contacts;

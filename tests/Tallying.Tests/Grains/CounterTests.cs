@@ -1,7 +1,8 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests the occupancy counters and their pushes to connected pages.</summary>
-public sealed class CounterTests
+[Collection(nameof(SharedCluster))]
+public sealed class CounterTests(SharedCluster shared)
 {
     [Fact, Slow]
     public async Task Counters_AfterManyScans_AreExactAndSurviveARestart()
@@ -76,7 +77,7 @@ public sealed class CounterTests
     [InlineData(15)]
     public async Task DoorCounts_AroundTheEndOfADay_CountEachScanForItsOwnDay(int minute)
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         await world.SaveZoneAsync(new Zone(Zone.MainId, DayEnds: new(4, minute)));
         var rules = (await world.Cluster.Grains.GetEntryRulesGrain(world.Slug).GetAsync()).GetCurrent();
         var door = await world.CreateReaderAsync();
@@ -112,9 +113,8 @@ public sealed class CounterTests
     [Fact]
     public async Task Counters_WhenTheyChange_ArePushedToReaderPages()
     {
-        await using var world = await TallyWorld.StartOnTwoSilosAsync();
-        var (door, other) = (await CreateReaderAtGateAsync(world, "Nord"), await CreateReaderAtGateAsync(world, "Sud"));
-        await world.Cluster.Grains.SpreadReadersAsync([door, other]);
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
+        var (door, other) = (await world.CreateReaderAsync("Nord"), await world.CreateReaderAsync("Sud"));
         var (page, _) = await ConnectedReaderPage.OpenAsync(world, other);
 
         await world.ScanAsync(door, world.CreateScan(await world.CreateCertificateAsync()));
@@ -127,16 +127,13 @@ public sealed class CounterTests
     [Fact]
     public async Task Counters_AfterScanLogReadsFailTemporarily_AreStillPushed()
     {
-        var faults = new StorageFaults();
-        await using var world = await TallyWorld.StartAsync(configure: options =>
-            options.ConfigureServices = faults.Install
-        );
+        await using var world = await shared.CreateWorldAsync();
         var door = await CreateReaderAtGateAsync(world, "Nord");
         var (page, _) = await ConnectedReaderPage.OpenAsync(world, door);
         await world.ScanAsync(door, world.CreateScan(await world.CreateCertificateAsync()));
         await WaitForInsideCountAsync(world, page, 1);
 
-        faults.LogReadsToFail = 3;
+        shared.Faults.LogReadsToFail = 3;
         await world.ScanAsync(door, world.CreateScan(await world.CreateCertificateAsync()));
 
         await WaitForInsideCountAsync(world, page, 2);
@@ -174,7 +171,7 @@ public sealed class CounterTests
             .GetReaderGrain(id)
             .SaveAsync(
                 new ReaderInfo(
-                    TallyWorld.CampaignSlug,
+                    world.Slug,
                     gate,
                     [],
                     Tally: true,

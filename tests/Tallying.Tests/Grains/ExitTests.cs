@@ -1,7 +1,8 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests how the reader grain handles exits, undone scans and rejected QR codes.</summary>
-public sealed class ExitTests(SharedCluster shared) : IClassFixture<SharedCluster>
+[Collection(nameof(SharedCluster))]
+public sealed class ExitTests(SharedCluster shared)
 {
     [Fact]
     public async Task Sync_EntryAfterAnExit_StartsANewVisit()

@@ -4,22 +4,21 @@ namespace Actors.Tallying.Tests.Grains;
 /// Tests storage failures at each step of a scan. Confirmed results are durable, unconfirmed scans can be retried, and
 /// no scan counts twice.
 /// </summary>
-public sealed class FaultTests
+[Collection(nameof(SharedCluster))]
+public sealed class FaultTests(SharedCluster shared)
 {
-    private readonly StorageFaults _faults = new();
-
     [Fact]
     public async Task Sync_ScanLogWriteFails_ReturnsUnconfirmed_AndSucceedsOnRetry()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         var scan = world.CreateScan(certificate);
 
-        _faults.ShouldFailLogAppend = true;
+        shared.Faults.ShouldFailLogAppend = true;
         var answer = await world.ScanAsync(reader, scan);
         Assert.False(answer.IsConfirmed);
         Assert.Null(answer.First);
-        _faults.ShouldFailLogAppend = false;
+        shared.Faults.ShouldFailLogAppend = false;
 
         Assert.Empty(await world.ReadScanLogAsync());
         Assert.Equal(
@@ -31,16 +30,16 @@ public sealed class FaultTests
     [Fact]
     public async Task Sync_CommitResponseLost_RetryReturnsTheStoredResult()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, north, south) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync("North"),
             await world.CreateReaderAsync("South")
         );
         var scan = world.CreateScan(certificate);
-        _faults.ShouldFailAfterLogAppend = true;
+        shared.Faults.ShouldFailAfterLogAppend = true;
         Assert.False((await world.ScanAsync(north, scan)).IsConfirmed);
-        _faults.ShouldFailAfterLogAppend = false;
+        shared.Faults.ShouldFailAfterLogAppend = false;
         world.AdvanceSeconds(1);
 
         Assert.Equal(
@@ -54,7 +53,7 @@ public sealed class FaultTests
     [Fact]
     public async Task Sync_EarlierScanRetriedAfterALostResponse_IsLoggedOnce()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, online, offline) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync("Online"),
@@ -64,9 +63,9 @@ public sealed class FaultTests
         world.AdvanceSeconds(60);
         var late = world.CreateScan(certificate);
         await world.ScanAsync(online, late);
-        _faults.ShouldFailAfterLogAppend = true;
+        shared.Faults.ShouldFailAfterLogAppend = true;
         await world.ScanAsync(offline, early);
-        _faults.ShouldFailAfterLogAppend = false;
+        shared.Faults.ShouldFailAfterLogAppend = false;
         await world.Cluster.RestartAsync(graceful: false);
 
         Assert.Equal(
@@ -81,10 +80,10 @@ public sealed class FaultTests
     [Fact]
     public async Task Sync_OneCertificateUnreadable_DoesNotBlockOthers()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync();
         var (good, bad) = (await world.CreateCertificateAsync(), Guid.NewGuid());
-        _faults.UnreadableCertificateId = bad;
+        shared.Faults.UnreadableCertificateId = bad;
 
         var answers = await world.SyncAsync(
             reader,
@@ -99,13 +98,13 @@ public sealed class FaultTests
     [Fact]
     public async Task Sync_UnconfirmedScan_KeepsItsTimeOnRetry()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (reader, bad) = (await world.CreateReaderAsync(), Guid.NewGuid());
         var scan = world.CreateScan(bad);
         world.AdvanceSeconds(60);
-        _faults.UnreadableCertificateId = bad;
+        shared.Faults.UnreadableCertificateId = bad;
         await world.SyncAsync(reader, scan, world.CreateScan(Guid.NewGuid()));
-        _faults.UnreadableCertificateId = null;
+        shared.Faults.UnreadableCertificateId = null;
         world.AdvanceSeconds(60);
 
         await world.ScanAsync(reader, scan);
@@ -116,20 +115,12 @@ public sealed class FaultTests
     [Fact]
     public async Task Save_WriteFails_DiscardsTheInMemoryChange()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync("Before");
-        _faults.StateNameToFail = "reader";
-        var command = new ReaderInfo(
-            TallyWorld.CampaignSlug,
-            "After",
-            [],
-            Tally: true,
-            OfflineRoster: false,
-            null,
-            null
-        );
+        shared.Faults.StateNameToFail = "reader";
+        var command = new ReaderInfo(world.Slug, "After", [], Tally: true, OfflineRoster: false, null, null);
         await Assert.ThrowsAnyAsync<Exception>(() => world.GetReaderGrain(reader).SaveAsync(command));
-        _faults.StateNameToFail = null;
+        shared.Faults.StateNameToFail = null;
 
         Assert.Equal("Before", (await world.GetReaderGrain(reader).GetAsync())!.Name);
     }
@@ -137,14 +128,14 @@ public sealed class FaultTests
     [Fact]
     public async Task ReplaceCertificate_InterruptedAfterRevokingTheOldOne_IsCompletedAutomatically()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var lost = await world.CreateCertificateAsync();
         await world.ScanAsync(await world.CreateReaderAsync(), world.CreateScan(lost));
         var secret = new CertificateSecret((await world.CampaignGrain.GetSecretAsync())!.Value);
         var attendee = world.Cluster.Grains.GetTicketReplacementGrain(lost);
-        _faults.ShouldFailLogAppend = true;
-        await Assert.ThrowsAnyAsync<Exception>(() => attendee.ReplaceAsync(TallyWorld.CampaignSlug));
-        _faults.ShouldFailLogAppend = false;
+        shared.Faults.ShouldFailLogAppend = true;
+        await Assert.ThrowsAnyAsync<Exception>(() => attendee.ReplaceAsync(world.Slug));
+        shared.Faults.ShouldFailLogAppend = false;
         Assert.True((await world.GetCertificateGrain(lost).GetAsync())!.Revoked);
         await world.Cluster.DeactivateAllAsync();
 
@@ -164,24 +155,22 @@ public sealed class FaultTests
     [Fact]
     public async Task TransferCertificate_InterruptedAfterRevokingTheOldOne_IsCompletedForTheNewHolder()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var former = await world.CreateCertificateAsync();
         var secret = new CertificateSecret((await world.CampaignGrain.GetSecretAsync())!.Value);
         BarcodeHash[] barcodes = [secret.HashBarcode("4006381333931")];
-        await world
-            .Cluster.Grains.GetCertificateGrain(former)
-            .ChangeAsync(TallyWorld.CampaignSlug, new(Barcodes: barcodes));
+        await world.Cluster.Grains.GetCertificateGrain(former).ChangeAsync(world.Slug, new(Barcodes: barcodes));
         var newHolder = new TicketEdit(Name: "Bo", Barcodes: barcodes);
         var attendee = world.Cluster.Grains.GetTicketReplacementGrain(former);
-        _faults.ShouldFailLogAppend = true;
-        await Assert.ThrowsAnyAsync<Exception>(() => attendee.TransferAsync(TallyWorld.CampaignSlug, newHolder));
-        _faults.ShouldFailLogAppend = false;
+        shared.Faults.ShouldFailLogAppend = true;
+        await Assert.ThrowsAnyAsync<Exception>(() => attendee.TransferAsync(world.Slug, newHolder));
+        shared.Faults.ShouldFailLogAppend = false;
         await world.Cluster.DeactivateAllAsync();
 
         // A replacement that is requested meanwhile must not give the ticket back to the former holder.
-        var id = await attendee.ReplaceAsync(TallyWorld.CampaignSlug);
+        var id = await attendee.ReplaceAsync(world.Slug);
 
-        var replacement = (await attendee.TransferAsync(TallyWorld.CampaignSlug, newHolder)).Certificate!;
+        var replacement = (await attendee.TransferAsync(world.Slug, newHolder)).Certificate!;
         Assert.Equal(id, replacement.Id);
         Assert.Equal("Bo", replacement.ReadHolder().Name.Full);
         Assert.Equal(barcodes, replacement.Barcodes);
@@ -191,13 +180,13 @@ public sealed class FaultTests
     [Fact]
     public async Task CreateCampaign_WriteResponseLost_CanBeRetriedOnlyWithTheSameRequestId()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var campaign = world.Cluster.Grains.GetCampaignGrain("gala");
         var request = Guid.NewGuid();
         var change = new CampaignChange("Gala", Capacity: 5);
-        _faults.StateNameToFailAfterWrite = "campaign";
+        shared.Faults.StateNameToFailAfterWrite = "campaign";
         await Assert.ThrowsAnyAsync<Exception>(() => campaign.CreateAsync(request, change));
-        _faults.StateNameToFailAfterWrite = null;
+        shared.Faults.StateNameToFailAfterWrite = null;
 
         Assert.Null(await campaign.CreateAsync(Guid.NewGuid(), change));
         Assert.Equal(5, (await campaign.CreateAsync(request, change))!.Capacity);
@@ -206,34 +195,34 @@ public sealed class FaultTests
     [Fact]
     public async Task EndReader_InterruptedBeforeUpdatingTheReaderList_UpdatesItOnTheNextActivation()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync();
-        _faults.StateNameToFailAfterWrite = "reader";
+        shared.Faults.StateNameToFailAfterWrite = "reader";
         await Assert.ThrowsAnyAsync<Exception>(() => world.Cluster.Grains.GetReaderGrain(reader).EndAsync());
-        _faults.StateNameToFailAfterWrite = null;
+        shared.Faults.StateNameToFailAfterWrite = null;
         await world.Cluster.DeactivateAllAsync();
 
         await world.GetReaderGrain(reader).GetAsync();
 
         var listed = await world
             .Cluster.Services.GetRequiredService<CampaignStore>()
-            .ListReadersAsync(TallyWorld.CampaignSlug, TestContext.Current.CancellationToken);
+            .ListReadersAsync(world.Slug, TestContext.Current.CancellationToken);
         Assert.NotNull(Assert.Single(listed).ValidityEnd);
     }
 
     [Fact]
     public async Task Sync_UndoWhileTheScanLogIsUnreadable_ReturnsUnconfirmed_AndSucceedsOnRetry()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (certificate, door) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         var scan = world.CreateScan(certificate);
         await world.ScanAsync(door, scan);
         world.AdvanceSeconds(1);
         var undo = world.CreateScan(certificate) with { Type = TallyEventType.Undo, RelatedEventId = scan.EventId };
 
-        _faults.ShouldFailLogLookup = true;
+        shared.Faults.ShouldFailLogLookup = true;
         Assert.False((await world.ScanAsync(door, undo)).IsConfirmed);
-        _faults.ShouldFailLogLookup = false;
+        shared.Faults.ShouldFailLogLookup = false;
         Assert.Equal(ScanEffect.CheckInUndone, (await world.ScanAsync(door, undo)).GetEffect());
     }
 
@@ -316,7 +305,4 @@ public sealed class FaultTests
 
     private static (ScanEffect Effect, Guid? First) GetEffectAndFirstScanId(ScanResult result) =>
         (result.GetEffect(), result.First?.EventId);
-
-    private Task<TallyWorld> StartAsync() =>
-        TallyWorld.StartAsync(configure: options => options.ConfigureServices = _faults.Install);
 }

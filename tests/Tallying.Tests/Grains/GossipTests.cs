@@ -5,34 +5,30 @@ namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests gossip on silos that each have their own cache. Placement hints split the campaign.</summary>
 /// <remarks>The clock stands still unless a test advances it, so no timer can send a push in place of gossip.</remarks>
-public sealed class GossipTests
+public sealed class GossipTests(GossipTests.Fixture shared) : IClassFixture<GossipTests.Fixture>
 {
-    private readonly StorageFaults _faults = new();
-    private readonly CallRecorder _calls = new();
-    private readonly GossipRecorder _gossip = new();
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Scan_ByALoneReader_IsGossipedToItself()
     {
-        await using var world = await StartAsync(siloCount: 1);
+        await using var world = await shared.CreateWorldAsync();
         var reader = await CreateOnlineReaderAsync(world, await FindHomeAsync(world));
         var (page, _) = await ConnectedReaderPage.OpenAsync(world, reader);
         var scan = world.CreateScan(await world.CreateCertificateAsync());
 
         await world.ScanAsync(reader, scan);
 
-        Assert.Equal([world.GetReaderGrain(reader).GetGrainId()], _gossip.GetReceivers(scan));
+        Assert.Equal([world.GetReaderGrain(reader).GetGrainId()], shared.Gossip.GetReceivers(scan));
         await WaitForEventsAsync(page);
     }
 
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public async Task Scan_WithAllReadersAtHome_IsGossipedToOneOtherOnlineReader(int siloCount)
+    public async Task Scan_WithAllReadersAtHome_IsGossipedToOneOtherOnlineReader(short siloCount)
     {
-        await using var world = await StartAsync(siloCount);
+        await using var world = await shared.CreateWorldAsync(siloCount);
         var home = await FindHomeAsync(world);
         await world.CreateReaderAsync("Never online");
         var north = await CreateOnlineReaderAsync(world, home);
@@ -42,13 +38,13 @@ public sealed class GossipTests
 
         await world.ScanAsync(south, scan);
 
-        Assert.Equal([world.GetReaderGrain(north).GetGrainId()], _gossip.GetReceivers(scan));
+        Assert.Equal([world.GetReaderGrain(north).GetGrainId()], shared.Gossip.GetReceivers(scan));
     }
 
     [Fact]
     public async Task Scan_InASplitCampaign_IsGossipedToOneReaderOnEachSilo()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         var (home, away) = await FindSilosAsync(world);
         var north = await CreateOnlineReaderAsync(world, away);
         await CreateOnlineReaderAsync(world, away);
@@ -59,22 +55,22 @@ public sealed class GossipTests
         await world.ScanAsync(south, scan);
 
         GrainId[] expected = [world.GetReaderGrain(north).GetGrainId(), world.GetReaderGrain(east).GetGrainId()];
-        Assert.Equal(expected.Order(), _gossip.GetReceivers(scan).Order());
+        Assert.Equal(expected.Order(), shared.Gossip.GetReceivers(scan).Order());
     }
 
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public async Task Scan_WhileItsGossipIsDelayed_IsAnsweredAndThenPushedByTheGossip(int siloCount)
+    public async Task Scan_WhileItsGossipIsDelayed_IsAnsweredAndThenPushedByTheGossip(short siloCount)
     {
-        await using var world = await StartAsync(siloCount);
+        await using var world = await shared.CreateWorldAsync(siloCount);
         var (page, _, sender) = await CreateDoorsAsync(world);
         var announcements = world
             .Cluster.SiloServices.Select(silo => silo.GetRequiredService<ITallyLog>())
-            .Select(log => log.GetTail(TallyWorld.CampaignSlug).WaitForAnnouncementAsync())
+            .Select(log => log.GetTail(world.Slug).WaitForAnnouncementAsync())
             .ToList();
         var delay = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        _gossip.Delay = delay.Task;
+        shared.Gossip.Delay = delay.Task;
 
         var result = await world.ScanAsync(sender, world.CreateScan(Guid.NewGuid()));
 
@@ -88,12 +84,12 @@ public sealed class GossipTests
     [Fact]
     public async Task Scan_WhileTheReceiverIsBusyWithAnUpload_IsPushed()
     {
-        await using var world = await StartAsync(siloCount: 1);
+        await using var world = await shared.CreateWorldAsync();
         var (page, receiver, sender) = await CreateDoorsAsync(world);
         var delay = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        _calls.NextSyncDelay = delay.Task;
+        shared.Calls.NextSyncDelay = delay.Task;
         var upload = world.SyncAsync(receiver);
-        await Poll.UntilAsync(() => _calls.NextSyncDelay is null, Cancellation);
+        await Poll.UntilAsync(() => shared.Calls.NextSyncDelay is null, Cancellation);
 
         await world.ScanAsync(sender, world.CreateScan(Guid.NewGuid()));
 
@@ -105,7 +101,7 @@ public sealed class GossipTests
     [Fact]
     public async Task Scan_AfterTheReceiverWasEndedAndDeactivated_IsPushed()
     {
-        await using var world = await StartAsync(siloCount: 1);
+        await using var world = await shared.CreateWorldAsync();
         var (page, receiver, sender) = await CreateDoorsAsync(world);
         var grain = world.GetReaderGrain(receiver);
         await grain.EndAsync();
@@ -115,54 +111,54 @@ public sealed class GossipTests
 
         await world.ScanAsync(sender, scan);
 
-        Assert.Equal([grain.GetGrainId()], _gossip.GetReceivers(scan));
+        Assert.Equal([grain.GetGrainId()], shared.Gossip.GetReceivers(scan));
         await WaitForEventsAsync(page);
     }
 
     [Fact]
     public async Task Scan_AfterTheReceiverWasDeleted_IsPushedByTheTimer()
     {
-        await using var world = await StartAsync(siloCount: 1);
+        await using var world = await shared.CreateWorldAsync();
         var (page, receiver, sender) = await CreateDoorsAsync(world);
-        await world.GetReaderGrain(receiver).EraseAsync(TallyWorld.CampaignSlug, CampaignErasure.Deletion);
+        await world.GetReaderGrain(receiver).EraseAsync(world.Slug, CampaignErasure.Deletion);
         var scan = world.CreateScan(Guid.NewGuid());
 
         await world.ScanAsync(sender, scan);
 
-        Assert.Equal([world.GetReaderGrain(receiver).GetGrainId()], _gossip.GetReceivers(scan));
+        Assert.Equal([world.GetReaderGrain(receiver).GetGrainId()], shared.Gossip.GetReceivers(scan));
         Assert.Equal(scan.EventId, Assert.Single((await page.WaitForPushAsync<EventsPush>()).Events).EventId);
     }
 
     [Fact]
     public async Task Scan_RelayedForAReaderThatNeverReported_IsGossipedToItself()
     {
-        await using var world = await StartAsync(siloCount: 1);
+        await using var world = await shared.CreateWorldAsync();
         var (page, _, _) = await CreateDoorsAsync(world);
         var offline = world.GetReaderGrain(await world.CreateReaderAsync());
         var scan = world.CreateScan(Guid.NewGuid());
 
         await offline.SyncAsync(new SyncScans([scan], ReaderNow: null, Relayed: true), Cancellation);
 
-        Assert.Contains(offline.GetGrainId(), _gossip.GetReceivers(scan));
+        Assert.Contains(offline.GetGrainId(), shared.Gossip.GetReceivers(scan));
         await WaitForEventsAsync(page);
     }
 
     [Fact]
     public async Task Scan_InASplitCampaign_ReachesTheOtherSilosReaderWithoutTheLog()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         var (home, away) = await FindSilosAsync(world);
         var north = await CreateOnlineReaderAsync(world, away);
         var south = await CreateOnlineReaderAsync(world, home);
         var scan = world.CreateScan(await world.CreateCertificateAsync());
         await world.GetCertificateGrain(scan.CertificateId).MoveToAsync(home);
-        _faults.LogReadsToFail = int.MaxValue;
+        shared.Faults.LogReadsToFail = int.MaxValue;
 
         await SiloPlacement.CallOnAsync(home, () => world.ScanAsync(south, scan));
 
         await Poll.UntilAsync(async () => !(await world.ReadEventsAsync(north, 0, 10)).Events.IsEmpty, Cancellation);
-        Assert.Contains("ReaderGrain.OnGossipAsync", _calls.Names, StringComparer.Ordinal);
-        _faults.ShouldFailLogAppend = true;
+        Assert.Contains("ReaderGrain.OnGossipAsync", shared.Calls.GetNames(world, north), StringComparer.Ordinal);
+        shared.Faults.ShouldFailLogAppend = true;
         var unconfirmed = await world.ScanAsync(north, world.CreateScan(scan.CertificateId));
         Assert.Equal((false, scan.EventId), (unconfirmed.IsConfirmed, unconfirmed.First?.EventId));
     }
@@ -172,7 +168,7 @@ public sealed class GossipTests
     [InlineData(false)]
     public async Task Scan_OnAnotherSiloThanTheDirectory_IsPushedWithoutWaitingForATimer(bool isPageAtHome)
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         var (home, away) = await FindSilosAsync(world);
         var north = await CreateOnlineReaderAsync(world, isPageAtHome ? home : away);
         var south = await CreateOnlineReaderAsync(world, away);
@@ -186,13 +182,13 @@ public sealed class GossipTests
     [Fact]
     public async Task Scan_ThatNoReaderAnnounces_IsStillPushed()
     {
-        _faults.ShouldBypassLogCache = true;
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
+        shared.Faults.ShouldBypassLogCache = true;
         var (page, _) = await ConnectedReaderPage.OpenAsync(world, await world.CreateReaderAsync());
 
         foreach (var silo in world.Cluster.SiloServices)
         {
-            var row = SampleScanLogRows.Create(campaign: TallyWorld.CampaignSlug);
+            var row = SampleScanLogRows.Create(campaign: world.Slug);
             await silo.GetRequiredService<ITallyLog>().AppendAsync(row);
 
             Assert.Equal(row.Scan.EventId, Assert.Single((await page.WaitForPushAsync<EventsPush>()).Events).EventId);
@@ -202,12 +198,12 @@ public sealed class GossipTests
     [Fact]
     public async Task ReadEvents_LogUnavailableAndNothingCached_AsksAReaderOnAnotherSilo()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         var (home, away) = await FindSilosAsync(world);
         var north = await CreateOnlineReaderAsync(world, home);
         var scan = world.CreateScan(Guid.NewGuid());
         await SiloPlacement.CallOnAsync(home, () => world.ScanAsync(north, scan));
-        _faults.LogReadsToFail = int.MaxValue;
+        shared.Faults.LogReadsToFail = int.MaxValue;
         var south = await CreateOnlineReaderAsync(world, away);
 
         await Poll.UntilAsync(async () => !(await world.ReadEventsAsync(south, 0, 10)).HasGap, Cancellation);
@@ -218,22 +214,21 @@ public sealed class GossipTests
     [Fact]
     public async Task Scans_OnOneSiloWithoutPages_CauseNoReportOrCounterCall()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         var (home, _) = await FindSilosAsync(world);
         await CreateOnlineReaderAsync(world, home);
         var reader = await CreateOnlineReaderAsync(world, home);
-        _calls.Names.Clear();
+        shared.Calls.Clear();
 
         for (var i = 0; i < 5; i++)
         {
             await world.ScanAsync(reader, world.CreateScan(Guid.NewGuid()));
         }
 
+        var calls = shared.Calls.GetNames(world, reader);
         string[] extraCalls = ["ReaderDirectoryGrain.OnGossipAsync", "ReportAsync", "CountersAsync"];
-        Assert.Contains("ReaderGrain.SyncAsync", _calls.Names, StringComparer.Ordinal);
-        Assert.DoesNotContain(_calls.Names, name =>
-            extraCalls.Any(call => name.EndsWith(call, StringComparison.Ordinal))
-        );
+        Assert.Contains("ReaderGrain.SyncAsync", calls, StringComparer.Ordinal);
+        Assert.DoesNotContain(calls, name => extraCalls.Any(call => name.EndsWith(call, StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -259,11 +254,11 @@ public sealed class GossipTests
     [Fact]
     public async Task EraseReader_AfterAScan_RemovesItsNameFromMemory()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync("Ada's phone");
         await world.ScanAsync(reader, world.CreateScan(Guid.NewGuid()));
 
-        await world.GetReaderGrain(reader).EraseAsync(TallyWorld.CampaignSlug, CampaignErasure.Anonymisation);
+        await world.GetReaderGrain(reader).EraseAsync(world.Slug, CampaignErasure.Anonymisation);
 
         Assert.Empty(await GetDirectory(world).ReadContactsAsync());
         Assert.Empty((await world.GetReaderGrain(reader).ReadCachedEventsAsync(after: 0, limit: 10)).Events);
@@ -272,11 +267,11 @@ public sealed class GossipTests
     [Fact]
     public async Task EraseReader_RetriedAfterItsStateWasDeleted_RemovesItsContact()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var contact = new ReaderContact(Guid.NewGuid(), "Ada's phone", world.Cluster.Clock.GetUtcNow());
         await GetDirectory(world).ReportAsync(contact, silo: "home");
 
-        await world.GetReaderGrain(contact.Reader).EraseAsync(TallyWorld.CampaignSlug, CampaignErasure.Deletion);
+        await world.GetReaderGrain(contact.Reader).EraseAsync(world.Slug, CampaignErasure.Deletion);
 
         Assert.Empty(await GetDirectory(world).ReadContactsAsync());
     }
@@ -284,7 +279,7 @@ public sealed class GossipTests
     [Fact]
     public async Task Watch_AfterTheSubscriptionWasLost_PushesTheConfiguration()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync();
         var (page, subscription) = await ConnectedReaderPage.OpenAsync(world, reader);
 
@@ -294,7 +289,7 @@ public sealed class GossipTests
     }
 
     private static IReaderDirectoryGrain GetDirectory(TallyWorld world) =>
-        world.Cluster.Grains.GetReaderDirectoryGrain(TallyWorld.CampaignSlug);
+        world.Cluster.Grains.GetReaderDirectoryGrain(world.Slug);
 
     /// <summary>Waits for a push of events without advancing the clock.</summary>
     private static Task WaitForEventsAsync(ConnectedReaderPage page) =>
@@ -329,15 +324,7 @@ public sealed class GossipTests
     private static async Task<Guid> CreateOnlineReaderAsync(TallyWorld world, SiloAddress silo)
     {
         var reader = Guid.NewGuid();
-        var settings = new ReaderInfo(
-            TallyWorld.CampaignSlug,
-            "Gate",
-            [],
-            Tally: true,
-            OfflineRoster: false,
-            null,
-            null
-        );
+        var settings = new ReaderInfo(world.Slug, "Gate", [], Tally: true, OfflineRoster: false, null, null);
         await SiloPlacement.CallOnAsync(silo, () => world.GetReaderGrain(reader).SaveAsync(settings));
         Assert.Equal(silo, await world.Cluster.Grains.FindSiloAsync(world.GetReaderGrain(reader)));
         await world.SyncAsync(reader);
@@ -348,27 +335,50 @@ public sealed class GossipTests
         return reader;
     }
 
-    private Task<TallyWorld> StartAsync(int siloCount = 2) =>
-        TallyWorld.StartAsync(options =>
-        {
-            options.SiloCount = (short)siloCount;
-            options.ConfigureServices = services =>
-            {
-                services.AddSingleton<IIncomingGrainCallFilter>(_calls).AddSingleton<IOutgoingGrainCallFilter>(_gossip);
-                _faults.InstallSeparateLog(services);
-            };
-        });
-
-    private sealed class CallRecorder : IIncomingGrainCallFilter
+    public sealed class Fixture : SharedCluster
     {
-        public ConcurrentQueue<string> Names { get; } = new();
+        internal CallRecorder Calls { get; } = new();
+
+        internal GossipRecorder Gossip { get; } = new();
+
+        protected override void ConfigureServices(IServiceCollection services)
+        {
+            services.AddSingleton<IIncomingGrainCallFilter>(Calls).AddSingleton<IOutgoingGrainCallFilter>(Gossip);
+            Faults.InstallSeparateLog(services);
+        }
+
+        protected override void Reset()
+        {
+            base.Reset();
+            Calls.NextSyncDelay = null;
+            Gossip.Delay = Task.CompletedTask;
+        }
+    }
+
+    internal sealed class CallRecorder : IIncomingGrainCallFilter
+    {
+        private readonly ConcurrentQueue<(GrainId Target, string Name)> _calls = new();
 
         /// <summary>Keeps the next reader that syncs busy. It is reset when that sync begins.</summary>
         public Task? NextSyncDelay { get; set; }
 
+        /// <summary>Returns the calls to one reader, and to the grains that are named after its campaign.</summary>
+        public List<string> GetNames(TallyWorld world, Guid reader)
+        {
+            var readerId = world.GetReaderGrain(reader).GetGrainId();
+            return
+            [
+                .. _calls.Where(call => call.Target == readerId || IsOfCampaign(call.Target)).Select(call => call.Name),
+            ];
+
+            bool IsOfCampaign(GrainId grain) => grain.ToString().Contains(world.Slug, StringComparison.Ordinal);
+        }
+
+        public void Clear() => _calls.Clear();
+
         public async Task Invoke(IIncomingGrainCallContext context)
         {
-            Names.Enqueue($"{context.Grain.GetType().Name}.{context.MethodName}");
+            _calls.Enqueue((context.TargetId, $"{context.Grain.GetType().Name}.{context.MethodName}"));
             if (context.MethodName is nameof(IReaderGrain.SyncAsync) && NextSyncDelay is { } delay)
             {
                 NextSyncDelay = null;
@@ -380,7 +390,7 @@ public sealed class GossipTests
     }
 
     /// <summary>Records gossip as it is sent, which is before the scan is answered.</summary>
-    private sealed class GossipRecorder : IOutgoingGrainCallFilter
+    internal sealed class GossipRecorder : IOutgoingGrainCallFilter
     {
         private readonly ConcurrentQueue<(GrainId Receiver, ImmutableArray<TallyEvent> Events)> _messages = new();
 

@@ -1,6 +1,7 @@
 namespace Actors.Tallying.Tests.Grains;
 
-public sealed class PlacementTests
+[Collection(nameof(SharedCluster))]
+public sealed class PlacementTests(SharedCluster shared)
 {
     private const string Slug = TallyWorld.CampaignSlug;
 
@@ -12,6 +13,7 @@ public sealed class PlacementTests
     [Fact]
     public async Task Activate_NewGrainsWithAHint_PlacesThemWithTheirCampaign()
     {
+        // A new cluster does not regroup grains yet, which would hide a wrong placement.
         await using var cluster = await GrainCluster.StartAsync(options => options.SiloCount = 2);
         var silos = await cluster.Grains.GetSilosAsync();
 
@@ -97,7 +99,7 @@ public sealed class PlacementTests
     [Fact]
     public async Task Scan_InASplitCampaign_ReachesThePagesOfTheOtherSilo()
     {
-        await using var world = await TallyWorld.StartOnTwoSilosAsync();
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         var north = await world.CreateReaderAsync("North");
         var south = await world.CreateReaderAsync("South");
         world.Advance(RegroupingFilter.SettlingTime);

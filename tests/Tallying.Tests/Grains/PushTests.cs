@@ -1,7 +1,8 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests that connected pages receive the events of all readers, on any silo.</summary>
-public sealed class PushTests
+[Collection(nameof(SharedCluster))]
+public sealed class PushTests(SharedCluster shared)
 {
     [Fact]
     public async Task Push_ConcurrentReaders_DeliversEachEventOnce()
@@ -43,7 +44,7 @@ public sealed class PushTests
     [Fact]
     public async Task Push_WithTooManyEvents_SendsNoEventsButSignalsThatMoreExist()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (north, south) = (await world.CreateReaderAsync("North"), await world.CreateReaderAsync("South"));
         var (page, _) = await ConnectedReaderPage.OpenAsync(world, south);
 
@@ -59,7 +60,7 @@ public sealed class PushTests
     [Fact]
     public async Task Push_AfterUnsubscribing_Stops()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var (north, south) = (await world.CreateReaderAsync("North"), await world.CreateReaderAsync("South"));
         var (gone, subscription) = await ConnectedReaderPage.OpenAsync(world, south);
         var (page, _) = await ConnectedReaderPage.OpenAsync(world, south);
@@ -74,19 +75,17 @@ public sealed class PushTests
     [Fact]
     public async Task Configuration_AfterChangesToReadersKeysOrCertificates_IsPushed()
     {
-        await using var world = await TallyWorld.StartOnTwoSilosAsync();
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         var (page, subscription) = await ConnectedReaderPage.OpenAsync(world, reader);
 
         await world
             .GetReaderGrain(reader)
-            .SaveAsync(
-                new ReaderInfo(TallyWorld.CampaignSlug, "Renamed", [], Tally: true, OfflineRoster: false, null, null)
-            );
+            .SaveAsync(new ReaderInfo(world.Slug, "Renamed", [], Tally: true, OfflineRoster: false, null, null));
         await page.WaitForPushAsync<ConfigurationPush>();
         await world.CampaignGrain.RotateKeyAsync();
         await page.WaitForPushAsync<ConfigurationPush>();
-        await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.CampaignSlug);
+        await world.GetCertificateGrain(certificate).RevokeAsync(world.Slug);
         await page.WaitForPushAsync<ConfigurationPush>();
 
         // The first barcode, the first guessable one, and a change to the barcodes of an existing certificate.
@@ -99,7 +98,7 @@ public sealed class PushTests
         {
             // Waiting for a push advances the clock, so renew the subscription.
             await world.GetReaderGrain(reader).WatchAsync(subscription, knownActivationId: Guid.Empty);
-            await world.GetCertificateGrain(id).SaveAsync(TallyWorld.CampaignSlug, new(Barcodes: [barcode]));
+            await world.GetCertificateGrain(id).SaveAsync(world.Slug, new(Barcodes: [barcode]));
             await page.WaitForPushAsync<ConfigurationPush>();
         }
     }
@@ -107,10 +106,7 @@ public sealed class PushTests
     [Fact]
     public async Task ReadEvents_ScanLogUnavailable_ReturnsCachedEventsOfAllReaders()
     {
-        var faults = new StorageFaults();
-        await using var world = await TallyWorld.StartOnTwoSilosAsync(configure: options =>
-            options.ConfigureServices = faults.Install
-        );
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         var readers = new List<Guid>();
         for (var i = 0; i < 6; i++)
         {
@@ -125,7 +121,7 @@ public sealed class PushTests
 
         var log = (await world.ReadScanLogAsync()).Select(tallied => tallied.EventId).ToHashSet();
         Assert.Equal(readers.Count, log.Count);
-        faults.LogReadsToFail = int.MaxValue;
+        shared.Faults.LogReadsToFail = int.MaxValue;
         foreach (var reader in readers)
         {
             await world.Cluster.AdvanceUntilAsync(
@@ -161,10 +157,7 @@ public sealed class PushTests
     [Fact]
     public async Task ReadEvents_LogUnavailable_PagesThroughAllEvents()
     {
-        var faults = new StorageFaults();
-        await using var world = await TallyWorld.StartOnTwoSilosAsync(configure: options =>
-            options.ConfigureServices = faults.Install
-        );
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         var reader = await world.CreateReaderAsync();
         await world.SyncAsync(reader, [.. Enumerable.Range(0, 10).Select(_ => world.CreateScan(Guid.NewGuid()))]);
         var log = (await world.ReadScanLogAsync()).Select(tallied => tallied.EventId).ToList();
@@ -178,11 +171,11 @@ public sealed class PushTests
         async Task<bool> ListsAllAsync()
         {
             // Let the silos fill their event caches from the scan log, before the log becomes unavailable again.
-            faults.LogReadsToFail = 0;
+            shared.Faults.LogReadsToFail = 0;
             world.AdvanceSeconds(5);
             await world.ReadScanLogAsync();
 
-            faults.LogReadsToFail = int.MaxValue;
+            shared.Faults.LogReadsToFail = int.MaxValue;
             known.Clear();
             var page = await world.ReadEventsAsync(reader, 0, 4);
             for (; page.More; page = await world.ReadEventsAsync(reader, page.Cursor, 4))

@@ -1,39 +1,36 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests the one attempt that a reader grain makes for each scan.</summary>
-public sealed class ScanAttemptTests
+public sealed class ScanAttemptTests(ScanAttemptTests.Fixture shared) : IClassFixture<ScanAttemptTests.Fixture>
 {
-    private readonly ScanFilter _filter = new();
-    private readonly StorageFaults _faults = new();
-
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Sync_OneCertificateFails_CallsItOnceAndConfirmsTheOthers(bool isTransient)
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync();
         var bad = world.CreateScan(await world.CreateCertificateAsync());
         var good = world.CreateScan(await world.CreateCertificateAsync());
         Exception fault = isTransient ? new SiloUnavailableException() : new InvalidOperationException();
-        _filter.BeforeScan = scan => scan.EventId == bad.EventId ? Task.FromException(fault) : Task.CompletedTask;
+        shared.Filter.BeforeScan = scan => scan.EventId == bad.EventId ? Task.FromException(fault) : Task.CompletedTask;
 
         var results = await world.SyncAsync(reader, bad, good);
 
         Assert.Equal([false, true], results.Select(result => result.IsConfirmed));
         Assert.Equal(isTransient, results[0].CanRetry);
-        Assert.Equal(2, _filter.CallCount);
+        Assert.Equal(2, shared.Filter.CallCount);
     }
 
     [Fact]
     public async Task Scan_CampaignIsClosed_ReadsNothingAndIsNotRetried()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync();
         var certificate = await world.CreateCertificateAsync();
-        await world.Cluster.Grains.GetEntryRulesGrain(TallyWorld.CampaignSlug).CloseAsync();
-        _faults.UnreadableCertificateId = certificate;
-        var scan = Scan.CreateForStaff(Guid.NewGuid(), TallyWorld.CampaignSlug, TallyEventType.Seen, world.Now);
+        await world.Cluster.Grains.GetEntryRulesGrain(world.Slug).CloseAsync();
+        shared.Faults.UnreadableCertificateId = certificate;
+        var scan = Scan.CreateForStaff(Guid.NewGuid(), world.Slug, TallyEventType.Seen, world.Now);
 
         Assert.Null(await world.GetCertificateGrain(certificate).ScanAsync(scan));
         var result = await world.ScanAsync(reader, world.CreateScan(certificate));
@@ -45,12 +42,12 @@ public sealed class ScanAttemptTests
     [Fact]
     public async Task Sync_CancelledWhileACertificateHangs_FreesTheReader()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync();
         var command = new SyncScans([world.CreateScan(await world.CreateCertificateAsync())], ReaderNow: null);
         using var deadline = new CancellationTokenSource();
         using var gate = new SemaphoreSlim(0);
-        _filter.BeforeScan = async _ =>
+        shared.Filter.BeforeScan = async _ =>
         {
             var released = gate.WaitAsync(CancellationToken.None);
             await deadline.CancelAsync();
@@ -66,19 +63,33 @@ public sealed class ScanAttemptTests
         gate.Release();
     }
 
-    private Task<TallyWorld> StartAsync() =>
-        TallyWorld.StartAsync(options =>
-            options.ConfigureServices = services =>
-                _faults.Install(services.AddSingleton<IIncomingGrainCallFilter>(_filter))
-        );
+    public sealed class Fixture : SharedCluster
+    {
+        internal ScanFilter Filter { get; } = new();
 
-    private sealed class ScanFilter : IIncomingGrainCallFilter
+        protected override void ConfigureServices(IServiceCollection services) =>
+            services.AddSingleton<IIncomingGrainCallFilter>(Filter);
+
+        protected override void Reset()
+        {
+            base.Reset();
+            Filter.Reset();
+        }
+    }
+
+    internal sealed class ScanFilter : IIncomingGrainCallFilter
     {
         private int _callCount;
 
         public int CallCount => _callCount;
 
         public Func<Scan, Task> BeforeScan { get; set; } = _ => Task.CompletedTask;
+
+        public void Reset()
+        {
+            _callCount = 0;
+            BeforeScan = _ => Task.CompletedTask;
+        }
 
         public async Task Invoke(IIncomingGrainCallContext context)
         {

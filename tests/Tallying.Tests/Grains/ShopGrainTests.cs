@@ -3,15 +3,17 @@ using Actors.Webhooks;
 
 namespace Actors.Tallying.Tests.Grains;
 
-public sealed class ShopGrainTests : IAsyncLifetime
+public sealed class ShopGrainTests(ShopGrainTests.Fixture shared)
+    : IClassFixture<ShopGrainTests.Fixture>,
+        IAsyncLifetime
 {
-    private const string Slug = TallyWorld.CampaignSlug;
-
     private TallyWorld _world = null!;
     private FakePretix _pretix = null!;
     private CertificateSecret _secret = null!;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private string Slug => _world.Slug;
 
     private IShopGrain Shop => _world.Cluster.Grains.GetShopGrain(Slug);
 
@@ -23,10 +25,7 @@ public sealed class ShopGrainTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _world = await TallyWorld.StartAsync(options =>
-            options.ConfigureServices = services =>
-                services.AddSingleton(Options.Create(new WebhookOptions { InternalHosts = [FakePretix.Host] }))
-        );
+        _world = await shared.CreateWorldAsync();
         _pretix = await FakePretix.StartAsync(_world.Cluster.Clock);
         _secret = (await Get<CertificateSecrets>().FindAsync(Slug))!;
         Assert.Null(await Shop.ConnectAsync(_pretix.AddDevice().SetupCode));
@@ -34,6 +33,8 @@ public sealed class ShopGrainTests : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
+        // Otherwise the grain would go on polling during later tests.
+        await Shop.ClearAsync();
         await _world.DisposeAsync();
         await _pretix.DisposeAsync();
     }
@@ -405,4 +406,10 @@ public sealed class ShopGrainTests : IAsyncLifetime
         await Get<BarcodeStore>().FindOwnerAsync(Slug, _secret.HashBarcode(barcode), Cancellation) is { } id
             ? await _world.GetCertificateGrain(id).GetAsync()
             : null;
+
+    public sealed class Fixture : SharedCluster
+    {
+        protected override void ConfigureServices(IServiceCollection services) =>
+            services.AddSingleton(Options.Create(new WebhookOptions { InternalHosts = [FakePretix.Host] }));
+    }
 }

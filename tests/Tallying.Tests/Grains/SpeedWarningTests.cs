@@ -1,7 +1,9 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests the speed warning and the allowance of refusals, and the time credited to a backlog.</summary>
-public sealed class SpeedWarningTests : IAsyncLifetime
+public sealed class SpeedWarningTests(SpeedWarningTests.Fixture shared)
+    : IClassFixture<SpeedWarningTests.Fixture>,
+        IAsyncLifetime
 {
     private TallyWorld _world = null!;
     private Guid _ticket;
@@ -12,23 +14,14 @@ public sealed class SpeedWarningTests : IAsyncLifetime
 
     private IServiceProvider Services => _world.Cluster.Services;
 
-    public async ValueTask InitializeAsync()
-    {
-        _world = await TallyWorld.StartAsync(options =>
-            options.ConfigureServices = services =>
-                services.AddSingleton(Options.Create(new TallyingOptions { MaxPassagesPerMinute = 4 }))
-        );
-        _ticket = await _world.CreateCertificateAsync();
-        _reader = await _world.CreateReaderAsync("North");
-        _start = _world.Now;
-        _world.Advance(TimeSpan.FromMinutes(20));
-    }
+    public async ValueTask InitializeAsync() => await SetUpAsync(await shared.CreateWorldAsync());
 
     public ValueTask DisposeAsync() => _world.DisposeAsync();
 
     [Fact]
     public async Task Resend_OfLostScansAfterAnotherSync_KeepsTheirTimesWithoutAWarning()
     {
+        await UseOwnClusterAsync();
         await RestoreAsync();
         _world.AdvanceSeconds(1);
         await ScanAndSaveSyncAsync(_reader);
@@ -48,6 +41,7 @@ public sealed class SpeedWarningTests : IAsyncLifetime
     [Fact]
     public async Task Resend_MoreThanFitsAfterTheLastScanThatSurvived_RaisesTheWarning()
     {
+        await UseOwnClusterAsync();
         await ScanAndSaveSyncAsync(await _world.CreateReaderAsync("South"));
         _world.AdvanceSeconds(1);
         await RestoreAsync();
@@ -187,6 +181,22 @@ public sealed class SpeedWarningTests : IAsyncLifetime
         Assert.Equal(240, await CountRowsAsync());
     }
 
+    private static void LowerSpeedLimit(IServiceCollection services) =>
+        services.AddSingleton(Options.Create(new TallyingOptions { MaxPassagesPerMinute = 4 }));
+
+    private async Task SetUpAsync(TallyWorld world)
+    {
+        _world = world;
+        _ticket = await _world.CreateCertificateAsync();
+        _reader = await _world.CreateReaderAsync("North");
+        _start = _world.Now;
+        _world.Advance(TimeSpan.FromMinutes(20));
+    }
+
+    /// <summary>Leaves the shared cluster, because a restore starts an epoch for the whole installation.</summary>
+    private async Task UseOwnClusterAsync() =>
+        await SetUpAsync(await TallyWorld.StartAsync(options => options.ConfigureServices = LowerSpeedLimit));
+
     private ScanReport CreateExit(Guid ticket) => _world.CreateScan(ticket) with { Type = TallyEventType.Exit };
 
     private ScanReport CreateRefusal() =>
@@ -208,7 +218,11 @@ public sealed class SpeedWarningTests : IAsyncLifetime
     private async Task<long> CountRowsAsync() =>
         await Services
             .GetRequiredService<Tables>()
-            .FindAsync<long>("SELECT count(*) FROM tally_event", parameters: null, Cancellation);
+            .FindAsync<long>(
+                "SELECT count(*) FROM tally_event WHERE campaign = @Slug",
+                new { _world.Slug },
+                Cancellation
+            );
 
     /// <summary>Creates one entry per minute, from the reader's creation on.</summary>
     private ImmutableArray<ScanReport> CreateBacklog(bool isResent) =>
@@ -250,10 +264,12 @@ public sealed class SpeedWarningTests : IAsyncLifetime
     private async Task<SpeedWarning> WaitForWarningAsync()
     {
         var warnings = Services.GetRequiredService<SpeedWarningStore>();
-        await Poll.UntilAsync(
-            async () => !(await warnings.ListAsync(TallyWorld.CampaignSlug, Cancellation)).IsEmpty,
-            Cancellation
-        );
-        return Assert.Single(await warnings.ListAsync(TallyWorld.CampaignSlug, Cancellation));
+        await Poll.UntilAsync(async () => !(await warnings.ListAsync(_world.Slug, Cancellation)).IsEmpty, Cancellation);
+        return Assert.Single(await warnings.ListAsync(_world.Slug, Cancellation));
+    }
+
+    public sealed class Fixture : SharedCluster
+    {
+        protected override void ConfigureServices(IServiceCollection services) => LowerSpeedLimit(services);
     }
 }

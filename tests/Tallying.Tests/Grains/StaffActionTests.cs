@@ -1,22 +1,20 @@
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests the staff actions that depend on time or on failures. API tests cover the others.</summary>
-public sealed class StaffActionTests
+public sealed class StaffActionTests(StaffActionTests.Fixture shared) : IClassFixture<StaffActionTests.Fixture>
 {
-    private readonly BrokenCertificateFilter _filter = new();
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Void_OneCertificateFailsAndTheSilosCrash_VoidsTheOthersAndResumes()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync();
         var certificates = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => world.CreateCertificateAsync()));
         await world.SyncAsync(reader, [.. certificates.Select(certificate => world.CreateScan(certificate))]);
-        _filter.Broken = world.GetCertificateGrain(certificates[1]).GetGrainId();
+        shared.Filter.Broken = world.GetCertificateGrain(certificates[1]).GetGrainId();
 
-        await GetVoidGrain().StartAsync(BulkScanCommand.CreateVoid(TallyWorld.CampaignSlug, reader, since: null));
+        await GetVoidGrain().StartAsync(BulkScanCommand.CreateVoid(world.Slug, reader, since: null));
 
         var stalled = await WaitForAsync(GetVoidGrain(), WorkStatus.Retrying);
         Assert.Equal(2, stalled.Written);
@@ -24,7 +22,7 @@ public sealed class StaffActionTests
 
         // Do not call the grain after the restart, so that only its reminder can resume the work.
         await world.Cluster.RestartAsync(graceful: false);
-        _filter.Broken = null;
+        shared.Filter.Broken = null;
         await world.Cluster.AdvanceUntilAsync(
             async () => (await world.ReadScanLogAsync()).Count(logged => logged.Type == TallyEventType.Undo) == 3,
             TimeSpan.FromSeconds(10),
@@ -35,26 +33,25 @@ public sealed class StaffActionTests
         Assert.Equal(3, done.Written);
         Assert.Equal(0, done.Failed);
 
-        IBulkScanGrain GetVoidGrain() =>
-            world.Cluster.Grains.GetVoidGrain(TallyWorld.CampaignSlug, ReaderRules.GetPublicId(reader));
+        IBulkScanGrain GetVoidGrain() => world.Cluster.Grains.GetVoidGrain(world.Slug, ReaderRules.GetPublicId(reader));
     }
 
     [Fact]
     public async Task CheckOut_RetriedAfterAnotherAttendeeEntered_LeavesThatAttendeeInside()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync();
         var early = await world.CreateCertificateAsync();
         var late = await world.CreateCertificateAsync();
         await world.ScanAsync(reader, world.CreateScan(early));
-        _filter.Broken = world.GetCertificateGrain(early).GetGrainId();
-        var grain = world.Cluster.Grains.GetCheckOutGrain(TallyWorld.CampaignSlug, zone: null);
-        await grain.StartAsync(BulkScanCommand.CreateCheckOut(TallyWorld.CampaignSlug, zone: null));
+        shared.Filter.Broken = world.GetCertificateGrain(early).GetGrainId();
+        var grain = world.Cluster.Grains.GetCheckOutGrain(world.Slug, zone: null);
+        await grain.StartAsync(BulkScanCommand.CreateCheckOut(world.Slug, zone: null));
         await WaitForAsync(grain, WorkStatus.Retrying);
 
         world.AdvanceSeconds(1);
         await world.ScanAsync(reader, world.CreateScan(late));
-        _filter.Broken = null;
+        shared.Filter.Broken = null;
         await world.Cluster.AdvanceUntilAsync(
             async () => await grain.GetProgressAsync() is { Status: WorkStatus.Done },
             TimeSpan.FromSeconds(10),
@@ -68,7 +65,7 @@ public sealed class StaffActionTests
     [Fact]
     public async Task SpeedWarning_IsNotRaisedByABacklog_ButByInventedTimesAfterIt()
     {
-        await using var world = await StartAsync();
+        await using var world = await shared.CreateWorldAsync();
         var warnings = world.Cluster.Services.GetRequiredService<SpeedWarningStore>();
         var readerId = await world.CreateReaderAsync("North");
         var reader = world.GetReaderGrain(readerId);
@@ -98,11 +95,8 @@ public sealed class StaffActionTests
         await reader.SyncAsync(new SyncScans(pages[3], world.Now), TestContext.Current.CancellationToken);
 
         // A warning for the backlog would have the earlier time, and would suppress this one.
-        await Poll.UntilAsync(
-            async () => !(await warnings.ListAsync(TallyWorld.CampaignSlug, Cancellation)).IsEmpty,
-            Cancellation
-        );
-        var warning = Assert.Single(await warnings.ListAsync(TallyWorld.CampaignSlug, Cancellation));
+        await Poll.UntilAsync(async () => !(await warnings.ListAsync(world.Slug, Cancellation)).IsEmpty, Cancellation);
+        var warning = Assert.Single(await warnings.ListAsync(world.Slug, Cancellation));
         Assert.Equal(backlogEnd.AddSeconds(1), warning.DetectedAt);
         Assert.Equal(ReaderRules.GetPublicId(readerId), warning.ReaderId);
     }
@@ -113,17 +107,19 @@ public sealed class StaffActionTests
         return (await grain.GetProgressAsync())!;
     }
 
-    private Task<TallyWorld> StartAsync() =>
-        TallyWorld.StartAsync(options =>
-            options.ConfigureServices = services =>
-            {
-                services.AddSingleton<IIncomingGrainCallFilter>(_filter);
-                services.AddSingleton(Options.Create(new TallyingOptions { MaxPassagesPerMinute = 4 }));
-            }
-        );
+    public sealed class Fixture : SharedCluster
+    {
+        internal BrokenCertificateFilter Filter { get; } = new();
+
+        protected override void ConfigureServices(IServiceCollection services)
+        {
+            services.AddSingleton<IIncomingGrainCallFilter>(Filter);
+            services.AddSingleton(Options.Create(new TallyingOptions { MaxPassagesPerMinute = 4 }));
+        }
+    }
 
     /// <summary>Fails every scan of one certificate.</summary>
-    private sealed class BrokenCertificateFilter : IIncomingGrainCallFilter
+    internal sealed class BrokenCertificateFilter : IIncomingGrainCallFilter
     {
         public GrainId? Broken { get; set; }
 

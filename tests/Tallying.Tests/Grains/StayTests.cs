@@ -3,7 +3,8 @@ namespace Actors.Tallying.Tests.Grains;
 /// <summary>
 /// Tests how the first scan of a certificate is chosen. The tests use the real reader and certificate grains.
 /// </summary>
-public sealed class StayTests(SharedCluster shared) : IClassFixture<SharedCluster>
+[Collection(nameof(SharedCluster))]
+public sealed class StayTests(SharedCluster shared)
 {
     [Fact]
     public async Task Sync_SecondOnlineScan_ReturnsDuplicateWithDetailsOfTheFirstScan()
@@ -128,7 +129,7 @@ public sealed class StayTests(SharedCluster shared) : IClassFixture<SharedCluste
         bool isMarkedOffline
     )
     {
-        await using var world = await TallyWorld.StartOnTwoSilosAsync();
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         var (certificate, online, offline) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync("Online"),
@@ -183,7 +184,7 @@ public sealed class StayTests(SharedCluster shared) : IClassFixture<SharedCluste
     [Fact]
     public async Task Sync_ConcurrentReaders_ProduceOneFirstScan()
     {
-        await using var world = await TallyWorld.StartOnTwoSilosAsync();
+        await using var world = await shared.CreateWorldAsync(siloCount: 2);
         var certificate = await world.CreateCertificateAsync();
         var readers = new List<Guid>();
         for (var i = 0; i < 20; i++)
