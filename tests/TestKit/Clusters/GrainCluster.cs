@@ -180,6 +180,7 @@ public sealed class GrainCluster : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        UnsubscribeStatusListeners();
         ShortenShutdown();
         await StopAsync();
         if (_options.ShareStorageWith is null)
@@ -199,6 +200,26 @@ public sealed class GrainCluster : IAsyncDisposable
         foreach (var services in SiloServices)
         {
             services.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout = TimeSpan.FromSeconds(3);
+        }
+    }
+
+    /// <summary>
+    /// Keeps the silos from reacting to their own end. One reaction is a ten-second timer, which would keep them in
+    /// memory, and so slow down the full garbage collections that Orleans forces whenever another silo starts.
+    /// </summary>
+    private void UnsubscribeStatusListeners()
+    {
+        foreach (var services in SiloServices)
+        {
+            var oracle = services.GetRequiredService<ISiloStatusOracle>();
+            foreach (
+                var listener in services
+                    .GetServices<ILifecycleParticipant<ISiloLifecycle>>()
+                    .OfType<ISiloStatusListener>()
+            )
+            {
+                oracle.UnSubscribeFromSiloStatusEvents(listener);
+            }
         }
     }
 
