@@ -20,13 +20,7 @@ internal sealed class UserInbox(
     /// <returns>The keys of the queues that must be woken.</returns>
     public async Task<ImmutableArray<string>> AddAsync(UserState user, NotifyUser command, string? replacementKey)
     {
-        var plan = DeliveryPlan.CreateDeliveries(
-            userId,
-            user,
-            command,
-            DeliveryRules.GiveUpAfter,
-            time.GetUtcNow()
-        );
+        var plan = DeliveryPlan.CreateDeliveries(userId, user, command, DeliveryRules.GiveUpAfter, time.GetUtcNow());
         var notification = new StoredNotification(
             userId,
             command.Id,
@@ -128,7 +122,12 @@ internal sealed class UserInbox(
         return new(page, await CountUnreadAsync(), next);
     }
 
-    public async Task<NotificationStatus> MarkAsync(UserState user, string notification, NotificationMark mark, string? device)
+    public async Task<NotificationStatus> MarkAsync(
+        UserState user,
+        string notification,
+        NotificationMark mark,
+        string? device
+    )
     {
         var now = time.GetUtcNow();
         var sent = await deliveries.ListAsync(notification, UserState.MaxDevices * 2, CancellationToken.None);
