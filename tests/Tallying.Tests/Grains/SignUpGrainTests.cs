@@ -177,6 +177,24 @@ public sealed class SignUpGrainTests(SharedCluster shared) : IClassFixture<Share
     }
 
     [Fact]
+    public async Task WaitingPerson_WhoGotATicketMeanwhile_IsOfferedAPlaceOnlyOnceThatIsGone()
+    {
+        var session = await AddSessionAsync(InMarch(16));
+        var waiting = await JoinWaitingListAsync(session);
+        var ticket = _world.GetCertificateGrain(Guid.NewGuid());
+        await ticket.SaveAsync(Slug, new(Name: waiting.Name, Email: waiting.Email, SessionId: session));
+
+        await Schedule.ChangeAsync(session, new(Places: new(3)));
+        await Grain.RefreshAsync();
+        Assert.Empty(await ListQueuedNoticesAsync(waiting, SignUpNoticeKind.Offer));
+        Assert.Equal(ConfirmSignUpStatus.HasTicket, await Grain.GivePlaceAsync(waiting.Id));
+
+        await ticket.RevokeAsync(Slug);
+        await Grain.RefreshAsync();
+        Assert.Single(await ListQueuedNoticesAsync(waiting, SignUpNoticeKind.Offer));
+    }
+
+    [Fact]
     public async Task Offer_PlaceGivenWhileItIsQueued_IsNotSent()
     {
         var form = await GetOfferAsync(await AddSessionAsync(InMarch(16)));
@@ -259,8 +277,8 @@ public sealed class SignUpGrainTests(SharedCluster shared) : IClassFixture<Share
     private async Task<Guid> AddSessionAsync(TimeWindow times) =>
         (await Schedule.AddAsync([times], places: 1)).Sessions[0].Id;
 
-    /// <summary>Joins the waiting list of a full session, which then gets one more place.</summary>
-    private async Task<SubmitSignUp> GetOfferAsync(Guid session)
+    /// <summary>Books the session's only place, and returns a second form, which is then waiting.</summary>
+    private async Task<SubmitSignUp> JoinWaitingListAsync(Guid session)
     {
         var booked = SignUpForms.Create() with { Sessions = [session] };
         var waiting = SignUpForms.Create() with { Sessions = [session], Language = "en" };
@@ -270,6 +288,12 @@ public sealed class SignUpGrainTests(SharedCluster shared) : IClassFixture<Share
             await Grain.ConfirmAsync(form.Id);
         }
 
+        return waiting;
+    }
+
+    private async Task<SubmitSignUp> GetOfferAsync(Guid session)
+    {
+        var waiting = await JoinWaitingListAsync(session);
         await Schedule.ChangeAsync(session, new(Places: new(2)));
         await Grain.RefreshAsync();
         return waiting;

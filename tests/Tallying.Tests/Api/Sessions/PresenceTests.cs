@@ -341,6 +341,8 @@ public sealed class PresenceTests(SettlingApi api) : IClassFixture<SettlingApi>,
             await AddSessionAsync((week * Week) + 10, (week * Week) + 12);
         }
 
+        // Sessions on a second date have turned it on.
+        Assert.True((bool)(await _campaign.GetAsync("/zones/main"))["checkOut"]!);
         await _campaign.PutAsync("/zones/main", new { checkOut = false });
         var ann = await IssueAsync(null);
         await ScanAtAsync(10, ann);

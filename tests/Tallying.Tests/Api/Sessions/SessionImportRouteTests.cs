@@ -43,6 +43,19 @@ public sealed class SessionImportRouteTests(SharedApiFactory api) : IAsyncLifeti
     }
 
     [Fact]
+    public async Task Import_OfNamesIntoACalledOffEventWithoutSessions_IsRefusedInItsPreview()
+    {
+        _campaign.Dispose();
+        _campaign = await api.NewCampaignAsync();
+        await Grains.GetEntryRulesGrain(_campaign.Slug).ChangeAsync(new(CallOff: true));
+        using var file = new StringContent("Name\nAda Veld", Encoding.UTF8, "text/csv");
+
+        var preview = await PostAsync("import?suggestions=true&preview=true", file);
+
+        Assert.Contains("session_called_off", preview.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Undo_OfARevocationWhosePlaceWasTakenSince_WarnsOfOverbooking()
     {
         await ImportAsync(Ada);
