@@ -119,6 +119,9 @@ internal sealed partial class BbbServerGrain(
     {
         _fastPollingUntil = time.GetUtcNow() + s_fastPollingDuration;
         _conferenceCreationTimes.Add(time.GetUtcNow());
+
+        // The server has just answered, so its meetings must not be called unavailable until the next poll.
+        _status = _status with { SilentSince = null };
         return Task.CompletedTask;
     }
 
@@ -191,7 +194,7 @@ internal sealed partial class BbbServerGrain(
             {
                 Answers = false,
                 Failures = _status.Failures + 1,
-                SilentSince = _status.SilentSince ?? polledAt,
+                SilentSince = _status.SilentSince ?? (_conferenceCreationTimes.Exists(at => at > polledAt) ? null : polledAt),
                 Problem = exception.Message,
             };
             return;

@@ -3,7 +3,9 @@ namespace Actors.Meetings;
 /// <summary>The health and load of a BigBlueButton server.</summary>
 /// <param name="Answers">Whether the server responded to the latest poll. True before the first poll.</param>
 /// <param name="Failures">The number of consecutive failed polls.</param>
-/// <param name="SilentSince">When the server stopped responding to polls, or null if the latest poll succeeded.</param>
+/// <param name="SilentSince">
+/// When the server stopped responding, or null if it has answered the latest poll or created a conference since.
+/// </param>
 /// <param name="Problem">The error message of the latest poll, or null if it succeeded.</param>
 /// <param name="Meetings">The number of conferences, including those created by other applications.</param>
 /// <param name="Participants">The total number of participants in all conferences.</param>
