@@ -9,7 +9,9 @@ namespace Actors.SystemTests.Upgrades;
 [Trait("Category", "Gate")]
 public sealed class UpgradeTests : IDisposable
 {
-    private const string ListReminders = "SELECT GrainId || ' ' || ReminderName FROM reminder";
+    /// <summary>Leaves out those of unfinished work, which can end between the backup and the stop.</summary>
+    private const string ListReminders =
+        "SELECT GrainId || ' ' || ReminderName FROM reminder WHERE ReminderName <> 'resume'";
 
     /// <summary>The meeting starts in two hours. With this setting, its reminder is due.</summary>
     private const string RemindEarly = "--Bbb:RemindBefore=03:00:00";
