@@ -14,11 +14,18 @@ public sealed class MailServerTest(
 {
     private static string ProcessName => ProcessInfo.CurrentName;
 
-    public async Task<Finding> RunAsync(string address)
+    /// <param name="content">The email to try, or null for a short text. It gets a new ID and the one recipient.</param>
+    public async Task<Finding> RunAsync(string address, OutgoingMail? content = null)
     {
         try
         {
-            var result = await SendAsync(MailAddresses.Parse(address));
+            var test = (content ?? CreateText()) with
+            {
+                Id = $"test-{Guid.NewGuid():N}",
+                To = [MailAddresses.Parse(address)],
+                Language = language.Code,
+            };
+            var result = await mailer.SendAsync(mail, test, CancellationToken.None);
             return DescribeSmtpResult(result);
         }
         catch (SignInFailedException exception)
@@ -78,14 +85,11 @@ public sealed class MailServerTest(
         );
     }
 
-    private Task<SmtpResult> SendAsync(MailParty to)
-    {
-        var test = new OutgoingMail(
-            $"test-{Guid.NewGuid():N}",
-            [to],
+    private OutgoingMail CreateText() =>
+        new(
+            Id: "",
+            To: [],
             language.L("Test email from {organisation}", organisation.Name),
             language.L("Sending email works. This test was sent by {process}.", ProcessName) + "\n"
         );
-        return mailer.SendAsync(mail, test with { Language = language.Code }, CancellationToken.None);
-    }
 }

@@ -14,6 +14,13 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
     private const string ButtonStart = "<a class=\"button\" ";
     private const string FontFamily = "-apple-system,BlinkMacSystemFont,'Segoe UI',Roboto,Helvetica,Arial,sans-serif";
 
+    /// <summary>Some mail clients do not pass the font on to a nested table.</summary>
+    private const string TableAttributes =
+        $"width=\"100%\" style=\"margin-bottom:12px;border-collapse:collapse;font-family:{FontFamily};font-size:14px\"";
+
+    /// <summary>With more columns, a row's label takes a line of its own, so that the table fits a phone.</summary>
+    private const int MaxColumnsBesideLabel = 3;
+
     private readonly List<string> _paragraphs = [];
     private readonly StringBuilder _html = new();
     private readonly List<MailAttachment> _images = [];
@@ -23,6 +30,8 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
 
     /// <summary>The side on which lines end. Mail clients lack logical properties.</summary>
     private string EndSide => language.IsRightToLeft ? "left" : "right";
+
+    private string StartSide => language.IsRightToLeft ? "right" : "left";
 
     /// <summary>Returns an email's HTML with its inline images as data URLs, so that a browser can show it.</summary>
     public static string GetStandaloneHtml(OutgoingMail mail)
@@ -118,6 +127,68 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
             string.Join('\n', items.Select(FormatLink).Prepend(heading)),
             $"<p style=\"line-height:1.8\"><b>{Encode(heading)}</b><br>{lines}</p>"
         );
+    }
+
+    /// <summary>Adds large numbers, two in a row.</summary>
+    public MailBuilder AddFigures(IReadOnlyList<MailFigure> figures, string? heading = null)
+    {
+        var rows = figures.Chunk(2).Select(pair => $"<tr>{string.Concat(pair.Select(RenderFigure))}</tr>\n");
+        var title = heading is null ? "" : $"<p style=\"margin:24px 0 8px\"><b>{Encode(heading)}</b></p>";
+        var lines = figures.Select(figure =>
+            language.L("{label}: {value}", figure.Label, $"{figure.Value} ({figure.Remark})")
+        );
+        return Add(
+            string.Join('\n', heading is null ? lines : lines.Prepend(heading)),
+            $"{title}<table role=\"presentation\" {TableAttributes}>\n{string.Concat(rows)}</table>"
+        );
+
+        string RenderFigure(MailFigure figure) =>
+            $"""
+                <td width="50%" valign="top" style="padding:10px 12px;border:1px solid {Colours.Line}">
+                <div style="font-size:13px;color:{Colours.InkSoft}">{Encode(figure.Label)}</div>
+                <div style="font-size:26px;font-weight:600;line-height:1.25">{Encode(figure.Value)}</div>
+                <div style="font-size:13px;color:{Colours.InkSoft}">{Encode(figure.Remark)}</div></td>
+                """;
+    }
+
+    /// <summary>Adds a table of numbers.</summary>
+    /// <param name="total">A last row in bold, or null.</param>
+    public MailBuilder AddTable(MailRow heading, IReadOnlyList<MailRow> rows, MailRow? total)
+    {
+        var isStacked = heading.Values.Length > MaxColumnsBesideLabel;
+        var line = $"border-top:1px solid {Colours.Line}";
+        var columns = heading.Values.Select(name =>
+            $"<th scope=\"col\" align=\"{EndSide}\" style=\"padding:4px 0;font-size:{(isStacked ? 11 : 13)}px;"
+            + $"font-weight:400;color:{Colours.InkSoft}\">{Encode(name)}</th>"
+        );
+        var html = $"""
+            <p style="margin:24px 0 0"><b>{Encode(heading.Label)}</b></p>
+            <table {TableAttributes}>
+            <tr>{(isStacked ? "" : "<td></td>")}{string.Concat(columns)}</tr>
+            {string.Concat(rows.Select(row => RenderRow(row, weight: 400)))}{(
+                total is null ? "" : RenderRow(total, weight: 600)
+            )}
+            </table>
+            """;
+        var lines = (total is null ? rows : rows.Append(total)).Select(FormatRow);
+        return Add(string.Join('\n', lines.Prepend(heading.Label)), html);
+
+        string FormatRow(MailRow row)
+        {
+            var values = heading.Values.Zip(row.Values, (name, value) => language.L("{label}: {value}", name, value));
+            return $"- {row.Label} – {string.Join(", ", values)}";
+        }
+
+        string RenderRow(MailRow row, int weight)
+        {
+            var cells = string.Concat(row.Values.Select(value => $"<td>{Encode(value)}</td>"));
+            var label = $"align=\"{StartSide}\" style=\"font-weight:inherit;padding:6px 0";
+            var start = $"<tr align=\"{EndSide}\" style=\"font-weight:{weight};";
+            return isStacked
+                ? $"{start}{line}\"><th colspan=\"{row.Values.Length}\" {label} 0\">{EncodeValue(row.Label)}</th></tr>"
+                    + $"{start}font-size:13px;height:28px\">{cells}</tr>\n"
+                : $"{start}{line}\"><th scope=\"row\" {label}\">{EncodeValue(row.Label)}</th>{cells}</tr>\n";
+        }
     }
 
     /// <summary>Adds a card, and attaches its image.</summary>
