@@ -76,6 +76,14 @@ internal static class PermitAudit
         "permits.get_report",
         Translatable("Downloaded a monthly report")
     );
+    public static readonly AuditAction SaveReportRecipients = new(
+        "permits.save_report_recipients",
+        Translatable("Changed the recipients of the permit reports")
+    );
+    public static readonly AuditAction SendTestReport = new(
+        "permits.send_test_report",
+        Translatable("Sent a test of a permit report")
+    );
     public static readonly AuditAction SaveDossierSource = new(
         "permits.save_dossier_source",
         Translatable("Changed the dossier source or its fields")

@@ -28,6 +28,7 @@ public sealed class PermitsApiModule : IApiModule
         services.AddSingleton<WardenService>();
         services.AddSingleton<PermitAlertService>();
         services.AddSingleton<PermitReportService>();
+        services.AddSingleton<ReportMailService>();
         services.AddSingleton<PermitScheduleService>();
         services.AddSingleton<PermitReminderService>();
         services.AddSingleton<DossierSourceService>();

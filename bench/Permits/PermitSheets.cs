@@ -131,13 +131,7 @@ internal static class PermitSheets
         if (what != "alerts")
         {
             await using var output = File.Create(file);
-            await ReportWorkbook.WriteAsync(
-                CreateReport(),
-                DossierLinks.Default,
-                Language.English,
-                output,
-                CancellationToken.None
-            );
+            await ReportWorkbook.WriteAsync(CreateReport(), Language.English, output, CancellationToken.None);
         }
 
         return (int)Stopwatch.GetElapsedTime(began).TotalMilliseconds;
@@ -165,17 +159,23 @@ internal static class PermitSheets
         }
     }
 
-    private static StoredReport CreateReport()
+    private static ReportDocument CreateReport()
     {
         var quarter = new ReportCategory(
             [.. Enumerable.Range(1_000_000, DossierCount / 4).Select(number => $"1234-{number}")],
             [.. Enumerable.Range(0, 10).Select(place => new NationalityCount($"Nationalité {place}", 100 - place))]
         );
-        return new StoredReport(
+        var period = FigurePeriod.OfMonth(s_month);
+        var figures = new Figures(period.From, period.To);
+        return new ReportDocument(
             new MonthlyReport(s_group, s_month, quarter, quarter, quarter, quarter),
-            Revision: 1,
-            DateTimeOffset.UnixEpoch,
-            MailedAt: null
+            new Overview(period, figures, figures)
+            {
+                Department = s_group,
+                Months = [figures],
+                HasDossiers = true,
+            },
+            DossierLinks.Default
         );
     }
 

@@ -194,7 +194,8 @@ internal sealed partial class BbbServerGrain(
             {
                 Answers = false,
                 Failures = _status.Failures + 1,
-                SilentSince = _status.SilentSince ?? (_conferenceCreationTimes.Exists(at => at > polledAt) ? null : polledAt),
+                SilentSince = _status.SilentSince
+                    ?? (_conferenceCreationTimes.Exists(at => at > polledAt) ? null : polledAt),
                 Problem = exception.Message,
             };
             return;

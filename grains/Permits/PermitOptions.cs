@@ -41,7 +41,7 @@ public sealed class PermitOptions : ISettings
     [ConfigurationKeyName("VALIDITY_CHECK_CRON"), Cron, NotSecret]
     public string ChecksCron { get; set; } = "0 0 * * * *";
 
-    /// <summary>When expired permits are deleted. Their dossiers are kept. Default: daily at 1:00.</summary>
+    /// <summary>When expired permits are removed from the public check. Default: daily at 1:00.</summary>
     [ConfigurationKeyName("VALIDITY_CHECK_CLEANER_CRON"), Cron, NotSecret]
     public string CleaningCron { get; set; } = "0 0 1 * * *";
 
@@ -62,17 +62,20 @@ public sealed class PermitOptions : ISettings
     [ConfigurationKeyName("ALERT_EMAIL_CRON"), Cron, NotSecret]
     public string AlertMailsCron { get; set; } = "0 30 6 * * *";
 
-    /// <summary>When the dashboard is emailed. Default: on Mondays at 7:00.</summary>
+    /// <summary>When the weekly figures are emailed. Default: on Mondays at 7:00.</summary>
     [ConfigurationKeyName("DASHBOARD_CRON"), Cron, NotSecret]
     public string DashboardCron { get; set; } = "0 0 7 * * 1";
 
-    /// <summary>The comma-separated recipients of the monthly reports. Default: none.</summary>
+    /// <summary>
+    /// The comma-separated recipients of the monthly reports. It overrides the console. Default: none.
+    /// </summary>
     [ConfigurationKeyName("MONTHLY_REPORT_EMAIL_RECIPIENT")]
     [AlternativeNames("Permits:MONTHLY_REPORT_EMAIL_RECEPIENT", "MONTHLY_REPORT_EMAIL_RECEPIENT"), NotSecret]
     public string? ReportRecipient { get; set; }
 
     /// <summary>
-    /// The comma-separated recipients of the dashboard. Default: the recipients of the monthly reports.
+    /// The comma-separated recipients of the weekly figures. It overrides the console. Default: the recipients of the
+    /// monthly reports.
     /// </summary>
     [ConfigurationKeyName("DASHBOARD_EMAIL_RECIPIENT"), NotSecret]
     public string? DashboardRecipient { get; set; }
@@ -111,8 +114,6 @@ public sealed class PermitOptions : ISettings
     /// <summary>If set, fixes the period of <see cref="PermitRetention.Lookups"/>.</summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "3650.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan KeepLookups { get; set; } = PermitRetention.Lookups.Default;
-
-    public string? DashboardTo => DashboardRecipient ?? ReportRecipient;
 
     public IEnumerable<string> Validate()
     {

@@ -10,7 +10,7 @@ internal sealed class ReportGrain(
     DossierStore dossiers,
     ReportStore reports,
     IPermitMailer mails,
-    WorkCalendar calendar,
+    ReportBuilder builder,
     TimeProvider time
 ) : Grain, IReportGrain
 {
@@ -18,17 +18,10 @@ internal sealed class ReportGrain(
 
     public async Task<ReportInfo> ComputeAsync(string groupLabel)
     {
-        var from = calendar.GetStartOfDay(Key.Month);
-        var until = calendar.GetStartOfDay(Key.Month.AddMonths(1));
-        var processed = await reports.ListDecisionsAsync(Key, from, until, CancellationToken.None);
-        var decided = processed.ToLookup(dossier => (dossier.State, dossier.IsLong));
-        var report = new MonthlyReport(
+        var report = await builder.BuildAsync(
             new DossierGroup(Key.Group, groupLabel),
             Key.Month,
-            CreateReportCategory(decided[(DossierState.Closed, true)]),
-            CreateReportCategory(decided[(DossierState.Closed, false)]),
-            CreateReportCategory(decided[(DossierState.Refused, false)]),
-            CreateReportCategory(decided[(DossierState.WithoutContinuation, false)])
+            CancellationToken.None
         );
         var stored = await reports.ReadAsync(Key.Group, Key.Month, CancellationToken.None);
         if (
@@ -86,23 +79,6 @@ internal sealed class ReportGrain(
             throw CreateConflictException();
         }
     }
-
-    private static ReportCategory CreateReportCategory(IEnumerable<ReportedDossier> dossiers) =>
-        new(
-            [.. dossiers.Select(dossier => dossier.Key)],
-            [
-                // Count different spellings of a nationality together, and show the most frequent spelling.
-                .. dossiers
-                    .Select(dossier => dossier.Nationality)
-                    .Order(StringComparer.Ordinal)
-                    .GroupBy(NameKey.From)
-                    .Select(spellings => new NationalityCount(
-                        spellings.CountBy(name => name).MaxBy(pair => pair.Value).Key,
-                        spellings.Count()
-                    ))
-                    .OrderByDescending(item => item.Count),
-            ]
-        );
 
     private static ReportInfo ToInfo(StoredReport report) => new(report.Revision, report.ComputedAt, report.MailedAt);
 

@@ -18,7 +18,10 @@ internal static class MailPreviewEndpoints
         app.MapGet("/api/mails/{template}/preview", PreviewHtmlAsync)
             .RequireScope(PermitScopes.Read)
             .WithName("previewMail")
-            .WithSummary($"Renders a mail template with example data, as HTML. Templates: {TemplateNames}.")
+            .WithSummary(
+                $"Renders a mail template with example data, as HTML. Templates: {TemplateNames}. "
+                    + "With `current=true`, the last two have the office's own figures, in its default language."
+            )
             .ProducesFile(MediaTypeNames.Text.Html);
         app.MapGet("/api/mails/{template}/preview.txt", PreviewTextAsync)
             .RequireScope(PermitScopes.Read)
@@ -32,12 +35,22 @@ internal static class MailPreviewEndpoints
         MailTemplates templates,
         MailLayout layout,
         DossierSourceStore source,
+        Caller caller,
+        ReportMailService reports,
         string template,
-        string? language
+        string? language,
+        bool current = false
     )
     {
-        var mail = layout.Apply(await RenderAsync(http, templates, source, template, language));
-        return CreateSandboxedResult(http, MailBuilder.GetStandaloneHtml(mail), MediaTypeNames.Text.Html);
+        var content =
+            current && template is PermitMailer.ReportTemplate or PermitMailer.DashboardTemplate
+                ? await reports.ComposeAsync(caller, template, http.RequestAborted)
+                : await RenderAsync(http, templates, source, template, language);
+        return CreateSandboxedResult(
+            http,
+            MailBuilder.GetStandaloneHtml(layout.Apply(content)),
+            MediaTypeNames.Text.Html
+        );
     }
 
     private static async Task<ContentHttpResult> PreviewTextAsync(
@@ -69,7 +82,8 @@ internal static class MailPreviewEndpoints
         var language = http.GetDocumentLanguage(requestedLanguage, area: null);
         var mapping = await source.ReadMappingAsync(http.RequestAborted);
         var values = kind.CreateExampleValues(language);
-        var content = templates.Render(kind.Name, values, language, mapping.IsForWorkPermits());
+        var organisation = http.RequestServices.GetRequiredService<OrganisationProvider>().Current;
+        var content = templates.Render(kind.Name, values, language, mapping.IsForWorkPermits(), organisation);
         return new OutgoingMail("preview", [], content.Subject, content.Text)
         {
             Html = content.Html,

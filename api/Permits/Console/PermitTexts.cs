@@ -3,15 +3,8 @@ namespace Actors.Api.StaffConsole.Permits;
 /// <summary>The display names of departments, alert causes and schedules on the permit pages.</summary>
 internal static class PermitTexts
 {
-    public static string GetDepartmentName(this ConsoleState state, DossierGroup group)
-    {
-        if (group.GetLabel(state.PageLanguage) is { Length: > 0 } label)
-        {
-            return label;
-        }
-
-        return group.Id.Length > 0 ? group.Id : state.L("No department");
-    }
+    public static string GetDepartmentName(this ConsoleState state, DossierGroup group) =>
+        group.GetLabel(state.PageLanguage);
 
     public static string DescribeAlertCause(this ConsoleState state, AlertCode code)
     {
@@ -37,8 +30,9 @@ internal static class PermitTexts
             PermitJobs.EvaluateAlertsJob => state.L("Alert check"),
             PermitJobs.MailAlertsJob => state.L("Alert emails"),
             PermitJobs.MonthlyReportsJob => state.L("Monthly reports"),
+            PermitJobs.CorrectReportsJob => state.L("Report corrections"),
             PermitJobs.RecomputeReportsJob => state.L("Report recalculation"),
-            PermitJobs.MailDashboardJob => state.L("Dashboard email"),
+            PermitJobs.MailDashboardJob => state.L("Weekly email"),
             PermitJobs.RemindHoldersJob => state.L("Email reminders"),
             _ => name,
         };

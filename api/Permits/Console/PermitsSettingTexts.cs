@@ -49,8 +49,8 @@ internal static class PermitsSettingTexts
                 new("Permits:MONTHLY_REPORT_EMAIL_RECIPIENT", Translatable("Recipients of the monthly reports")),
                 new(
                     "Permits:DASHBOARD_EMAIL_RECIPIENT",
-                    Translatable("Recipients of the dashboard"),
-                    Translatable("Without it, the recipients of the monthly reports get it.")
+                    Translatable("Recipients of the weekly figures"),
+                    Translatable("Without any, the recipients of the monthly reports get them.")
                 ),
                 new(
                     "Permits:VALIDITY_CHECK_ENABLE",
@@ -67,7 +67,7 @@ internal static class PermitsSettingTexts
                 new("Permits:VALIDITY_CHECK_CRON", Translatable("When to fetch dossiers"), Unit: SettingUnit.Schedule),
                 new(
                     "Permits:VALIDITY_CHECK_CLEANER_CRON",
-                    Translatable("When to delete expired permits"),
+                    Translatable("When to remove expired permits from the public check"),
                     Translatable("Their dossiers are kept."),
                     Unit: SettingUnit.Schedule
                 ),
@@ -84,8 +84,8 @@ internal static class PermitsSettingTexts
                 ),
                 new(
                     "Permits:DASHBOARD_CRON",
-                    Translatable("When to email the dashboard"),
-                    Translatable("The dashboard is a summary of the dossiers."),
+                    Translatable("When to email the weekly figures"),
+                    Translatable("They cover the seven days before."),
                     Unit: SettingUnit.Schedule
                 ),
                 new(

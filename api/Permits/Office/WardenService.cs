@@ -5,6 +5,7 @@ namespace Actors.Api.Permits;
 internal sealed class WardenService(
     PermitRegister register,
     OfficeDetailStore store,
+    FigureStore figures,
     WorkCalendar calendar,
     ActionLimiter limiter,
     StaffActions actions,
@@ -60,6 +61,7 @@ internal sealed class WardenService(
             );
         }
 
+        await figures.CountCheckAsync(today, cancellationToken);
         var permits = shown.ConvertAll(Describe);
         foreach (var permit in permits)
         {

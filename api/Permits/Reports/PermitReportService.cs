@@ -4,17 +4,46 @@ namespace Actors.Api.Permits;
 internal sealed class PermitReportService(
     IGrainFactory grains,
     ReportStore reports,
-    DashboardBuilder dashboards,
+    OverviewBuilder overviews,
+    ReportDocuments documents,
     WorkCalendar calendar,
     StaffActions actions,
     TimeProvider time
 )
 {
-    /// <summary>Returns the statistics of each department for the last seven days.</summary>
-    public async Task<Actors.Permits.Dashboard> GetOverviewAsync(Caller caller, CancellationToken cancellationToken)
+    /// <summary>Returns the figures of a period that has begun.</summary>
+    /// <param name="period">Null for the seven days before today.</param>
+    /// <param name="group">A department's ID, or null for the whole office.</param>
+    public async Task<Overview> GetOverviewAsync(
+        Caller caller,
+        FigurePeriod? period,
+        string? group,
+        CancellationToken cancellationToken
+    )
     {
         actions.Authorize(caller, PermitScopes.Read);
-        return await dashboards.BuildForWeekBeforeAsync(calendar.GetLocalDate(time.GetUtcNow()), cancellationToken);
+        if (period?.From > calendar.GetLocalDate(time.GetUtcNow()))
+        {
+            throw ProblemException.ForField("period", Translatable("This period has not begun yet."));
+        }
+
+        if (group is not null)
+        {
+            await FindDepartmentAsync(group, cancellationToken);
+        }
+
+        return await overviews.BuildAsync(period ?? overviews.LastWeek, group, showsSamples: true, cancellationToken);
+    }
+
+    /// <summary>Returns the departments, and that of the permits which staff have entered, by ID.</summary>
+    public async Task<IReadOnlyList<DossierGroup>> ListDepartmentsAsync(
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        actions.Authorize(caller, PermitScopes.Read);
+        var departments = await reports.ListDepartmentsAsync(cancellationToken);
+        return [.. departments.Where(group => group.Id.Length > 0).OrderBy(group => group.Id, StringComparer.Ordinal)];
     }
 
     /// <summary>
@@ -48,16 +77,17 @@ internal sealed class PermitReportService(
         return page.Select(MonthlyReportResponse.From);
     }
 
-    /// <summary>Returns the report of a past month, computing it first if it does not exist yet.</summary>
-    public async Task<StoredReport> GetReportAsync(
+    /// <summary>Returns the report of a past month, as the dossiers are now.</summary>
+    /// <param name="group">A department's ID, or null for all departments.</param>
+    public async Task<ReportDocument> GetReportAsync(
         Caller caller,
-        string group,
+        string? group,
         DateOnly month,
         CancellationToken cancellationToken
     )
     {
         var access = actions.Authorize(caller, PermitScopes.Read);
-        if (month >= calendar.GetFirstDayOfMonth(time.GetUtcNow()))
+        if (month >= calendar.GetFirstDayOfMonth(time.GetUtcNow()) || month.Year < FigurePeriod.MinYear)
         {
             throw new ProblemException(
                 PermitProblems.ReportUnknown,
@@ -66,18 +96,31 @@ internal sealed class PermitReportService(
         }
 
         await access.RecordReadAsync(PermitAudit.GetReport, subject: $"{month:yyyy-MM}");
-        if (await reports.ReadAsync(group, month, cancellationToken) is { } existing)
+        if (group is null)
         {
-            return existing;
+            return await documents.ForAllDepartmentsAsync(month, cancellationToken);
         }
 
+        // Compute it again, so that its first sheet agrees with the figures on the others.
+        var earlier = await reports.ReadAsync(group, month, cancellationToken);
+        var department = await FindDepartmentAsync(group, cancellationToken, fallback: earlier?.Report.Group);
+        await grains.GetReportGrain(new ReportKey(group, month)).ComputeAsync(department.Label);
+        var stored = await reports.ReadAsync(group, month, cancellationToken);
+        return await documents.ForDepartmentAsync(stored!.Report, cancellationToken);
+    }
+
+    private async Task<DossierGroup> FindDepartmentAsync(
+        string group,
+        CancellationToken cancellationToken,
+        DossierGroup? fallback = null
+    )
+    {
         var departments = await reports.ListDepartmentsAsync(cancellationToken);
-        var department = departments.FirstOrDefault(candidate => candidate.Id == group)
+        return departments.FirstOrDefault(candidate => candidate.Id == group)
+            ?? fallback
             ?? throw new ProblemException(
                 PermitProblems.ReportUnknown,
                 Translatable("This department has no dossiers.")
             );
-        await grains.GetReportGrain(new ReportKey(group, month)).ComputeAsync(department.Label);
-        return (await reports.ReadAsync(group, month, cancellationToken))!;
     }
 }

@@ -14,8 +14,9 @@ internal static class ReportEndpoints
             .RequireScope(PermitScopes.Read)
             .WithName("getPermitsOverview")
             .WithSummary(
-                "Returns statistics for each department: pending dossiers, open alerts, and the decisions and "
-                    + "processing times of the last seven days."
+                "Returns the figures of a period, of the period before, of twelve months and of each department. "
+                    + "`period` is a month such as 2026-01, or days such as 2026-01-05..2026-01-11. By default, it is "
+                    + "the seven days before today. Filter by `group` (department)."
             );
         app.MapGet("/api/permits/reports", ListAsync)
             .RequireScope(PermitScopes.Read)
@@ -23,7 +24,7 @@ internal static class ReportEndpoints
             .WithSummary(
                 "Lists monthly reports, ordered by month and department. `from` and `to` are the first and last month, "
                     + "such as 2026-01. By default, covers the last twelve months. Filter by `group` (department). "
-                    + "Permits that staff entered or imported are not counted."
+                    + "Permits that staff entered or imported are counted in the group `manual`."
             );
         app.MapGet("/api/permits/reports/{group}/{month}/report.xlsx", DownloadAsync)
             .RequireScope(PermitScopes.Read)
@@ -32,8 +33,15 @@ internal static class ReportEndpoints
             .WithAuditAction(PermitAudit.GetReport)
             .WithSummary(
                 "Downloads a department's report for a past month, such as 2026-01, as an Excel workbook. "
-                    + "The report is computed first if necessary."
+                    + "The report is brought up to date first."
             )
+            .ProducesFile(Workbook.ContentType);
+        app.MapGet("/api/permits/reports/{month}/report.xlsx", DownloadTotalAsync)
+            .RequireScope(PermitScopes.Read)
+            .WithBasicChallenge()
+            .WithName("downloadTotalReport")
+            .WithAuditAction(PermitAudit.GetReport)
+            .WithSummary("Downloads the report of all departments for a past month as an Excel workbook.")
             .ProducesFile(Workbook.ContentType);
         app.MapGet("/api/permits/checks", ListChecksAsync)
             .RequireScope(PermitScopes.Admin)
@@ -42,30 +50,45 @@ internal static class ReportEndpoints
             .WithSummary("Lists the public permit validity checks and who requested them, newest first.");
     }
 
-    public static async Task<PushStreamHttpResult> CreateWorkbookAsync(
-        HttpContext http,
-        StoredReport report,
-        DossierLinkProvider linkProvider,
-        string? language
-    )
+    public static PushStreamHttpResult CreateWorkbook(HttpContext http, ReportDocument document, string? language)
     {
         var workbookLanguage = http.GetDocumentLanguage(language, PermitLanguage.TranslationArea);
-        var links = await linkProvider.GetAsync(http.RequestAborted);
         return TypedResults.Stream(
-            output => ReportWorkbook.WriteAsync(report, links, workbookLanguage, output, http.RequestAborted),
+            output => ReportWorkbook.WriteAsync(document, workbookLanguage, output, http.RequestAborted),
             Workbook.ContentType,
-            ReportWorkbook.GetFileName(report.Report)
+            ReportWorkbook.GetFileName(document.Report)
         );
     }
 
     private static async Task<PermitsOverview> GetOverviewAsync(
+        HttpContext http,
         Caller caller,
         PermitReportService reports,
-        CancellationToken cancellationToken
+        string? period,
+        string? group
     )
     {
-        var dashboard = await reports.GetOverviewAsync(caller, cancellationToken);
-        return new PermitsOverview(dashboard.Groups, dashboard.From, dashboard.To);
+        var days = period is null ? null : FigurePeriod.Parse(period);
+        if (period is not null && days is null)
+        {
+            throw ProblemException.ForField(
+                nameof(period),
+                Translatable(
+                    "'period' must be a month such as 2026-01, or at most a year of days such as 2026-01-05..2026-01-11."
+                )
+            );
+        }
+
+        var overview = await reports.GetOverviewAsync(caller, days, group, http.RequestAborted);
+        return new PermitsOverview(
+            overview.Departments,
+            overview.Current.From,
+            overview.Current.To,
+            overview.Current,
+            overview.Previous,
+            overview.Months,
+            overview.Gap?.Describe(http.GetStaffLanguage())
+        );
     }
 
     private static Task<ListPage<MonthlyReportResponse>> ListAsync(
@@ -96,16 +119,28 @@ internal static class ReportEndpoints
         HttpContext http,
         Caller caller,
         PermitReportService reports,
-        DossierLinkProvider linkProvider,
         string group,
         string month,
         string? language
-    )
-    {
-        var reportMonth = ParseMonth(month) ?? throw new ProblemException(PermitProblems.ReportUnknown);
-        var report = await reports.GetReportAsync(caller, group, reportMonth, http.RequestAborted);
-        return await CreateWorkbookAsync(http, report, linkProvider, language);
-    }
+    ) =>
+        CreateWorkbook(
+            http,
+            await reports.GetReportAsync(caller, group, RequireMonth(month), http.RequestAborted),
+            language
+        );
+
+    private static async Task<PushStreamHttpResult> DownloadTotalAsync(
+        HttpContext http,
+        Caller caller,
+        PermitReportService reports,
+        string month,
+        string? language
+    ) =>
+        CreateWorkbook(
+            http,
+            await reports.GetReportAsync(caller, group: null, RequireMonth(month), http.RequestAborted),
+            language
+        );
 
     private static async Task<FeedPage<PermitLookup>> ListChecksAsync(
         Caller caller,
@@ -136,6 +171,9 @@ internal static class ReportEndpoints
     private static DateOnly? ParseMonth(string text) =>
         DateOnly.TryParseExact(text, "yyyy-MM", out var month) ? month : null;
 
+    private static DateOnly RequireMonth(string text) =>
+        ParseMonth(text) ?? throw new ProblemException(PermitProblems.ReportUnknown);
+
     private static ProblemException InvalidPeriod(string parameter) =>
         ProblemException.ForField(
             parameter,
@@ -146,7 +184,20 @@ internal static class ReportEndpoints
         );
 }
 
-/// <summary>The statistics of each department, ordered by department id.</summary>
-/// <param name="From">The first day of the seven-day period.</param>
-/// <param name="To">The last day of the period.</param>
-internal sealed record PermitsOverview(ImmutableArray<DepartmentStatistics> Groups, DateOnly From, DateOnly To);
+/// <summary>The figures of the permit office.</summary>
+/// <param name="Groups">The departments, ordered by ID.</param>
+/// <param name="From">The first day of the period.</param>
+/// <param name="To">The last day of the period or, while it runs, today.</param>
+/// <param name="Current">The figures of the period, for these departments together.</param>
+/// <param name="Previous">The figures of the period before.</param>
+/// <param name="Months">Twelve months, oldest first, up to the one in which the period ends.</param>
+/// <param name="Warning">Why dossiers of the period may be missing, in the language of the request, or null.</param>
+internal sealed record PermitsOverview(
+    ImmutableArray<DepartmentStatistics> Groups,
+    DateOnly From,
+    DateOnly To,
+    Figures Current,
+    Figures Previous,
+    ImmutableArray<Figures> Months,
+    string? Warning
+);

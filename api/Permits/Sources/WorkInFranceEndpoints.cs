@@ -61,7 +61,7 @@ internal static class WorkInFranceEndpoints
             .WithBasicChallenge()
             .WithName("downloadWorkInFranceReport")
             .WithAuditAction(PermitAudit.GetReport)
-            .WithSummary("Downloads a monthly report as an Excel workbook, computing it first if necessary.")
+            .WithSummary("Downloads a monthly report as an Excel workbook, bringing it up to date first.")
             .ProducesFile(Workbook.ContentType);
     }
 
@@ -86,7 +86,6 @@ internal static class WorkInFranceEndpoints
         HttpContext http,
         Caller caller,
         PermitReportService reports,
-        DossierLinkProvider linkProvider,
         string year,
         string month,
         string group,
@@ -103,6 +102,6 @@ internal static class WorkInFranceEndpoints
         }
 
         var report = await reports.GetReportAsync(caller, group, reportMonth, cancellationToken);
-        return await ReportEndpoints.CreateWorkbookAsync(http, report, linkProvider, language);
+        return ReportEndpoints.CreateWorkbook(http, report, language);
     }
 }

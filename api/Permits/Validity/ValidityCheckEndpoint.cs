@@ -66,7 +66,7 @@ internal static class ValidityCheckEndpoint
 
         var isValid = guess.Value?.IsValidOn(today) == true;
         var lookup = new PermitLookup(now, guess.Value?.Number ?? number ?? 0, isValid, client.Key);
-        await permits.AddLookupAsync(lookup, http.RequestAborted);
+        await permits.AddLookupAsync(lookup, today, http.RequestAborted);
         instruments.ValidityCheckCounter.Increment(isValid ? "Valid" : "Invalid");
         if (!isValid)
         {

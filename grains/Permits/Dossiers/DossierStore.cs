@@ -117,9 +117,11 @@ public sealed class DossierStore(Tables tables)
         });
         var termRows = tables.JsonRowsSql("@terms", "starts integer, ends integer");
         var replaceTerms = $"""
-            DELETE FROM permit_earlier_term WHERE key = @key AND {WasWrittenSql};
-            INSERT INTO permit_earlier_term (key, starts, ends)
-              SELECT @key, item.starts, item.ends FROM {termRows} WHERE {WasWrittenSql};
+            DELETE FROM permit_earlier_term
+              WHERE key = @key AND starts NOT IN (SELECT item.starts FROM {termRows}) AND {WasWrittenSql};
+            INSERT INTO permit_earlier_term (key, starts, ends, renewed_at)
+              SELECT @key, item.starts, item.ends, @SavedAt FROM {termRows} WHERE {WasWrittenSql}
+              ON CONFLICT (key, starts) DO UPDATE SET ends = excluded.ends;
             """;
         var etag = Random.Shared.NextInt64();
         var write = new SqlStatement(
@@ -196,7 +198,7 @@ public sealed class DossierStore(Tables tables)
     /// <paramref name="version"/>.
     /// </summary>
     /// <param name="removal">
-    /// An erased or expired dossier leaves an anonymous count for its report. An expired one also leaves a hash of its
+    /// An erased or expired dossier leaves anonymous totals for the figures. An expired one also leaves a hash of its
     /// key.
     /// </param>
     internal async ValueTask<bool> DeleteAsync(
@@ -220,7 +222,7 @@ public sealed class DossierStore(Tables tables)
               ON CONFLICT (fingerprint) DO UPDATE SET expired_at = excluded.expired_at;
             """;
         var isCounted = removal is { Kind: not DossierRemovalKind.Deleted, ReportMonth: not null };
-        var rows = await tables.WriteAsync<int>(
+        var delete = new SqlStatement(
             $"""
             {(isCounted ? addCount : "")}
             {(removal?.Kind is DossierRemovalKind.Expired ? AddTombstone : "")}
@@ -239,7 +241,12 @@ public sealed class DossierStore(Tables tables)
                 month = removal?.ReportMonth?.DayNumber,
                 fingerprint = GetFingerprint(key),
                 at = ColumnTypes.ToTicks(removal?.At),
-            },
+            }
+        );
+        var isUnchanged = new SqlStatement($"SELECT 1 WHERE {VersionMatches}", new { key, version });
+        var rows = await tables.WriteAndSignalAsync<int>(
+            [PermitScheduler.SignalName],
+            [FigureStore.Add(tables, removal?.Totals ?? [], onlyIf: isUnchanged), delete],
             cancellationToken
         );
         return rows.Any();
@@ -425,26 +432,6 @@ public sealed class DossierStore(Tables tables)
     internal IAsyncEnumerable<ImmutableArray<string>> ReadKeyPagesAsync(CancellationToken cancellationToken) =>
         KeysetPaging.ReadAsync<string>(last => ListKeysAsync(last, KeyPageSize, cancellationToken));
 
-    /// <summary>
-    /// Returns the dossiers decided from <paramref name="from"/> (inclusive) to <paramref name="until"/> (exclusive),
-    /// ordered by decision time and key.
-    /// </summary>
-    internal ValueTask<ImmutableArray<DecidedDossier>> ListDecidedDossiersAsync(
-        DateTimeOffset from,
-        DateTimeOffset until,
-        CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync(
-            """
-            SELECT key, group_id, group_label, initiated_at, received_at, processed_at
-            FROM permit_case WHERE processed_at >= @from AND processed_at < @until
-            ORDER BY processed_at, key
-            """,
-            new { from, until },
-            (DecidedDossierRow row) => row.ToDossier(),
-            cancellationToken
-        );
-
     internal ValueTask<DateTimeOffset?> GetEarliestDecisionTimeAsync(CancellationToken cancellationToken) =>
         tables.FindAsync<DateTimeOffset?>(
             "SELECT min(processed_at) FROM permit_case WHERE processed_at IS NOT NULL",
@@ -547,18 +534,5 @@ public sealed class DossierStore(Tables tables)
                 SavedAt,
                 DossierCodec.Decode<ImmutableArray<string>>(Faults)
             );
-    }
-
-    private sealed record DecidedDossierRow(
-        string Key,
-        string GroupId,
-        string GroupLabel,
-        DateTimeOffset? InitiatedAt,
-        DateTimeOffset? ReceivedAt,
-        DateTimeOffset ProcessedAt
-    )
-    {
-        public DecidedDossier ToDossier() =>
-            new(Key, new DossierGroup(GroupId, GroupLabel), InitiatedAt, ReceivedAt, ProcessedAt);
     }
 }

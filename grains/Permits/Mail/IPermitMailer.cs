@@ -1,7 +1,7 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Queues the emails about permits: alerts, monthly reports and the weekly dashboard. An email is stored durably when
+/// Queues the emails about permits: alerts, monthly reports and the weekly figures. An email is stored durably when
 /// the call returns. Repeating a call does not send the email twice.
 /// </summary>
 public interface IPermitMailer
@@ -14,7 +14,16 @@ public interface IPermitMailer
     /// <returns>False when no recipient is set.</returns>
     ValueTask<bool> SendReportAsync(StoredReport report, CancellationToken cancellationToken);
 
-    /// <summary>Sends the weekly dashboard.</summary>
+    /// <summary>Sends the workbook that covers all departments.</summary>
+    /// <param name="revision">The sum of the revisions of the departments' reports. Each sum is sent once.</param>
     /// <returns>False when no recipient is set.</returns>
-    ValueTask<bool> SendDashboardAsync(Dashboard dashboard, CancellationToken cancellationToken);
+    ValueTask<bool> SendTotalReportAsync(DateOnly month, int revision, CancellationToken cancellationToken);
+
+    /// <summary>Sends the corrected decisions, with the workbook of all departments for each of their months.</summary>
+    /// <returns>False when no recipient is set.</returns>
+    ValueTask<bool> SendCorrectionAsync(ReportCorrection correction, CancellationToken cancellationToken);
+
+    /// <summary>Sends the weekly figures.</summary>
+    /// <returns>False when no recipient is set.</returns>
+    ValueTask<bool> SendDashboardAsync(Overview overview, CancellationToken cancellationToken);
 }

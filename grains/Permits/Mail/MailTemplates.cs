@@ -67,17 +67,23 @@ public sealed partial class MailTemplates(MailOptions options)
     }
 
     /// <summary>Renders the subject, text and HTML of an email inside the shared layout.</summary>
+    /// <param name="organisation">It signs the email, if it has a name.</param>
     /// <exception cref="TemplateException">The template uses a variable that this email does not provide.</exception>
     public RenderedMail Render(
         string name,
         IReadOnlyDictionary<string, object> values,
         Language language,
-        bool isForWorkPermits
+        bool isForWorkPermits,
+        OrganisationProfile? organisation = null
     )
     {
         var template = _templates.Value[name];
         var frame = _templates.Value[LayoutName];
-        var all = new Dictionary<string, object>(values) { ["work_permits"] = isForWorkPermits };
+        var all = new Dictionary<string, object>(values)
+        {
+            ["work_permits"] = isForWorkPermits,
+            ["sender"] = organisation is { IsNamed: true } ? organisation.Name : language.L("The permit office"),
+        };
         var subject = MailMessages.ToSingleLine(template.Subject!.Render(all, language, isHtml: false));
         all["subject"] = subject;
         return new RenderedMail(

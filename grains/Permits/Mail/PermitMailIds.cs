@@ -20,6 +20,13 @@ internal static class PermitMailIds
 
     public static string ForReport(StoredReport report) => $"{GetReportPrefix(report.Report)}{report.Revision}";
 
+    /// <param name="revision">A number that grows with each revision of a department's report.</param>
+    public static string ForTotalReport(DateOnly month, int revision) => $"permit-total-{month:yyyy-MM}-{revision}";
+
+    public static string ForCorrection(ReportCorrection correction) => $"permit-correction-{correction.Day:O}";
+
+    public static string ForDashboard(FigurePeriod week) => $"permit-dashboard-{week.From:O}-{week.To:O}";
+
     public static string ForReminder(string key, DateOnly lastDay) => $"{GetReminderPrefix(key)}{lastDay:O}";
 
     /// <summary>Returns the dossier and the alert that an email is about, or null for any other email.</summary>

@@ -20,30 +20,39 @@ internal static class PermitMailValues
             ["renewable_from"] = FormatDate(dossier.Starts?.AddDays(DaysUntilRenewable), language),
         };
 
-    public static Dictionary<string, object> From(MonthlyReport report, Language language) =>
-        new()
+    /// <param name="figures">The overview's blocks, from <see cref="FigureMails"/>.</param>
+    public static Dictionary<string, object> ForReport(Overview overview, OutgoingMail figures, Language language)
+    {
+        var name = (overview.Department ?? MonthlyReport.AllDepartments).GetLabel(language);
+        return new()
         {
-            ["department"] = report.Group.Id,
-            ["department_name"] = report.Group.GetLabel(language),
-            ["month"] = report.Month.ToString("Y", language.Culture),
-            ["accepted"] = report.AcceptedLong.Keys.Length + report.AcceptedShort.Keys.Length,
-            ["refused"] = report.Refused.Keys.Length,
-            ["filed"] = report.Filed.Keys.Length,
+            ["department"] = overview.Department?.Id ?? name,
+            ["department_name"] = name,
+            ["month"] = overview.Period.Format(language),
+            ["accepted"] = overview.HasDossiers ? overview.Current.Accepted : overview.Current.Issued,
+            ["refused"] = overview.Current.Refused,
+            ["filed"] = overview.Current.Dismissed,
+            ["figures_html"] = figures.Html!,
+            ["figures_text"] = figures.Text,
         };
+    }
 
-    public static Dictionary<string, object> From(Dashboard dashboard, Language language) =>
+    /// <inheritdoc cref="ForReport"/>
+    public static Dictionary<string, object> ForDashboard(Overview overview, OutgoingMail figures, Language language) =>
         new()
         {
-            ["from"] = FormatDate(dashboard.From, language),
-            ["to"] = FormatDate(dashboard.To, language),
-            ["groups"] = dashboard.Groups.Select(group => From(group, language)).ToArray(),
+            ["from"] = FormatDate(overview.Period.From, language),
+            ["to"] = FormatDate(overview.Period.To, language),
+            ["groups"] = overview.Departments.Select(group => From(group, language)).ToArray(),
+            ["figures_html"] = figures.Html!,
+            ["figures_text"] = figures.Text,
         };
 
     private static Dictionary<string, object> From(DepartmentStatistics group, Language language) =>
         new()
         {
             ["id"] = group.Group.Id,
-            ["name"] = group.Group.Label,
+            ["name"] = group.Group.GetLabel(language),
             ["initiated"] = group.Initiated,
             ["received"] = group.Received,
             ["decided"] = group.Decided,

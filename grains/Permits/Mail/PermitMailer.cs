@@ -3,18 +3,17 @@ using Actors.Spreadsheets;
 namespace Actors.Permits;
 
 /// <inheritdoc cref="IPermitMailer"/>
-internal sealed class PermitMailer(
+public sealed class PermitMailer(
     MailQueue mails,
     MailTemplates templates,
     DossierSourceStore source,
-    DossierLinkProvider linkProvider,
-    IOptions<PermitOptions> options,
+    ReportDocuments documents,
+    ReportRecipients recipients,
     OrganisationProvider organisation
 ) : IPermitMailer
 {
-    private const int MaxRecipients = 50;
-    private const string ReportTemplate = "monthly-report";
-    private const string DashboardTemplate = "dashboard";
+    public const string ReportTemplate = "monthly-report";
+    public const string DashboardTemplate = "dashboard";
 
     /// <summary>The mail templates, each with example values for previews.</summary>
     public static IReadOnlyList<TemplateKind> TemplateKinds { get; } =
@@ -22,8 +21,20 @@ internal sealed class PermitMailer(
         .. AlertLifecycle.EmailedAlertCodes.Select(code => new TemplateKind(GetTemplateName(code), language =>
             PermitMailValues.From(PermitMailExamples.CreateDossier(code), language)
         )),
-        new(ReportTemplate, static language => PermitMailValues.From(PermitMailExamples.Report, language)),
-        new(DashboardTemplate, static language => PermitMailValues.From(PermitMailExamples.Dashboard, language)),
+        new(ReportTemplate, static language =>
+            PermitMailValues.ForReport(
+                PermitMailExamples.Month,
+                FigureMails.Build(PermitMailExamples.Month, new(), language),
+                language
+            )
+        ),
+        new(DashboardTemplate, static language =>
+            PermitMailValues.ForDashboard(
+                PermitMailExamples.Week,
+                FigureMails.Build(PermitMailExamples.Week, new(), language),
+                language
+            )
+        ),
     ];
 
     private Language MailLanguage => organisation.Current.DefaultLanguage;
@@ -37,17 +48,68 @@ internal sealed class PermitMailer(
     public async ValueTask<bool> SendReportAsync(StoredReport report, CancellationToken cancellationToken) =>
         await EnqueueAsync(await ComposeReportAsync(report, cancellationToken), cancellationToken);
 
-    public async ValueTask<bool> SendDashboardAsync(Dashboard dashboard, CancellationToken cancellationToken)
+    public async ValueTask<bool> SendTotalReportAsync(DateOnly month, int revision, CancellationToken cancellationToken)
     {
-        var id = $"permit-dashboard-{dashboard.From:yyyy-MM-dd}-{dashboard.To:yyyy-MM-dd}";
-        var recipients = ParseRecipients(MailAddresses.Split(options.Value.DashboardTo));
-        var values = PermitMailValues.From(dashboard, MailLanguage);
-        var mail = await ComposeAsync(id, recipients, DashboardTemplate, values, cancellationToken);
+        var document = await documents.ForAllDepartmentsAsync(month, cancellationToken);
+        var mail = await ComposeReportAsync(PermitMailIds.ForTotalReport(month, revision), document, cancellationToken);
         return await EnqueueAsync(mail, cancellationToken);
     }
 
+    public async ValueTask<bool> SendCorrectionAsync(ReportCorrection correction, CancellationToken cancellationToken)
+    {
+        var workbooks = new List<MailAttachment>();
+        foreach (var month in correction.Changes.Select(change => change.After.Month).Distinct())
+        {
+            workbooks.Add(
+                await AttachAsync(await documents.ForAllDepartmentsAsync(month, cancellationToken), cancellationToken)
+            );
+        }
+
+        var mail = FigureMails.Build(correction, organisation.Current, MailLanguage) with
+        {
+            To = ParseRecipients(MailAddresses.Split((await recipients.ReadAsync(cancellationToken)).Monthly)),
+            Attachments = [.. workbooks],
+            Mailing = "permits/correction",
+        };
+        return await EnqueueAsync(mail, cancellationToken);
+    }
+
+    public async ValueTask<bool> SendDashboardAsync(Overview overview, CancellationToken cancellationToken) =>
+        await EnqueueAsync(await ComposeDashboardAsync(overview, cancellationToken), cancellationToken);
+
+    /// <summary>Returns the weekly email. Its recipients can be empty.</summary>
+    public async Task<OutgoingMail> ComposeDashboardAsync(Overview overview, CancellationToken cancellationToken)
+    {
+        var lists = await recipients.ReadAsync(cancellationToken);
+        var to = ParseRecipients(MailAddresses.Split(lists.Weekly ?? lists.Monthly));
+        var figures = FigureMails.Build(overview, organisation.Current, MailLanguage);
+        var values = PermitMailValues.ForDashboard(overview, figures, MailLanguage);
+        var mail = await ComposeAsync(
+            PermitMailIds.ForDashboard(overview.Period),
+            to,
+            DashboardTemplate,
+            values,
+            cancellationToken
+        );
+        return mail with { Banner = figures.Banner };
+    }
+
+    /// <summary>Returns the email of a monthly report, with its workbook. Its recipients can be empty.</summary>
+    public async Task<OutgoingMail> ComposeReportAsync(
+        string id,
+        ReportDocument document,
+        CancellationToken cancellationToken
+    )
+    {
+        var to = ParseRecipients(MailAddresses.Split((await recipients.ReadAsync(cancellationToken)).Monthly));
+        var figures = FigureMails.Build(document.Overview, organisation.Current, MailLanguage);
+        var values = PermitMailValues.ForReport(document.Overview, figures, MailLanguage);
+        var mail = await ComposeAsync(id, to, ReportTemplate, values, cancellationToken);
+        return mail with { Banner = figures.Banner, Attachments = [await AttachAsync(document, cancellationToken)] };
+    }
+
     /// <summary>Returns null if this kind of alert has no email, or if there is no valid recipient.</summary>
-    public async Task<OutgoingMail?> ComposeAlertAsync(
+    internal async Task<OutgoingMail?> ComposeAlertAsync(
         Dossier dossier,
         PermitAlert alert,
         CancellationToken cancellationToken
@@ -66,25 +128,20 @@ internal sealed class PermitMailer(
         var id = PermitMailIds.ForAlert(dossier.Key, alert);
         var values = PermitMailValues.From(dossier, MailLanguage);
         var mail = await ComposeAsync(id, to, GetTemplateName(alert.Code), values, cancellationToken);
-        return mail is null ? null : mail with { Cc = copies };
+        return to.IsEmpty ? null : mail with { Cc = copies };
     }
 
     /// <summary>Returns null if no recipient is set.</summary>
-    public async Task<OutgoingMail?> ComposeReportAsync(StoredReport report, CancellationToken cancellationToken)
+    internal async Task<OutgoingMail?> ComposeReportAsync(StoredReport report, CancellationToken cancellationToken)
     {
-        var recipients = ParseRecipients(MailAddresses.Split(options.Value.ReportRecipient));
-        var id = PermitMailIds.ForReport(report);
-        var values = PermitMailValues.From(report.Report, MailLanguage);
-        if (await ComposeAsync(id, recipients, ReportTemplate, values, cancellationToken) is not { } mail)
+        if ((await recipients.ReadAsync(cancellationToken)).Monthly is null)
         {
             return null;
         }
 
-        var links = await linkProvider.GetAsync(cancellationToken);
-        using var workbook = new MemoryStream();
-        await ReportWorkbook.WriteAsync(report, links, MailLanguage, workbook, cancellationToken);
-        var fileName = ReportWorkbook.GetFileName(report.Report);
-        return mail with { Attachments = [new(fileName, Workbook.ContentType, workbook.ToArray())] };
+        var document = await documents.ForDepartmentAsync(report.Report, cancellationToken);
+        var mail = await ComposeReportAsync(PermitMailIds.ForReport(report), document, cancellationToken);
+        return mail.To.IsEmpty ? null : mail;
     }
 
     private static string GetTemplateName(AlertCode code) => $"alert-{(int)code}";
@@ -101,10 +158,17 @@ internal sealed class PermitMailer(
                 .Where(MailAddresses.IsValid)
                 .Select(MailAddresses.Parse)
                 .DistinctBy(party => party.Address, StringComparer.OrdinalIgnoreCase)
-                .Take(MaxRecipients),
+                .Take(ReportRecipients.MaxCount),
         ];
 
-    private async Task<OutgoingMail?> ComposeAsync(
+    private async Task<MailAttachment> AttachAsync(ReportDocument document, CancellationToken cancellationToken)
+    {
+        using var workbook = new MemoryStream();
+        await ReportWorkbook.WriteAsync(document, MailLanguage, workbook, cancellationToken);
+        return new(ReportWorkbook.GetFileName(document.Report), Workbook.ContentType, workbook.ToArray());
+    }
+
+    private async Task<OutgoingMail> ComposeAsync(
         string id,
         ImmutableArray<MailParty> to,
         string template,
@@ -112,26 +176,28 @@ internal sealed class PermitMailer(
         CancellationToken cancellationToken
     )
     {
-        if (to.IsEmpty)
-        {
-            return null;
-        }
-
         var mapping = await source.ReadMappingAsync(cancellationToken);
 
         // The mapping describes the source's procedure, to which manual permits do not belong.
         var isManual = Equals(values.GetValueOrDefault("department"), ManualPermits.Group.Id);
-        var content = templates.Render(template, values, MailLanguage, !isManual && mapping.IsForWorkPermits());
+        var content = templates.Render(
+            template,
+            values,
+            MailLanguage,
+            !isManual && mapping.IsForWorkPermits(),
+            organisation.Current
+        );
         return new(id, to, content.Subject, content.Text) { Html = content.Html, Mailing = $"permits/{template}" };
     }
 
     private async Task<bool> EnqueueAsync(OutgoingMail? mail, CancellationToken cancellationToken)
     {
-        if (mail is not null)
+        if (mail is not { To.IsEmpty: false })
         {
-            await mails.EnqueueAsync(mail, cancellationToken);
+            return false;
         }
 
-        return mail is not null;
+        await mails.EnqueueAsync(mail, cancellationToken);
+        return true;
     }
 }

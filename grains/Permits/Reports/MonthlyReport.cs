@@ -14,6 +14,9 @@ public sealed record MonthlyReport(
     ReportCategory Filed
 )
 {
+    /// <summary>Stands for the department in a report on all of them. No dossier can have its ID.</summary>
+    public static DossierGroup AllDepartments { get; } = new("*", "");
+
     /// <summary>Returns the keys of all categories, without the placeholders of removed dossiers.</summary>
     internal IEnumerable<string> GetKnownKeys() =>
         new[] { AcceptedLong, AcceptedShort, Refused, Filed }.SelectMany(category => category.GetKnownKeys());

@@ -1,14 +1,16 @@
 namespace Actors.Permits;
 
 /// <summary>The scheduled jobs that compute and email reports. <see cref="PermitJobs"/> runs them.</summary>
-public sealed class ReportJobs(
+public sealed partial class ReportJobs(
     DossierSynchronizer synchronizer,
     DossierStore dossiers,
     ReportStore reports,
-    DashboardBuilder dashboards,
+    OverviewBuilder overviews,
+    ReportCorrections corrections,
     IPermitMailer mails,
     IGrainFactory grains,
-    WorkCalendar calendar
+    WorkCalendar calendar,
+    ILogger<ReportJobs> logger
 )
 {
     private const int MaxCatchUpMonths = 12;
@@ -19,7 +21,7 @@ public sealed class ReportJobs(
         CancellationToken cancellationToken
     )
     {
-        await synchronizer.SyncAsync(cancellationToken);
+        var hasAnswered = await TrySyncAsync(cancellationToken);
 
         // Report the months from the last successful run up to last month, at most 12. Always include last month, even
         // if it was already reported, because its dossiers may have been corrected since.
@@ -35,8 +37,27 @@ public sealed class ReportJobs(
             from = previous;
         }
 
-        return await ComputeReportsAsync(from, current, sendEmails: true, cancellationToken);
+        var result = await ComputeReportsAsync(from, current, sendEmails: true, cancellationToken);
+        var stored = await reports.ListAsync(from, previous, cancellationToken);
+        var mailed = stored.Where(report => report.MailedAt is not null).ToList();
+        await corrections.RecordAsync(mailed.ConvertAll(report => report.Report), current, cancellationToken);
+        foreach (
+            var month in mailed
+                .Where(report => report.Report.Group != ManualPermits.Group)
+                .GroupBy(report => report.Report.Month)
+        )
+        {
+            if (month.Count() > 1)
+            {
+                await mails.SendTotalReportAsync(month.Key, month.Sum(report => report.Revision), cancellationToken);
+            }
+        }
+
+        return hasAnswered ? result : result with { Note = result.Note ?? RunNote.SourceUnavailable };
     }
+
+    internal Task<JobResult> CorrectReportsAsync(DateOnly today, CancellationToken cancellationToken) =>
+        corrections.CorrectAsync(today, cancellationToken);
 
     internal async Task<JobResult> RecomputeAllReportsAsync(DateOnly current, CancellationToken cancellationToken)
     {
@@ -58,9 +79,13 @@ public sealed class ReportJobs(
         CancellationToken cancellationToken
     )
     {
-        var dashboard = await dashboards.BuildForWeekBeforeAsync(today, cancellationToken);
-        dashboard = dashboard with { Groups = dashboard.Groups.RemoveAll(row => SampleIds.IsSample(row.Group.Id)) };
-        if (!await mails.SendDashboardAsync(dashboard, cancellationToken))
+        var overview = await overviews.BuildAsync(
+            overviews.LastWeek,
+            group: null,
+            showsSamples: false,
+            cancellationToken
+        );
+        if (!await mails.SendDashboardAsync(overview, cancellationToken))
         {
             return new(Done: 0, RunNote.NoDashboardRecipient);
         }
@@ -71,7 +96,22 @@ public sealed class ReportJobs(
             return new(Done: 0, RunNote.DashboardAlreadySent);
         }
 
-        return new(dashboard.Groups.Length, dashboard.Groups.IsEmpty ? RunNote.DashboardEmpty : null);
+        return new(Done: 1);
+    }
+
+    /// <summary>A report is due even if the source is down. It then says up to when its data goes.</summary>
+    private async Task<bool> TrySyncAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await synchronizer.SyncAsync(cancellationToken);
+            return true;
+        }
+        catch (DossierSourceException exception)
+        {
+            LogSourceUnavailable(exception);
+            return false;
+        }
     }
 
     /// <summary>
@@ -118,4 +158,7 @@ public sealed class ReportJobs(
 
         return new(calls.GetCountOrThrow(), lacksRecipient ? RunNote.NoReportRecipient : null);
     }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The dossier source did not answer before the monthly reports.")]
+    private partial void LogSourceUnavailable(Exception exception);
 }

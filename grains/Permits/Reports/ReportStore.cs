@@ -122,6 +122,15 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
             cancellationToken
         );
 
+    /// <summary>Returns the department and month of every stored report.</summary>
+    internal ValueTask<ImmutableArray<ReportKey>> ListKeysAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            "SELECT month, group_id FROM permit_report ORDER BY month, group_id",
+            parameters: null,
+            (KeyRow row) => new ReportKey(row.GroupId, DateOnly.FromDayNumber(row.Month)),
+            cancellationToken
+        );
+
     /// <summary>Reads all reports. A report that cannot be decoded is skipped.</summary>
     internal IAsyncEnumerable<MonthlyReport> ReadAllAsync(CancellationToken cancellationToken) =>
         KeysetPaging
@@ -182,10 +191,11 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
     {
         var counts = await dossiers.CountByGroupAndStateAsync(cancellationToken);
         var others = await tables.ListAsync<DossierGroup>(
-            """
+            $"""
             SELECT group_id AS id, max(group_label) AS label FROM permit_removed_count GROUP BY group_id
             UNION ALL SELECT group_id, group_label
             FROM (SELECT group_id, group_label FROM permit_case WHERE group_id = @Id LIMIT 1) AS entered
+            UNION ALL SELECT DISTINCT group_id, '' FROM permit_total WHERE measure = {(int)Measure.Submitted}
             """,
             new { ManualPermits.Group.Id },
             cancellationToken
@@ -193,12 +203,13 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
         return [.. counts.Select(count => count.Group).Concat(others).DistinctBy(group => group.Id)];
     }
 
-    /// <summary>Deletes a department's reports and its counts of removed dossiers.</summary>
+    /// <summary>Deletes a department's reports and its stored totals.</summary>
     public async Task DeleteDepartmentAsync(string group, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
             DELETE FROM permit_report WHERE group_id = @group;
-            DELETE FROM permit_removed_count WHERE group_id = @group
+            DELETE FROM permit_removed_count WHERE group_id = @group;
+            DELETE FROM permit_total WHERE group_id = @group
             """,
             new { group },
             cancellationToken
@@ -211,6 +222,8 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
         var month = await tables.FindAsync<int?>(Sql, parameters: null, cancellationToken);
         return month is { } day ? DateOnly.FromDayNumber(day) : null;
     }
+
+    private sealed record KeyRow(int Month, string GroupId);
 
     private sealed record ContentRow(int Month, string GroupId, byte[] Report);
 

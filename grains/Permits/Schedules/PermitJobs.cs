@@ -35,12 +35,15 @@ public sealed class PermitJobs(
     /// </summary>
     public const string MonthlyReportsJob = "monthly-reports";
 
+    /// <summary>The job that computes the stored reports again, and emails the decisions that have changed.</summary>
+    public const string CorrectReportsJob = "report-corrections";
+
     /// <summary>
     /// The job that recomputes the reports of all past months without emailing them. It only runs on demand.
     /// </summary>
     public const string RecomputeReportsJob = "all-reports";
 
-    /// <summary>The job that emails the department statistics of the previous seven days.</summary>
+    /// <summary>The job that emails the figures of the previous seven days.</summary>
     public const string MailDashboardJob = "dashboard";
 
     /// <summary>The job that emails the holders of permits that expire soon.</summary>
@@ -58,6 +61,7 @@ public sealed class PermitJobs(
         EvaluateAlertsJob,
         MailAlertsJob,
         MonthlyReportsJob,
+        CorrectReportsJob,
         RecomputeReportsJob,
         MailDashboardJob,
         RemindHoldersJob,
@@ -78,6 +82,7 @@ public sealed class PermitJobs(
             EvaluateAlertsJob => _options.AlertsCron,
             MailAlertsJob => _options.AlertMailsCron,
             MonthlyReportsJob => _options.ReportsCron,
+            CorrectReportsJob => ReportCorrections.Cron,
             MailDashboardJob => _options.DashboardCron,
             RemindHoldersJob when await reminders.IsEnabledAsync(cancellationToken) => PermitReminders.Cron,
             _ => DisabledCron,
@@ -105,6 +110,7 @@ public sealed class PermitJobs(
             MonthlyReportsJob => CheckMailServer(
                 await reportJobs.MailMonthlyReportsAsync(since, month, cancellationToken)
             ),
+            CorrectReportsJob => CheckMailServer(await reportJobs.CorrectReportsAsync(today, cancellationToken)),
             RecomputeReportsJob => await reportJobs.RecomputeAllReportsAsync(month, cancellationToken),
             MailDashboardJob => CheckMailServer(await reportJobs.MailDashboardAsync(since, today, cancellationToken)),
             RemindHoldersJob => CheckMailServer(await RemindHoldersAsync(now, cancellationToken)),

@@ -2,10 +2,11 @@ using Actors.Operations;
 
 namespace Actors.Permits;
 
-/// <summary>Periodically starts the permit jobs that are due, and raises alerts for overdue dossiers.</summary>
+/// <summary>Starts the permit jobs that are due, raises alerts for overdue dossiers, and records their number.</summary>
 internal sealed class PermitScheduler(
     IGrainFactory grains,
     DossierStore dossiers,
+    FigureObserver observer,
     SignalBus signals,
     DateGuard dates,
     JobScheduler scheduler,
@@ -33,7 +34,11 @@ internal sealed class PermitScheduler(
 
         var dueTimes = new List<DateTimeOffset?>();
         await FanOut.RunStepsAsync(
-            [() => WakeSchedulesAsync(dueTimes, cancellationToken), () => EvaluateDueDossiersAsync(cancellationToken)],
+            [
+                () => WakeSchedulesAsync(dueTimes, cancellationToken),
+                () => EvaluateDueDossiersAsync(cancellationToken),
+                () => observer.RecordAsync(cancellationToken),
+            ],
             cancellationToken
         );
         dueTimes.Add(await dossiers.FindEarliestDueTimeAsync(cancellationToken));

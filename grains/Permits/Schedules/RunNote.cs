@@ -9,8 +9,8 @@ internal enum RunNote
     RemindersOff,
     NoDashboardRecipient,
     DashboardAlreadySent,
-    DashboardEmpty,
     NoReportRecipient,
+    SourceUnavailable,
     NoMailServer,
     AlertMailsBlocked,
 }

@@ -10,17 +10,18 @@ public static class RunNoteTexts
             RunNote.NoSource => Translatable("Nothing was imported, because no dossier source is connected."),
             RunNote.RemindersOff => Translatable("Nothing was sent, because reminders are switched off."),
             RunNote.NoDashboardRecipient => Translatable(
-                "Nothing was sent, because no recipient is set. Ask your administrator to set {setting}.",
-                "DASHBOARD_EMAIL_RECIPIENT"
+                "Nothing was sent, because no recipient is set. Add one under Permits › Options."
             ),
             RunNote.DashboardAlreadySent => Translatable(
-                "The dashboard was already emailed on this day, and no address gets it twice."
+                "The figures were already emailed on this day, and no address gets them twice."
             ),
-            RunNote.DashboardEmpty => Translatable("The email had no figures, because no department has any."),
             RunNote.NoReportRecipient => Translatable(
-                "The reports were created but not emailed, because no recipient is set. Ask your administrator to "
-                    + "set {setting}.",
-                "MONTHLY_REPORT_EMAIL_RECIPIENT"
+                "The reports are up to date but were not emailed, because no recipient is set. Add one under "
+                    + "Permits › Options."
+            ),
+            RunNote.SourceUnavailable => Translatable(
+                "The source of dossiers did not answer, so the reports use the dossiers that were already here. They "
+                    + "are corrected when it is back."
             ),
             RunNote.NoMailServer => Translatable(
                 "The emails were queued but not sent, because no mail server is set up. Ask your administrator to "

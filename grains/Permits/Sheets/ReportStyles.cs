@@ -7,6 +7,9 @@ namespace Actors.Permits;
 /// <summary>The cell styles of a monthly report's workbook.</summary>
 internal sealed class ReportStyles(Spreadsheet book)
 {
+    public static Style Warning =>
+        new() { Font = { Bold = true, Color = System.Drawing.Color.FromArgb(0x8A, 0x4B, 0x00) } };
+
     public StyleId Title { get; } =
         book.AddStyle(
             new Style

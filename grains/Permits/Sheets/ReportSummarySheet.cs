@@ -9,7 +9,7 @@ namespace Actors.Permits;
 /// The first sheet of a monthly report's workbook. The cells are laid out as in work-in-france's report, with
 /// charts added below them.
 /// </summary>
-internal sealed class ReportSummarySheet(MonthlyReport report, Language language)
+internal sealed class ReportSummarySheet(MonthlyReport report, DataGap? gap, Language language)
 {
     public const int TitleRowHeight = 24;
 
@@ -81,6 +81,11 @@ internal sealed class ReportSummarySheet(MonthlyReport report, Language language
             Workbook.CreateTextCell(report.Group.GetLabel(language), styles.Text)
         );
         SetPairs(4, 'G', _decisionCounts);
+        if (gap is not null)
+        {
+            rows[8][1] = new Cell(gap.Describe(language), book.AddStyle(ReportStyles.Warning));
+        }
+
         foreach (var block in _sections)
         {
             SetMerged(10, block.LabelColumn, block.LastColumn, block.Title, styles.Section);

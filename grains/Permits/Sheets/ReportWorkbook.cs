@@ -4,43 +4,65 @@ using SpreadCheetah.Worksheets;
 
 namespace Actors.Permits;
 
-/// <summary>Exports a monthly report as an Excel workbook with a summary and a list of the refused dossiers.</summary>
+/// <summary>Exports a monthly report as an Excel workbook: work-in-france's sheets, followed by our figures.</summary>
 public static class ReportWorkbook
 {
     private const int FirstLinkRow = 4;
 
-    public static string GetFileName(MonthlyReport report) => $"WIF_{FormatMonth(report)}_ud{report.Group.Id}.xlsx";
+    public static string GetFileName(MonthlyReport report) =>
+        report.Group == MonthlyReport.AllDepartments
+            ? $"WIF_{FormatMonth(report)}.xlsx"
+            : $"WIF_{FormatMonth(report)}_ud{report.Group.Id}.xlsx";
 
     public static Task WriteAsync(
-        StoredReport stored,
-        DossierLinks links,
+        ReportDocument document,
         Language language,
         Stream output,
         CancellationToken cancellationToken
     )
     {
-        var summary = new ReportSummarySheet(stored.Report, language);
+        var figures = new FigureSheets(document.Overview, language);
+        if (!document.Overview.HasDossiers)
+        {
+            // Decisions and nationalities say nothing about the permits that staff enter.
+            return Workbook.WriteAsync(
+                output,
+                book => figures.WriteAsync(book, cancellationToken),
+                complete: null,
+                cancellationToken
+            );
+        }
+
+        var summary = new ReportSummarySheet(document.Report, document.Overview.Gap, language);
         return Workbook.WriteAsync(
             output,
-            book => WriteAsync(book, summary, stored.Report, links, language, cancellationToken),
+            async book =>
+            {
+                await WriteOriginalSheetsAsync(book, summary, document, language, cancellationToken);
+                await figures.WriteAsync(book, cancellationToken);
+            },
             file => ReportCharts.AddToWorkbook(file, summary.Charts, language),
             cancellationToken
         );
     }
 
-    private static async Task WriteAsync(
+    private static async Task WriteOriginalSheetsAsync(
         Spreadsheet book,
         ReportSummarySheet summary,
-        MonthlyReport report,
-        DossierLinks links,
+        ReportDocument document,
         Language language,
         CancellationToken cancellationToken
     )
     {
+        var report = document.Report;
         var styles = new ReportStyles(book);
         var summaryName = SheetNames.Create(language.P("permit workbook", "{month} - Summary", FormatMonth(report)));
         var linksName = language.P("permit workbook", "{month} - Refused", FormatMonth(report));
         await summary.WriteAsync(book, styles, summaryName, cancellationToken);
+        if (document.Links is not { } links)
+        {
+            return;
+        }
 
         // Worksheet names must be unique, but two long translations can be equal after truncation.
         var firstNumber = summaryName.Equals(SheetNames.Create(linksName), StringComparison.OrdinalIgnoreCase) ? 2 : 1;

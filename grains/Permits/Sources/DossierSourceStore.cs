@@ -82,20 +82,31 @@ public sealed class DossierSourceStore(Tables tables, SecretCipher cipher, IOpti
             cancellationToken
         );
 
+    /// <summary>Returns when the last finished synchronization with these settings began, or null.</summary>
+    internal ValueTask<DateTimeOffset?> FindReadUntilAsync(string fingerprint, CancellationToken cancellationToken) =>
+        tables.FindAsync<DateTimeOffset?>(
+            "SELECT read_until FROM permit_source_cursor WHERE fingerprint = @fingerprint",
+            new { fingerprint },
+            cancellationToken
+        );
+
     /// <param name="completeOrigin">The source's origin if all its dossiers have been read, otherwise null.</param>
+    /// <param name="readUntil">When the synchronization began, or null if it has not finished.</param>
     internal async Task SaveCursorAsync(
         string fingerprint,
         SourceCursor cursor,
         string? completeOrigin,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        DateTimeOffset? readUntil = null
     ) =>
         await tables.WriteAsync(
             """
-            INSERT INTO permit_source_cursor (name, fingerprint, changes, pending_deletions, deletions, complete_origin)
-            VALUES ('source', @fingerprint, @Changes, @PendingDeletions, @Deletions, @completeOrigin)
+            INSERT INTO permit_source_cursor
+              (name, fingerprint, changes, pending_deletions, deletions, complete_origin, read_until)
+            VALUES ('source', @fingerprint, @Changes, @PendingDeletions, @Deletions, @completeOrigin, @readUntil)
             ON CONFLICT (name) DO UPDATE SET fingerprint = excluded.fingerprint, changes = excluded.changes,
               pending_deletions = excluded.pending_deletions, deletions = excluded.deletions,
-              complete_origin = excluded.complete_origin
+              complete_origin = excluded.complete_origin, read_until = excluded.read_until
             """,
             new
             {
@@ -104,6 +115,7 @@ public sealed class DossierSourceStore(Tables tables, SecretCipher cipher, IOpti
                 cursor.PendingDeletions,
                 cursor.Deletions,
                 completeOrigin,
+                readUntil,
             },
             cancellationToken
         );

@@ -4,7 +4,8 @@ namespace Actors.Permits;
 public sealed class DossierSynchronizer(
     IDossierSourceProvider sources,
     DossierSourceStore store,
-    IOptions<PermitOptions> options
+    IOptions<PermitOptions> options,
+    TimeProvider time
 )
 {
     internal async Task<bool> HasSourceAsync(CancellationToken cancellationToken) =>
@@ -13,6 +14,18 @@ public sealed class DossierSynchronizer(
     /// <summary>Returns whether <see cref="SyncAsync"/> has a source to read.</summary>
     internal async Task<bool> CanSyncAsync(CancellationToken cancellationToken) =>
         await sources.FindAsync(cancellationToken) is not null;
+
+    /// <summary>Returns up to when the source in effect has been read, or null if it never was or there is none.</summary>
+    internal async Task<DateTimeOffset?> FindReadUntilAsync(CancellationToken cancellationToken)
+    {
+        if (await sources.FindAsync(cancellationToken) is not { } source)
+        {
+            return null;
+        }
+
+        var mapping = await store.ReadMappingAsync(cancellationToken);
+        return await store.FindReadUntilAsync(ComputeFingerprint(source, mapping), cancellationToken);
+    }
 
     /// <summary>
     /// Reads the changes since the last synchronization. Reads all dossiers if there was none, or if a setting that
@@ -41,9 +54,16 @@ public sealed class DossierSynchronizer(
                 await store.SaveCursorAsync(fingerprint, SourceCursor.Start, completeOrigin: null, cancellationToken);
             }
 
+            var began = time.GetUtcNow();
             var result = await source.SyncAsync(stored ?? SourceCursor.Start, mapping, cancellationToken);
             var completeOrigin = result.Unreadable == 0 ? DossierOrigin.Compute(source) : null;
-            await store.SaveCursorAsync(fingerprint, result.Cursor, completeOrigin, cancellationToken);
+            await store.SaveCursorAsync(
+                fingerprint,
+                result.Cursor,
+                completeOrigin,
+                cancellationToken,
+                readUntil: began
+            );
             total = result with { Changed = total.Changed + result.Changed };
             completed = fingerprint;
         }

@@ -55,6 +55,13 @@ public sealed class EarlierSourceDossiers(
         return calls.GetCountOrThrow();
     }
 
+    /// <summary>Returns a text that changes with the source, and when the dossiers of earlier sources are deleted.</summary>
+    internal async Task<string> DescribeOriginsAsync(CancellationToken cancellationToken)
+    {
+        var origin = await GetCurrentOriginAsync(cancellationToken);
+        return await dossiers.CountWithOtherOriginAsync(origin, cancellationToken) > 0 ? $"{origin}+" : origin;
+    }
+
     private async Task<bool> IsCurrentAndCompleteAsync(string origin, CancellationToken cancellationToken) =>
         origin == await GetCurrentOriginAsync(cancellationToken)
         && origin == await store.FindCompleteOriginAsync(cancellationToken);

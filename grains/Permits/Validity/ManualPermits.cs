@@ -21,10 +21,6 @@ public static class ManualPermits
     /// <summary>The department under which the monthly reports count these permits.</summary>
     public static DossierGroup Group { get; } = new("manual", "");
 
-    /// <summary>Returns a department's label. Only that of <see cref="Group"/> depends on the language.</summary>
-    public static string GetLabel(this DossierGroup group, Language language) =>
-        group == Group ? language.L("Entered or imported permits") : group.Label;
-
     public static string GetKey(long number) => $"{KeyPrefix}{number}";
 
     /// <summary>Returns the key of a sample permit, which passes no check and gets no certificate.</summary>

@@ -61,11 +61,12 @@ public sealed class PermitStore(Tables tables)
     /// Anyone who has seen a permit can check it without limit. The results count separately, so that wrong guesses
     /// cannot keep valid checks out of the log. Only the newest rows are read, because a day has no more of both.
     /// </remarks>
-    public async ValueTask AddLookupAsync(PermitLookup lookup, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+    /// <param name="day">The local date under which the figures count a logged check.</param>
+    public async ValueTask AddLookupAsync(PermitLookup lookup, DateOnly day, CancellationToken cancellationToken)
+    {
+        var isWithinLimits = new SqlStatement(
             $"""
-            INSERT INTO permit_lookup (at, number, valid, client) SELECT @At, @Number, @IsValid, @Client
-            WHERE (
+            SELECT 1 WHERE (
               SELECT count(*) < {MaxDailyLookups}
                 AND count(CASE WHEN client = @Client THEN 1 END) < {MaxDailyLookupsPerCaller}
               FROM (SELECT at, valid, client FROM permit_lookup WHERE number = @Number
@@ -74,14 +75,28 @@ public sealed class PermitStore(Tables tables)
             """,
             new
             {
-                lookup.At,
                 lookup.Number,
                 lookup.IsValid,
                 lookup.Client,
                 since = lookup.At.AddDays(-1),
-            },
-            cancellationToken
+            }
         );
+        var log = new SqlStatement(
+            """
+            INSERT INTO permit_lookup (at, number, valid, client)
+            SELECT @At, @Number, @IsValid, @Client WHERE EXISTS @isWithinLimits
+            """,
+            new
+            {
+                lookup.At,
+                lookup.Number,
+                lookup.IsValid,
+                lookup.Client,
+                isWithinLimits,
+            }
+        );
+        await tables.WriteAsync([FigureStore.CountCheck(day, isWithinLimits), log], cancellationToken);
+    }
 
     /// <summary>Returns a page of the log of validity checks, newest first.</summary>
     /// <param name="before">

@@ -187,6 +187,8 @@ public sealed class PermitStaffTests(PermitApi api)
     [InlineData("/api/permits/checks?limit=0", "limit")]
     [InlineData("/api/permits/reports?from=9999-12", "from")]
     [InlineData("/api/permits/reports?to=May", "to")]
+    [InlineData("/api/permits/overview?period=May", "period")]
+    [InlineData("/api/permits/overview?period=2999-01", "period")]
     public async Task List_WithAnInvalidParameter_NamesIt(string path, string parameter)
     {
         using var response = await api.SendAsync(HttpMethod.Get, path);
@@ -366,6 +368,19 @@ public sealed class PermitStaffTests(PermitApi api)
         var overview = await api.GetJsonAsync("/api/permits/overview");
 
         Assert.Contains("75", overview["groups"]!.AsArray().Select(row => (string?)row!["group"]!["id"]));
+    }
+
+    [Fact]
+    public async Task TotalReport_OfAPastMonth_CanBeDownloaded()
+    {
+        using var past = await api.SendAsync(HttpMethod.Get, "/api/permits/reports/2026-01/report.xlsx");
+        using var running = await api.SendAsync(
+            HttpMethod.Get,
+            $"/api/permits/reports/{api.Today:yyyy-MM}/report.xlsx"
+        );
+
+        Assert.Equal("WIF_2026-01.xlsx", past.Content.Headers.ContentDisposition?.FileNameStar);
+        await running.ShouldBeProblemAsync(HttpStatusCode.NotFound, "report_unknown");
     }
 
     [Fact]

@@ -4,6 +4,7 @@ namespace Actors.ApiKit;
 internal static class PermitSample
 {
     public static readonly DateTimeOffset Noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
+    public static readonly DateOnly Day = new(2026, 3, 1);
     public static readonly DossierGroup ParisDepartment = new("75", "Paris (75)");
     public static readonly DossierGroup AinDepartment = new("01", "Ain (01)");
 

@@ -92,6 +92,11 @@ public sealed class DemarcheTests(SharedCluster cluster) : IClassFixture<SharedC
         Assert.NotNull(await _world.FindPermitAsync(dossiers[0].Number));
         Assert.NotNull(await _world.FindPermitAsync(dossiers[1].Number));
         Assert.Null(await _world.FindPermitAsync(dossiers[2].Number));
+        var figures = _world.Cluster.Services.GetRequiredService<FigureStore>();
+        Assert.Contains(
+            await figures.ListTotalsAsync(DateOnly.MinValue, TestContext.Current.CancellationToken),
+            total => total.Measure is Measure.Delay
+        );
     }
 
     [Fact]

@@ -16,7 +16,7 @@ public sealed class ScheduleTests
         {
             var run = await world.RunScheduleAsync(job);
             Assert.Null(run.Error);
-            Assert.Equal(0, run.Done);
+            Assert.Equal(job is PermitJobs.MailDashboardJob ? 1 : 0, run.Done);
         }
     }
 

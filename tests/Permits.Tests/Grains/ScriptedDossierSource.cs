@@ -5,7 +5,7 @@ internal sealed class ScriptedDossierSource : IDossierSource, IDossierSourceProv
 {
     public Func<DateTimeOffset?, Task<long>> OnSync { get; set; } = _ => Task.FromResult(0L);
 
-    public string Identity => "scripted";
+    public string Identity { get; set; } = "scripted";
 
     public async Task<SyncResult> SyncAsync(
         SourceCursor cursor,

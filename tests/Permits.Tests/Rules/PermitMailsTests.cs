@@ -9,7 +9,6 @@ public sealed class PermitMailsTests : IDisposable
 {
     private readonly string _caCertificatePath = Path.GetTempFileName();
     private readonly TestClock _time = new();
-    private readonly DossierSourceStore _source = TestStorage.CreateStore<DossierSourceStore>();
     private readonly PermitOptions _options = new();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -126,16 +125,12 @@ public sealed class PermitMailsTests : IDisposable
             ("head@example.org", "Work In France: rapport mensuel 75"),
             ((string)mail["to"]![0]!, (string)mail["subject"]!)
         );
-        using var workbook = new MemoryStream();
-        var language = OrganisationProfile.InitialLanguage;
-        await ReportWorkbook.WriteAsync(report, DossierLinks.Default, language, workbook, Cancellation);
         var file = Assert.Single(mail["attachments"]!.AsArray())!;
         Assert.Equal(
             ("WIF_2026-02_ud75.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
             ((string)file["name"]!, (string)file["type"]!)
         );
-        // The workbooks contain different timestamps, so their compressed sizes differ slightly.
-        Assert.InRange((long)file["size"]!, workbook.Length - 64, workbook.Length + 64);
+        Assert.InRange((long)file["size"]!, 4_000, 40_000);
         Assert.Equal(
             (MailState.Failed, MailState.Sent),
             (
@@ -165,6 +160,58 @@ public sealed class PermitMailsTests : IDisposable
     }
 
     [Fact]
+    public async Task WeeklyEmail_HasATotalAndTheWeekBefore_AndIsSignedByTheOrganisation()
+    {
+        var mail = await Mails.ComposeDashboardAsync(PermitMailExamples.Week, Cancellation);
+
+        var text = mail.Text.Replace('\u00a0', ' ');
+        Assert.Contains("Dépôts : 71 (+11 % · avant : 64)", text, StringComparison.Ordinal);
+        Assert.Contains("- Total – Dépôts : 71, Décisions : 63, Stock : 69", text, StringComparison.Ordinal);
+        Assert.Contains("Cordialement,\nDREETS\n", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task MonthlyEmail_WithALateSource_SaysUpToWhenItsDataGoes()
+    {
+        var month = PermitMailExamples.Month;
+        var gap = new DataGap(new DateTime(2026, 3, 27, 14, 0, 0), IsSourceLate: true);
+        var document = new ReportDocument(
+            CreateReport().Report,
+            month with
+            {
+                Gap = gap,
+                Months = [month.Current],
+            },
+            Links: null
+        );
+
+        var mail = await Mails.ComposeReportAsync("report", document, Cancellation);
+
+        Assert.All([mail.Text, mail.Html], body => Assert.Contains("27/03/2026", body, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task SendCorrection_ListsTheChangedDecisions_AndAttachesEachMonthOnce()
+    {
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
+        _options.ReportRecipient = "head@example.org";
+        var paris = new ReportedDecisions(new(2025, 12, 1), ParisDepartment, Accepted: 255, Refused: 9, Dismissed: 0);
+        var ain = paris with { Group = new("01", "Ain") };
+        var correction = new ReportCorrection(
+            new(2026, 1, 5),
+            [new(ain, ain with { Refused = 10 }), new(paris, paris with { Accepted = 294 })]
+        );
+
+        Assert.True(await Mails.SendCorrectionAsync(correction, Cancellation));
+        Assert.True(await Mails.SendCorrectionAsync(correction, Cancellation));
+        Assert.Equal(1, await SendDueMailsAsync(server));
+
+        var mail = await server.WaitForNextMailAsync();
+        Assert.Contains("294 (au lieu de 255)", (string)mail["text"]!, StringComparison.Ordinal);
+        Assert.Equal("WIF_2025-12.xlsx", (string?)Assert.Single(mail["attachments"]!.AsArray())!["name"]);
+    }
+
+    [Fact]
     public async Task Send_HtmlAndTemplateCodeInNames_IsShownAsPlainText()
     {
         const string Name = "<img src=x onerror=alert(1)> {{ groups }} {% raw %} &amp; \"é\"";
@@ -175,7 +222,7 @@ public sealed class PermitMailsTests : IDisposable
         await SendDueMailsAsync(server);
 
         var mail = await server.WaitForNextMailAsync();
-        Assert.Contains($"\n{Name}\n", ((string)mail["text"]!).ReplaceLineEndings("\n"), StringComparison.Ordinal);
+        Assert.Contains($"- {Name} –", (string)mail["text"]!, StringComparison.Ordinal);
         Assert.Contains(
             "&lt;img src=x onerror=alert(1)&gt; {{ groups }} {% raw %} &amp;amp;",
             (string)mail["html"]!,
@@ -258,7 +305,7 @@ public sealed class PermitMailsTests : IDisposable
     {
         _options.ReportRecipient = "chief@example.org";
         var now = _time.GetUtcNow();
-        var first = new StoredReport(PermitMailExamples.Report, Revision: 1, now, MailedAt: now);
+        var first = new StoredReport(CreateReport().Report, Revision: 1, now, MailedAt: now);
         var second = first with { Revision = 2, MailedAt = null };
         var reports = TestStorage.CreateStore<ReportStore>();
         Assert.True(await reports.WriteAsync(first, Cancellation));
@@ -277,21 +324,23 @@ public sealed class PermitMailsTests : IDisposable
     public void Dispose() => File.Delete(_caCertificatePath);
 
     private PermitMailer Mails =>
-        new(
-            Outbox.Queue,
-            new MailTemplates(new MailOptions()),
-            _source,
-            new DossierLinkProvider(_source, Microsoft.Extensions.Options.Options.Create(_options)),
-            Microsoft.Extensions.Options.Options.Create(_options),
-            OrganisationProvider.Fixed(new OrganisationProfile())
-        );
+        field ??= TestStorage.CreateStore<PermitMailer>(services =>
+        {
+            new PermitsGrainModule().AddServices(services);
+            services
+                .AddSingleton<TimeProvider>(_time)
+                .AddSingleton<IDossierSourceProvider>(new Grains.ScriptedDossierSource())
+                .AddSingleton(Outbox.Queue)
+                .AddSingleton(new MailOptions())
+                .AddSingleton(Microsoft.Extensions.Options.Options.Create(_options))
+                .AddSingleton(OrganisationProvider.Fixed(new OrganisationProfile { Name = "DREETS" }));
+        });
 
-    private static Dashboard CreateDashboard(string name) =>
-        new(
-            new DateOnly(2026, 3, 2),
-            new DateOnly(2026, 3, 8),
-            [new(new DossierGroup("75", name), 1, 2, 3, 4.5, 6, 7)]
-        );
+    private static Overview CreateDashboard(string name)
+    {
+        var week = PermitMailExamples.Week;
+        return week with { Departments = [week.Departments[0], week.Departments[1] with { Group = new("75", name) }] };
+    }
 
     private MailOptions CreateMailOptions(int port) =>
         new()

@@ -113,6 +113,7 @@ internal enum Job
     AlertMails,
     ValidityCleaning,
     MonthlyReports,
+    ReportCorrections,
 }
 
 /// <summary>An administrator runs a scheduled job now.</summary>

@@ -20,6 +20,16 @@ internal sealed class OfficeInvariants(OfficeWorld world)
         "withdrawnAt",
     ];
 
+    private static readonly string[] s_keptFigures =
+    [
+        "accepted",
+        "refused",
+        "backlog",
+        "medianDays",
+        "issued",
+        "renewed",
+    ];
+
     private readonly Dictionary<string, string> _facts = [];
 
     public async Task<Dictionary<string, string>> CheckAsync(Step? step)
@@ -40,6 +50,7 @@ internal sealed class OfficeInvariants(OfficeWorld world)
         await CheckSheetsAsync();
         await CheckCodesAsync();
         await CheckAlertsAsync();
+        await CheckFiguresAsync(step);
         await CheckEmailsAsync(step);
         return _facts;
     }
@@ -293,6 +304,48 @@ internal sealed class OfficeInvariants(OfficeWorld world)
                     )
                     .Order(StringComparer.Ordinal)
             );
+    }
+
+    /// <summary>Checks the month in which the history began, once it is over.</summary>
+    private async Task CheckFiguresAsync(Step? step)
+    {
+        var month = FigurePeriod.OfMonth(world.Setup.FirstDay);
+        if (world.Today <= month.To)
+        {
+            return;
+        }
+
+        var figures = (await world.Staff.GetJsonAsync($"/api/permits/overview?period={month}"))["current"]!;
+        var described = string.Join(", ", s_keptFigures.Select(name => $"{name} {figures[name]}"));
+        if (step is Erase or Wait or RunJob && world.FinishedMonth is { } earlier)
+        {
+            Invariant.Agree(
+                "figures: a finished month survives time and erasures",
+                $"{month}",
+                ("before", earlier),
+                ("after", described)
+            );
+        }
+
+        world.FinishedMonth = described;
+        var dailyRun = World.At(world.Today, hour: 8).AddMinutes(30);
+        if (world.StepBeganAt < dailyRun && dailyRun.AddMinutes(1) < world.Now)
+        {
+            foreach (
+                var report in await world.Staff.ListAsync($"/api/permits/reports?from={month}&to={month}&group=75")
+            )
+            {
+                Invariant.Agree(
+                    "figures: a report is corrected within a day",
+                    "accepted and refused",
+                    (
+                        "the report",
+                        ((int)report["acceptedLong"]! + (int)report["acceptedShort"]!, (int)report["refused"]!)
+                    ),
+                    ("the overview", ((int)figures["accepted"]!, (int)figures["refused"]!))
+                );
+            }
+        }
     }
 
     private async Task CheckEmailsAsync(Step? step)

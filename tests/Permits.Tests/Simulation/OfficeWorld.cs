@@ -42,6 +42,9 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
     /// <summary>The bodies that were sent for the dossier, oldest first.</summary>
     public List<string> DossierVersions { get; } = [];
 
+    /// <summary>The figures of the first month after the last step, or null while that month runs.</summary>
+    public string? FinishedMonth { get; set; }
+
     /// <summary>How many emails have been checked.</summary>
     public int ReadEmails { get; set; }
 

@@ -24,6 +24,11 @@ public sealed class PermitSimulationTests : SimulationTests
                 "POST /api/20190501/alerts/sync-all",
                 "POST /api/20190501/monthly-reports/sync-all",
             ],
+            ["They change no permit or dossier. The simulated office has its recipient in the configuration."] =
+            [
+                "ReportMailService.SaveRecipientsAsync",
+                "ReportMailService.SendTestAsync",
+            ],
             ["It resets the alerts on purpose, so they are opened and emailed again."] =
             [
                 "DELETE /api/alerts",
@@ -63,6 +68,22 @@ public sealed class PermitSimulationTests : SimulationTests
             {steps}
             Restore()
             Wait(ADay)
+            """
+        );
+
+    [Fact]
+    public Task ReportedMonth_WhoseDossierIsDecidedAgainAndErased_IsCorrectedAndThenKept() =>
+        ReplayAsync(
+            """
+            PermitOffice(EndOfMonth, HasPermits: true)
+            SendDossier(Accepted, Long)
+            Renew(Ada)
+            Wait(ADay)
+            Wait(ADay)
+            Wait(ADay)
+            SendDossier(Refused, Long)
+            Wait(ADay)
+            Erase(Ada)
             """
         );
 

@@ -15,16 +15,18 @@ public static class TestStorage
     private static readonly Lazy<string> s_templateFolder = new(CreateTemplateFolder);
 
     /// <summary>Returns a store in a new database, which is deleted when the process exits.</summary>
-    public static T CreateStore<T>()
+    /// <param name="addServices">Registers a service that is built on the stores, and what else it needs.</param>
+    public static T CreateStore<T>(Action<IServiceCollection>? addServices = null)
         where T : notnull
     {
         var folder = Path.Combine(s_rootFolder.Value, Guid.NewGuid().ToString());
-        var services = new ServiceCollection()
+        var registrations = new ServiceCollection()
             .AddLogging()
             .AddSqliteStorage(folder, exclusive: false)
             .UseEmptyDatabase(folder, exclusive: false)
-            .AddStores(TestModules.All)
-            .BuildServiceProvider();
+            .AddStores(TestModules.All);
+        addServices?.Invoke(registrations);
+        var services = registrations.BuildServiceProvider();
         s_openServiceProviders.Add(services);
         return services.GetRequiredService<T>();
     }

@@ -29,15 +29,34 @@ internal sealed class DemarcheDossierWriter(
         );
 
     /// <summary>Deletes those of the dossiers that are stored, and returns their number.</summary>
-    public async Task<long> DeleteAsync(IReadOnlyList<string> keys, CancellationToken cancellationToken)
+    /// <param name="expiredKeys">Those that the source's retention has removed. Past months keep counting them.</param>
+    public async Task<long> DeleteAsync(
+        IReadOnlyList<string> keys,
+        IReadOnlySet<string> expiredKeys,
+        CancellationToken cancellationToken
+    )
     {
         var missing = await dossiers.FindMissingKeysAsync(keys, cancellationToken);
         return await FanOut.RunAndCountAsync(
             keys.Except(missing).ToList(),
             FanOut.DefaultLimit,
-            key => RunOrSkipAsync(key, () => grains.GetDossierGrain(key).DeleteAsync()),
+            key =>
+                RunOrSkipAsync(key, () =>
+                    expiredKeys.Contains(key) ? ExpireAsync(key) : grains.GetDossierGrain(key).DeleteAsync()
+                ),
             cancellationToken
         );
+    }
+
+    private async Task<bool> ExpireAsync(string key)
+    {
+        if (await dossiers.ReadAsync(key, CancellationToken.None) is not { } stored)
+        {
+            return false;
+        }
+
+        await grains.GetDossierGrain(key).ExpireAsync(stored.Version);
+        return true;
     }
 
     private async Task<bool> SaveDossierAsync(Dossier dossier, DateTimeOffset requestedAt)

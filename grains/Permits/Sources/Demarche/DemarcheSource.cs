@@ -52,7 +52,11 @@ internal sealed class DemarcheSource(
             writer.SaveAsync(items.Select(ToRecord), mapping, origin, requestedAt, cancellationToken);
 
         Task<long> DeleteAsync(IEnumerable<LenientJsonValue> items, DateTimeOffset _) =>
-            writer.DeleteAsync([.. items.Where(item => !OutlivesDeletion(item)).Select(GetKey)], cancellationToken);
+            writer.DeleteAsync(
+                [.. items.Where(item => !OutlivesDeletion(item)).Select(GetKey)],
+                expiredKeys: items.Where(HasExpired).Select(GetKey).ToHashSet(StringComparer.Ordinal),
+                cancellationToken
+            );
     }
 
     public async Task<SourceSample> ReadSampleAsync(CancellationToken cancellationToken)
@@ -78,7 +82,10 @@ internal sealed class DemarcheSource(
 
     /// <summary>The end of the source's retention period is no decision about a permit, so ours applies.</summary>
     private static bool OutlivesDeletion(LenientJsonValue deletion) =>
-        deletion["state"].GetText() is "accepte" && deletion["reason"].GetText() is "expired" or "user_expired";
+        deletion["state"].GetText() is "accepte" && HasExpired(deletion);
+
+    private static bool HasExpired(LenientJsonValue deletion) =>
+        deletion["reason"].GetText() is "expired" or "user_expired";
 
     private JsonElement ToRecord(LenientJsonValue dossier) => DemarcheRecords.Convert(dossier, connection);
 

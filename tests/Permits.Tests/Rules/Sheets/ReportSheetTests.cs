@@ -6,6 +6,7 @@ public sealed class ReportSheetTests
 {
     private const string SummarySheetName = "2026-02 - Synthèse";
     private const string LinksSheetName = "2026-02 - dossier refusés";
+    private const string FiguresSheetName = "2026-02 - Chiffres";
 
     [Fact]
     public async Task Write_Report_HasEachCellInItsPlace()
@@ -19,7 +20,7 @@ public sealed class ReportSheetTests
             )
         );
 
-        Assert.Equal([SummarySheetName, LinksSheetName], book.SheetNames);
+        Assert.Equal([SummarySheetName, LinksSheetName, FiguresSheetName], book.SheetNames);
         Assert.Equal(
             [
                 "B2=Rapport Mensuel - synthèse",
@@ -111,21 +112,85 @@ public sealed class ReportSheetTests
     {
         using var book = await WriteAsync(CreateReport());
 
-        Assert.Equal([SummarySheetName], book.SheetNames);
+        Assert.Equal([SummarySheetName, FiguresSheetName], book.SheetNames);
+    }
+
+    [Fact]
+    public async Task Write_Figures_AreNumbersBesideTheMonthBefore()
+    {
+        using var book = await WriteAsync(CreateReport());
+
+        var cells = book.DescribeCells(FiguresSheetName);
+        Assert.Subset(cells.ToHashSet(), new HashSet<string> { "A4=Dépôts", "B4=#71", "C4=#0.11", "D4=#64" });
+        Assert.Subset(cells.ToHashSet(), new HashSet<string> { "A14=Délai médian (jours)", "B14=#4.5" });
+    }
+
+    [Fact]
+    public async Task Write_AllDepartments_HasARowForEachAndATotal_AndNamesNoDossier()
+    {
+        var report = CreateReport(refused: CreateReportCount(2)).Report with { Group = MonthlyReport.AllDepartments };
+        var overview = CreateOverview() with { Department = null, Departments = PermitMailExamples.Week.Departments };
+
+        using var book = await WriteAsync(new ReportDocument(report, overview, Links: null));
+
+        Assert.Equal([SummarySheetName, FiguresSheetName, "2026-02 - Départements"], book.SheetNames);
+        Assert.Subset(
+            book.DescribeCells("2026-02 - Départements").ToHashSet(),
+            new HashSet<string> { "A4=2A - Corse-du-Sud", "B4=#0", "A5=75 - Paris", "A6=Total", "B6=#71" }
+        );
+    }
+
+    [Fact]
+    public async Task Write_OfficeWithoutDossiers_HasItsPermitsAndNoNationalities()
+    {
+        var overview = CreateOverview() with
+        {
+            Department = ManualPermits.Group,
+            HasDossiers = false,
+            HasRegister = true,
+        };
+
+        using var book = await WriteAsync(new ReportDocument(CreateReport().Report, overview, DossierLinks.Default));
+
+        Assert.Equal([FiguresSheetName], book.SheetNames);
+        Assert.Contains("A4=Autorisations délivrées", book.DescribeCells(FiguresSheetName));
+    }
+
+    [Fact]
+    public async Task Write_WithALateSource_SaysSoOnTheFirstSheet()
+    {
+        var overview = CreateOverview() with { Gap = new(new DateTime(2026, 2, 25, 14, 0, 0), IsSourceLate: true) };
+
+        using var book = await WriteAsync(new ReportDocument(CreateReport().Report, overview, DossierLinks.Default));
+
+        Assert.Contains(book.DescribeCells(SummarySheetName), cell =>
+            cell.Contains("25/02/2026", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
     public void GetFileName_IncludesTheMonthAndDepartment() =>
         Assert.Equal("WIF_2026-02_ud75.xlsx", ReportWorkbook.GetFileName(CreateReport().Report));
 
+    private static Overview CreateOverview()
+    {
+        var example = PermitMailExamples.Month;
+        var current = example.Current with { From = new(2026, 2, 1), To = new(2026, 2, 28) };
+        var previous = example.Previous with { From = new(2026, 1, 1), To = new(2026, 1, 31) };
+        return example with
+        {
+            Period = FigurePeriod.OfMonth(current.From),
+            Current = current,
+            Previous = previous,
+            Months = [previous, current],
+        };
+    }
+
     private static Task<WorkbookReader> WriteAsync(StoredReport report) =>
+        WriteAsync(new ReportDocument(report.Report, CreateOverview(), DossierLinks.Default));
+
+    private static Task<WorkbookReader> WriteAsync(ReportDocument document) =>
         WorkbookReader.CreateAsync(output =>
-            ReportWorkbook.WriteAsync(
-                report,
-                DossierLinks.Default,
-                Languages.Find("fr")!,
-                output,
-                TestContext.Current.CancellationToken
-            )
+            ReportWorkbook.WriteAsync(document, Languages.Find("fr")!, output, TestContext.Current.CancellationToken)
         );
 }

@@ -91,8 +91,8 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
         );
         var stored = new StoredReport(report, Revision: 1, PermitSample.Noon, MailedAt: null);
         await Reports.WriteAsync(stored, Cancellation);
-        await permits.AddLookupAsync(new(PermitSample.Noon, 1, IsValid: true, "a"), Cancellation);
-        await permits.AddLookupAsync(new(PermitSample.Noon, 2, IsValid: true, "a"), Cancellation);
+        await permits.AddLookupAsync(new(PermitSample.Noon, 1, IsValid: true, "a"), PermitSample.Day, Cancellation);
+        await permits.AddLookupAsync(new(PermitSample.Noon, 2, IsValid: true, "a"), PermitSample.Day, Cancellation);
 
         var anonymised = stored with { Report = report.WithoutKeys(new HashSet<string> { "1-1" }) };
         Assert.True(await Reports.ReplaceContentAsync(anonymised, Cancellation));

@@ -273,39 +273,15 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task ListProcessed_OrdersByTimeThenKey()
+    public async Task GetEarliestDecisionTime_IgnoresOpenDossiers()
     {
         await AddAsync(
-            PermitSample.CreateMinimalDossier("d", processed: 3),
-            PermitSample.CreateMinimalDossier("b", processed: 1),
-            PermitSample.CreateMinimalDossier("a", processed: 1, group: PermitSample.AinDepartment),
-            PermitSample.CreateMinimalDossier("c", processed: 1),
+            PermitSample.CreateMinimalDossier("later", processed: 3),
             PermitSample.CreateMinimalDossier("open"),
-            PermitSample.CreateMinimalDossier("before", processed: -1),
-            PermitSample.CreateMinimalDossier("until", processed: 4),
-            PermitSample.CreateFullDossier("full")
+            PermitSample.CreateMinimalDossier("first", processed: -1)
         );
-        var (from, until) = (PermitSample.Noon, PermitSample.Noon.AddMinutes(4));
 
-        Assert.Equal(
-            ["a", "b", "c", "d"],
-            (await Dossiers.ListDecidedDossiersAsync(from, until, Cancellation)).Select(processed => processed.Key)
-        );
-        Assert.Equal(
-            (await Dossiers.ListDecidedDossiersAsync(DateTimeOffset.UnixEpoch, until, Cancellation))[0].ProcessedAt,
-            await Dossiers.GetEarliestDecisionTimeAsync(Cancellation)
-        );
-        var record = PermitSample.CreateFullDossier("full").Record;
-        Assert.Equal(
-            new DecidedDossier("full", record.Group, record.InitiatedAt, record.ReceivedAt, record.ProcessedAt!.Value),
-            Assert.Single(
-                await Dossiers.ListDecidedDossiersAsync(
-                    record.ProcessedAt.Value,
-                    record.ProcessedAt.Value.AddTicks(1),
-                    Cancellation
-                )
-            )
-        );
+        Assert.Equal(PermitSample.Noon.AddMinutes(-1), await Dossiers.GetEarliestDecisionTimeAsync(Cancellation));
     }
 
     [Fact]
@@ -325,13 +301,13 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         await AddAsync(written);
 
         Assert.Equal(PermitSample.ToJson(written), PermitSample.ToJson(await Dossiers.ReadAsync("a", Cancellation)));
-        var listed = Assert.Single(
-            await Dossiers.ListDecidedDossiersAsync(PermitSample.Noon, PermitSample.Noon.AddDays(1), Cancellation)
-        );
         var tables = Storage.GetService<Tables>();
         var nationality = await tables.FindAsync<string>("SELECT nationality FROM permit_case", null, Cancellation);
         Assert.Equal("0123" + text[..196], nationality);
-        Assert.Equal(text[..199], listed.Group.Label);
+        Assert.Equal(
+            text[..199],
+            await tables.FindAsync<string>("SELECT group_label FROM permit_case", null, Cancellation)
+        );
         Assert.Equal("a", await Dossiers.FindKeyBySourceIdAsync(long1, Cancellation));
         Assert.Equal(
             [text],

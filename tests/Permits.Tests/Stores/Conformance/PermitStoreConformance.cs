@@ -41,7 +41,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     {
         for (var i = 0; i < 5; i++)
         {
-            await Permits.AddLookupAsync(CreateLookup(i), Cancellation);
+            await Permits.AddLookupAsync(CreateLookup(i), PermitSample.Day, Cancellation);
         }
 
         Storage.Restart();
@@ -66,7 +66,9 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     public async Task AddLookup_Concurrently_StoresAll()
     {
         await Task.WhenAll(
-            Enumerable.Range(0, 100).Select(i => Permits.AddLookupAsync(CreateLookup(i), Cancellation).AsTask())
+            Enumerable
+                .Range(0, 100)
+                .Select(i => Permits.AddLookupAsync(CreateLookup(i), PermitSample.Day, Cancellation).AsTask())
         );
 
         var listed = await Permits.ListLookupsAsync(number: null, before: null, 1_000, Cancellation);
@@ -84,7 +86,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         var flood = new PermitLookup(PermitSample.Noon, Number: 1, IsValid: false, Client: "");
         for (var i = 0; i < 210; i++)
         {
-            await Permits.AddLookupAsync(flood with { Client = $"network {i}" }, Cancellation);
+            await Permits.AddLookupAsync(flood with { Client = $"network {i}" }, PermitSample.Day, Cancellation);
         }
 
         PermitLookup[] others =
@@ -104,7 +106,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         ];
         foreach (var lookup in others)
         {
-            await Permits.AddLookupAsync(lookup, Cancellation);
+            await Permits.AddLookupAsync(lookup, PermitSample.Day, Cancellation);
         }
 
         var listed = await Permits.ListLookupsAsync(number: null, before: null, 1_000, Cancellation);
@@ -117,7 +119,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     {
         for (var i = 0; i < 5; i++)
         {
-            await Permits.AddLookupAsync(CreateLookup(i), Cancellation);
+            await Permits.AddLookupAsync(CreateLookup(i), PermitSample.Day, Cancellation);
         }
 
         Assert.Equal(2, await Permits.DeleteOldLookupsAsync(PermitSample.Noon.AddMinutes(3), 2, Cancellation));

@@ -49,6 +49,7 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.read              GET    /api/permits/reminders
             permits.admin             PUT    /api/permits/reminders
             permits.read              GET    /api/permits/reports
+            permits.read              GET    /api/permits/reports/{month}/report.xlsx
             permits.read              GET    /api/permits/reports/{group}/{month}/report.xlsx
             admin                     GET    /api/permits/source/
             admin                     PUT    /api/permits/source/
@@ -64,7 +65,7 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.read              GET    /console/permits/{dossierId}
             permits.read              GET    /console/permits/alerts
             permits.read+permits.write GET    /console/permits/import
-            permits.read              GET    /console/permits/departments
+            permits.read              GET    /console/permits/overview
             permits.lookup            GET    /console/permits/lookup
             permits.read              GET    /console/permits/options
             permits.read              GET    /console/permits/problems
@@ -128,7 +129,7 @@ internal sealed class PermitsFacts : ModuleFacts
         """
             permit_merged
             permit_alert permit_expired permit_lookup permit_removed_count permit_report permit_run
-            permit_source_cursor state:permit-undo-intent state:schedule
+            permit_source_cursor permit_total state:permit-undo-intent state:schedule
             permit_reminder permit_reminder_setting
             """;
 }

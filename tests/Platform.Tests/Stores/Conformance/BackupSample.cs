@@ -232,7 +232,7 @@ internal static class BackupSample
         );
         await source
             .GetRequiredService<PermitStore>()
-            .AddLookupAsync(new PermitLookup(s_now, 1, IsValid: true, "ada"), Cancellation);
+            .AddLookupAsync(new PermitLookup(s_now, 1, IsValid: true, "ada"), PermitSample.Day, Cancellation);
         await source.GetRequiredService<ReportStore>().WriteAsync(s_report, Cancellation);
         await source.GetRequiredService<ScheduleRunStore>().WriteAsync(s_scheduleRun, Cancellation);
     }
@@ -254,7 +254,7 @@ internal static class BackupSample
         );
         var permits = restored.GetRequiredService<PermitStore>();
         Assert.Equal("1-1", (await permits.ListAsync(full.Permit!.Number, Cancellation))[0].Key);
-        await permits.AddLookupAsync(new PermitLookup(s_now, 2, IsValid: false, "lin"), Cancellation);
+        await permits.AddLookupAsync(new PermitLookup(s_now, 2, IsValid: false, "lin"), PermitSample.Day, Cancellation);
         Assert.Equal(
             ["lin", "ada"],
             (await permits.ListLookupsAsync(number: null, before: null, 10, Cancellation)).Select(placed =>

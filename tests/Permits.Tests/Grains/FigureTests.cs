@@ -1,0 +1,206 @@
+using Actors.Privacy;
+
+namespace Actors.Permits.Tests.Grains;
+
+/// <summary>
+/// Tests what becomes of reported figures when dossiers arrive late or are removed (ADR 177). The clock starts on
+/// Monday, 5 January 2026, at 9:00 in Paris.
+/// </summary>
+public sealed class FigureTests
+{
+    private static readonly DateTimeOffset s_december = new(2025, 12, 10, 12, 0, 0, TimeSpan.Zero);
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task LateDossiers_AfterTheReport_AreCorrectedInOneEmailADay()
+    {
+        await using var world = await StartWithReportAsync();
+
+        await SaveAsync(world, 100_002, s_december);
+        await SaveAsync(world, 100_003, s_december, department: "13");
+        await world.RunScheduleAsync(PermitJobs.CorrectReportsJob);
+        await SaveAsync(world, 100_004, s_december);
+        await world.RunScheduleAsync(PermitJobs.CorrectReportsJob);
+
+        Assert.Equal(["2026-01-05: 13 2025-12 0>1, 75 2025-12 1>2"], world.Mails.CorrectionMailIds);
+        Assert.Equal(3, await ReadReportedAcceptancesAsync(world));
+
+        // No one starts the job on the next day.
+        world.Advance(TimeSpan.FromDays(1));
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Mails.CorrectionMailIds.Count > 1));
+        Assert.Equal("2026-01-06: 75 2025-12 2>3", world.Mails.CorrectionMailIds.Last());
+        Assert.Equal(["75 2025-12 1"], world.Mails.ReportMailIds);
+    }
+
+    [Fact]
+    public async Task Correction_WhoseEmailCannotBeQueued_IsSentByTheNextRun()
+    {
+        await using var world = await StartWithReportAsync();
+        await SaveAsync(world, 100_002, s_december);
+        world.Mails.OnMail = _ => throw new DependencyUnavailableException("No space left on device.");
+        Assert.NotNull((await world.RunScheduleAsync(PermitJobs.CorrectReportsJob)).Error);
+
+        world.Mails.OnMail = _ => { };
+        await world.RunScheduleAsync(PermitJobs.CorrectReportsJob);
+
+        Assert.Equal(["2026-01-05: 75 2025-12 1>2"], world.Mails.CorrectionMailIds);
+    }
+
+    [Fact]
+    public async Task ReportsOfVersion22_FoundOutdated_AreCorrectedWithoutAnEmail()
+    {
+        await using var world = await PermitWorld.StartAsync();
+        await world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
+        await SaveAsync(world, 100_001, s_december);
+        var report = world.Cluster.Grains.GetReportGrain(new ReportKey("75", new(2025, 12, 1)));
+        await report.ComputeAsync("Paris");
+        await report.MailAsync();
+        await SaveAsync(world, 100_002, s_december);
+
+        await world.RunScheduleAsync(PermitJobs.CorrectReportsJob);
+
+        Assert.Empty(world.Mails.CorrectionMailIds);
+        Assert.Equal(2, await ReadReportedAcceptancesAsync(world));
+    }
+
+    [Fact]
+    public async Task AnotherSource_WithOtherDossiers_SendsNoCorrection()
+    {
+        await using var world = await StartWithReportAsync();
+
+        world.DossierSource.Identity = "another";
+        await SaveAsync(world, 100_002, s_december);
+        await world.RunScheduleAsync(PermitJobs.CorrectReportsJob);
+        await SaveAsync(world, 100_003, s_december);
+        await world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
+        await world.RunScheduleAsync(PermitJobs.CorrectReportsJob);
+
+        Assert.Empty(world.Mails.CorrectionMailIds);
+        Assert.Equal(3, await ReadReportedAcceptancesAsync(world));
+    }
+
+    [Fact]
+    public async Task Erasure_OfDecidedAndOpenDossiers_KeepsTheFinishedMonths_AndSendsNoCorrection()
+    {
+        await using var world = await StartWithReportAsync();
+        var open = new SampleDossier().WithNumber(100_002).WithState("initiated", s_december.AddDays(-20));
+        await world.SaveDossierAsync(open);
+        var before = await BuildAsync(world, "2026-01");
+
+        var erasures = world.Cluster.Services.GetRequiredService<ErasureStore>();
+        foreach (var key in (string[])["123-100001", open.Key])
+        {
+            await erasures.RequestAsync(DossierErasureKinds.Dossier, key, Cancellation);
+            await world.AdvanceUntilAsync(async () =>
+                await world.Cluster.Grains.GetDossierGrain(key).GetAsync() is null
+            );
+        }
+
+        await world.RunScheduleAsync(PermitJobs.CorrectReportsJob);
+
+        var after = await BuildAsync(world, "2026-01");
+        Assert.Equal((1, 1, 12), (before.Months[^2].Accepted, before.Months[^2].Backlog, before.Months[^2].MedianDays));
+        Assert.Equal(PermitSample.ToJson(before.Months[..^1]), PermitSample.ToJson(after.Months[..^1]));
+        Assert.Equal((1, 0), (before.Current.Backlog, after.Current.Backlog));
+        Assert.Empty(world.Mails.CorrectionMailIds);
+        Assert.True((await BuildAsync(world, "2025-12-08..2025-12-14")).OmitsRemoved);
+    }
+
+    [Fact]
+    public async Task Retention_OfADossier_KeepsItsMonths()
+    {
+        await using var world = await StartWithReportAsync();
+        var before = await BuildAsync(world, "2025-12");
+
+        await world.Cluster.StopAsync();
+        world.Cluster.Clock.Advance(TimeSpan.FromDays(4 * 365));
+        await world.Cluster.StartAgainAsync();
+        await world.AdvanceUntilAsync(async () =>
+            await world.Cluster.Grains.GetDossierGrain("123-100001").GetAsync() is null
+        );
+
+        Assert.Equal(
+            PermitSample.ToJson(before.Months),
+            PermitSample.ToJson((await BuildAsync(world, "2025-12")).Months)
+        );
+    }
+
+    [Fact]
+    public async Task Report_DueWhileTheSourceIsDown_IsSent_AndSaysUpToWhenItsDataGoes()
+    {
+        await using var world = await StartWithReportAsync();
+        await SaveAsync(world, 100_002, world.Now, department: "13");
+        world.DossierSource.OnSync = _ => throw new DossierSourceException("Kinto is down.");
+
+        world.Advance(TimeSpan.FromDays(27));
+        var run = await world.RunScheduleAsync(PermitJobs.MonthlyReportsJob);
+
+        Assert.Null(run.Error);
+        Assert.Contains("75 2026-01 1", world.Mails.ReportMailIds);
+        Assert.Contains("2026-01 2", world.Mails.TotalMailIds);
+        var gap = (await BuildAsync(world, "2026-01")).Gap!;
+        Assert.Equal((new DateTime(2026, 1, 5), true), (gap.Since!.Value.Date, gap.IsSourceLate));
+        Assert.NotEqual(true, (await BuildAsync(world, "2025-12")).Gap?.IsSourceLate);
+    }
+
+    [Fact]
+    public async Task OpenAlerts_OfAPastDay_AreThoseThatWereObserved()
+    {
+        await using var world = await PermitWorld.StartAsync();
+        var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(new(2026, 1, 1), ends: null);
+        await world.SaveDossierAsync(dossier);
+        var figures = world.Cluster.Services.GetRequiredService<FigureStore>();
+        await world.AdvanceUntilAsync(async () =>
+            (await figures.ReadObservedAsync(Measure.OpenAlerts, new(2026, 1, 5), Cancellation)).ContainsKey("75")
+        );
+
+        world.Advance(TimeSpan.FromDays(1));
+        await world.SaveDossierAsync(
+            dossier.WithState("closed", world.Now).WithDates(new(2026, 1, 1), new(2026, 2, 1))
+        );
+
+        var overview = await BuildAsync(world, "2026-01-06..2026-01-06");
+        Assert.Equal(
+            (0, 1, null),
+            (overview.Current.OpenAlerts, overview.Previous.OpenAlerts, overview.Months[^2].OpenAlerts)
+        );
+    }
+
+    /// <summary>Starts an office that has emailed December's report, with one accepted dossier.</summary>
+    private static async Task<PermitWorld> StartWithReportAsync()
+    {
+        var world = await PermitWorld.StartAsync(options => options.Source = new("http://kinto.invalid"));
+        await SaveAsync(world, 100_001, s_december);
+        await world.RunScheduleAsync(PermitJobs.MonthlyReportsJob);
+        return world;
+    }
+
+    private static Task<SaveDossierStatus> SaveAsync(
+        PermitWorld world,
+        long number,
+        DateTimeOffset acceptedAt,
+        string department = "75"
+    )
+    {
+        var dossier = new SampleDossier()
+            .WithNumber(number)
+            .WithState("initiated", acceptedAt.AddDays(-12))
+            .WithState("closed", acceptedAt);
+        dossier.Json["metadata"]!["group"]!["id"] = department;
+        return world.SaveDossierAsync(dossier);
+    }
+
+    private static Task<Overview> BuildAsync(PermitWorld world, string period) =>
+        world
+            .Cluster.Services.GetRequiredService<OverviewBuilder>()
+            .BuildAsync(FigurePeriod.Parse(period)!, group: null, showsSamples: false, Cancellation);
+
+    private static async Task<int> ReadReportedAcceptancesAsync(PermitWorld world)
+    {
+        var stored = await world
+            .Cluster.Services.GetRequiredService<ReportStore>()
+            .ReadAsync("75", new(2025, 12, 1), Cancellation);
+        return ReportedDecisions.From(stored!.Report).Accepted;
+    }
+}
