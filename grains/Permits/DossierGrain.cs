@@ -57,7 +57,8 @@ internal sealed partial class DossierGrain(
                 old is not null && DossierUpdateRules.DiffersOnlyInOrigin(old.Record, record)
                     ? old.SavedAt
                     : time.GetUtcNow();
-            return ApplyAlertRules(StoredDossier.From(old, record, savedAt));
+            var alerts = old is null ? [] : AlertLifecycle.ResumeAfterMessage(old.Alerts, old.Record, record);
+            return ApplyAlertRules(StoredDossier.From(old, record, savedAt) with { Alerts = alerts });
         });
         instruments.ReceivedDossierCounter.Increment(status.ToString());
         if (status is SaveDossierStatus.Saved)

@@ -64,4 +64,11 @@ public sealed record PermitAlert
     /// </summary>
     [Id(14)]
     public string Instructors { get; init; } = "";
+
+    /// <summary>
+    /// Since when the dossier or the message has waited, which can be long before Actors noticed. It is null if the
+    /// source does not say, and <see cref="OpenedAt"/> then takes its place.
+    /// </summary>
+    [Id(15)]
+    public DateTimeOffset? WaitingSince { get; init; }
 }

@@ -29,7 +29,7 @@ internal static class AlertLifecycle
                     alerts.Select(alert =>
                         (alert.ClosedAt is null, activeCodes.Contains(alert.Code)) switch
                         {
-                            (true, true) => CopyDossierFields(alert, dossier),
+                            (true, true) => Refresh(alert, dossier),
                             (true, false) => Close(CopyDossierFields(alert, dossier), dossier, now),
                             (false, true) => Open(dossier, alert.Code, now, alert.Comment),
                             _ => alert,
@@ -38,6 +38,50 @@ internal static class AlertLifecycle
                 )
                 .OrderBy(alert => alert.Code),
         ];
+
+    /// <summary>
+    /// Makes the open alerts to do again if the new version of a dossier ends with a new message from the applicant.
+    /// </summary>
+    /// <remarks>
+    /// Staff handle or snooze an alert for the messages that Actors has at that moment. A message is therefore new if
+    /// it follows all stored ones, even if it was written before staff acted. Stored messages of both sides count,
+    /// because reading the source again can attribute one to the other side.
+    /// </remarks>
+    public static ImmutableArray<PermitAlert> ResumeAfterMessage(
+        ImmutableArray<PermitAlert> alerts,
+        Dossier stored,
+        Dossier incoming
+    )
+    {
+        var knownUntil = stored.Messages is [.., var known] ? known.Last : DateTimeOffset.MinValue;
+        if (incoming.Messages is not [.., { IsOurs: false } latest] || latest.Last <= knownUntil)
+        {
+            return alerts;
+        }
+
+        var firstNew = latest.First > knownUntil ? latest.First : latest.Last;
+        return [.. alerts.Select(alert => alert.ClosedAt is null ? Resume(alert) : alert)];
+
+        // The handled messages no longer wait, so their age starts again. A snoozed message is still unanswered.
+        PermitAlert Resume(PermitAlert alert) =>
+            alert with
+            {
+                HandledAt = null,
+                HandledBy = null,
+                SnoozedUntil = null,
+                WaitingSince = alert.HandledAt is null ? alert.WaitingSince : firstNew,
+            };
+    }
+
+    /// <summary>Returns since when the cause of an open alert has waited, or null if the source does not say.</summary>
+    public static DateTimeOffset? GetWaitingSince(PermitAlert alert, Dossier dossier) =>
+        alert.Code switch
+        {
+            AlertCode.InitiatedTooLong => dossier.InitiatedAt,
+            AlertCode.ReceivedTooLong => dossier.ReceivedAt,
+            _ when EmailedAlertCodes.Contains(alert.Code) => dossier.ProcessedAt,
+            _ => GetUnansweredSince(alert, dossier),
+        };
 
     /// <summary>Returns whether the dossier was decided recently enough for an alert email to be sent.</summary>
     public static bool IsWithinMailWindow(DateTimeOffset? processedAt, DateTimeOffset now) =>
@@ -85,7 +129,7 @@ internal static class AlertLifecycle
             Comment = comment,
             Mail = mail,
         };
-        return CopyDossierFields(alert with { MailAt = mail is AlertMail.Blocked ? now : null }, dossier);
+        return Refresh(alert with { MailAt = mail is AlertMail.Blocked ? now : null }, dossier);
     }
 
     private static PermitAlert Close(PermitAlert alert, Dossier dossier, DateTimeOffset now)
@@ -98,6 +142,31 @@ internal static class AlertLifecycle
             Mail = isUnsent ? AlertMail.Blocked : alert.Mail,
             MailAt = isUnsent ? now : alert.MailAt,
         };
+    }
+
+    private static PermitAlert Refresh(PermitAlert alert, Dossier dossier) =>
+        CopyDossierFields(alert, dossier) with
+        {
+            WaitingSince = GetWaitingSince(alert, dossier),
+        };
+
+    /// <remarks>
+    /// A dossier has only the first and the last time of consecutive messages. The alert therefore keeps the time that
+    /// it has found, or each further message would make it younger.
+    /// </remarks>
+    private static DateTimeOffset? GetUnansweredSince(PermitAlert alert, Dossier dossier)
+    {
+        if (dossier.Messages is not [.., var latest])
+        {
+            return null;
+        }
+
+        if (alert.WaitingSince >= latest.First && alert.WaitingSince > dossier.ProcessedAt)
+        {
+            return alert.WaitingSince;
+        }
+
+        return latest.First > dossier.ProcessedAt ? latest.First : latest.Last;
     }
 
     private static PermitAlert CopyDossierFields(PermitAlert alert, Dossier dossier)

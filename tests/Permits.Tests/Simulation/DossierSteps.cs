@@ -85,6 +85,64 @@ internal sealed record SendOldDossier : Step<OfficeWorld>
     }
 }
 
+/// <summary>Cleo writes to the office, and the other program sends her dossier with that message.</summary>
+[Step("dossier", "PUT /api/dossiers/{id}")]
+internal sealed record WriteMessage : Step<OfficeWorld>
+{
+    protected override bool IsPossibleIn(OfficeWorld world) =>
+        world.DossierVersions.Count > 0 && world.OwnAlerts.Count > 0;
+
+    protected override async Task<Outcome> RunInAsync(OfficeWorld world)
+    {
+        var dossier = JsonNode.Parse(world.DossierVersions[^1])!;
+        var now = world.Now.ToUnixTimeMilliseconds();
+        JsonNode message = new JsonObject { ["email"] = "cleo@example.org", ["created_at"] = now };
+        dossier["ds_data"]!["commentaires"]!.AsArray().Add(message);
+        dossier["metadata"]!["updated_at"] = now;
+        world.DossierVersions.Add(dossier.ToJsonString());
+        var reply = await world.Staff.PutAsync($"/api/dossiers/{OfficeWorld.DossierId}", dossier);
+        foreach (var alert in world.OwnAlerts.Where(alert => alert["closedAt"] is null))
+        {
+            world.Expect(() =>
+                Invariant.Holds(
+                    "alerts: after the applicant writes again, an alert is to do and has its comment",
+                    world.Alerts.Exists(toDo =>
+                        toDo.Text("code") == alert.Text("code") && $"{toDo["comment"]}" == $"{alert["comment"]}"
+                    ),
+                    alert.ToJsonString()
+                )
+            );
+        }
+
+        return reply.Required().Outcome;
+    }
+}
+
+/// <summary>The other program sends the dossier again, as it is.</summary>
+[Step("dossier", "PUT /api/dossiers/{id}", Weight = 5)]
+internal sealed record SendSameDossier : Step<OfficeWorld>
+{
+    protected override bool IsPossibleIn(OfficeWorld world) =>
+        world.DossierVersions.Count > 0 && world.OwnAlerts.Count > 0;
+
+    protected override async Task<Outcome> RunInAsync(OfficeWorld world)
+    {
+        var before = CountHandled();
+        await world.Staff.PutAsync($"/api/dossiers/{OfficeWorld.DossierId}", JsonNode.Parse(world.DossierVersions[^1]));
+        world.Expect(() =>
+            Invariant.Agree(
+                "alerts: an unchanged dossier reopens nothing",
+                "handled alerts",
+                ("before", before),
+                ("after", CountHandled())
+            )
+        );
+        return Outcome.NoEffect;
+
+        int CountHandled() => world.OwnAlerts.Count(alert => alert["handledAt"] is not null);
+    }
+}
+
 /// <summary>An instructor deals with the first open alert.</summary>
 [Step("dossier", "PATCH /api/alerts/{dossierId}/{code:int}")]
 internal sealed record ChangeAlert(AlertAction Action) : Step<OfficeWorld>

@@ -294,6 +294,7 @@ internal sealed class OfficeInvariants(OfficeWorld world)
             ("the dossier", Describe(shown))
         );
         _facts["alerts"] = Describe(own);
+        world.OwnAlerts = [.. own];
 
         static string Describe(IEnumerable<JsonNode> alerts) =>
             string.Join(

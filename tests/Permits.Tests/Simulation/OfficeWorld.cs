@@ -30,6 +30,9 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
     /// <summary>The open alerts that staff saw after the last step.</summary>
     public List<JsonNode> Alerts { get; set; } = [];
 
+    /// <summary>All alerts of the dossier after the last step, including the handled and the closed ones.</summary>
+    public List<JsonNode> OwnAlerts { get; set; } = [];
+
     public List<IssuedCode> Codes { get; } = [];
 
     public HashSet<Sheet> Sheets { get; } = [];

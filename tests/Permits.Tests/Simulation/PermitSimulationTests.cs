@@ -71,6 +71,21 @@ public sealed class PermitSimulationTests : SimulationTests
             """
         );
 
+    [Theory]
+    [InlineData("Handle")]
+    [InlineData("Snooze")]
+    public Task Alert_PutAside_IsToDoAgainOnlyAfterAMessage(string action) =>
+        ReplayAsync(
+            $"""
+            PermitOffice(MidJune)
+            SendDossier(AcceptedWithoutEnd, Current)
+            ChangeAlert(Comment)
+            ChangeAlert({action})
+            SendSameDossier()
+            WriteMessage()
+            """
+        );
+
     [Fact]
     public Task ReportedMonth_WhoseDossierIsDecidedAgainAndErased_IsCorrectedAndThenKept() =>
         ReplayAsync(

@@ -61,6 +61,29 @@ public sealed class SampleDossier
         return this;
     }
 
+    /// <summary>Adds a message, by default from the applicant.</summary>
+    public SampleDossier WithMessage(DateTimeOffset sentAt, string sender = "ada@example.org")
+    {
+        JsonNode message = new JsonObject { ["email"] = sender, ["created_at"] = sentAt.ToUnixTimeMilliseconds() };
+        Json["ds_data"]!["commentaires"]!.AsArray().Add(message);
+        return this;
+    }
+
+    /// <summary>Sets the applicant's name.</summary>
+    public SampleDossier WithName(string firstName, string lastName)
+    {
+        Json["ds_data"]!["champs"]![0]!["value"] = firstName;
+        Json["ds_data"]!["champs"]![1]!["value"] = lastName;
+        return this;
+    }
+
+    /// <summary>Sets the current instructors, and leaves their history as it is.</summary>
+    public SampleDossier WithInstructors(params string[] addresses)
+    {
+        Json["ds_data"]!["instructeurs"] = JsonSerializer.SerializeToNode(addresses);
+        return this;
+    }
+
     /// <summary>Returns the record as JSON text.</summary>
     public override string ToString() => Json.ToJsonString();
 }
