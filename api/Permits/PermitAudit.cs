@@ -71,6 +71,10 @@ internal static class PermitAudit
         consoleName: "SearchAlerts"
     );
     public static readonly AuditAction ChangeAlert = new("permits.change_alert", Translatable("Updated an alert"));
+    public static readonly AuditAction SwitchInstructorMails = new(
+        "permits.switch_instructor_mails",
+        Translatable("Switched the morning email to instructors on or off")
+    );
     public static readonly AuditAction DeleteAlerts = new("permits.delete_alerts", Translatable("Deleted all alerts"));
     public static readonly AuditAction GetReport = new(
         "permits.get_report",

@@ -27,6 +27,8 @@ public sealed class PermitsApiModule : IApiModule
         services.AddSingleton<PermitOfficeService>();
         services.AddSingleton<WardenService>();
         services.AddSingleton<PermitAlertService>();
+        services.AddSingleton<InstructorMailService>();
+        services.AddSingleton<DossierSearchService>();
         services.AddSingleton<PermitReportService>();
         services.AddSingleton<ReportMailService>();
         services.AddSingleton<PermitScheduleService>();

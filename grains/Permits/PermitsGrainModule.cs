@@ -12,6 +12,7 @@ public sealed class PermitsGrainModule : IGrainModule
     public ModuleSchema Schema { get; } =
         new("permits", typeof(PermitsGrainModule).Assembly)
         {
+            Conversions = [DossierSearchConversion.Step],
             Withdrawals = PermitsRestoreKinds.Withdrawals,
             Losses = PermitsRestoreKinds.Losses,
         };
@@ -34,6 +35,8 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<IMailReviewer, AlertMailReviewer>()
             .AddSingleton<IMailReviewer, ReportMailReviewer>()
             .AddSingleton<IMailReviewer>(provider => provider.GetRequiredService<PermitReminders>())
+            .AddSingleton<IMailReviewer>(provider => provider.GetRequiredService<InstructorMails>())
+            .AddSingleton<InstructorMails>()
             .AddSingleton<PermitJobs>()
             .AddSingleton<ReportJobs>()
             .AddSingleton<ReportCorrections>()
@@ -56,6 +59,7 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<DossierSynchronizer>()
             .AddSingleton<DossierReader>()
             .AddSingleton<DossierLinkProvider>()
+            .AddSingleton<InstructorMailSettings>()
             .AddOutboundConnections()
             .AddSingleton<SourceHttpClient>()
             .AddSingleton<KintoClient>()
@@ -74,6 +78,7 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<DossierStore>()
             .AddSingleton<DossierSourceStore>()
             .AddSingleton<AlertStore>()
+            .AddSingleton<DossierSearchStore>()
             .AddSingleton<PermitStore>()
             .AddSingleton<PermitRegister>()
             .AddSingleton<OfficeDetailStore>()

@@ -13,8 +13,8 @@ internal static class AlertEndpoints
             .WithName("listAlerts")
             .WithAuditAction(PermitAudit.ViewAlerts)
             .WithSummary(
-                "Lists alerts, oldest first. Search by dossier ID. Filter by `group` (department), `code`, `open`, "
-                    + "`handled` or `snoozed`. Sort by `dossierId`, `code` or `openedAt`."
+                "Lists alerts, oldest first. Search by dossier ID or applicant. Filter by `group` (department), "
+                    + "`code`, `open`, `handled` or `snoozed`. Sort by `dossierId`, `code`, `openedAt` or `waitingSince`."
             );
         app.MapGet("/api/alerts.xlsx", DownloadAsync)
             .RequireScope(PermitScopes.Read)
@@ -84,7 +84,8 @@ internal static class AlertEndpoints
     )
     {
         var alert = await alerts.ChangeAlertAsync(caller, dossierId, code, body);
-        return AlertResponse.From(alert, await linkProvider.GetAsync(http.RequestAborted), http.GetStaffLanguage());
+        var links = await linkProvider.GetAsync(http.RequestAborted);
+        return AlertResponse.From(alert, dossier: null, links, http.GetStaffLanguage());
     }
 
     private static Task<ListPage<AlertResponse>> ListAsync(

@@ -32,7 +32,17 @@ public sealed record AlertResponse(
     IReadOnlyList<string> Instructors
 )
 {
-    public static AlertResponse From(PermitAlert alert, DossierLinks links, Language language) =>
+    /// <summary>Since when the dossier or the message has waited, which can be long before the alert was opened.</summary>
+    public DateTimeOffset WaitingSince { get; init; }
+
+    /// <summary>The applicant's name. Null if the dossier has none, and in the response to a change.</summary>
+    public string? ApplicantName { get; init; }
+
+    /// <summary>The email addresses of the dossier's current instructors. Null in the response to a change.</summary>
+    public IReadOnlyList<string>? CurrentInstructors { get; init; }
+
+    /// <param name="dossier">The alert's dossier, or null if the caller may lack the scope to read it.</param>
+    public static AlertResponse From(PermitAlert alert, Dossier? dossier, DossierLinks links, Language language) =>
         new(
             alert.Key,
             (int)alert.Code,
@@ -50,5 +60,10 @@ public sealed record AlertResponse(
             alert.Mail,
             alert.MailAt,
             alert.Instructors.Split(", ", StringSplitOptions.RemoveEmptyEntries)
-        );
+        )
+        {
+            WaitingSince = alert.WaitingSince ?? alert.OpenedAt,
+            ApplicantName = dossier is null ? null : DossierSummary.GetApplicantName(dossier),
+            CurrentInstructors = dossier?.Instructors,
+        };
 }

@@ -6,6 +6,8 @@ namespace Actors.Api.Permits;
 internal sealed class PermitAlertService(
     IGrainFactory grains,
     AlertStore alerts,
+    DossierSearchStore dossiers,
+    StaffAccountStore accounts,
     DossierLinkProvider linkProvider,
     WorkCalendar calendar,
     StaffActions actions,
@@ -28,7 +30,19 @@ internal sealed class PermitAlertService(
         await access.RecordReadAsync(PermitAudit.ViewAlerts);
         var page = await alerts.SearchAsync(search, query, time.GetUtcNow(), cancellationToken);
         var dossierLinks = await linkProvider.GetAsync(cancellationToken);
-        return page.Select(alert => AlertResponse.From(alert, dossierLinks, language));
+        var byKey = await dossiers.FindAsync(page.Items.Select(alert => alert.Key), cancellationToken);
+        return page.Select(alert =>
+            AlertResponse.From(alert, byKey.GetValueOrDefault(alert.Key), dossierLinks, language)
+        );
+    }
+
+    /// <summary>Returns the address under which the caller can be an instructor, or null if it is unknown.</summary>
+    /// <remarks>Single sign-on provides only a name, which is the address at some identity providers.</remarks>
+    public async Task<string?> FindOwnAddressAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        actions.Authorize(caller, PermitScopes.Read);
+        var account = await accounts.FindAsync(caller.Id, cancellationToken);
+        return account?.Email ?? (MailAddresses.IsValid(caller.Name) ? caller.Name : null);
     }
 
     /// <summary>Reads all alerts that are currently open, page by page.</summary>

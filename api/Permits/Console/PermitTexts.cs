@@ -6,11 +6,8 @@ internal static class PermitTexts
     public static string GetDepartmentName(this ConsoleState state, DossierGroup group) =>
         group.GetLabel(state.PageLanguage);
 
-    public static string DescribeAlertCause(this ConsoleState state, AlertCode code)
-    {
-        var cause = state.PageLanguage.Translate(AlertTexts.Describe(code));
-        return char.ToUpper(cause[0], state.PageLanguage.Culture) + cause[1..];
-    }
+    public static string DescribeAlertCause(this ConsoleState state, AlertCode code) =>
+        AlertTexts.GetTitle(code, state.PageLanguage);
 
     public static string GetFilterName(this Language language, PermitFilter filter) =>
         filter switch
@@ -34,6 +31,7 @@ internal static class PermitTexts
             PermitJobs.RecomputeReportsJob => state.L("Report recalculation"),
             PermitJobs.MailDashboardJob => state.L("Weekly email"),
             PermitJobs.RemindHoldersJob => state.L("Email reminders"),
+            PermitJobs.MailInstructorsJob => state.L("Morning email to instructors"),
             _ => name,
         };
 }

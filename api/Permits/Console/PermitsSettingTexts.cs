@@ -39,7 +39,7 @@ internal static class PermitsSettingTexts
                 new(
                     "Permits:StaffDomains",
                     Translatable("Email domains of your staff"),
-                    Translatable("Subdomains are included. A dossier’s own case officers count as staff in any domain.")
+                    Translatable("Subdomains are included. A dossier’s own instructors count as staff in any domain.")
                 ),
                 new(
                     "Permits:SystemSenders",

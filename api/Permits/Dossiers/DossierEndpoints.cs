@@ -34,6 +34,17 @@ internal static class DossierEndpoints
 
     public static void MapDossiers(this IEndpointRouteBuilder app)
     {
+        app.MapGet("/api/dossiers", ListAsync)
+            .RequireScope(PermitScopes.Read)
+            .WithName("listDossiers")
+            .WithAuditAction(PermitAudit.ViewDossiers)
+            .WithSummary(
+                "Lists dossiers in any state. Search by number or name. Filter by `group` (department), `toCorrect`, "
+                    + "or `show`: `submitted`, `pending`, `decided`, `accepted`, `refused` or `dismissed`. The days "
+                    + "`from` and `to` bound the decision for the last four, and otherwise the submission. With "
+                    + "`pending`, `on` gives the backlog at the end of that day. Sort by `id`, `lastName`, "
+                    + "`submittedAt` or `decidedAt`."
+            );
         var dossiers = app.MapGroup("/api/dossiers");
         dossiers
             .MapPut("{id}", PutAsync)
@@ -167,6 +178,38 @@ internal static class DossierEndpoints
                 Problem.Malformed
             );
         }
+    }
+
+    private static Task<ListPage<DossierSummary>> ListAsync(
+        HttpContext http,
+        Caller caller,
+        DossierSearchService dossiers,
+        [AsParameters] ListQuery query,
+        string? group,
+        string? show,
+        DateOnly? from,
+        DateOnly? to,
+        DateOnly? on,
+        bool? toCorrect,
+        CancellationToken cancellationToken
+    )
+    {
+        DossierSelection? selection = show switch
+        {
+            null or "" => null,
+            "submitted" => DossierSelection.Submitted,
+            "pending" => DossierSelection.Pending,
+            "decided" => DossierSelection.Decided,
+            "accepted" => DossierSelection.Accepted,
+            "refused" => DossierSelection.Refused,
+            "dismissed" => DossierSelection.Dismissed,
+            _ => throw ProblemException.ForField(
+                "show",
+                Translatable("'show' must be submitted, pending, decided, accepted, refused or dismissed.")
+            ),
+        };
+        var search = new DossierSearch(group, selection, from, to, on, toCorrect is true);
+        return dossiers.SearchDossiersAsync(caller, search, query, http.GetStaffLanguage(), cancellationToken);
     }
 
     private static async Task<DossierResponse> GetAsync(
@@ -356,7 +399,7 @@ internal sealed record DossierResponse(
             {
                 Faults = DossierFaultTexts.Translate(info.Record.Faults, language),
             },
-            [.. info.Alerts.Select(alert => AlertResponse.From(alert, links, language))],
+            [.. info.Alerts.Select(alert => AlertResponse.From(alert, info.Record, links, language))],
             info.SavedAt,
             info.NextLook,
             info.Certificate?.Campaign,

@@ -47,7 +47,7 @@ public sealed record Dossier
     [Id(7)]
     public DateTimeOffset? InitiatedAt { get; init; }
 
-    /// <summary>When an instructor (case worker) started to review the dossier, or null.</summary>
+    /// <summary>When an instructor started to review the dossier, or null.</summary>
     [Id(8)]
     public DateTimeOffset? ReceivedAt { get; init; }
 

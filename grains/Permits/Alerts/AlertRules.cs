@@ -36,7 +36,8 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
             _ => new([], NextDeadline: null),
         };
 
-    private static IEnumerable<AlertCode> CheckDates(Dossier dossier) =>
+    /// <summary>Returns what is wrong with the permit dates of an accepted dossier.</summary>
+    public static IEnumerable<AlertCode> CheckDates(Dossier dossier) =>
         new (AlertCode Code, bool Applies)[]
         {
             (AlertCode.StartMissing, dossier.Starts is null),

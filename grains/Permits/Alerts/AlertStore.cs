@@ -3,6 +3,9 @@ namespace Actors.Permits;
 /// <summary>Queries alerts. <see cref="DossierStore"/> writes them.</summary>
 public sealed class AlertStore(Tables tables)
 {
+    /// <summary>The sort that starts with the dossier or message that has waited longest.</summary>
+    public const string WaitingSort = "waitingSince";
+
     private const int PageSize = 1_000;
 
     /// <summary>Returns a page of alerts ordered by opening time (oldest first), dossier key and code.</summary>
@@ -45,7 +48,7 @@ public sealed class AlertStore(Tables tables)
         CancellationToken cancellationToken
     ) => KeysetPaging.ReadAsync<PermitAlert>(last => ListAsync(filter, last, PageSize, cancellationToken));
 
-    /// <summary>Searches alerts by dossier key. The default order is oldest first.</summary>
+    /// <summary>Searches alerts by dossier key or applicant. The default order is that of their opening.</summary>
     public Task<ListPage<PermitAlert>> SearchAsync(
         AlertSearch search,
         ListQuery query,
@@ -58,15 +61,18 @@ public sealed class AlertStore(Tables tables)
                 Where =
                     (search.Group is null ? "1 = 1" : "group_id = @group")
                     + (search.Code is null ? "" : " AND code = @Code")
+                    + (search.Instructor is null ? "" : " AND replace(instructors, @instructor, '') <> instructors")
                     + BuildConditionSql(!search.Open, "closed")
                     + BuildConditionSql(search.Handled, "handled")
                     + BuildConditionSql(search.Snoozed, "(NOT closed AND coalesce(snoozed_until, 0) > @now)"),
+                NameSearchSql = "SELECT c.name_key FROM permit_case c WHERE c.key = permit_alert.key",
                 TextSearchSql = "key",
                 Sorts =
                 {
                     ["dossierId"] = "key",
                     ["code"] = "code",
                     ["openedAt"] = "opened_at",
+                    [WaitingSort] = "waiting_since",
                 },
             },
             query,
@@ -74,6 +80,7 @@ public sealed class AlertStore(Tables tables)
             {
                 group = ColumnText.Truncate(search.Group ?? ""),
                 search.Code,
+                instructor = $" {MailAddresses.GetKey(search.Instructor ?? "")} ",
                 now,
             },
             (byte[] record) => DossierCodec.Decode<PermitAlert>(record),
@@ -86,6 +93,24 @@ public sealed class AlertStore(Tables tables)
         const string Sql = "SELECT group_id, count(*) AS alerts FROM permit_alert WHERE NOT closed GROUP BY group_id";
         var counts = await tables.ListAsync<CountRow>(Sql, parameters: null, cancellationToken);
         return counts.ToDictionary(row => row.GroupId, row => row.Alerts);
+    }
+
+    /// <summary>Returns the addresses of the current instructors who have an alert to do.</summary>
+    internal async Task<IReadOnlyList<string>> ListInstructorsAsync(
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        var teams = await tables.ListAsync<string>(
+            """
+            SELECT DISTINCT instructors FROM permit_alert
+            WHERE NOT closed AND NOT handled AND coalesce(snoozed_until, 0) <= @now
+            """,
+            new { now },
+            cancellationToken
+        );
+        var addresses = teams.SelectMany(team => team.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        return [.. addresses.Distinct().Order(StringComparer.Ordinal)];
     }
 
     private static string BuildConditionSql(bool? expected, string condition) =>

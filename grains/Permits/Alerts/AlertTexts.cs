@@ -19,6 +19,17 @@ public static class AlertTexts
             _ => throw new ArgumentOutOfRangeException(nameof(code), code, "There is no such alert."),
         };
 
+    /// <summary>Describes an alert's cause with a capital letter, for a heading or a cell.</summary>
+    public static string GetTitle(AlertCode code, Language language)
+    {
+        var cause = language.Translate(Describe(code));
+        return char.ToUpper(cause[0], language.Culture) + cause[1..];
+    }
+
+    /// <summary>Describes how long a dossier or a message has waited, in whole days.</summary>
+    public static string DescribeAge(TimeSpan age, Language language) =>
+        age.Days < 1 ? language.L("Under a day") : language.N("{count} day", "{count} days", age.Days);
+
     /// <summary>Describes why an alert was closed. Returns null while it is open.</summary>
     public static LocalizableText? DescribeCloseReason(PermitAlert alert) =>
         alert.CloseReason switch

@@ -21,4 +21,7 @@ internal enum DossierFault
     ProcessedAtMissing,
     BirthDateMissing,
     GroupMissing,
+    StartMissing,
+    EndMissing,
+    EndBeforeStart,
 }

@@ -47,6 +47,11 @@ public static class DossierFaultTexts
             (DossierFault.GroupMissing, _) => Translatable(
                 "metadata.group.id is missing: the dossier has no department"
             ),
+            (DossierFault.StartMissing, _) => Translatable("The first day is missing: the dossier grants no permit"),
+            (DossierFault.EndMissing, _) => Translatable("The last day is missing: the dossier grants no permit"),
+            (DossierFault.EndBeforeStart, _) => Translatable(
+                "The last day is before the first day: the dossier grants no permit"
+            ),
             _ => Verbatim(stored),
         };
 

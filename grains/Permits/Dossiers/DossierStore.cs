@@ -14,11 +14,11 @@ public sealed class DossierStore(Tables tables)
     private const string Columns =
         "version, etag, saved_at, next_look, source_id, group_id, group_label, state, initiated_at, received_at, "
         + "processed_at, starts, ends, nationality, faults, origin, record, "
-        + "permit_number, search_text, withdrawn, import_id, imported_at, reference_key, transfers";
+        + "permit_number, search_text, withdrawn, import_id, imported_at, reference_key, transfers, name_key";
     private const string ValuesSql =
         "@Version, @etag, @SavedAt, @NextLook, @sourceId, @group, @label, @State, @InitiatedAt, @ReceivedAt, "
         + "@ProcessedAt, @starts, @ends, @nationality, @faults, @Origin, @record, "
-        + "@listedNumber, @searchText, @withdrawn, @importId, @importedAt, @referenceKey, @Transfers";
+        + "@listedNumber, @searchText, @withdrawn, @importId, @importedAt, @referenceKey, @Transfers, @nameKey";
     private const string InsertSql =
         $"INSERT INTO permit_case (key, {Columns}) VALUES (@key, {ValuesSql}) ON CONFLICT DO NOTHING";
     private const string UpdateSql =
@@ -38,7 +38,7 @@ public sealed class DossierStore(Tables tables)
     private const string FaultyDossierColumns = "key, group_id, group_label, saved_at, faults";
     private const string AlertColumnDefinitions =
         "code smallint, group_id text, opened_at bigint, closed boolean, mail smallint, handled boolean, "
-        + "snoozed_until bigint, record bytea";
+        + "snoozed_until bigint, waiting_since bigint, instructors text, record bytea";
     private static readonly string s_alertColumns = Tables.GetColumnNames(AlertColumnDefinitions);
 
     internal async ValueTask<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken)
@@ -108,6 +108,8 @@ public sealed class DossierStore(Tables tables)
             mail = alert.Mail,
             handled = alert.HandledAt is not null,
             snoozed_until = ColumnTypes.ToTicks(alert.SnoozedUntil),
+            waiting_since = ColumnTypes.ToTicks(alert.WaitingSince ?? alert.OpenedAt),
+            instructors = DossierColumns.GetInstructors(record),
             record = ColumnTypes.ToByteaHex(DossierCodec.Encode(alert)),
         });
         var terms = record.EarlierTerms.Select(term => new
@@ -158,7 +160,8 @@ public sealed class DossierStore(Tables tables)
                 starts = record.Starts?.DayNumber,
                 ends = record.Ends?.DayNumber,
                 nationality = Truncate(record.Nationality),
-                faults = record.Faults.IsEmpty ? null : DossierCodec.Encode(record.Faults),
+                faults = DossierColumns.GetFaults(record),
+                nameKey = DossierColumns.GetNameKey(record),
                 record = DossierCodec.Encode(
                     new Document(record, changed.Certificate, changed.WithdrawnAt, imports)
                     {

@@ -5,5 +5,6 @@ namespace Actors.Permits;
 internal sealed record JobResult(long Done, RunNote? Note = null)
 {
     /// <summary>Whether a setting kept the job from doing any of its work. Such a run is not a success.</summary>
-    public bool IsSkipped => Note is RunNote.NoSource or RunNote.RemindersOff or RunNote.NoDashboardRecipient;
+    public bool IsSkipped =>
+        Note is RunNote.NoSource or RunNote.RemindersOff or RunNote.InstructorMailsOff or RunNote.NoDashboardRecipient;
 }

@@ -7,6 +7,7 @@ namespace Actors.Permits;
 public sealed class PermitJobs(
     ReportJobs reportJobs,
     PermitReminders reminders,
+    InstructorMails instructorMails,
     DossierSynchronizer synchronizer,
     DossierStore dossiers,
     AlertStore alerts,
@@ -49,6 +50,9 @@ public sealed class PermitJobs(
     /// <summary>The job that emails the holders of permits that expire soon.</summary>
     public const string RemindHoldersJob = "reminders";
 
+    /// <summary>The job that emails instructors the alerts that they have to do.</summary>
+    public const string MailInstructorsJob = "instructor-mails";
+
     /// <summary>The cron value that disables scheduled runs.</summary>
     public const string DisabledCron = "-";
 
@@ -65,6 +69,7 @@ public sealed class PermitJobs(
         RecomputeReportsJob,
         MailDashboardJob,
         RemindHoldersJob,
+        MailInstructorsJob,
     ];
 
     /// <summary>Returns a job's cron expression, or <see cref="DisabledCron"/> if it is not scheduled.</summary>
@@ -85,6 +90,7 @@ public sealed class PermitJobs(
             CorrectReportsJob => ReportCorrections.Cron,
             MailDashboardJob => _options.DashboardCron,
             RemindHoldersJob when await reminders.IsEnabledAsync(cancellationToken) => PermitReminders.Cron,
+            MailInstructorsJob when await instructorMails.IsEnabledAsync(cancellationToken) => InstructorMails.Cron,
             _ => DisabledCron,
         };
     }
@@ -114,6 +120,7 @@ public sealed class PermitJobs(
             RecomputeReportsJob => await reportJobs.RecomputeAllReportsAsync(month, cancellationToken),
             MailDashboardJob => CheckMailServer(await reportJobs.MailDashboardAsync(since, today, cancellationToken)),
             RemindHoldersJob => CheckMailServer(await RemindHoldersAsync(now, cancellationToken)),
+            MailInstructorsJob => CheckMailServer(await instructorMails.QueueAsync(now, cancellationToken)),
             _ => throw new ArgumentOutOfRangeException(nameof(job), job, "There is no such job."),
         };
     }

@@ -13,4 +13,6 @@ internal enum RunNote
     SourceUnavailable,
     NoMailServer,
     AlertMailsBlocked,
+    InstructorMailsOff,
+    InstructorsOutsideDomains,
 }

@@ -31,6 +31,12 @@ public static class RunNoteTexts
                 "Some applicants were not emailed, because they have no valid address or the decision is too old. "
                     + "Contact them from the list of alerts."
             ),
+            RunNote.InstructorMailsOff => Translatable("Nothing was sent, because the morning email is switched off."),
+            RunNote.InstructorsOutsideDomains => Translatable(
+                "Some instructors were not emailed, because their addresses are outside the staff’s domains. Your "
+                    + "administrator can add a domain to {setting}.",
+                "Permits:StaffDomains"
+            ),
             _ => Verbatim(stored),
         };
 }

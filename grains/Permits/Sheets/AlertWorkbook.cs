@@ -16,7 +16,7 @@ public static class AlertWorkbook
         (TranslatableIn("permit workbook", "ID"), 20),
         (TranslatableIn("permit workbook", "Group"), 20),
         (TranslatableIn("permit workbook", "Alert"), 60),
-        (TranslatableIn("permit workbook", "Case workers"), 50),
+        (TranslatableIn("permit workbook", "Instructors"), 50),
         (TranslatableIn("permit workbook", "Link"), 75),
     ];
 

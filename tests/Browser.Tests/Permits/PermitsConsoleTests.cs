@@ -28,9 +28,13 @@ public sealed class PermitsConsoleTests
         await office.AddAcceptedDossierAsync(378403, s_paris, lastMonth, lastMonth.AddDays(200), decided);
 
         await EnterAndWithdrawPermitAsync(desk, office.Today);
-        await desk.ClickAsync("Dossiers à corriger");
+        await desk.Page.GotoAsync("/console/permits/problems");
+        await Expect(desk.Row("123-378401")).ToContainTextAsync("La date de début manque");
         await Expect(desk.Row("123-378400")).ToContainTextAsync("Date de naissance");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-problems");
+        await desk.ClickAsync("Effacer les filtres");
+        await Expect(desk.Row()).ToHaveCountAsync(4);
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-dossiers");
         await ReadReportsAsync(desk, lastMonth);
         await HandleAlertsAsync(desk, office);
         await desk.ClickMenuAsync("Journal d’audit");

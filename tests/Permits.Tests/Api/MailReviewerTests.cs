@@ -22,4 +22,8 @@ public sealed class MailReviewerTests(PermitApi api)
 
         Assert.IsType<AlertMailReviewer>(reviewer);
     }
+
+    [Fact]
+    public void MorningEmail_WhichIsQueuedWithoutItsList_HasItsReviewer() =>
+        Assert.Single(api.Services.GetServices<IMailReviewer>().OfType<InstructorMails>());
 }

@@ -94,6 +94,17 @@ public sealed class PermitStaffTests(PermitApi api)
     }
 
     [Fact]
+    public async Task ListDossiers_OverTheWholeCalendar_FindsARefusedOneByName()
+    {
+        var dossier = new SampleDossier().WithNumber(400_002).WithName("Zoé", "Ybert");
+        await api.PutDossierAsync(dossier.WithState("refused", s_decisionTime));
+
+        var page = await api.GetJsonAsync("/api/dossiers?search=ybert&show=refused&from=0001-01-01&to=9999-12-31");
+
+        Assert.Equal("Zoé Ybert", (string?)Assert.Single(page["items"]!.AsArray())!["applicantName"]);
+    }
+
+    [Fact]
     public async Task PutAndImport_ErasedDossier_SayThatItWasErased()
     {
         var dossier = new SampleDossier().WithNumber(400_090);
@@ -184,6 +195,8 @@ public sealed class PermitStaffTests(PermitApi api)
     [InlineData("/api/alerts?code=7", "code")]
     [InlineData("/api/alerts?sort=record", "sort")]
     [InlineData("/api/dossiers/problems?limit=0", "limit")]
+    [InlineData("/api/dossiers?show=closed", "show")]
+    [InlineData("/api/dossiers?show=decided&on=2026-01-01", "on")]
     [InlineData("/api/permits/checks?limit=0", "limit")]
     [InlineData("/api/permits/reports?from=9999-12", "from")]
     [InlineData("/api/permits/reports?to=May", "to")]

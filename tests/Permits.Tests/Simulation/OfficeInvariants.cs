@@ -296,6 +296,14 @@ internal sealed class OfficeInvariants(OfficeWorld world)
         _facts["alerts"] = Describe(own);
         world.OwnAlerts = [.. own];
 
+        var record = dossier.IsSuccess ? dossier.Json["record"] : null;
+        Invariant.Agree(
+            "views: an accepted dossier without its last day is to correct",
+            "dossiers",
+            ("the list", (await world.Staff.ListAsync("/api/dossiers?toCorrect=true")).Count),
+            ("the dossier", record?.Text("state") is "closed" && record["ends"] is null ? 1 : 0)
+        );
+
         static string Describe(IEnumerable<JsonNode> alerts) =>
             string.Join(
                 ", ",

@@ -38,6 +38,10 @@ public sealed class PermitSimulationTests : SimulationTests
             [
                 "DELETE /api/permits/details/{id}",
             ],
+            ["The morning email changes no dossier, alert or permit. InstructorMailsTests covers its queue."] =
+            [
+                "InstructorMailService.SwitchInstructorMailsAsync",
+            ],
         };
 
     [Fact]

@@ -25,6 +25,7 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [InlineData("/api/print/statistics?by=member")]
     [InlineData("/api/print/statistics.csv?by=member")]
     [InlineData("/api/print/statistics.xlsx?by=member")]
+    [InlineData("/api/dossiers?search=Lovelace")]
     [InlineData("/api/dossiers/problems?search=Lovelace")]
     [InlineData("/api/alerts")]
     [InlineData("/api/alerts?search=Lovelace")]

@@ -15,6 +15,7 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.read              GET    /api/alerts
             permits.read              GET    /api/alerts.xlsx
             permits.write             PATCH  /api/alerts/{dossierId}/{code:int}
+            permits.read              GET    /api/dossiers
             permits.write             POST   /api/dossiers/import
             permits.read              GET    /api/dossiers/problems
             permits.write             DELETE /api/dossiers/{id}
@@ -66,6 +67,7 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.read              GET    /console/permits/alerts
             permits.read+permits.write GET    /console/permits/import
             permits.read              GET    /console/permits/overview
+            permits.read              GET    /console/permits/dossiers
             permits.lookup            GET    /console/permits/lookup
             permits.read              GET    /console/permits/options
             permits.read              GET    /console/permits/problems
