@@ -1,13 +1,10 @@
 namespace Actors.Api.StaffConsole.Permits;
 
-/// <summary>The display names of departments, alert causes and schedules on the permit pages.</summary>
+/// <summary>The display names of departments, filters and schedules on the permit pages.</summary>
 internal static class PermitTexts
 {
     public static string GetDepartmentName(this ConsoleState state, DossierGroup group) =>
         group.GetLabel(state.PageLanguage);
-
-    public static string DescribeAlertCause(this ConsoleState state, AlertCode code) =>
-        AlertTexts.GetTitle(code, state.PageLanguage);
 
     public static string GetFilterName(this Language language, PermitFilter filter) =>
         filter switch

@@ -19,12 +19,21 @@ public static class AlertTexts
             _ => throw new ArgumentOutOfRangeException(nameof(code), code, "There is no such alert."),
         };
 
-    /// <summary>Describes an alert's cause with a capital letter, for a heading or a cell.</summary>
-    public static string GetTitle(AlertCode code, Language language)
-    {
-        var cause = language.Translate(Describe(code));
-        return char.ToUpper(cause[0], language.Culture) + cause[1..];
-    }
+    /// <summary>Names an alert's cause briefly enough for one line of a list.</summary>
+    public static string GetTitle(AlertCode code, Language language) =>
+        code switch
+        {
+            AlertCode.StartMissing => language.P("alert", "First day missing"),
+            AlertCode.EndMissing => language.P("alert", "Last day missing"),
+            AlertCode.EndBeforeStart => language.P("alert", "Dates reversed"),
+            AlertCode.TooLong => language.P("alert", "Longer than 12 months"),
+            AlertCode.MessageAfterAcceptance => language.P("alert", "Message after acceptance"),
+            AlertCode.MessageAfterRefusal => language.P("alert", "Message after refusal"),
+            AlertCode.MessageAfterFiling => language.P("alert", "Message after dismissal"),
+            AlertCode.ReceivedTooLong => language.P("alert", "Under review for too long"),
+            AlertCode.InitiatedTooLong => language.P("alert", "Awaiting review for too long"),
+            _ => throw new ArgumentOutOfRangeException(nameof(code), code, "There is no such alert."),
+        };
 
     /// <summary>Describes how long a dossier or a message has waited, in whole days.</summary>
     public static string DescribeAge(TimeSpan age, Language language) =>

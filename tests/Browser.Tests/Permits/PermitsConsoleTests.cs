@@ -46,7 +46,7 @@ public sealed class PermitsConsoleTests
             "/console/permits/alerts",
             await office.CreateTokenAsync("permits.read")
         );
-        await Expect(reader.Row()).ToContainTextAsync(["permit start date missing", "more than 12 months"]);
+        await Expect(reader.Row()).ToContainTextAsync(["First day missing", "Longer than 12 months"]);
         await Expect(reader.Row().Locator("button")).ToHaveCountAsync(0);
         await reader.ClickAsync("Options");
         await reader.ClickAsync("Schedules");
@@ -171,8 +171,8 @@ public sealed class PermitsConsoleTests
 
         // After Enter is pressed, the focus stays on the button, which has turned into the undo button.
         var alert = desk.Row("123-378401");
-        await alert.GetByText("Marquer comme traitée").PressAsync("Enter");
-        await Expect(alert.GetByText("Marquer comme non traitée")).ToBeFocusedAsync();
+        await alert.GetByTitle("Marquer comme traitée").PressAsync("Enter");
+        await Expect(alert.GetByTitle("Marquer comme non traitée")).ToBeFocusedAsync();
         await desk.Page.Keyboard.PressAsync("Tab");
         await desk.Page.Keyboard.PressAsync("Enter");
         await desk.Page.Keyboard.PressAsync("Tab");

@@ -80,7 +80,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
             user: await host.SignInWithScopesAsync(PermitScopes.Read)
         );
 
-        page.ShouldHaveRow(key, "permit start date missing");
+        page.ShouldHaveRow(key, "First day missing");
         Assert.Empty(page.GetTexts("tbody button"));
         await page.ClickAsync("Options");
         await page.ClickAsync("Schedules");
