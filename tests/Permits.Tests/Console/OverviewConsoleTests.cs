@@ -19,6 +19,22 @@ public sealed class OverviewConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Overview_EachCount_LeadsToAsManyDossiers()
+    {
+        var month = await AddDossiersAsync("45", firstNumber: 450_001);
+        await using var page = await host.OpenPageAsync($"/console/permits/overview?period={month}&group=45");
+
+        var counts = page.GetLinks(".overview a").Where(link => link.Label.All(char.IsAsciiDigit)).ToList();
+
+        Assert.Equal(10, counts.Count);
+        foreach (var (count, href) in counts)
+        {
+            var list = await host.GetAsync(href.Replace("/console/permits", "/api", StringComparison.Ordinal));
+            Assert.Equal((href, count), (href, $"{list["total"]}"));
+        }
+    }
+
+    [Fact]
     public async Task Recipients_WithAMistake_AreRefusedAndThenSaved()
     {
         await using var page = await host.OpenPageAsync("/console/permits/options");

@@ -75,8 +75,7 @@ public sealed class GuardTests(CallGraph graph, TallyApi api) : IClassFixture<Ca
     {
         string[] exceptions =
         [
-            // These show example data, and have no service.
-            "GET /api/mails/{template}/preview",
+            // It shows example data, and has no service.
             "GET /api/mails/{template}/preview.txt",
         ];
 

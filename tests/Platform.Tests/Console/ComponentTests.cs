@@ -203,7 +203,7 @@ public sealed class ComponentTests(ConsoleHost host)
             chart.Add(x => x.Label, "Entries").Add(x => x.Bars, bars)
         );
 
-        Assert.Equal(["Mon: 1,200", "Wed: 3"], page.GetTexts("rect"));
+        Assert.Equal(["Mon: 1,200", "Wed: 3"], page.GetTexts("g:has(rect) > title"));
         Assert.Equal(["0", "300", "600", "900", "1,200"], page.GetTexts(".y-axis"));
         Assert.Equal(["1,200"], page.GetTexts(".value"));
     }

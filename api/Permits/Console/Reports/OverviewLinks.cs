@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.WebUtilities;
 
-namespace Actors.Api.StaffConsole.Permits;
+namespace Actors.Api.StaffConsole.Permits.Reports;
 
 /// <summary>The addresses to which the overview leads.</summary>
 internal static class OverviewLinks
