@@ -52,20 +52,23 @@ internal static class FigureMails
             return new(
                 language.Translate(metric.Label),
                 metric.Format(overview.Current, language),
-                change is { } percent ? $"{Metric.FormatChange(percent, language)} · {before}" : before
+                change is { } percent ? [before, Metric.FormatChange(percent, language)] : [before]
             );
         }
 
         void AddComparison(Metric total, ImmutableArray<Metric> parts)
         {
-            var now = overview.Period.IsMonth ? language.L("This month") : language.L("This week");
-            var before = overview.Period.IsMonth ? language.L("Month before") : language.L("Week before");
+            ImmutableArray<string> periods = overview.Period.IsMonth
+                ? [FormatMonth(overview.Current), FormatMonth(overview.Previous)]
+                : [language.L("This week"), language.L("Week before")];
             mail.AddTable(
-                new(language.Translate(total.Label), [now, before]),
+                new(language.Translate(total.Label), periods),
                 [.. parts.Select(part => CreateRow(language.Translate(part.Label), part))],
                 CreateRow(language.L("Total"), total)
             );
         }
+
+        string FormatMonth(Figures month) => month.From.ToString("MMMM", language.Culture);
 
         MailRow CreateRow(string label, Metric metric) =>
             new(label, [metric.Format(overview.Current, language), metric.Format(overview.Previous, language)]);

@@ -10,7 +10,7 @@ internal sealed class FigureSheets(Overview overview, Language language)
 {
     private const int LabelWidth = 36;
     private const int ValueWidth = 11;
-    private const int HeaderHeight = 32;
+    private const int HeaderHeight = 48;
 
     /// <summary>The parts of a total follow it, indented.</summary>
     private static readonly ImmutableArray<Metric> s_parts = [.. Metric.DecisionsByKind, .. Metric.BacklogByAge];
@@ -72,7 +72,7 @@ internal sealed class FigureSheets(Overview overview, Language language)
                 Workbook.TextStyle with
                 {
                     Font = new() { Bold = isBold },
-                    Alignment = new() { Indent = indent },
+                    Alignment = new() { Horizontal = HorizontalAlignment.Left, Indent = indent },
                 }
             )
         );

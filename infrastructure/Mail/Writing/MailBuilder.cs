@@ -134,20 +134,27 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
     {
         var rows = figures.Chunk(2).Select(pair => $"<tr>{string.Concat(pair.Select(RenderFigure))}</tr>\n");
         var title = heading is null ? "" : $"<p style=\"margin:24px 0 8px\"><b>{Encode(heading)}</b></p>";
-        var lines = figures.Select(figure =>
-            language.L("{label}: {value}", figure.Label, $"{figure.Value} ({figure.Remark})")
-        );
+        var lines = figures.Select(FormatFigure);
         return Add(
             string.Join('\n', heading is null ? lines : lines.Prepend(heading)),
             $"{title}<table role=\"presentation\" {TableAttributes}>\n{string.Concat(rows)}</table>"
         );
+
+        string FormatFigure(MailFigure figure)
+        {
+            var value = $"{figure.Value} ({string.Join(", ", figure.Remarks)})";
+            return language.L("{label}: {value}", figure.Label, value);
+        }
 
         string RenderFigure(MailFigure figure) =>
             $"""
                 <td width="50%" valign="top" style="padding:10px 12px;border:1px solid {Colours.Line}">
                 <div style="font-size:13px;color:{Colours.InkSoft}">{Encode(figure.Label)}</div>
                 <div style="font-size:26px;font-weight:600;line-height:1.25">{Encode(figure.Value)}</div>
-                <div style="font-size:13px;color:{Colours.InkSoft}">{Encode(figure.Remark)}</div></td>
+                <div style="font-size:13px;color:{Colours.InkSoft}">{string.Join(
+                    "<br>",
+                    figure.Remarks.Select(Encode)
+                )}</div></td>
                 """;
     }
 
@@ -164,7 +171,7 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
         var html = $"""
             <p style="margin:24px 0 0"><b>{Encode(heading.Label)}</b></p>
             <table {TableAttributes}>
-            <tr>{(isStacked ? "" : "<td></td>")}{string.Concat(columns)}</tr>
+            <tr>{(isStacked ? "" : "<td width=\"42%\"></td>")}{string.Concat(columns)}</tr>
             {string.Concat(rows.Select(row => RenderRow(row, weight: 400)))}{(
                 total is null ? "" : RenderRow(total, weight: 600)
             )}

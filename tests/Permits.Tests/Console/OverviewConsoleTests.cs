@@ -14,7 +14,7 @@ public sealed class OverviewConsoleTests(ConsoleHost host)
 
         var figures = page.GetTexts(".overview .figure")
             .Select(text => text.Replace(" ", "", StringComparison.Ordinal));
-        Assert.Equal(["Submitted3+200%before:1", "Decisions2before:0", "Backlog2+100%before:1"], figures.Take(3));
+        Assert.Equal(["Submitted3before:1+200%", "Decisions2before:0", "Backlog2before:1+100%"], figures.Take(3));
         Assert.Contains(("Download (XLSX)", $"/api/permits/reports/44/{month}/report.xlsx"), page.GetLinks("a.button"));
     }
 

@@ -165,7 +165,7 @@ public sealed class PermitMailsTests : IDisposable
         var mail = await Mails.ComposeDashboardAsync(PermitMailExamples.Week, Cancellation);
 
         var text = mail.Text.Replace('\u00a0', ' ');
-        Assert.Contains("Dépôts : 71 (+11 % · avant : 64)", text, StringComparison.Ordinal);
+        Assert.Contains("Dépôts : 71 (avant : 64, +11 %)", text, StringComparison.Ordinal);
         Assert.Contains("- Total – Dépôts : 71, Décisions : 63, Stock : 69", text, StringComparison.Ordinal);
         Assert.Contains("Cordialement,\nDREETS\n", text, StringComparison.Ordinal);
     }
