@@ -57,6 +57,7 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<OverviewBuilder>()
             .AddSingleton<FigureObserver>()
             .AddSingleton<DossierSynchronizer>()
+            .AddSingleton<SourceGaps>()
             .AddSingleton<DossierReader>()
             .AddSingleton<DossierLinkProvider>()
             .AddSingleton<InstructorMailSettings>()

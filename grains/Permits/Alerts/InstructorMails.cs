@@ -12,6 +12,7 @@ public sealed class InstructorMails(
     MailStore mails,
     SignalBus signals,
     DossierLinkProvider linkProvider,
+    SourceGaps gaps,
     OrganisationProvider organisation,
     WorkCalendar calendar,
     TimeProvider time
@@ -48,7 +49,8 @@ public sealed class InstructorMails(
             now,
             cancellationToken
         );
-        return toDo.Total == 0 ? null : Compose(address, toDo, await linkProvider.GetAsync(cancellationToken), now);
+        var links = await linkProvider.GetAsync(cancellationToken);
+        return toDo.Total == 0 ? null : Compose(address, toDo, links, await gaps.FindAsync(cancellationToken), now);
     }
 
     internal async Task<bool> IsEnabledAsync(CancellationToken cancellationToken) =>
@@ -87,7 +89,13 @@ public sealed class InstructorMails(
         $"{IdPrefix}{calendar.GetLocalDate(now):O}-{TextHash.ToHex(address)}";
 
     /// <remarks>It has neither names nor comments, because a mailbox is beyond the reach of an erasure.</remarks>
-    private OutgoingMail Compose(string address, ListPage<PermitAlert> toDo, DossierLinks links, DateTimeOffset now)
+    private OutgoingMail Compose(
+        string address,
+        ListPage<PermitAlert> toDo,
+        DossierLinks links,
+        DataGap? gap,
+        DateTimeOffset now
+    )
     {
         var profile = organisation.Current;
         var language = profile.DefaultLanguage;
@@ -97,6 +105,11 @@ public sealed class InstructorMails(
             .SetBanner(language.L("Your alerts"), title, day)
             .AddToPlainText($"{title}\n{day}")
             .AddText(language.L("These dossiers need your attention. Each is shown with how long it has waited."));
+        if (gap is not null)
+        {
+            mail.AddNotice(gap.DescribeForAlerts(language));
+        }
+
         foreach (var cause in toDo.Items.GroupBy(alert => alert.Code))
         {
             mail.AddList(AlertTexts.GetTitle(cause.Key, language), [.. cause.Select(ToLink)]);

@@ -7,6 +7,9 @@ namespace Actors.Permits;
 /// </param>
 public sealed record DataGap(DateTime? Since, bool IsSourceLate)
 {
+    public string DescribeForAlerts(Language language) =>
+        $"{Describe(language)} {language.L("Some of these dossiers may already have been dealt with.")}";
+
     public string Describe(Language language)
     {
         if (Since is not { } since)

@@ -9,10 +9,17 @@ public sealed class FigureObserver(
     FigureStore figures,
     AlertStore alerts,
     PermitRegister register,
+    SourceGaps gaps,
     WorkCalendar calendar,
     TimeProvider time
 )
 {
+    /// <summary>Recorded under the empty ID, in place of a number that would mislead.</summary>
+    private const long Unknown = -1;
+
+    /// <summary>Over a day, because an office may read its source only with the nightly alert check.</summary>
+    private static readonly TimeSpan s_maxSourceDelay = TimeSpan.FromHours(26);
+
     private DateOnly Today => calendar.GetLocalDate(time.GetUtcNow());
 
     internal async Task RecordAsync(CancellationToken cancellationToken)
@@ -20,12 +27,21 @@ public sealed class FigureObserver(
         // Before there are dossiers or permits, a zero would be compared with the figures of the first import.
         if (await register.HasDossiersAsync(cancellationToken))
         {
-            await RecordAsync(Measure.OpenAlerts, cancellationToken);
+            // Without news from the source, dossiers that have been decided there look stalled here.
+            var isStale = await gaps.FindAsync(time.GetUtcNow() - s_maxSourceDelay, cancellationToken) is not null;
+            var open = isStale
+                ? new Dictionary<string, long> { [""] = Unknown }
+                : await CountAsync(Measure.OpenAlerts, cancellationToken);
+            await RecordAsync(Measure.OpenAlerts, open, cancellationToken);
         }
 
         if (await register.HasOwnPermitAsync(cancellationToken))
         {
-            await RecordAsync(Measure.Expiring, cancellationToken);
+            await RecordAsync(
+                Measure.Expiring,
+                await CountAsync(Measure.Expiring, cancellationToken),
+                cancellationToken
+            );
         }
     }
 
@@ -42,14 +58,17 @@ public sealed class FigureObserver(
         }
 
         var observed = await figures.ReadObservedAsync(measure, day, cancellationToken);
-        return observed.Count == 0 ? null : observed;
+        return observed.GetValueOrDefault("", Unknown) is Unknown ? null : observed;
     }
 
-    private async Task RecordAsync(Measure measure, CancellationToken cancellationToken)
+    private async Task RecordAsync(
+        Measure measure,
+        IReadOnlyDictionary<string, long> counts,
+        CancellationToken cancellationToken
+    )
     {
         var today = Today;
         var recorded = await figures.ReadObservedAsync(measure, today, cancellationToken);
-        var counts = await CountAsync(measure, cancellationToken);
 
         // The empty ID always gets a row, which tells an observed zero from no observation.
         var changes = counts

@@ -26,7 +26,7 @@ public sealed record Figures(DateOnly From, DateOnly To)
     /// <summary>The median days from submission to decision, to a tenth, or null without a known delay.</summary>
     public double? MedianDays { get; init; }
 
-    /// <summary>The 90th percentile of those days, or null. Both are the delay of a dossier (nearest rank).</summary>
+    /// <summary>The 90th percentile of those days by nearest rank, or null.</summary>
     public double? NinetiethDays { get; init; }
 
     /// <summary>The alerts that were open at the end of the period, or null if they were not observed yet.</summary>

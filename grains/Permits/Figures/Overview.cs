@@ -25,6 +25,9 @@ public sealed record Overview(FigurePeriod Period, Figures Current, Figures Prev
     /// <summary>Whether the figures leave out erased or expired dossiers, because the period is not a month.</summary>
     public bool OmitsRemoved { get; init; }
 
+    /// <summary>Whether the figures count erased or expired dossiers, and so exceed the lists behind them.</summary>
+    public bool CountsRemoved { get; init; }
+
     /// <summary>Returns the sentences that say how the figures are counted.</summary>
     public IEnumerable<LocalizableText> ListDefinitions()
     {
@@ -56,6 +59,13 @@ public sealed record Overview(FigurePeriod Period, Figures Current, Figures Prev
         if (HasRegister && shown.Any(figures => figures.PredatesUpgrade))
         {
             yield return Translatable("* Incomplete: an earlier version of Actors did not count renewals and checks.");
+        }
+
+        if (CountsRemoved)
+        {
+            yield return Translatable(
+                "The figures include records that were erased or have expired, which are no longer listed."
+            );
         }
 
         if (OmitsRemoved)

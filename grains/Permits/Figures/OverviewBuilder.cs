@@ -7,15 +7,13 @@ public sealed class OverviewBuilder(
     DossierStore dossiers,
     ReportStore reports,
     DossierSynchronizer synchronizer,
+    SourceGaps gaps,
     WorkCalendar calendar,
     TimeProvider time
 )
 {
     private const int MonthCount = 12;
     private const int WeekDays = 7;
-
-    /// <summary>A running period has no gap if the source answered this recently. It is read every hour by default.</summary>
-    private static readonly TimeSpan s_sourceTolerance = TimeSpan.FromHours(3);
 
     /// <summary>A longer silence than a long weekend may mean that whatever feeds the source has stopped.</summary>
     private static readonly TimeSpan s_silenceTolerance = TimeSpan.FromDays(4);
@@ -57,7 +55,7 @@ public sealed class OverviewBuilder(
         await CountAsync(counts, group, hasRegister, cancellationToken);
 
         var sums = Array.ConvertAll(counts, count => count.Sum(counted, hasRegister));
-        var omitted = counts[0].Omitted.Union(counts[1].Omitted);
+        var omitted = counts[..2].Where(count => !count.Bounds.Period.IsMonth).SelectMany(count => count.WithRemoved);
         return new Overview(period, sums[0], sums[1])
         {
             Department = group is null ? null : chosen.FirstOrDefault() ?? new DossierGroup(group, ""),
@@ -66,6 +64,7 @@ public sealed class OverviewBuilder(
             HasDossiers = hasDossiers,
             HasRegister = hasRegister,
             Gap = hasDossiers ? await FindGapAsync(counts[0].Bounds, real.Count > 0, cancellationToken) : null,
+            CountsRemoved = period.IsMonth && counts[0].WithRemoved.Any(id => group is null || id == group),
             OmitsRemoved = omitted.Any(id => group is null || id == group),
         };
     }
@@ -133,22 +132,15 @@ public sealed class OverviewBuilder(
         CancellationToken cancellationToken
     )
     {
-        var now = time.GetUtcNow();
-        if (await synchronizer.HasSourceAsync(cancellationToken))
+        var gap = period.IsOver
+            ? await gaps.FindAsync(period.End, cancellationToken)
+            : await gaps.FindAsync(cancellationToken);
+        if (gap is not null)
         {
-            if (await synchronizer.FindReadUntilAsync(cancellationToken) is not { } readUntil)
-            {
-                return new(Since: null, IsSourceLate: true);
-            }
-
-            var needed = period.IsOver ? period.End : now - s_sourceTolerance;
-            if (readUntil < needed)
-            {
-                return new(calendar.Zone.ToLocalTime(readUntil), IsSourceLate: true);
-            }
+            return gap;
         }
 
-        var end = period.IsOver ? period.End : now;
+        var end = period.IsOver ? period.End : time.GetUtcNow();
         return
             hasRealDossiers
             && await figures.FindLastChangeAsync(cancellationToken) is { } last

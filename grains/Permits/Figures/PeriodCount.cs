@@ -14,8 +14,8 @@ internal sealed class PeriodCount(PeriodBounds bounds)
 
     public long? Expiring { get; set; }
 
-    /// <summary>The departments with removed records that may belong to the period, but are stored by month.</summary>
-    public HashSet<string> Omitted { get; } = new(StringComparer.Ordinal);
+    /// <summary>The departments with removed records in the months of the period. Only a whole month counts them.</summary>
+    public HashSet<string> WithRemoved { get; } = new(StringComparer.Ordinal);
 
     public void AddDossiers(string group, IEnumerable<DossierTimes> dossiers)
     {
@@ -76,8 +76,8 @@ internal sealed class PeriodCount(PeriodBounds bounds)
             Refused = sum.Get(Measure.Refused),
             Dismissed = sum.Get(Measure.Dismissed),
             BacklogByAge = [.. AgeBand.All.Select((_, band) => sum.Get(Measure.Backlog, band))],
-            MedianDays = sum.GetDelay(percent: 50),
-            NinetiethDays = sum.GetDelay(percent: 90),
+            MedianDays = sum.GetMedianDelay(),
+            NinetiethDays = sum.GetDelayOf(percent: 90),
             OpenAlerts = OpenAlerts is { } open ? groups.Sum(group => open.GetValueOrDefault(group)) : null,
             LacksRemovedDossiers = tallies.Exists(tally => tally.LacksRemovedDossiers),
         };
@@ -96,9 +96,9 @@ internal sealed class PeriodCount(PeriodBounds bounds)
 
     private void AddRemoved(string group, List<FigureTotal> totals)
     {
+        WithRemoved.Add(group);
         if (!bounds.Period.IsMonth)
         {
-            Omitted.Add(group);
             return;
         }
 

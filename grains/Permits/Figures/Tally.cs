@@ -18,20 +18,32 @@ internal sealed class Tally
 
     public long Get(Measure measure, int bucket = 0) => _amounts.GetValueOrDefault((measure, bucket));
 
-    /// <summary>Returns a nearest-rank percentile of the delays in days, or null if none is known.</summary>
-    public double? GetDelay(int percent)
+    /// <summary>Returns the median delay in days, as a spreadsheet computes it, or null if no delay is known.</summary>
+    public double? GetMedianDelay()
     {
-        var delays = Entries
+        var count = ListDelays().Sum(delay => delay.Amount);
+        var middle = (FindDelay(rank: (count + 1) / 2) + FindDelay(rank: (count / 2) + 1)) / 2.0;
+        return middle is { } tenths ? Math.Round(tenths, MidpointRounding.AwayFromZero) / 10 : null;
+    }
+
+    /// <summary>Returns the days within which this share of the dossiers was decided, or null if no delay is known.</summary>
+    public double? GetDelayOf(int percent) =>
+        FindDelay(rank: ((ListDelays().Sum(delay => delay.Amount) * percent) + 99) / 100) / 10.0;
+
+    private IEnumerable<(int Tenths, long Amount)> ListDelays() =>
+        Entries
             .Where(entry => entry is { Measure: Measure.Delay, Bucket: not FigureRules.NoDelay })
-            .OrderBy(entry => entry.Bucket)
-            .ToList();
-        var rank = ((delays.Sum(entry => entry.Amount) * percent) + 99) / 100;
-        foreach (var (_, tenths, amount) in delays)
+            .Select(entry => (entry.Bucket, entry.Amount));
+
+    /// <summary>Returns a delay in tenths of a day. The shortest has rank 1.</summary>
+    private int? FindDelay(long rank)
+    {
+        foreach (var (tenths, amount) in ListDelays().Order())
         {
             rank -= amount;
             if (rank <= 0)
             {
-                return tenths / 10.0;
+                return tenths;
             }
         }
 

@@ -83,7 +83,7 @@ internal static class FigureMails
             .SetBanner(language.L("Corrected monthly reports"), monthNames)
             .AddText(
                 language.L(
-                    "Dossiers arrived or changed after these reports were sent. Here are the decisions that were corrected. The attached workbooks have the new figures of all departments."
+                    "Dossiers arrived or changed after these reports were sent. Here are the corrected decisions. The new figures of all departments are attached, and the console has each department’s workbook."
                 )
             );
         ImmutableArray<string> headings =
@@ -112,7 +112,7 @@ internal static class FigureMails
         string Compare(int before, int after) =>
             before == after
                 ? language.FormatNumber(after)
-                : language.L("{after} (was {before})", language.FormatNumber(after), language.FormatNumber(before));
+                : language.L("{before} → {after}", language.FormatNumber(before), language.FormatNumber(after));
     }
 
     private static void AddDepartments(MailBuilder mail, Overview overview, Language language)

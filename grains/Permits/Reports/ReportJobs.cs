@@ -1,7 +1,7 @@
 namespace Actors.Permits;
 
 /// <summary>The scheduled jobs that compute and email reports. <see cref="PermitJobs"/> runs them.</summary>
-public sealed partial class ReportJobs(
+public sealed class ReportJobs(
     DossierSynchronizer synchronizer,
     DossierStore dossiers,
     ReportStore reports,
@@ -9,8 +9,7 @@ public sealed partial class ReportJobs(
     ReportCorrections corrections,
     IPermitMailer mails,
     IGrainFactory grains,
-    WorkCalendar calendar,
-    ILogger<ReportJobs> logger
+    WorkCalendar calendar
 )
 {
     private const int MaxCatchUpMonths = 12;
@@ -21,7 +20,7 @@ public sealed partial class ReportJobs(
         CancellationToken cancellationToken
     )
     {
-        var hasAnswered = await TrySyncAsync(cancellationToken);
+        var hasAnswered = await synchronizer.TrySyncAsync(cancellationToken);
 
         // Report the months from the last successful run up to last month, at most 12. Always include last month, even
         // if it was already reported, because its dossiers may have been corrected since.
@@ -99,21 +98,6 @@ public sealed partial class ReportJobs(
         return new(Done: 1);
     }
 
-    /// <summary>A report is due even if the source is down. It then says up to when its data goes.</summary>
-    private async Task<bool> TrySyncAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            await synchronizer.SyncAsync(cancellationToken);
-            return true;
-        }
-        catch (DossierSourceException exception)
-        {
-            LogSourceUnavailable(exception);
-            return false;
-        }
-    }
-
     /// <summary>
     /// Computes the reports of all departments for each month from <paramref name="from"/> (inclusive) to
     /// <paramref name="until"/> (exclusive).
@@ -158,7 +142,4 @@ public sealed partial class ReportJobs(
 
         return new(calls.GetCountOrThrow(), lacksRecipient ? RunNote.NoReportRecipient : null);
     }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The dossier source did not answer before the monthly reports.")]
-    private partial void LogSourceUnavailable(Exception exception);
 }

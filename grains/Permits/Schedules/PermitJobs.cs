@@ -105,6 +105,12 @@ public sealed class PermitJobs(
         CancellationToken cancellationToken
     )
     {
+        // After downtime, all jobs are due at once, and these would email what was true before it.
+        if (job is MailAlertsJob or CorrectReportsJob or MailDashboardJob or MailInstructorsJob)
+        {
+            await synchronizer.TrySyncAsync(cancellationToken);
+        }
+
         var today = calendar.GetLocalDate(now);
         var month = calendar.GetFirstDayOfMonth(now);
         return job switch

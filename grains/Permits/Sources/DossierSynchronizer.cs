@@ -1,11 +1,12 @@
 namespace Actors.Permits;
 
 /// <summary>Synchronizes dossiers from the source in effect, and keeps its cursor.</summary>
-public sealed class DossierSynchronizer(
+public sealed partial class DossierSynchronizer(
     IDossierSourceProvider sources,
     DossierSourceStore store,
     IOptions<PermitOptions> options,
-    TimeProvider time
+    TimeProvider time,
+    ILogger<DossierSynchronizer> logger
 )
 {
     internal async Task<bool> HasSourceAsync(CancellationToken cancellationToken) =>
@@ -25,6 +26,21 @@ public sealed class DossierSynchronizer(
 
         var mapping = await store.ReadMappingAsync(cancellationToken);
         return await store.FindReadUntilAsync(ComputeFingerprint(source, mapping), cancellationToken);
+    }
+
+    /// <summary>Reads the changes for an email that is due even if the source is down. Returns whether it answered.</summary>
+    internal async Task<bool> TrySyncAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await SyncAsync(cancellationToken);
+            return true;
+        }
+        catch (DossierSourceException exception)
+        {
+            LogSourceUnavailable(exception);
+            return false;
+        }
     }
 
     /// <summary>
@@ -84,4 +100,10 @@ public sealed class DossierSynchronizer(
         };
         return Convert.ToHexStringLower(SHA256.HashData(DossierCodec.Encode(settings)));
     }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The dossier source did not answer. The stored dossiers are used."
+    )]
+    private partial void LogSourceUnavailable(Exception exception);
 }

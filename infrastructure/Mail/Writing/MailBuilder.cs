@@ -19,7 +19,7 @@ public sealed class MailBuilder(OrganisationProfile organisation, Language langu
         $"width=\"100%\" style=\"margin-bottom:12px;border-collapse:collapse;font-family:{FontFamily};font-size:14px\"";
 
     /// <summary>With more columns, a row's label takes a line of its own, so that the table fits a phone.</summary>
-    private const int MaxColumnsBesideLabel = 3;
+    private const int MaxColumnsBesideLabel = 2;
 
     private readonly List<string> _paragraphs = [];
     private readonly StringBuilder _html = new();

@@ -70,10 +70,11 @@ public sealed class FigureTests
         await using var world = await StartWithReportAsync();
 
         world.DossierSource.Identity = "another";
+        world.DossierSource.OnSync = _ => throw new DossierSourceException("The first import was interrupted.");
         await SaveAsync(world, 100_002, s_december);
         await world.RunScheduleAsync(PermitJobs.CorrectReportsJob);
         await SaveAsync(world, 100_003, s_december);
-        await world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
+        world.DossierSource.OnSync = _ => Task.FromResult(1L);
         await world.RunScheduleAsync(PermitJobs.CorrectReportsJob);
 
         Assert.Empty(world.Mails.CorrectionMailIds);
@@ -104,6 +105,7 @@ public sealed class FigureTests
         Assert.Equal(PermitSample.ToJson(before.Months[..^1]), PermitSample.ToJson(after.Months[..^1]));
         Assert.Equal((1, 0), (before.Current.Backlog, after.Current.Backlog));
         Assert.Empty(world.Mails.CorrectionMailIds);
+        Assert.True((await BuildAsync(world, "2025-12")).CountsRemoved);
         Assert.True((await BuildAsync(world, "2025-12-08..2025-12-14")).OmitsRemoved);
     }
 
@@ -142,6 +144,40 @@ public sealed class FigureTests
         var gap = (await BuildAsync(world, "2026-01")).Gap!;
         Assert.Equal((new DateTime(2026, 1, 5), true), (gap.Since!.Value.Date, gap.IsSourceLate));
         Assert.NotEqual(true, (await BuildAsync(world, "2025-12")).Gap?.IsSourceLate);
+    }
+
+    [Theory]
+    [InlineData(PermitJobs.MailDashboardJob)]
+    [InlineData(PermitJobs.MailAlertsJob)]
+    [InlineData(PermitJobs.MailInstructorsJob)]
+    [InlineData(PermitJobs.CorrectReportsJob)]
+    public async Task JobThatEmails_ReadsTheSourceFirst(string job)
+    {
+        await using var world = await PermitWorld.StartAsync();
+        var reads = 0;
+        world.DossierSource.OnSync = _ => Task.FromResult<long>(Interlocked.Increment(ref reads));
+
+        await world.RunScheduleAsync(job);
+
+        Assert.Equal(1, reads);
+    }
+
+    [Fact]
+    public async Task OpenAlerts_OfADayWithoutTheSource_StayUnknown()
+    {
+        await using var world = await StartWithReportAsync();
+        var observer = world.Cluster.Services.GetRequiredService<FigureObserver>();
+        await observer.RecordAsync(Cancellation);
+        world.DossierSource.OnSync = _ => throw new DossierSourceException("Kinto is down.");
+        world.Advance(TimeSpan.FromDays(2));
+        await observer.RecordAsync(Cancellation);
+
+        world.Advance(TimeSpan.FromDays(1));
+        world.DossierSource.OnSync = _ => Task.FromResult(0L);
+        await world.RunScheduleAsync(PermitJobs.MailDashboardJob);
+
+        Assert.Equal(0, (await BuildAsync(world, "2026-01-05..2026-01-05")).Current.OpenAlerts);
+        Assert.Null((await BuildAsync(world, "2026-01-07..2026-01-07")).Current.OpenAlerts);
     }
 
     [Fact]

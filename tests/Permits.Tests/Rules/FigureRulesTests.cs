@@ -55,6 +55,19 @@ public sealed class FigureRulesTests
     }
 
     [Fact]
+    public void Sum_OfAnEvenNumberOfDossiers_HasTheMedianOfASpreadsheet()
+    {
+        int[] days = [6, 9, 15, 18];
+
+        var april = Count(
+            "2026-04",
+            [.. days.Select(delay => Create("2026-04-01T09:00+02", $"2026-04-{1 + delay:00}T09:00+02"))]
+        );
+
+        Assert.Equal((12, 18), (april.MedianDays, april.NinetiethDays));
+    }
+
+    [Fact]
     public void Count_DecisionWithoutAnEarlierSubmission_HasNoDelay()
     {
         var reversed = Create("2026-04-09T09:00+02", "2026-04-02T09:00+02");

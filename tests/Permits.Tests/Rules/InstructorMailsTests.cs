@@ -30,6 +30,17 @@ public sealed class InstructorMailsTests
             Outbox.Store,
             new(),
             new(_stores.GetRequiredService<DossierSourceStore>(), _options),
+            new(
+                new(
+                    new Grains.ScriptedDossierSource(),
+                    _stores.GetRequiredService<DossierSourceStore>(),
+                    _options,
+                    _time,
+                    Microsoft.Extensions.Logging.Abstractions.NullLogger<DossierSynchronizer>.Instance
+                ),
+                AlertRuleSamples.CreateCalendar(),
+                _time
+            ),
             OrganisationProvider.Fixed(
                 new() { DefaultLanguage = Language.English, PublicUrl = "https://office.example" }
             ),
@@ -44,6 +55,19 @@ public sealed class InstructorMailsTests
 
         Assert.Equal(new(Done: 0, RunNote.InstructorMailsOff), await Mails.QueueAsync(Now, Cancellation));
         Assert.Empty(await ClaimAsync());
+    }
+
+    [Fact]
+    public async Task Review_WhileTheSourceIsLate_SaysSo()
+    {
+        _options.Value.Source = new("http://kinto.invalid");
+        await AddAsync(1, [Ann]);
+        await Settings.SaveAsync(isEnabled: true, Cancellation);
+        await Mails.QueueAsync(Now, Cancellation);
+
+        var mail = await Mails.ReviewAsync(Assert.Single(await ClaimAsync()), Cancellation);
+
+        Assert.Contains("may already have been dealt with", mail!.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -207,7 +207,7 @@ public sealed class PermitMailsTests : IDisposable
         Assert.Equal(1, await SendDueMailsAsync(server));
 
         var mail = await server.WaitForNextMailAsync();
-        Assert.Contains("294 (au lieu de 255)", (string)mail["text"]!, StringComparison.Ordinal);
+        Assert.Contains("255 → 294", (string)mail["text"]!, StringComparison.Ordinal);
         Assert.Equal("WIF_2025-12.xlsx", (string?)Assert.Single(mail["attachments"]!.AsArray())!["name"]);
     }
 
