@@ -50,7 +50,7 @@ internal static class JobEndpoints
         files
             .MapDelete("job", CancelAsync)
             .WithName("cancelPrint")
-            .WithSummary("Cancels all waiting jobs with this file. Answers 409 if a terminal has already received one.")
+            .WithSummary("Cancels all waiting jobs with this file. Answers 409 if one has already begun.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status409Conflict);

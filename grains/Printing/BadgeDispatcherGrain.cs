@@ -80,7 +80,7 @@ internal sealed partial class BadgeDispatcherGrain(
 
     private async Task ReadLogAsync()
     {
-        var oldestDue = LogPositionCounter.GetPositionAt(time.GetUtcNow() - BadgeJob.MaxWait);
+        var oldestDue = LogPositionCounter.GetPositionAt(time.GetUtcNow() - TerminalQueueRules.MaxWait);
         foreach (var (campaign, end) in await jobs.ListLogEndsAsync(_stopping))
         {
             var cursor = _cursors.GetValueOrDefault(campaign, oldestDue);
@@ -122,7 +122,7 @@ internal sealed partial class BadgeDispatcherGrain(
         {
             foreach (var job in await jobs.ListPendingAsync(terminal, _stopping))
             {
-                var isDue = time.GetUtcNow() - job.RequestedAt <= BadgeJob.MaxWait;
+                var isDue = time.GetUtcNow() - job.RequestedAt <= TerminalQueueRules.MaxWait;
                 var grain = GrainFactory.GetTerminalGrain(terminal);
                 if (isDue && await grain.QueueJobAsync(job.ToCommand()) is QueueStatus.Full)
                 {

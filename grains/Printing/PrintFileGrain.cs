@@ -113,6 +113,7 @@ internal sealed class PrintFileGrain(
         var hasOtherOptions = file.TakenOptions != effective.File.Options;
         if (hasOtherOptions || file.Terminal != terminal || now - file.TakenAt >= s_deduplicationWindow)
         {
+            await CancelReplacedJobsAsync(file.Id);
             var print = new PrintLogEntry(
                 Guid.NewGuid(),
                 file.Id,
@@ -155,7 +156,16 @@ internal sealed class PrintFileGrain(
             await fileList.SetProgressAsync([FileProgress.From(print)], CancellationToken.None);
         }
 
+        await GrainFactory.GetTerminalGrain(terminal).AllowDownloadAsync(file.StoredName);
         return new(IsInQuota: true, EffectivePrint.For(_file!.ToFileInfo(Pin), printer).File);
+    }
+
+    public Task CancelReplacedJobsAsync(Guid file)
+    {
+        var terminals = _file?.Id == file ? _file.GetJobTerminals() : [];
+        return Task.WhenAll(
+            terminals.Select(id => GrainFactory.GetTerminalGrain(id).CancelReplacedJobsAsync(file, job: null))
+        );
     }
 
     public async Task<bool> RecordJobAsync(Guid file, PrintJobLocation job)

@@ -41,7 +41,8 @@ internal sealed partial class PrintSubmissionGrain(
 
     public async Task<PrintSubmissionOutcome> SubmitAsync(QueuePrintJob command)
     {
-        if (await Terminal.GetJobAsync(command.Id) is not null)
+        var known = await Terminal.CheckJobAsync(command);
+        if (known is QueueStatus.Queued)
         {
             // This is a retry of a job that was already queued. Do not reserve its sheets again: if the job has ended,
             // nothing would remove the new reservation.
@@ -49,6 +50,15 @@ internal sealed partial class PrintSubmissionGrain(
             return new(QueueStatus.Queued, ExceededQuota: null);
         }
 
+        if (known is { } rejection)
+        {
+            return new(rejection, ExceededQuota: null);
+        }
+
+        // Cancel first, so that no crash leaves two jobs for one wish, and the sheets of the old job are free again.
+        await Task.WhenAll(
+            command.Files.Select(file => GrainFactory.GetPrintFileGrain(file.Pin).CancelReplacedJobsAsync(file.File))
+        );
         await StorePendingSubmissionAsync(command);
         PrintSubmissionOutcome outcome;
         try
@@ -179,15 +189,26 @@ internal sealed partial class PrintSubmissionGrain(
         await Task.WhenAll(command.Files.Select(file => RecordJobUnlessFileHasNewerAsync(file, job)));
     }
 
-    /// <summary>Records a job as a file's latest job, unless the file already has that job or a newer one.</summary>
+    /// <summary>
+    /// Records a job as a file's latest job. If the file was printed again while it did not know of this job, cancels
+    /// the job instead, unless it has begun.
+    /// </summary>
     private async Task RecordJobUnlessFileHasNewerAsync(QueuedFile file, PrintJobInfo job)
     {
         var current = await GrainFactory.GetPrintFileGrain(file.Pin).GetAsync();
-        if (current is { Job: { } bound } && current.Id == file.File)
+        if (current?.Id == file.File)
         {
-            var boundJob = await GrainFactory.GetTerminalGrain(bound.Terminal).GetJobAsync(bound.Job);
-            if (boundJob is not null && boundJob.QueuedAt >= job.QueuedAt)
+            if (current.Job?.Job == job.Id)
             {
+                return;
+            }
+
+            var boundJob = current.Job is { } bound
+                ? await GrainFactory.GetTerminalGrain(bound.Terminal).GetJobAsync(bound.Job)
+                : null;
+            if (boundJob?.QueuedAt >= job.QueuedAt || current.TakenAt > job.QueuedAt)
+            {
+                await Terminal.CancelReplacedJobsAsync(file.File, job.Id);
                 return;
             }
         }

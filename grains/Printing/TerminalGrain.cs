@@ -27,6 +27,7 @@ internal sealed partial class TerminalGrain(
     private readonly TerminalLease _lease = new(time);
     private IGrainTimer? _rotationTimer;
     private IGrainTimer? _cleanupTimer;
+    private IGrainTimer? _deadlineTimer;
 
     /// <summary>The interval at which jobs and commands are resent until the terminal confirms receipt.</summary>
     private static readonly TimeSpan s_redeliveryInterval = TimeSpan.FromSeconds(30);
@@ -37,12 +38,20 @@ internal sealed partial class TerminalGrain(
     /// </summary>
     private static readonly TimeSpan s_cleanupDelay = TimeSpan.FromSeconds(1);
 
+    /// <summary>How often waiting jobs are checked. A delivery checks them too, so nothing late is ever printed.</summary>
+    private static readonly TimeSpan s_deadlineInterval = TimeSpan.FromSeconds(15);
+
     private string Id => this.GetId();
+
+    private bool HasWaitingJobs => _terminal.Items.Any(job => !job.ListWaitingFiles().IsEmpty);
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
         _terminal = state.RecordExists ? state.State.WithInitializedArrays() : TerminalState.Empty;
-        return Task.CompletedTask;
+        WatchDeadlines();
+
+        // After a crash, the first answer must not call an overdue job waiting.
+        return CheckDeadlinesAsync();
     }
 
     public Task<TerminalInfo> GetAsync() =>
@@ -87,7 +96,7 @@ internal sealed partial class TerminalGrain(
             await other.Observer.OnPushAsync(new ConnectionReplacedPush());
         }
 
-        await CancelJobsAsync(job => !job.IsTaken && job.IsOverdueBadge(time.GetUtcNow()));
+        await CancelOverdueJobsAsync(isOffline: !_lease.IsConnected);
         var next = await WithNextQrTokenAsync(_terminal.Connect(command.Abilities, time.GetUtcNow()));
         await StoreAndPropagateAsync(next);
 
@@ -173,6 +182,9 @@ internal sealed partial class TerminalGrain(
         return true;
     }
 
+    public Task<QueueStatus?> CheckJobAsync(QueuePrintJob command) =>
+        Task.FromResult(Check(new TerminalQueueItem(command.Id, command.Files, Command: null), command.Token));
+
     public Task<QueueStatus> QueueJobAsync(QueuePrintJob command) =>
         EnqueueAsync(new TerminalQueueItem(command.Id, command.Files, Command: null), command.Token);
 
@@ -189,14 +201,28 @@ internal sealed partial class TerminalGrain(
             return TerminalQueueRules.GetCancelStatus(_terminal.FindEndedJob(job));
         }
 
-        // It is too late to cancel once the terminal has the job.
-        if (found.IsTaken || _lease.MayBeAtPrintApiTerminal(found))
+        if (found.HasBegun())
         {
             return CancelStatus.Taken;
         }
 
-        await CancelAsync(_terminal, found);
+        await CancelAsync(found);
         return CancelStatus.Cancelled;
+    }
+
+    public Task CancelReplacedJobsAsync(Guid file, Guid? job) =>
+        CancelJobsAsync(
+            item =>
+                (job is null || item.Item.Id == job) && item.ListWaitingFiles().Any(waiting => waiting.File == file),
+            CancelReasons.Replaced
+        );
+
+    public async Task AllowDownloadAsync(string storedName)
+    {
+        if (_terminal.IsWithdrawn(storedName))
+        {
+            await StoreAsync(_terminal.RemoveWithdrawn(storedName));
+        }
     }
 
     public async Task<bool> ForceCancelJobAsync(Guid job)
@@ -207,7 +233,7 @@ internal sealed partial class TerminalGrain(
             return _terminal.FindEndedJob(job) is { Progress.State: PrintState.Cancelled };
         }
 
-        await CancelAsync(_terminal, found);
+        await CancelAsync(found);
         return true;
     }
 
@@ -227,7 +253,7 @@ internal sealed partial class TerminalGrain(
 
     public async Task<bool> AcknowledgeAsync(Guid connection, Guid item)
     {
-        await WithdrawExpiredFilesAsync();
+        await CancelOverdueJobsAsync();
         if (_lease.Connection?.Id != connection || _terminal.FindQueuedItem(item) is not { } found)
         {
             return false;
@@ -238,18 +264,13 @@ internal sealed partial class TerminalGrain(
             return true;
         }
 
-        if (found.IsOverdueBadge(time.GetUtcNow()))
-        {
-            await CancelAsync(_terminal, found);
-            return false;
-        }
-
         await StoreAndPropagateAsync(_terminal.Acknowledge(found, time.GetUtcNow()));
         return true;
     }
 
     public async Task<bool> TryMarkFileDownloadedAsync(string storedName)
     {
+        await CancelOverdueJobsAsync();
         if (_terminal.FindJobAwaitingDownload(storedName) is not var (item, file))
         {
             return !_terminal.IsWithdrawn(storedName);
@@ -294,7 +315,7 @@ internal sealed partial class TerminalGrain(
             await sheets.ChargeAsync(Id, job.GetPrintedFiles());
             await StoreAndPropagateAsync(reported.FinishItem(job));
         }
-        else if (progress.State != found.Progress.State || hasPrinterChanged)
+        else if (progress.State != found.Progress.State || job.HasBegun() != found.HasBegun() || hasPrinterChanged)
         {
             await StoreAndPropagateAsync(reported.ReplaceItem(job));
         }
@@ -323,6 +344,7 @@ internal sealed partial class TerminalGrain(
             await StoreAndPropagateAsync(withoutUnreported);
         }
 
+        await CheckDeadlinesAsync();
         await CancelJobsAsync(job => job.QueuedAt < queuedBefore);
         if (_lease.IsConnected)
         {
@@ -341,7 +363,7 @@ internal sealed partial class TerminalGrain(
     {
         foreach (var item in _terminal.Items)
         {
-            await CancelAsync(_terminal, item);
+            await CancelAsync(item);
         }
 
         await StoreAndPropagateAsync(_terminal with { IsRemoved = true });
@@ -366,6 +388,7 @@ internal sealed partial class TerminalGrain(
         }
 
         _terminal = next;
+        WatchDeadlines();
     }
 
     /// <summary>Stores the state, releases the reserved sheets of finished prints, and updates the lists.</summary>
@@ -407,22 +430,21 @@ internal sealed partial class TerminalGrain(
         _cleanupTimer = null;
     }
 
+    private QueueStatus? Check(TerminalQueueItem item, string? token) =>
+        _terminal.IsQueuedOrEnded(item.Id)
+            ? QueueStatus.Queued
+            : TerminalQueueRules.Reject(_terminal, item, token, options.Value.MaxWaiting, time.GetUtcNow());
+
     /// <param name="token">The QR token that the user scanned, which the job uses up, or null.</param>
     private async Task<QueueStatus> EnqueueAsync(TerminalQueueItem item, string? token)
     {
-        if (_terminal.IsQueuedOrEnded(item.Id))
+        if (Check(item, token) is { } answer)
         {
-            return QueueStatus.Queued;
-        }
-
-        var now = time.GetUtcNow();
-        if (TerminalQueueRules.Reject(_terminal, item, token, options.Value.MaxWaiting, now) is { } rejection)
-        {
-            return rejection;
+            return answer;
         }
 
         // A badge must not replace the QR token that a visitor may be scanning.
-        var next = _terminal.Enqueue(item, now).InvalidateToken(token);
+        var next = _terminal.Enqueue(item, time.GetUtcNow()).InvalidateToken(token);
         await StoreAsync(_lease.IsConnected && !BadgeJob.IsBadge(item) ? await WithNextQrTokenAsync(next) : next);
 
         if (item.Command is { } command)
@@ -441,7 +463,7 @@ internal sealed partial class TerminalGrain(
 
     private async Task PushPendingItemsAsync(QrToken? token = null)
     {
-        await WithdrawExpiredFilesAsync();
+        await CancelOverdueJobsAsync();
         var now = time.GetUtcNow();
         if (
             _lease.Active is { } connection
@@ -453,21 +475,20 @@ internal sealed partial class TerminalGrain(
         }
     }
 
-    /// <param name="basis">The state in which to cancel the job. One write stores both.</param>
-    private async Task CancelAsync(TerminalState basis, StoredQueueItem job)
+    private async Task CancelAsync(StoredQueueItem job, string? reason = null)
     {
-        await StoreAndPropagateAsync(basis.Cancel(job));
-        if (_lease.Active is { } connection)
+        await StoreAndPropagateAsync(_terminal.Cancel(job, reason, time.GetUtcNow()));
+        if (_lease.Connection is { } connection)
         {
             await connection.Observer.OnPushAsync(new JobCancelledPush(job.Item.Id));
         }
     }
 
-    private async Task CancelJobsAsync(Func<StoredQueueItem, bool> shouldCancel)
+    private async Task CancelJobsAsync(Func<StoredQueueItem, bool> shouldCancel, string? reason = null)
     {
         foreach (var job in _terminal.Items.Where(item => item.Item.Command is null && shouldCancel(item)))
         {
-            await CancelAsync(_terminal, job);
+            await CancelAsync(job, reason);
         }
     }
 
@@ -485,22 +506,57 @@ internal sealed partial class TerminalGrain(
                 continue;
             }
 
-            var mayBePrinting = _lease.MayBeAtPrintApiTerminal(job);
-            var next = mayBePrinting ? _terminal.AddWithdrawn(withdrawn, time.GetUtcNow()) : _terminal;
-            if (mayBePrinting && withdrawn.Length < job.Item.Files.Length)
+            if (_lease.MayBeAtPrintApiTerminal(job) && withdrawn.Length < job.Item.Files.Length)
             {
-                await StoreAndPropagateAsync(next.RemoveFiles(job, withdrawn));
+                await StoreAndPropagateAsync(
+                    _terminal.AddWithdrawn(withdrawn, time.GetUtcNow()).RemoveFiles(job, withdrawn)
+                );
             }
             else
             {
-                await CancelAsync(next, job);
+                await CancelAsync(job);
             }
         }
     }
 
-    /// <remarks>Expired files are deleted only hourly, so every delivery has to check for them.</remarks>
-    private Task WithdrawExpiredFilesAsync() =>
-        WithdrawFilesAsync(TerminalQueueRules.ListExpiredFiles(_terminal, time.GetUtcNow()));
+    /// <summary>Cancels the jobs whose senders have left, and withdraws expired files, which are deleted only hourly.</summary>
+    private async Task CancelOverdueJobsAsync(bool isOffline = false)
+    {
+        var now = time.GetUtcNow();
+        DateTimeOffset? offlineSince = isOffline ? _terminal.SeenAt ?? DateTimeOffset.MinValue : null;
+        foreach (var job in _terminal.Items)
+        {
+            if (TerminalQueueRules.FindOverdueReason(job, offlineSince, now) is { } reason)
+            {
+                await CancelAsync(job, reason);
+            }
+        }
+
+        await WithdrawFilesAsync(TerminalQueueRules.ListExpiredFiles(_terminal, now));
+    }
+
+    /// <remarks>After a crash, the next call restarts the timer, at the latest that of the hourly clean-up.</remarks>
+    private void WatchDeadlines()
+    {
+        if (_deadlineTimer is null && HasWaitingJobs)
+        {
+            _deadlineTimer = this.RegisterGrainTimer(
+                CheckDeadlinesAsync,
+                new GrainTimerCreationOptions(s_deadlineInterval, s_deadlineInterval) { KeepAlive = true }
+            );
+        }
+    }
+
+    private async Task CheckDeadlinesAsync()
+    {
+        // A lease that has run out may still be renewed, which would prove that the terminal was never offline.
+        await CancelOverdueJobsAsync(isOffline: _lease.Connection is null);
+        if (!HasWaitingJobs)
+        {
+            _deadlineTimer?.Dispose();
+            _deadlineTimer = null;
+        }
+    }
 
     private async Task RotateQrTokenAsync()
     {

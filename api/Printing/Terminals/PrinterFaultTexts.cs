@@ -1,6 +1,6 @@
 namespace Actors.Api.Printing;
 
-/// <summary>The names that staff see for the reasons that terminals report.</summary>
+/// <summary>The names that staff see for why a job has stopped, failed or been cancelled.</summary>
 internal static class PrinterFaultTexts
 {
     /// <summary>Returns the name of a reason, or null if the reason is unknown.</summary>
@@ -22,6 +22,9 @@ internal static class PrinterFaultTexts
             "file-missing" => Translatable("file could not be fetched"),
             "file-unreadable" => Translatable("file unreadable"),
             "pages-missing" => Translatable("file lacks these pages"),
+            CancelReasons.TerminalOffline => Translatable("terminal was offline"),
+            CancelReasons.TimedOut => Translatable("did not begin in time"),
+            CancelReasons.Replaced => Translatable("sent again"),
             _ => null,
         };
 }

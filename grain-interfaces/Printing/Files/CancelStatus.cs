@@ -7,7 +7,7 @@ public enum CancelStatus
     /// <summary>The job was cancelled by this call or an earlier one.</summary>
     Cancelled = 0,
 
-    /// <summary>The terminal has already received the job.</summary>
+    /// <summary>The job has already begun.</summary>
     Taken = 1,
 
     /// <summary>The job does not exist or is no longer in the terminal's history.</summary>

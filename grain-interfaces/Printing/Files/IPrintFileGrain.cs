@@ -25,9 +25,16 @@ public interface IPrintFileGrain : IGrainWithStringKey
     Task<PrintFileOutcome> ChangeAsync(PrintOptionsChange change);
 
     /// <summary>Returns the file to a terminal at which the PIN was entered. The file then counts as printed.</summary>
-    /// <remarks>Calls from the same terminal within one minute count as one print if the options match.</remarks>
+    /// <remarks>
+    /// Calls from the same terminal within one minute count as one print if the options match. A new print cancels the
+    /// jobs in which the file has not begun.
+    /// </remarks>
     [Alias("take"), Idempotent]
     Task<FetchByPinOutcome> FetchForPrintingAsync(string terminal);
+
+    /// <summary>Cancels the jobs in which this file has not begun, at all terminals. Call it before a new job is queued.</summary>
+    [Alias("replace-jobs"), Idempotent]
+    Task CancelReplacedJobsAsync(Guid file);
 
     /// <summary>Records which job, at which terminal, prints this file. Call it after the job is queued.</summary>
     /// <returns>
@@ -39,7 +46,7 @@ public interface IPrintFileGrain : IGrainWithStringKey
     /// <summary>
     /// Cancels the file's unfinished jobs at all terminals. A job that goes on printing becomes the file's latest job.
     /// </summary>
-    /// <param name="force">Whether to also cancel the jobs that a terminal has already received.</param>
+    /// <param name="force">Whether to also cancel the jobs that have begun.</param>
     /// <returns><see cref="CancelStatus.Cancelled"/> only if no job goes on printing.</returns>
     [Alias("cancel-jobs"), Idempotent]
     Task<CancelStatus> CancelJobsAsync(bool force);

@@ -28,7 +28,7 @@ public enum PrintState
     Unknown = 6,
 
     /// <summary>
-    /// The job was cancelled. Members can cancel until the terminal receives the job. Staff can cancel later too.
+    /// The job was cancelled: by its sender before it had begun, by staff, or for one of <see cref="CancelReasons"/>.
     /// </summary>
     Cancelled = 7,
 }

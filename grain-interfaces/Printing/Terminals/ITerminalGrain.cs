@@ -6,7 +6,8 @@ namespace Actors.Printing;
 /// </summary>
 /// <remarks>
 /// A print-api terminal receives jobs and commands without IDs, and sends no
-/// acknowledgements or progress reports.
+/// acknowledgements or progress reports. A job that does not begin while its sender can be expected at the terminal is
+/// cancelled (ADR 178).
 /// </remarks>
 [Alias("actors.printing.terminal")]
 public interface ITerminalGrain : IGrainWithStringKey
@@ -55,6 +56,12 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("claim"), Idempotent]
     Task<bool> ExchangeQrTokenForClaimAsync(string token, string claim, TimeSpan lifetime);
 
+    /// <summary>
+    /// Returns <see cref="QueueStatus.Queued"/> if the job is already known, why it would be rejected, or else null.
+    /// </summary>
+    [Alias("check-job"), Idempotent, ReadOnly]
+    Task<QueueStatus?> CheckJobAsync(QueuePrintJob command);
+
     /// <summary>Queues a print job and invalidates the QR token that the user scanned. Idempotent by job ID.</summary>
     [Alias("print"), Idempotent]
     Task<QueueStatus> QueueJobAsync(QueuePrintJob command);
@@ -67,9 +74,18 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("get-job"), Idempotent, ReadOnly]
     Task<PrintJobInfo?> GetJobAsync(Guid job);
 
-    /// <summary>Cancels a job with all its files, unless the terminal has already received it.</summary>
+    /// <summary>Cancels a job with all its files, unless it has begun.</summary>
     [Alias("cancel"), AtMostOnce]
     Task<CancelStatus> CancelJobAsync(Guid job);
+
+    /// <summary>Cancels the jobs in which a file has not begun, because the file is being printed again.</summary>
+    /// <param name="job">The only job to consider, or null for all.</param>
+    [Alias("replace-jobs"), Idempotent]
+    Task CancelReplacedJobsAsync(Guid file, Guid? job);
+
+    /// <summary>Lets the terminal download a file that it has fetched by PIN, although a job with it was cancelled.</summary>
+    [Alias("allow-download"), Idempotent]
+    Task AllowDownloadAsync(string storedName);
 
     /// <summary>
     /// Cancels a job, even if the terminal has received it. If the terminal prints it anyway, the owner is not charged.
@@ -111,7 +127,7 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// as printed.
     /// </summary>
     /// <returns>
-    /// False if the file has been withdrawn. The download must not complete, or the file would print without a charge.
+    /// False if the file was withdrawn or its job cancelled. The download must not complete, or the file would print without a charge.
     /// </returns>
     [Alias("fetched"), Idempotent]
     Task<bool> TryMarkFileDownloadedAsync(string storedName);
@@ -127,7 +143,7 @@ public interface ITerminalGrain : IGrainWithStringKey
     Task ReportPrinterAsync(Guid connection, PrinterReport report);
 
     /// <summary>
-    /// Cancels old jobs, and ends interrupted ones after a day. Frees the expired QR tokens of a terminal that is not
+    /// Cancels overdue and old jobs, and ends interrupted ones after a day. Frees the expired QR tokens of a terminal that is not
     /// connected.
     /// </summary>
     [Alias("clean-up"), Idempotent]

@@ -37,9 +37,11 @@ public sealed record PrintJobInfo(
         var index = ids.IndexOf(file);
         var sheets = allSheets[index];
         var sheetsBefore = allSheets.Take(index).Sum();
+        var state = FileStates?[index] ?? Progress.State;
         var progress = Progress with
         {
-            State = FileStates?[index] ?? Progress.State,
+            State = state,
+            Reason = state == Progress.State ? Progress.Reason : null,
             Sheet = CountOwn(Progress.Sheet),
             Of = Progress.Of is null ? null : sheets,
             Printed = CountOwn(Progress.Printed),

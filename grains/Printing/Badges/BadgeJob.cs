@@ -14,9 +14,6 @@ public sealed record BadgeJob(
     private const string NamePrefix = "badge-";
     private const string NameSuffix = ".pdf";
 
-    /// <summary>How long a badge waits for its terminal. After that, the attendee has left the door.</summary>
-    internal static TimeSpan MaxWait { get; } = TimeSpan.FromMinutes(30);
-
     /// <summary>Derives the ID of a job, so that a repeated request finds the same one.</summary>
     /// <param name="request">The ID of a request to reprint, or null for the badge of the first check-in.</param>
     public static Guid GetId(Guid certificate, Guid? request) =>

@@ -25,8 +25,15 @@ internal sealed record StoredQueueItem(
     public TerminalQueueItem WithoutFetchedFiles =>
         Fetched.IsEmpty ? Item : Item with { Files = Item.Files.RemoveAll(file => Fetched.Contains(file.Print)) };
 
-    /// <summary>Returns whether this is a badge that has waited too long to be of use.</summary>
-    public bool IsOverdueBadge(DateTimeOffset now) => BadgeJob.IsBadge(Item) && now - QueuedAt > BadgeJob.MaxWait;
+    /// <summary>Returns the files of which nothing can have come out yet.</summary>
+    /// <remarks>
+    /// A print-api terminal begins a file by downloading it. A kiosk begins a job by acknowledging it, unless it then
+    /// reports that the printer has stopped before the first sheet, for example because it has no paper.
+    /// </remarks>
+    public ImmutableArray<QueuedFile> ListWaitingFiles() =>
+        !IsTaken || Progress is { State: PrintState.Stopped, Sheet: 0 } ? WithoutFetchedFiles.Files : [];
+
+    public bool HasBegun() => ListWaitingFiles().Length < Item.Files.Length;
 
     /// <summary>Returns whether this is a badge that the terminal has acknowledged, but not reported on.</summary>
     public bool IsUnstartedBadge() => IsTaken && Progress.State is PrintState.Taken && BadgeJob.IsBadge(Item);

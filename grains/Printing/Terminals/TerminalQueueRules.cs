@@ -3,6 +3,31 @@ namespace Actors.Printing;
 /// <summary>Decides what may enter a terminal's queue, and what must be delivered from it.</summary>
 internal static class TerminalQueueRules
 {
+    /// <summary>How long a job may wait to begin. After that, the visitor or the attendee has left.</summary>
+    public static TimeSpan MaxWait { get; } = TimeSpan.FromMinutes(30);
+
+    /// <summary>How long a visitor is expected to stay at a terminal that is offline.</summary>
+    public static TimeSpan MaxOutage { get; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>Returns why the rest of a job must no longer be printed, as one of <see cref="CancelReasons"/>, or null.</summary>
+    /// <param name="offlineSince">Null while the terminal is connected.</param>
+    public static string? FindOverdueReason(StoredQueueItem job, DateTimeOffset? offlineSince, DateTimeOffset now)
+    {
+        if (job.ListWaitingFiles().IsEmpty)
+        {
+            return null;
+        }
+
+        // A badge is left for the staff at the door, and has no PIN with which to print it elsewhere.
+        var waited = now - job.QueuedAt;
+        if (waited > MaxOutage && now - offlineSince > MaxOutage && !BadgeJob.IsBadge(job.Item))
+        {
+            return CancelReasons.TerminalOffline;
+        }
+
+        return waited > MaxWait ? CancelReasons.TimedOut : null;
+    }
+
     /// <summary>Returns why a new job or command cannot be queued, or null.</summary>
     /// <param name="token">The QR token that the user scanned, or null if the item needs none.</param>
     public static QueueStatus? Reject(
@@ -45,7 +70,8 @@ internal static class TerminalQueueRules
         [
             .. terminal
                 .Items.Where(item =>
-                    !item.IsTaken || (abilities.Reports && BadgeJob.IsBadge(item.Item) && !item.IsOverdueBadge(now))
+                    !item.IsTaken
+                    || (abilities.Reports && BadgeJob.IsBadge(item.Item) && now - item.QueuedAt <= MaxWait)
                 )
                 .Select(item => item.WithoutFetchedFiles),
         ];

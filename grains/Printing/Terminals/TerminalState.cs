@@ -84,8 +84,8 @@ internal sealed record TerminalState
     public bool HasReportedFault { get; init; }
 
     /// <summary>
-    /// The files whose downloads must not complete, because their sheets have been released. They are saved because a
-    /// download runs in an API process, and so outlives a crash of the silo.
+    /// The files whose downloads must not complete, because their sheets have been released. A print-api terminal
+    /// cannot be told of a cancellation, and may download a job that it was sent long before.
     /// </summary>
     [Id(10)]
     public ImmutableArray<WithdrawnFile>? Withdrawn { get; init; }
@@ -202,18 +202,27 @@ internal sealed record TerminalState
         return null;
     }
 
+    /// <summary>Returns whether a file was withdrawn, and is in no job that the terminal has acknowledged.</summary>
     public bool IsWithdrawn(string storedName)
     {
         var hash = WithdrawnFile.HashName(storedName);
-        return Withdrawn?.Any(file => file.NameHash == hash) is true;
+        return Withdrawn?.Any(file => file.NameHash == hash) is true
+            && !Items.Any(job => job.IsTaken && job.Item.Files.Any(file => file.StoredName == storedName));
     }
 
     public TerminalState AddWithdrawn(ImmutableArray<QueuedFile> files, DateTimeOffset now)
     {
-        var existing = Withdrawn ?? [];
-        var until = now + s_maxDownloadDuration;
-        var added = files.Select(file => new WithdrawnFile(WithdrawnFile.HashName(file.StoredName), until));
-        return this with { Withdrawn = existing.Concat(added).TakeLast(MaxWithdrawnFiles).ToImmutableArray() };
+        var added = files.Select(file => new WithdrawnFile(
+            WithdrawnFile.HashName(file.StoredName),
+            (file.ExpiresAt > now ? file.ExpiresAt.Value : now) + s_maxDownloadDuration
+        ));
+        return this with { Withdrawn = (Withdrawn ?? []).Union(added).TakeLast(MaxWithdrawnFiles).ToImmutableArray() };
+    }
+
+    public TerminalState RemoveWithdrawn(string storedName)
+    {
+        var hash = WithdrawnFile.HashName(storedName);
+        return this with { Withdrawn = Withdrawn?.RemoveAll(file => file.NameHash == hash) };
     }
 
     public TerminalState RemoveOldWithdrawn(DateTimeOffset now) =>
@@ -272,8 +281,10 @@ internal sealed record TerminalState
             Ended = item.Item.Command is null ? [item.ToJobInfo(), .. Ended.Take(MaxEndedJobs - 1)] : Ended,
         };
 
-    public TerminalState Cancel(StoredQueueItem item) =>
-        FinishItem(item with { Progress = item.Progress with { State = PrintState.Cancelled, Reason = null } });
+    /// <param name="reason">One of <see cref="CancelReasons"/>, or null.</param>
+    public TerminalState Cancel(StoredQueueItem item, string? reason, DateTimeOffset now) =>
+        AddWithdrawn(item.IsTaken ? [] : item.WithoutFetchedFiles.Files, now)
+            .FinishItem(item with { Progress = item.Progress with { State = PrintState.Cancelled, Reason = reason } });
 
     /// <summary>
     /// Marks jobs as sent in the print-api format, so that no acknowledgement is expected. Commands sent in that format

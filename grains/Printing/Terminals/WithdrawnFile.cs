@@ -1,8 +1,8 @@
 namespace Actors.Printing;
 
-/// <summary>A file that was removed from a job while a print-api terminal may have been downloading it.</summary>
+/// <summary>A file that was cancelled or removed from a job, which a print-api terminal may still try to download.</summary>
 /// <param name="NameHash">A hash of the stored name. The name itself is long, and allows a download.</param>
-/// <param name="Until">When every such download must have ended.</param>
+/// <param name="Until">When the file has expired, and every download must have ended.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.withdrawn-file")]
 internal sealed record WithdrawnFile(Guid NameHash, DateTimeOffset Until)
 {

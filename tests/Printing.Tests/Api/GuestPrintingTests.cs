@@ -114,9 +114,9 @@ public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>
         var pin = await guest.NewFileAsync(pages: 4);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
         await using var other = await KioskPage.OpenAsync(own.BaseAddress, (await own.NewTerminalAsync()).Token);
+        Assert.True(await kiosk.AcknowledgeAsync(job));
         await AssertRefusedAsync(left: 1);
 
-        Assert.True(await kiosk.AcknowledgeAsync(job));
         await kiosk.ReportFailureAsync(job, "aborted", printed: 2);
         await AssertRefusedAsync(left: 3);
         var (failed, _) = await own.DownloadFileAsync(pin);

@@ -260,14 +260,14 @@ public sealed class HelpDeskTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Cancel_LaterJobWasPrintedElsewhere_ConfirmsTheCancellation()
+    public async Task Cancel_FileWasPrintedElsewhere_FindsTheEarlierJobAlreadyCancelled()
     {
         var (_, file, pin) = await NewMemberWithFileAsync("Hurried");
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
         var waiting = (string)(await kiosk.PrintAsync(pin))["id"]!;
         await PrintAtAnotherKioskAsync(pin);
 
-        await SendExpectingStatusAsync(NoContent, "DELETE", $"{file}/job");
+        await SendExpectingStatusAsync(NotFound, "DELETE", $"{file}/job");
 
         Assert.False(await kiosk.AcknowledgeAsync(waiting));
     }

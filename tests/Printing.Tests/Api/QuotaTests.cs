@@ -20,7 +20,8 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         var first = (string)(await kiosk.PrintAsync(pin))["id"]!;
 
         await using var other = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
-        var refused = await Assert.ThrowsAsync<HubException>(() => other.PrintAsync(pin));
+        var otherPin = await api.NewFileAsync(pages: 4, number: number);
+        var refused = await Assert.ThrowsAsync<HubException>(() => other.PrintAsync(otherPin));
         Assert.Equal("quota_exceeded: 5 sheets a month are allowed, 1 are left", refused.Message);
 
         // A failed job gives its reserved quota back.

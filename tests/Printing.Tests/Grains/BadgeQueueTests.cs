@@ -6,21 +6,20 @@ public sealed class BadgeQueueTests(SharedCluster shared)
 {
     private static readonly TerminalAbilities s_kiosk = new(Acknowledges: true, Reports: true);
 
-    [Fact]
-    public async Task Connect_AfterALongOutage_CancelsTheWaitingBadgesButNoDocument()
+    [Theory]
+    [InlineData(29, PrintState.Queued)]
+    [InlineData(31, PrintState.Cancelled)]
+    public async Task Connect_AfterAnOutage_KeepsABadgeForHalfAnHour(int minutes, PrintState expected)
     {
         var world = await shared.CreateWorldAsync();
-        var document = world.CreatePrintRequest();
         var badge = CreateBadge(world);
-        await world.Terminal.QueueJobAsync(document);
         await world.Terminal.QueueJobAsync(badge);
-        world.Cluster.Clock.Advance(BadgeJob.MaxWait + TimeSpan.FromSeconds(1));
+        world.Cluster.Clock.Advance(TimeSpan.FromMinutes(minutes));
         var screen = new TerminalScreen();
 
         await ConnectAsync(world, screen);
 
-        Assert.Equal(PrintState.Cancelled, (await world.Terminal.GetJobAsync(badge.Id))!.Progress.State);
-        Assert.Equal(PrintState.Queued, (await world.Terminal.GetJobAsync(document.Id))!.Progress.State);
+        Assert.Equal(expected, (await world.Terminal.GetJobAsync(badge.Id))!.Progress.State);
         GC.KeepAlive(screen);
     }
 

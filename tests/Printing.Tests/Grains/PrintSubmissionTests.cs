@@ -41,7 +41,7 @@ public sealed class PrintSubmissionTests(SharedCluster shared)
     }
 
     [Fact]
-    public async Task Recovery_OfAnOlderSubmission_KeepsTheFileLinkedToTheNewerJob()
+    public async Task Recovery_OfAnOlderSubmission_CancelsItAndKeepsTheFileLinkedToTheNewerJob()
     {
         var world = await shared.CreateWorldAsync();
         world.Faults.FailNextCall(world.File, nameof(IPrintFileGrain.RecordJobAsync));
@@ -53,6 +53,7 @@ public sealed class PrintSubmissionTests(SharedCluster shared)
         await RecoverAsync(world);
 
         Assert.Equal(newer.Id, await GetFilesPrintJobIdAsync(world));
+        Assert.Equal(PrintWorld.SheetsInFile, await world.Quota.GetReservedSheetsAsync());
     }
 
     [Fact]

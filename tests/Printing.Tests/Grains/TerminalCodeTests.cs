@@ -123,10 +123,10 @@ public sealed class TerminalCodeTests(SharedCluster shared)
         await terminal.SetAbilitiesAsync(connection, new TerminalAbilities(Acknowledges: true, Reports: true));
         await terminal.MarkSentInPrintApiFormatAsync(connection, [job, command]);
 
-        Assert.Equal(CancelStatus.Taken, await terminal.CancelJobAsync(job));
         Assert.Equal(PrintState.Queued, (await terminal.GetJobAsync(job))!.Progress.State);
         Assert.True(await terminal.TryMarkFileDownloadedAsync("stored.pdf"));
         Assert.Equal(PrintState.Taken, (await terminal.GetJobAsync(job))!.Progress.State);
+        Assert.Equal(CancelStatus.Taken, await terminal.CancelJobAsync(job));
         Assert.Equal(0, (await terminal.GetAsync()).Waiting);
     }
 

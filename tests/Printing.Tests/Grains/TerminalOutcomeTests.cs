@@ -229,7 +229,7 @@ public sealed class TerminalOutcomeTests(SharedCluster shared)
         await world.Quota.SetLimitAsync(monthlySheets: null, dailySheets: PrintWorld.SheetsInFile + 1);
 
         Assert.Equal(1, (await world.Quota.GetAllowanceAsync(file.Id))!.Left);
-        Assert.False((await world.File.FetchForPrintingAsync(world.OtherTerminalId)).IsInQuota);
+        Assert.False((await world.Quota.ReserveAsync([new(Guid.NewGuid(), PrintWorld.SheetsInFile)])).IsReserved);
     }
 
     [Fact]

@@ -45,6 +45,7 @@ internal abstract class Device(ShopWorld world, Terminal terminal)
 
     public async Task ConnectAsync()
     {
+        world.CancelAbandonedOrders();
         _connection = world.Traffic.Expect(Grain.GetGrainId());
         QrCode = "";
         await OpenAsync();
@@ -59,6 +60,7 @@ internal abstract class Device(ShopWorld world, Terminal terminal)
             return;
         }
 
+        RecordPresence();
         IsConnected = false;
         await CloseAsync();
         await WaitUntilAsync("is known to be gone", () => _connection.HasEnded);
@@ -66,6 +68,14 @@ internal abstract class Device(ShopWorld world, Terminal terminal)
             order.Terminal == terminal && order.IsOpen && !order.IsWaiting
         );
         taken.ForEach(order => world.Ledger.SetState(order.Job!, "unknown"));
+    }
+
+    public void RecordPresence()
+    {
+        if (IsConnected)
+        {
+            world.Ledger.SeenAt = world.Ledger.SeenAt.SetItem(terminal, world.Now);
+        }
     }
 
     /// <summary>Waits until the API has dealt with the connection after the clock's last move.</summary>

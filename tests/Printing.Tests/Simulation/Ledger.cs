@@ -65,6 +65,11 @@ internal sealed record Order(string? Job, string Upload, Terminal Terminal, int 
     public bool IsOpen => !IsDownloaded && OpenStates.Contains(State);
 
     public bool IsWaiting => State is "queued";
+
+    /// <summary>Whether the kiosk's last report was that it has no paper for the first sheet.</summary>
+    public bool LacksPaper { get; init; }
+
+    public bool HasNotBegun => IsWaiting || (State is "stopped" && LacksPaper);
 }
 
 /// <summary>Paper that came out of a printer and is to be charged.</summary>
@@ -105,6 +110,9 @@ internal sealed record Ledger
     public ImmutableList<Badge> Badges { get; set; } = [];
 
     public ImmutableHashSet<Person> CheckedIn { get; set; } = [];
+
+    /// <summary>When each terminal was last connected.</summary>
+    public ImmutableDictionary<Terminal, DateTimeOffset> SeenAt { get; set; } = [];
 
     public Upload Get(string name) => Uploads.Single(upload => upload.Name == name);
 

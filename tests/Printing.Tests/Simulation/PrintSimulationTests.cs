@@ -47,6 +47,21 @@ public sealed class PrintSimulationTests : SimulationTests
         };
 
     [Fact]
+    public Task Job_AtATerminalThatDies_DoesNotComeOutWhenItIsBack() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, None)
+            ScanCode(AdasLetter, Windows, PowerFails: true)
+            TypePin(AdasLetter, Kiosk)
+            WorkOnJob(Done)
+            PlugIn(Windows)
+            ScanCode(BobsForm, Windows, WithAnother: true, PowerFails: true)
+            Wait(ADay)
+            PlugIn(Windows)
+            """
+        );
+
+    [Fact]
     public Task Restore_FileOfAWaitingJobDeletedSince_DoesNotPrintIt() =>
         ReplayAsync(
             """

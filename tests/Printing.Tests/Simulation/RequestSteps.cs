@@ -13,17 +13,22 @@ internal abstract record RequestStep(Document Document, Terminal Terminal) : Fil
     }
 
     /// <summary>Requires a request to be accepted exactly if its files exist and fit the allowances.</summary>
-    protected static void CheckAnswer(ShopWorld world, bool isAccepted, params List<Order> orders)
+    /// <returns>The outcome. A request takes back the visitor's earlier one even if a limit then refuses it.</returns>
+    protected static Outcome CheckAnswer(ShopWorld world, bool isAccepted, params List<Order> orders)
     {
         var uploads = orders.ConvertAll(order => world.Ledger.Get(order.Upload));
         var request = $"{string.Join(", ", orders)} was {(isAccepted ? "accepted" : "refused")}";
-        var isPrintable =
-            uploads.TrueForAll(upload => world.IsLive(upload) && (!upload.IsGuest || world.AllowsGuests))
-            && orders.TrueForAll(order => order.Sheets <= ShopWorld.MaxSheets);
-        if (!isPrintable)
+        var isValid =
+            uploads.TrueForAll(world.IsLive) && orders.TrueForAll(order => order.Sheets <= ShopWorld.MaxSheets);
+        var replaced = world.Ledger.Orders.FindAll(earlier =>
+            isValid && earlier.HasNotBegun && orders.Exists(order => order.Upload == earlier.Upload)
+        );
+        world.Ledger.Cancel(replaced.Contains);
+        var refusal = replaced.IsEmpty ? Outcome.Refused : Outcome.Failed;
+        if (!isValid || (!world.AllowsGuests && uploads.Exists(upload => upload.IsGuest)))
         {
             Invariant.Holds("printing: a file that is gone, too long or not allowed is refused", !isAccepted, request);
-            return;
+            return refusal;
         }
 
         var over = uploads.FindAll(upload => world.Allowances.CountExcess(upload.Account, orders) > 0);
@@ -39,6 +44,8 @@ internal abstract record RequestStep(Document Document, Terminal Terminal) : Fil
                 )
             );
         }
+
+        return isAccepted ? Outcome.Done : refusal;
     }
 }
 
@@ -69,10 +76,10 @@ internal sealed record TypePin(Document Document, Terminal Terminal) : RequestSt
             return Outcome.Refused;
         }
 
-        CheckAnswer(world, job is not null, order);
+        var outcome = CheckAnswer(world, job is not null, order);
         if (job is not { } queued)
         {
-            return Outcome.Refused;
+            return outcome;
         }
 
         Invariant.Agree(
@@ -103,7 +110,7 @@ internal sealed record TypePin(Document Document, Terminal Terminal) : RequestSt
             return Outcome.NoEffect;
         }
 
-        CheckAnswer(world, reply.IsSuccess, order);
+        var outcome = CheckAnswer(world, reply.IsSuccess, order);
         if (reply.IsSuccess)
         {
             await world.Windows.PrintAsync(reply.Json, order);
@@ -112,7 +119,7 @@ internal sealed record TypePin(Document Document, Terminal Terminal) : RequestSt
             world.Ledger.Update(upload with { LastFetch = (order.At, upload.Layout) });
         }
 
-        return reply.Outcome;
+        return outcome;
     }
 }
 
@@ -148,7 +155,7 @@ internal sealed record ScanCode(Document Document, Terminal Terminal, bool WithA
             return Outcome.Refused;
         }
 
-        CheckAnswer(world, reply.IsSuccess, orders);
+        var outcome = CheckAnswer(world, reply.IsSuccess, orders);
         if (reply.IsSuccess)
         {
             var job = (await world.Public.GetJsonAsync($"/api/print/files/{uploads[0].Pin}"))["job"]?.Text("id");
@@ -160,7 +167,7 @@ internal sealed record ScanCode(Document Document, Terminal Terminal, bool WithA
             device.Claim = null;
         }
 
-        return reply.Outcome;
+        return outcome;
     }
 }
 
@@ -197,7 +204,7 @@ internal sealed record CancelPrint(Document Document, bool ByStaff) : FileStep(D
             ? await world.Staff.DeleteAsync($"{world.GetDeskPath(Document)}/job")
             : await world.GetPhone(Document).DeleteAsync($"/api/print/files/{upload.Pin}/job");
         var jobs = ledger.Orders.Where(order => order.Upload == upload.Name).Select(order => order.Job).ToHashSet();
-        var begun = ledger.Orders.Where(order => !order.IsWaiting).Select(order => order.Job).ToHashSet();
+        var begun = ledger.Orders.Where(order => !order.HasNotBegun).Select(order => order.Job).ToHashSet();
         ledger.Cancel(order => jobs.Contains(order.Job) && (ByStaff || !begun.Contains(order.Job)));
         var remains = ledger.Orders.Exists(order => jobs.Contains(order.Job) && order.IsOpen);
         world.CheckSeparately(() =>

@@ -7,6 +7,7 @@ internal sealed class ShopInvariants(ShopWorld world)
 {
     public const string Charges = "printing: sheets charged are sheets printed less refunds";
     public const string PrintsOnce = "printing: one request prints once";
+    public const string OneWish = "printing: what she asked for once comes out at most once, and while she is there";
     public const string StaysGone = "withdrawals: a deleted or expired file is gone";
 
     private readonly Dictionary<string, string> _facts = [];
@@ -146,7 +147,9 @@ internal sealed class ShopInvariants(ShopWorld world)
             else
             {
                 Invariant.Holds(
-                    "withdrawals: a job that has ended stays ended",
+                    orders.Any(order => order.State is "cancelled")
+                        ? OneWish
+                        : "withdrawals: a job that has ended stays ended",
                     isOpen == orders.Any(order => order.IsOpen),
                     $"{orders.Last()}: {job}"
                 );
@@ -159,7 +162,7 @@ internal sealed class ShopInvariants(ShopWorld world)
         );
     }
 
-    /// <summary>A job waits as long as its files exist. A terminal has a day to say how one ended.</summary>
+    /// <summary>A job also ends with one of its files. A terminal has a day to say how one ended.</summary>
     private bool MayBeGivenUp(Order order) =>
         order.IsWaiting ? !world.IsLive(Ledger.Get(order.Upload)) : world.Now - order.At > TimeSpan.FromDays(1);
 

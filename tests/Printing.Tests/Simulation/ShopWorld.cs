@@ -130,8 +130,26 @@ internal sealed class ShopWorld : World
         });
     }
 
+    /// <summary>Returns when a visitor leaves: after 30 minutes, or after 10 in front of an offline terminal.</summary>
+    public DateTimeOffset GetDeparture(Order order)
+    {
+        var outageStart = new[] { order.At, Ledger.SeenAt.GetValueOrDefault(order.Terminal) }.Max();
+        var afterOutage = GetDevice(order.Terminal).IsConnected ? DateTimeOffset.MaxValue : outageStart.AddMinutes(10);
+        return new[] { order.At.AddMinutes(30), afterOutage }.Min();
+    }
+
+    /// <summary>Gives up the orders that had not begun when their visitors left.</summary>
+    public void CancelAbandonedOrders() => Ledger.Cancel(order => order.HasNotBegun && GetDeparture(order) < Now);
+
     public override async Task SettleAsync()
     {
+        // No step runs at the moment of a departure, when either outcome would be right.
+        while (Ledger.Orders.Exists(order => order.HasNotBegun && (GetDeparture(order) - Now).Duration() < Margin))
+        {
+            await Clock.AdvanceAsync(Margin);
+        }
+
+        CancelAbandonedOrders();
         var hasJumped = Now - _settledAt > TimeSpan.FromMinutes(1);
         await CatchUpAsync();
         await base.SettleAsync();
@@ -154,6 +172,7 @@ internal sealed class ShopWorld : World
 
         await OnRestartedAsync();
         await CatchUpAsync();
+        Array.ForEach(Devices, device => device.RecordPresence());
         _settledAt = Now;
     }
 

@@ -9,6 +9,7 @@ internal enum Progress
     Taken,
     Printing,
     Stopped,
+    NoPaper,
     FailsAtOnce,
     FailsAfterOneSheet,
     FailsAtLastSheet,
@@ -30,7 +31,7 @@ internal sealed record WorkOnJob(Progress Progress) : Step<ShopWorld>
             return Outcome.Failed;
         }
 
-        if (Progress is Progress.Printing or Progress.Stopped)
+        if (Progress is Progress.Printing or Progress.Stopped or Progress.NoPaper)
         {
             var state = Progress is Progress.Printing ? "printing" : "stopped";
             await world.Kiosk.CallAsync(
@@ -39,10 +40,13 @@ internal sealed record WorkOnJob(Progress Progress) : Step<ShopWorld>
                 {
                     id,
                     state,
-                    sheet = 1,
+                    sheet = Progress is Progress.NoPaper ? 0 : 1,
                 }
             );
             world.Ledger.SetState(id, state);
+            world.Ledger.Orders = world.Ledger.Orders.ConvertAll(order =>
+                order.Job == id ? order with { LacksPaper = Progress is Progress.NoPaper } : order
+            );
         }
         else if (Progress is not Progress.Taken)
         {
@@ -66,7 +70,7 @@ internal sealed record WorkOnJob(Progress Progress) : Step<ShopWorld>
         var isWanted = orders.TrueForAll(order => order.IsWaiting && world.IsLive(world.Ledger.Get(order.Upload)));
         var mayPrint = (await world.Kiosk.CallAsync("Acknowledge", id))?.GetBoolean();
         Invariant.Holds(
-            "withdrawals: a kiosk may print a job unless it was cancelled or a file is gone",
+            "withdrawals: a kiosk may print a job unless it was cancelled, her wait is over or a file is gone",
             mayPrint == isWanted,
             $"{string.Join(", ", orders)}: {mayPrint}"
         );

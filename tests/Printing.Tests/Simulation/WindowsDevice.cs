@@ -85,7 +85,7 @@ internal sealed class WindowsDevice(ShopWorld world) : Device(world, Terminal.Wi
                 order is { Terminal: Terminal.Windows, IsWaiting: true }
                 && Shop.Ledger.Get(order.Upload).StoredName == file.Text("filename")
             );
-            Invariant.Holds(ShopInvariants.PrintsOnce, order is not null, $"The Windows terminal got {file}");
+            Invariant.Holds(ShopInvariants.OneWish, order is not null, $"The Windows terminal got {file}");
             Invariant.Holds(ShopInvariants.StaysGone, Shop.IsLive(Shop.Ledger.Get(order.Upload)), $"{order} was sent");
             await PrintAsync(file, order);
             Shop.Ledger.Update(order, order with { State = "taken", IsDownloaded = true });

@@ -19,6 +19,17 @@ function describeRefund({ printed, refunded }: PrintJob): string[] {
   ];
 }
 
+function describeCancellation(reason: string): string {
+  switch (reason) {
+    case 'terminal-offline':
+      return L('Not printed, because the terminal was offline for more than ten minutes.');
+    case 'replaced':
+      return L('Not printed, because this file, or one sent with it, was sent again.');
+    default:
+      return L('Not printed, because printing did not begin within 30 minutes.');
+  }
+}
+
 function describeState(job: PrintJob): string[] {
   const { state, sheet, of: total, reason } = job;
   const explanation = reason ? [describePrintFault(reason)] : [];
@@ -45,6 +56,7 @@ function describeState(job: PrintJob): string[] {
     case 'unknown':
       return [L('The terminal went offline while printing. Check the output tray before you print again.')];
     case 'cancelled':
-      return [L('Printing cancelled')];
+      if (!reason) return [L('Printing cancelled')];
+      return [describeCancellation(reason), L('No sheets were counted.'), L('Your PIN still works.')];
   }
 }
