@@ -30,6 +30,9 @@ public sealed record ImportField(string Name, LocalizableText Label, string Head
     /// <summary>Whether a file with this field is likely to be the export of a ticket shop.</summary>
     public bool IsFromShop { get; init; }
 
+    /// <summary>Whether a header that only ends in a known one counts, such as "Taxi licence number".</summary>
+    public bool AllowsQualifier { get; init; }
+
     public FieldContent Content { get; init; }
 
     public bool IsPartOfName => Content is FieldContent.Name or FieldContent.GivenName or FieldContent.Surname;

@@ -34,6 +34,9 @@ public sealed partial record ImportTable(
     /// <summary>The columns that their headers name, without those that only the values suggest.</summary>
     public ImmutableDictionary<ImportField, int> RecognisedColumns { get; private init; } = Columns;
 
+    /// <summary>The column that is proposed as the holder although no header suggests it, or 0.</summary>
+    public int GuessedHolderColumn { get; init; }
+
     /// <summary>The rows that the user leaves out, or null.</summary>
     public RowFilter? LeftOut { get; init; }
 
@@ -250,10 +253,14 @@ public sealed partial record ImportTable(
         var names = sheet.Rows.FirstOrDefault(row => row.Line == headerLine)?.Cells
             ?? [.. Enumerable.Repeat("", sheet.Rows.Max(row => row.Cells.Length))];
         // Ticket shops export unused columns. Do not map a field to a column that has no values.
-        var filled = names.Select(
-            (name, index) => rows.Count == 0 || rows.Exists(row => row[index + 1].Length > 0) ? name : ""
+        var filled = names
+            .Select((name, index) => rows.Count == 0 || rows.Exists(row => row[index + 1].Length > 0) ? name : "")
+            .ToList();
+        var finder = new ColumnFinder(
+            names,
+            rows,
+            QualifiedHeaders.Complete(MapFieldsToColumns(filled, fields), filled)
         );
-        var finder = new ColumnFinder(names, rows, MapFieldsToColumns(filled, fields));
 
         return new ImportTable(
             sheet.Name,
@@ -264,6 +271,7 @@ public sealed partial record ImportTable(
         )
         {
             RecognisedColumns = finder.Recognised,
+            GuessedHolderColumn = finder.FindGuessedHolder(),
             PossibleHeader = possibleHeader,
             TitleRowCount = sheet.Rows.Count(row => row.Line < headerLine),
         };
@@ -293,7 +301,7 @@ public sealed partial record ImportTable(
     /// Normalizes a header, so that "N° de billet" matches "Numéro billet", "Ticket #" matches "Ticket number", and
     /// "Adresse de courriel" matches "E-mail".
     /// </summary>
-    private static string NormalizeHeader(string name)
+    internal static string NormalizeHeader(string name)
     {
         var withNumberWord = NumberSynonymsRegex().Replace(ColumnText.Truncate(name), " no ");
         var withoutArticles = FrenchArticlesRegex().Replace(withNumberWord, "");

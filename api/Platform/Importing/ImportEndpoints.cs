@@ -58,6 +58,7 @@ public static class ImportEndpoints
         var configured = table with
         {
             Columns = replacesGuesses ? table.RecognisedColumns.SetItems(mapped) : table.ApplyChosen(mapped),
+            GuessedHolderColumn = mapped.Exists(pair => pair.Key.NamesHolder) ? 0 : table.GuessedHolderColumn,
             MetadataColumns = [.. Split(query.Keep).Select(text => ParseColumn("keep", text))],
             LeftOut = string.IsNullOrEmpty(query.LeaveOut) ? null : ParseFilter(query.LeaveOut),
             Dates = Enum.TryParse<DateOrder>(query.Dates, ignoreCase: true, out var order) ? order : DateOrder.Unknown,

@@ -42,7 +42,10 @@ public static class PermitColumns
         "date of birth, birth date, dob, born, born on, birthday, date de naissance, naissance, né le, né(e) "
             + "le, ddn, geburtsdatum",
         IsDate: true
-    );
+    )
+    {
+        AllowsQualifier = true,
+    };
 
     public static readonly ImportField Email = new(
         "email",
@@ -87,13 +90,19 @@ public static class PermitColumns
         "permit number, n° d’autorisation, n° de permis, n° APT, dossier number, n° de dossier, ds_id, "
             + "licence number, license number, n° de licence, number, permit, autorisation, dossier, "
             + "permit_number, licence_number, license_number, genehmigungsnummer, aktenzeichen"
-    );
+    )
+    {
+        AllowsQualifier = true,
+    };
 
     public static readonly ImportField Purpose = new(
         "purpose",
         Translatable("Purpose of the permit"),
         "purpose, permit type, objet, type d’autorisation, type de permis, type, nature, catégorie, category, motif"
-    );
+    )
+    {
+        AllowsQualifier = true,
+    };
 
     public static readonly ImportField Siret = new(
         "siret",

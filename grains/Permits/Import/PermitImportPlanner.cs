@@ -115,6 +115,16 @@ public sealed class PermitImportPlanner
             (_, text) => text
         );
         var plan = _table.Rows.Select(row => PlanRow(row, screening)).ToArray();
+        if (HolderQuestion.Ask(_table, questions) is { } problem)
+        {
+            return Array.ConvertAll(plan, planned =>
+                planned with
+                {
+                    Row = (planned.Row with { Warnings = [] }).RejectIfProblem(problem),
+                }
+            );
+        }
+
         var corrections = PermitCorrections.Ask(plan, stored, questions);
         var combined = PermitTermRows.Combine(Array.ConvertAll(plan, Correct), stored);
         return PermitDuplicateWarnings.Add(Array.ConvertAll(combined, RejectIfRetired), stored);

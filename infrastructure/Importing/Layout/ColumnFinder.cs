@@ -60,6 +60,10 @@ internal sealed class ColumnFinder
         );
     }
 
+    /// <summary>Returns the holder's column if only its values suggest it, and otherwise 0.</summary>
+    public int FindGuessedHolder() =>
+        FindHolder().Name is > 0 and var column && !HolderFinder.IsSuggestedByHeader(GetValues(column)) ? column : 0;
+
     private static bool IsSingleWord(string cell) => IsText(cell) && !cell.Contains(' ', StringComparison.Ordinal);
 
     /// <summary>Returns whether the values show another meaning, as streets under "From" and "To" do.</summary>

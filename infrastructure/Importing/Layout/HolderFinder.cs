@@ -48,6 +48,10 @@ internal static class HolderFinder
         return (holder.Column, isSurname ? givenName?.Column ?? 0 : 0);
     }
 
+    /// <summary>Returns whether a header suggests a holder. Wards and streets look like names too.</summary>
+    public static bool IsSuggestedByHeader(ColumnValues values) =>
+        GetRank(values) < s_ranks.Length || values.Words.Mentions(s_surnameStems);
+
     /// <summary>A field's column is not screened, so "Cancelled by" must never become the holder.</summary>
     private static bool IsCandidate(ColumnValues values) =>
         values is { Kind: ValueKind.Name or ValueKind.Text, IsMostlyFilled: true, ConsistsOfStatuses: false }

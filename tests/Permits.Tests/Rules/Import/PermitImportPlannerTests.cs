@@ -80,10 +80,6 @@ public sealed class PermitImportPlannerTests
     )]
     [InlineData("Betreiber;Beginn;Ende|Kiosk Nord;1. März 2027;31. Oktober 2027", "lastName:1 starts:2 ends:3")]
     [InlineData("Name;Loppuu;Alkaa|Ada King;2027-12-31;2027-02-01", "lastName:1 ends:2 starts:3")]
-    [InlineData(
-        "Ada King;2027-02-01;2027-12-31;17|Bo Li;2027-02-01;2027-12-31;18|Cy Roy;2027-02-01;2027-12-31;19",
-        "lastName:1 starts:2 ends:3"
-    )]
     public void Plan_PublicRegister_ProposesHolderAndPeriodWithoutAQuestion(string file, string columns)
     {
         var table = Read(file);
@@ -93,6 +89,45 @@ public sealed class PermitImportPlannerTests
         Assert.Empty(plan.Questions);
         Assert.All(plan.Permits, permit => Assert.Equal(ImportOutcome.New, permit.Row.Outcome));
     }
+
+    [Fact]
+    public void Plan_WardsThatLookLikeNames_AsksAndKeepsTheLicenceNumbers()
+    {
+        var table = Read(SampleFiles.Read("permits/ward-is-no-holder.csv")) with { AcceptsSuggestions = true };
+
+        var question = Assert.Single(Plan(table).Questions);
+        var rejected = Plan(table with { Answers = table.Answers.Add(question.Id, "no") });
+        var confirmed = Plan(table with { Answers = table.Answers.Add(question.Id, "yes") });
+
+        Assert.Equal("number:1 lastName:3 starts:4 ends:5", Describe(table));
+        Assert.Equal((3, null), (question.Column, question.Answer));
+        Assert.All(rejected.Permits, permit => Assert.Equal("holder_unknown", permit.Row.Problem?.Code));
+        Assert.All(confirmed.Permits, permit => Assert.Equal(ImportOutcome.New, permit.Row.Outcome));
+        Assert.Empty(Plan(table.WithUse(2, [PermitColumns.LastName], isKept: false)).Questions);
+    }
+
+    [Theory]
+    [InlineData(
+        "Ward;Start;End|City Centre;2027-02-01;2027-12-31|Old Town;2027-02-01;2027-12-31"
+            + "|Leith Walk;2027-02-01;2027-12-31"
+    )]
+    [InlineData("Ada King;2027-02-01;2027-12-31;17|Bo Li;2027-02-01;2027-12-31;18|Cy Roy;2027-02-01;2027-12-31;19")]
+    public void Plan_HolderThatNoHeaderSuggests_IsAskedAboutUnlessTheCallerChoseIt(string file)
+    {
+        Assert.Equal("holder-1", Assert.Single(Plan(Read(file)).Questions).Id);
+        Assert.Empty(Plan(Read(file, "lastName:1")).Questions);
+    }
+
+    [Theory]
+    [InlineData("Taxi licence no.;Notes", "lastName:1 number:2")]
+    [InlineData("street_trading_permit_number;Notes", "lastName:1 number:2")]
+    [InlineData("Holder’s date of birth;Parking permit type", "lastName:1 birthDate:2 purpose:3")]
+    [InlineData("Taxi licence number;Permit number", "lastName:1 number:3")]
+    [InlineData("Taxi licence number;Stall licence number", "lastName:1")]
+    [InlineData("Phone number;Driving licence number", "lastName:1")]
+    [InlineData("Previous permit number;Suivi du dossier", "lastName:1")]
+    public void Columns_WithAHeaderThatEndsInAKnownOne_AreRecognisedIfUnambiguous(string headers, string columns) =>
+        Assert.Equal(columns, Describe(Read($"Name;{headers}|Ada King;400001;400002")));
 
     [Fact]
     public void Plan_WorkbookWithDateCells_ProposesThePeriod()
