@@ -6,6 +6,10 @@ internal static class PermitTexts
     public static string GetDepartmentName(this ConsoleState state, DossierGroup group) =>
         group.GetLabel(state.PageLanguage);
 
+    /// <summary>Returns the verdict on a permit before its first day, or between two terms.</summary>
+    public static string DescribeUpcoming(this Language language, DateOnly starts) =>
+        language.L("Not valid today. Valid from {date}.", language.FormatLongDate(starts));
+
     public static string GetFilterName(this Language language, PermitFilter filter) =>
         filter switch
         {

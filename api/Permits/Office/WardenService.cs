@@ -26,7 +26,7 @@ internal sealed class WardenService(
         return details.RemoveAll(detail => detail.Audience is DetailAudience.Office);
     }
 
-    /// <summary>Returns the valid permits that a text identifies or, if there are none, the others.</summary>
+    /// <summary>Returns the valid permits that a text identifies or else the upcoming ones, or else all.</summary>
     public async Task<IReadOnlyList<FoundPermit>> LookUpPermitAsync(
         Caller caller,
         string text,
@@ -43,10 +43,19 @@ internal sealed class WardenService(
             matches = await FindAsync(TypedCode.Normalize(text));
         }
 
+        if (matches.Count == 0 && TypedPermitNumber.Parse(text) is { HasLabel: true } typed)
+        {
+            matches = await FindAsync(typed.WithoutLabel);
+        }
+
         var today = calendar.GetLocalDate(time.GetUtcNow());
         var current = matches.FindAll(permit => permit.GetStatus(today) is PermitStatus.Valid);
+        if (current.Count == 0)
+        {
+            current = matches.FindAll(permit => permit.GetStatus(today) is PermitStatus.Upcoming);
+        }
 
-        // A car's earlier permits must not hide the one that is valid.
+        // A car's earlier permits must not hide the one that is or will be valid.
         var shown = current.Count > 0 ? current : matches;
         if (shown.Count is 0 or > MaxMatches)
         {

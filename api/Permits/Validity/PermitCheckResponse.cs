@@ -4,7 +4,7 @@ namespace Actors.Api.Permits;
 
 /// <summary>The result of a public permit validity check, in the format of work-in-france.</summary>
 /// <param name="Status"><c>valid</c> or <c>invalid</c>.</param>
-/// <param name="Data">The permit if it is valid, otherwise an empty list.</param>
+/// <param name="Data">The permit if the status is <c>valid</c>, otherwise an empty list.</param>
 internal sealed record PermitCheckResponse(
     [property: JsonPropertyName("status")] string Status,
     [property: JsonPropertyName("data")] IReadOnlyList<ValidPermitJson> Data
@@ -12,35 +12,45 @@ internal sealed record PermitCheckResponse(
 {
     public static readonly PermitCheckResponse Invalid = new("invalid", []);
 
-    public static PermitCheckResponse From(Permit permit, PermitTerm? term) =>
-        new(
-            "valid",
-            [
-                new ValidPermitJson(
-                    permit.IsIntroduction ? "introduction" : "autorisation",
-                    permit.Number,
-                    permit.Siret ?? "",
-                    permit.FirstName,
-                    permit.LastName,
-                    $"{permit.BirthDate:yyyy-MM-dd}",
-                    HasExpired: false,
-                    $"{term?.Starts:yyyy-MM-dd}",
-                    $"{term?.Ends:yyyy-MM-dd}",
-                    [
-                        .. permit.Fields.Select(field => new FormFieldJson(
-                            field.Value,
-                            new FormFieldLabelJson(field.Label)
-                        )),
-                    ]
-                )
-                {
-                    RenewedUntil = permit.ListTerms().FindRenewedEnd(term?.Ends),
-                },
-            ]
-        );
+    /// <summary>An entered or imported permit that is not valid today, but will be. Absent otherwise.</summary>
+    [JsonPropertyName("upcoming")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ValidPermitJson? Upcoming { get; init; }
+
+    /// <summary>Describes a permit that is valid or upcoming.</summary>
+    /// <remarks>
+    /// work-in-france calls a dossier's permit valid before its first day. Other permits are not, because a gate may
+    /// read only the status (ADR 176).
+    /// </remarks>
+    public static PermitCheckResponse From(Permit permit, DateOnly today)
+    {
+        var term = permit.ListTerms().FindCurrent(today);
+        var json = new ValidPermitJson(
+            permit.IsIntroduction ? "introduction" : "autorisation",
+            permit.Number,
+            permit.Siret ?? "",
+            permit.FirstName,
+            permit.LastName,
+            $"{permit.BirthDate:yyyy-MM-dd}",
+            HasExpired: false,
+            $"{term?.Starts:yyyy-MM-dd}",
+            $"{term?.Ends:yyyy-MM-dd}",
+            [.. permit.Fields.Select(field => new FormFieldJson(field.Value, new FormFieldLabelJson(field.Label)))]
+        )
+        {
+            RenewedUntil = permit.ListTerms().FindRenewedEnd(term?.Ends),
+            HasNotBegun = permit.IsUpcomingOn(today),
+        };
+        return json.HasNotBegun && ManualPermits.IsKey(permit.Key)
+            ? Invalid with
+            {
+                Upcoming = json,
+            }
+            : new("valid", [json]);
+    }
 }
 
-/// <summary>A valid permit, in the format of work-in-france.</summary>
+/// <summary>A valid or upcoming permit, in the format of work-in-france.</summary>
 /// <param name="Type"><c>autorisation</c>, or <c>introduction</c> for a permit without validity dates.</param>
 /// <param name="Siret">The employer's SIRET (French establishment number), or an empty string.</param>
 /// <param name="FirstName">The holder's first name, masked if the permit has a birth date.</param>
@@ -66,6 +76,11 @@ internal sealed record ValidPermitJson(
     [JsonPropertyName("renewed_until")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateOnly? RenewedUntil { get; init; }
+
+    /// <summary>True if the term starts after today, so that the permit cannot be used yet. Absent otherwise.</summary>
+    [JsonPropertyName("has_not_begun")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasNotBegun { get; init; }
 }
 
 /// <summary>A field of the application form.</summary>

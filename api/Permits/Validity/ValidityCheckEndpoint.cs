@@ -7,9 +7,8 @@ namespace Actors.Api.Permits;
 internal static class ValidityCheckEndpoint
 {
     public const string Path = "/api/v1/apt_validity_check";
-    private const int MinDossierNumberDigits = 6;
 
-    /// <summary>Marks an office's own number. Other text stays malformed, as in work-in-france.</summary>
+    /// <summary>Marks a number in any spelling. Other text stays malformed, as in work-in-france.</summary>
     private const string ReferencePrefix = "ref-";
 
     public static void MapValidityCheck(this IEndpointRouteBuilder app) =>
@@ -19,7 +18,7 @@ internal static class ValidityCheckEndpoint
             .WithSummary(
                 "Checks whether a permit is valid today, given its dossier number (`ds_id`) and the holder's birth "
                     + "date or the check code (`date`). Returns 200 whether or not it is valid, or 429 after too "
-                    + "many failed lookups."
+                    + "many failed lookups. A dossier's permit that starts later is `valid`, with `has_not_begun`."
             )
             .Produces<PermitCheckResponse>()
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
@@ -37,7 +36,7 @@ internal static class ValidityCheckEndpoint
     )
     {
         if (
-            ParseIdentifier(TypedCode.Normalize(ds_id)) is not var (number, key)
+            ParseIdentifier(TypedCode.Normalize(ds_id)) is not { } typed
             || PermitSecret.Parse(TypedCode.Normalize(date)) is not { } secret
         )
         {
@@ -46,6 +45,7 @@ internal static class ValidityCheckEndpoint
 
         var now = time.GetUtcNow();
         var today = calendar.GetLocalDate(now);
+        var numberInKey = await permits.FindByDossierKeyAsync(typed, http.RequestAborted);
 
         // Rate limit failed lookups to prevent guessing. Guessing would be easy, because dossier numbers are sequential
         // and there are few possible birth dates.
@@ -53,8 +53,8 @@ internal static class ValidityCheckEndpoint
         var guess = await limiter.EvaluateAsync(
             PermitGuesses.Permits,
             client,
-            target: key,
-            async () => await FindAsync(permits, number, key, secret, today, http.RequestAborted),
+            typed.GuessTarget,
+            async () => await FindAsync(permits, typed, numberInKey, secret, today, http.RequestAborted),
             static permit => permit is null,
             http.RequestAborted
         );
@@ -65,60 +65,66 @@ internal static class ValidityCheckEndpoint
         }
 
         var isValid = guess.Value?.IsValidOn(today) == true;
-        var lookup = new PermitLookup(now, guess.Value?.Number ?? number ?? 0, isValid, client.Key);
+        var lookup = new PermitLookup(
+            now,
+            guess.Value?.Number ?? numberInKey ?? typed.Number ?? 0,
+            isValid,
+            client.Key
+        );
         await permits.AddLookupAsync(lookup, today, http.RequestAborted);
         instruments.ValidityCheckCounter.Increment(isValid ? "Valid" : "Invalid");
-        if (!isValid)
+        if (guess.Value is not { } found || !(isValid || found.IsUpcomingOn(today)))
         {
             return Results.Ok(PermitCheckResponse.Invalid);
         }
 
-        var valid = guess.Value!;
-        var fields = valid.Fields.AddRange(await details.ListAsync(valid.Key, http.RequestAborted));
-        return Results.Ok(Describe(valid with { Fields = fields }, number, today));
+        var fields = found.Fields.AddRange(await details.ListAsync(found.Key, http.RequestAborted));
+        return Results.Ok(Describe(found with { Fields = fields }, typed.Number, today));
     }
 
     /// <remarks>The sheet of a merged permit is answered with the number that is printed on it.</remarks>
     private static PermitCheckResponse Describe(Permit permit, long? asked, DateOnly today)
     {
         var number = permit.Merged.FirstOrDefault(merged => merged.Number == asked)?.Number ?? permit.Number;
-        return PermitCheckResponse.From(permit with { Number = number }, permit.ListTerms().FindCurrent(today));
+        return PermitCheckResponse.From(permit with { Number = number }, today);
     }
 
-    /// <remarks>All spellings of an identifier have the same key, so they share one limit on guesses.</remarks>
-    private static (long? Number, string Key)? ParseIdentifier(string text)
+    private static TypedPermitNumber? ParseIdentifier(string text)
     {
         if (text.StartsWith(ReferencePrefix, StringComparison.Ordinal))
         {
-            return PermitReferences.GetKey(text[ReferencePrefix.Length..]) is { } key ? (null, key) : null;
+            return TypedPermitNumber.Parse(text[ReferencePrefix.Length..]);
         }
 
-        return
-            text.Length >= MinDossierNumberDigits
-            && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            ? (number, number.ToString(CultureInfo.InvariantCulture))
+        var isLongEnough = text.Count(char.IsAsciiDigit) >= TypedPermitNumber.MinDigits;
+        return isLongEnough && text[0] != '-' && TypedPermitNumber.Parse(text) is { Number: not null } typed
+            ? typed
             : null;
     }
 
     private static async Task<Permit?> FindAsync(
         PermitStore permits,
-        long? number,
-        string key,
+        TypedPermitNumber typed,
+        long? numberInKey,
         PermitSecret secret,
         DateOnly today,
         CancellationToken cancellationToken
     )
     {
-        var numbered = number is { } given ? await ChooseAsync(given) : null;
+        var numbered = typed.Number is { } given ? await ChooseAsync(given) : null;
         if (numbered?.Covers(today) == true)
         {
             return numbered;
         }
 
-        // A number can also be a reference, such as 000042.
-        var candidates = await permits.ListNumbersAsync(key, today, cancellationToken);
+        // A number can also be a reference, such as 000042, or a dossier's key.
+        var byReference = await permits.ListNumbersAsync(typed.Key, today, cancellationToken);
+        var candidates = numberInKey is { } inKey ? byReference.Add(inKey) : byReference;
         var matches = await Task.WhenAll(candidates.Select(ChooseAsync));
-        return matches.OfType<Permit>().MaxBy(permit => permit.IsValidOn(today)) ?? numbered;
+        return matches
+            .Prepend(numbered)
+            .OfType<Permit>()
+            .MaxBy(permit => (permit.IsValidOn(today), permit.IsUpcomingOn(today)));
 
         async Task<Permit?> ChooseAsync(long candidate) =>
             PermitRules.Choose(await permits.ListAsync(candidate, cancellationToken), secret, today);

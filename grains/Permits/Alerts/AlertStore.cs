@@ -75,7 +75,7 @@ public sealed class AlertStore(Tables tables)
                     [WaitingSort] = "waiting_since",
                 },
             },
-            query,
+            TypedPermitNumber.RemoveLabel(query),
             new
             {
                 group = ColumnText.Truncate(search.Group ?? ""),

@@ -47,8 +47,7 @@ public sealed class DossierSearchStore(Tables tables)
             pendingAt = search.On is { } on ? calendar.GetStartOfDay(on.AddDays(1)) : now,
         };
 
-        // Documents write "n° 123456", and staff copy it from there.
-        query = query with { Search = query.Search?.Replace("n°", "", StringComparison.OrdinalIgnoreCase) };
+        query = TypedPermitNumber.RemoveLabel(query);
         var keys = await tables.PageAsync<string>(list, query, parameters, cancellationToken);
         var dossiers = await FindAsync(keys.Items, cancellationToken);
         return new([.. keys.Items.Select(key => dossiers.GetValueOrDefault(key)).OfType<Dossier>()], keys.Total);

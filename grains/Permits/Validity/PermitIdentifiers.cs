@@ -13,7 +13,9 @@ public static class PermitIdentifiers
         var isNumber =
             PermitReferences.GetKey(text) is { } number
             && (
-                numbers.Contains(number, StringComparer.Ordinal) || number == PermitReferences.GetKey(permit.Reference)
+                numbers.Contains(number, StringComparer.Ordinal)
+                || number == PermitReferences.GetKey(permit.Reference)
+                || number == PermitReferences.GetKey(permit.Key)
             );
 
         // Before there were details, offices entered the plate as the purpose.

@@ -53,8 +53,7 @@ public sealed class PermitRegister(Tables tables)
             },
         };
 
-        // Documents write "n° 123456", and staff copy it from there.
-        query = query with { Search = query.Search?.Replace("n°", "", StringComparison.OrdinalIgnoreCase) };
+        query = TypedPermitNumber.RemoveLabel(query);
         var page = await tables.PageAsync<byte[]>(list, query, new { today = today.DayNumber }, cancellationToken);
         return new([.. page.Items.Select(Decode).OfType<RegisteredPermit>()], page.Total);
     }

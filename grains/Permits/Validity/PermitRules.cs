@@ -58,6 +58,10 @@ public static class PermitRules
     public static bool Covers(this Permit permit, DateOnly day) =>
         permit.IsIntroduction || permit.ListTerms().Any(term => term.Covers(day));
 
+    /// <summary>Returns whether the permit is not valid on a day, but will be: before or between its terms.</summary>
+    public static bool IsUpcomingOn(this Permit permit, DateOnly day) =>
+        !permit.IsWithdrawn && !permit.Covers(day) && permit.Starts > day;
+
     /// <summary>Chooses the permit that answers a public check, or null if the secret matches none.</summary>
     /// <param name="permits">The permits that have the requested number, highest key first.</param>
     /// <remarks>
@@ -69,7 +73,7 @@ public static class PermitRules
             .DistinctBy(permit => ManualPermits.IsKey(permit.Key))
             .Select(secret.Open)
             .OfType<Permit>()
-            .MaxBy(permit => (permit.IsWithdrawn, permit.IsValidOn(day)));
+            .MaxBy(permit => (permit.IsWithdrawn, permit.IsValidOn(day), permit.IsUpcomingOn(day)));
 
     /// <summary>
     /// Replaces each character with an asterisk, except the second character and spaces. <c>Jean Paul</c> becomes

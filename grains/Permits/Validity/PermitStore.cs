@@ -22,27 +22,57 @@ public sealed class PermitStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns the numbers of the valid permits with a reference, or none if too many share it.</summary>
+    /// <summary>Returns the numbers of the valid and upcoming permits with a reference.</summary>
+    /// <remarks>If too many share it, the upcoming ones are left out, and then all.</remarks>
     public async Task<ImmutableArray<long>> ListNumbersAsync(
         string referenceKey,
         DateOnly today,
         CancellationToken cancellationToken
     )
     {
-        var numbers = await tables.ListAsync<long>(
-            $"""
-            SELECT permit_number FROM permit_case
-            WHERE reference_key = @referenceKey AND NOT withdrawn AND {PermitRegister.CoversTodaySql} LIMIT @limit
-            """,
-            new
+        foreach (var condition in (string[])["ends >= @today", PermitRegister.CoversTodaySql])
+        {
+            var numbers = await tables.ListAsync<long>(
+                $"""
+                SELECT permit_number FROM permit_case
+                WHERE reference_key = @referenceKey AND NOT withdrawn AND {condition} LIMIT @limit
+                """,
+                new
+                {
+                    referenceKey,
+                    today = today.DayNumber,
+                    limit = PermitReferences.MaxPermits + 1,
+                },
+                cancellationToken
+            );
+            if (numbers.Length <= PermitReferences.MaxPermits)
             {
-                referenceKey,
-                today = today.DayNumber,
-                limit = PermitReferences.MaxPermits + 1,
-            },
+                return numbers;
+            }
+        }
+
+        return [];
+    }
+
+    /// <summary>Returns the number of the permit whose dossier's key was typed, or null.</summary>
+    public async Task<long?> FindByDossierKeyAsync(TypedPermitNumber typed, CancellationToken cancellationToken)
+    {
+        var endings = typed.ListEndings().Select(number => new { number }).ToList();
+        if (endings.Count == 0)
+        {
+            return null;
+        }
+
+        var rows = await tables.ListAsync<KeyRow>(
+            $"""
+            SELECT key, number FROM permit
+            WHERE number IN (SELECT item.number FROM {tables.JsonRowsSql("@endings", "number bigint")})
+            ORDER BY key LIMIT 100
+            """,
+            new { endings = ColumnTypes.ToJson(endings) },
             cancellationToken
         );
-        return numbers.Length > PermitReferences.MaxPermits ? [] : numbers;
+        return rows.FirstOrDefault(row => typed.IsKeyOf(row.Key))?.Number;
     }
 
     /// <summary>
@@ -153,6 +183,8 @@ public sealed class PermitStore(Tables tables)
             new { number, limit },
             cancellationToken
         );
+
+    private sealed record KeyRow(string Key, long Number);
 
     private sealed record LookupRow(long Position, DateTimeOffset At, long Number, bool Valid, string Client);
 }

@@ -81,6 +81,26 @@ public sealed class PermitPageTests
     }
 
     [Fact]
+    public async Task Check_BeforeTheFirstDay_ByTheDossiersKey_SaysFromWhenThePermitIsValid()
+    {
+        await using var office = await PermitOfficeFixture.OpenAsync();
+        await office.AddAcceptedDossierAsync(DossierNumber, s_paris, office.Today.AddDays(3), office.Today.AddDays(60));
+        await using var phone = await Phone.CreateAsync();
+        await phone.OpenAsync("fr-FR", cameras: 0);
+        var page = phone.Page;
+        await page.SetViewportSizeAsync(360, 780);
+        await page.GotoAsync(office.GetUrl("/permit"));
+
+        await SubmitPermitCheckAsync(page, $"123-{DossierNumber}", "10/12/1990");
+
+        await Expect(page.Locator("#verdict")).ToHaveTextAsync("Non valable aujourd’hui");
+        await Expect(page.Locator("#meaning")).ToContainTextAsync("Valable du");
+        await Expect(page.Locator("#answer")).ToHaveAttributeAsync("data-kind", "upcoming");
+        await phone.SaveScreenshotAsync("permit-upcoming-phone");
+        await page.AssertAccessibleAndResponsiveAsync("permit-upcoming");
+    }
+
+    [Fact]
     public async Task Check_WhenRateLimitedOrOffline_DoesNotReportThePermitAsInvalid()
     {
         await using var office = await PermitOfficeFixture.OpenAsync("--Limits:Misses=2");

@@ -14,10 +14,12 @@ export const isPlainNumber = (number: string): boolean => /^\d{6,18}$/.test(numb
 /** Parses a permit number, ignoring an `n°` prefix. Returns null if it is invalid. */
 export function parsePermitNumber(text: string): string | null {
   const number = normaliseTypedCode(text)
+    // A reminder prints a second reference after a middle dot.
+    .replace(/·.*/, '')
     .replace(/^\s*n\s*[°º]|^\s*n(?=\s+\d)/i, '')
     .replace(/[\s.]/g, '');
   if (/^\d{19,}$/.test(number) || !/\d/.test(number)) return null;
-  return number.replace(/[^\p{L}\d]+/gu, '-');
+  return number.replace(/[^\p{L}\d]+/gu, '-').replace(/^-|-$/g, '');
 }
 
 /**

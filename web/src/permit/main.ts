@@ -18,6 +18,7 @@ import { describeCheckResult, type ResultTexts } from './result-texts';
 /** The icon for each result, as an SVG path. Icons help people who cannot tell the colours apart. */
 const iconPaths: Readonly<Record<CheckResult['kind'], string>> = {
   valid: 'M4 13l5 5L20 6',
+  upcoming: 'M4 6h16v15H4zM4 11h16M8 3v4M16 3v4',
   invalid: 'M5 5l14 14M19 5L5 19',
   limited: 'M12 6v7l4 3M12 2a10 10 0 1 1 0 20a10 10 0 1 1 0-20',
   unchecked: 'M12 4v10M12 19v.5',
@@ -55,7 +56,7 @@ function show(): void {
 }
 
 function showResult(outcome: CheckResult, answer: ResultTexts, at: Date): void {
-  const hasVerdict = outcome.kind === 'valid' || outcome.kind === 'invalid';
+  const hasVerdict = outcome.kind !== 'limited' && outcome.kind !== 'unchecked';
   byId('answer').dataset['kind'] = answer.isSample ? 'sample' : outcome.kind;
   document.getElementById('sign')?.setAttribute('d', iconPaths[answer.isSample ? 'valid' : outcome.kind]);
   setText(byId('verdict'), answer.verdict);

@@ -3,7 +3,7 @@ import { findOutage, type Outage } from '../ui/outage';
 import { isPlainNumber, type PermitQuery } from './input';
 
 /**
- * A currently valid permit, as returned by the API.
+ * A valid or upcoming permit, as returned by the API.
  * - `ds_id`: the permit number.
  * - `siret`: the employer's registration number.
  * - `prenom`, `nom`: the holder's given name and surname.
@@ -20,6 +20,8 @@ export interface Permit {
   readonly date_de_fin_apt: string | null;
   /** The last day of the renewals that follow the current term without a gap. */
   readonly renewed_until?: string;
+  /** Whether the term starts after today. */
+  readonly has_not_begun?: boolean;
   readonly champs: readonly {
     readonly value: string | null;
     readonly type_de_champ: { readonly libelle: string };
@@ -29,6 +31,8 @@ export interface Permit {
 /** The result of checking a permit. `limited` and `unchecked` mean that it could not be checked. */
 export type CheckResult =
   | { readonly kind: 'valid'; readonly permit: Permit }
+  /** The permit is not valid today, but will be. */
+  | { readonly kind: 'upcoming'; readonly permit: Permit }
   | { readonly kind: 'invalid' }
   /** The client was rate limited after too many failed lookups. */
   | { readonly kind: 'limited'; readonly waitSeconds: number }
@@ -39,14 +43,16 @@ const defaultWaitSeconds = 60;
 /** Checks a permit. Returns `invalid` only when the API says so explicitly, never after an error. */
 export async function checkPermit({ number, born }: PermitQuery): Promise<CheckResult> {
   const identifier = isPlainNumber(number) ? number : `ref-${number}`;
-  const result = await request<{ status?: string; data?: readonly Permit[] } | null>(
+  const result = await request<{ status?: string; data?: readonly Permit[]; upcoming?: Permit } | null>(
     `/api/v1/apt_validity_check/${identifier}/${born}`,
   );
   if (result.kind === 'refused' && result.status === 429)
     return { kind: 'limited', waitSeconds: result.retryAfterSeconds || defaultWaitSeconds };
   const answer = result.kind === 'ok' ? result.value : null;
   const permit = answer?.data?.[0];
-  if (answer?.status === 'valid' && permit) return { kind: 'valid', permit };
+  if (answer?.status === 'valid' && permit)
+    return { kind: permit.has_not_begun ? 'upcoming' : 'valid', permit };
+  if (answer?.upcoming) return { kind: 'upcoming', permit: answer.upcoming };
   if (answer?.status === 'invalid') return { kind: 'invalid' };
   return { kind: 'unchecked', outage: findOutage(result) ?? 'service' };
 }

@@ -30,6 +30,8 @@ export function describeCheckResult(outcome: CheckResult, query: PermitQuery, at
   switch (outcome.kind) {
     case 'valid':
       return describeValidPermit(outcome.permit);
+    case 'upcoming':
+      return describeUpcomingPermit(outcome.permit);
     case 'invalid':
       return isSample(query) ? describeSample(query) : describeInvalidPermit(query);
     case 'limited': {
@@ -50,10 +52,29 @@ export function describeCheckResult(outcome: CheckResult, query: PermitQuery, at
   }
 }
 
-function describeValidPermit(permit: Permit): ResultTexts {
-  const from = permit.date_de_debut_apt ? formatCalendarDate(permit.date_de_debut_apt) : '';
+function formatPeriod(permit: Permit): { from: string; to: string } {
   const lastDay = permit.renewed_until ?? permit.date_de_fin_apt;
-  const to = lastDay ? formatCalendarDate(lastDay) : '';
+  return {
+    from: permit.date_de_debut_apt ? formatCalendarDate(permit.date_de_debut_apt) : '',
+    to: lastDay ? formatCalendarDate(lastDay) : '',
+  };
+}
+
+function describeUpcomingPermit(permit: Permit): ResultTexts {
+  const { details, nextSteps } = describeValidPermit(permit);
+  return {
+    verdict: P('permit', 'Not valid today'),
+    explanation: L('Valid from {from} to {to} inclusive.', formatPeriod(permit)),
+    details,
+    nextSteps: [
+      ...nextSteps,
+      L('Check again on the first day, because a permit can be withdrawn or amended.'),
+    ],
+  };
+}
+
+function describeValidPermit(permit: Permit): ResultTexts {
+  const { from, to } = formatPeriod(permit);
   const steps = [
     L('Compare the details with an identity document. For privacy, asterisks may hide the name.'),
   ];
@@ -105,7 +126,7 @@ const describeInvalidPermit = ({ number, born }: PermitQuery): ResultTexts => ({
   nextSteps: [
     L('Check the details on the document, and correct them below.'),
     L(
-      'If they are correct, the permit has expired, is not valid yet, or has been withdrawn or amended. Ask the holder for an up-to-date document.',
+      'If they are correct, the permit has expired, or has been withdrawn or amended. Ask the holder for an up-to-date document.',
     ),
     L('If you are the holder, contact the issuing office.'),
   ],

@@ -38,6 +38,9 @@ describe('the number', () => {
     ['12345', '12345'],
     ['n° AOT/2026/3', 'AOT-2026-3'],
     ['N26-4', 'N26-4'],
+    ['9407 – 500002', '9407-500002'],
+    ['№ 378335', '378335'],
+    ['AOT-26-3 · B12', 'AOT-26-3'],
     ['taxi', null],
     ['', null],
     ['378335a', '378335a'],
@@ -128,6 +131,18 @@ describe('a check', () => {
   it('recognises a valid permit', async () => {
     answer(200, JSON.stringify({ status: 'valid', data: [permit] }));
     expect(await checkPermit(question)).toEqual({ kind: 'valid', permit });
+  });
+
+  const upcoming = { ...permit, has_not_begun: true };
+  it.each([
+    { status: 'valid', data: [upcoming] },
+    { status: 'invalid', data: [], upcoming },
+  ])('takes a permit that starts later for neither a yes nor a no, with the status $status', async (body) => {
+    answer(200, JSON.stringify(body));
+    const outcome = await checkPermit(question);
+    expect(outcome).toEqual({ kind: 'upcoming', permit: upcoming });
+    const texts = describeCheckResult(outcome, question, today);
+    expect(`${texts.verdict}. ${texts.explanation}`).toMatch(/^Not valid today. Valid from .*18/);
   });
 
   it.each([

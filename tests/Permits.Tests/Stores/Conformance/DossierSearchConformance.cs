@@ -59,6 +59,8 @@ public abstract class DossierSearchConformance<THarness> : StorageConformance<TH
     [InlineData("lefevre zoe", "1")]
     [InlineData("9407-500002", "2")]
     [InlineData("n° 500 002", "2")]
+    [InlineData("no. 500002", "2")]
+    [InlineData("Nr. 9407-500002", "2")]
     [InlineData("%", "")]
     public async Task Search_ByNameOrNumber_FindsPendingAndRefusedDossiers(string text, string expected)
     {
@@ -117,6 +119,17 @@ public abstract class DossierSearchConformance<THarness> : StorageConformance<TH
 
         Assert.Equal("2 3 4", await SearchAsync(new(ToCorrect: true)));
         Assert.Equal(3, (await Storage.GetService<DossierStore>().SearchFaultyAsync(new(), Cancellation)).Total);
+    }
+
+    [Theory]
+    [InlineData("9407-500002")]
+    [InlineData("n° 500002")]
+    [InlineData("no. 500002")]
+    public async Task Alerts_ByANumberAsItIsPrinted_AreFound(string text)
+    {
+        await AddAsync(Create(2, DossierState.Received, Now) with { Key = "9407-500002" }, CreateAlert);
+
+        Assert.Single((await Alerts.SearchAsync(new(), new(text), Now, Cancellation)).Items);
     }
 
     [Fact]

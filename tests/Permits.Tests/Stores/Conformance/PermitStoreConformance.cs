@@ -213,6 +213,19 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         Assert.Empty(await Permits.ListNumbersAsync(key, day.AddDays(4), Cancellation));
     }
 
+    [Theory]
+    [InlineData("9407-500002", 500_002L)]
+    [InlineData("9408-500002", null)]
+    [InlineData("500002", null)]
+    public async Task FindByDossierKey_NeedsTheWholeKey(string text, long? number)
+    {
+        const string Key = "9407-500002";
+        var dossier = PermitSample.CreateMinimalDossier(Key, permit: PermitSample.CreatePermit(Key, 500_002));
+        await Storage.GetService<DossierStore>().WriteAsync(dossier, Cancellation);
+
+        Assert.Equal(number, await Permits.FindByDossierKeyAsync(TypedPermitNumber.Parse(text)!, Cancellation));
+    }
+
     [Fact]
     public async Task Register_FindsAWardensPermit_OnlyByAWholeValueThatWardensSee()
     {
@@ -299,7 +312,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
             var now = PermitSample.Noon.AddDays(days);
             var upcoming = await register.SearchAsync(PermitFilter.Upcoming, today, new(), Cancellation);
             var expired = dossiers.ReadExpiredPagesAsync(new(now, now, now), Cancellation).SelectMany(page => page);
-            Assert.Equal(days is 0 or 5 or 6, (await Permits.ListNumbersAsync("7", today, Cancellation)).Any());
+            Assert.Equal(days <= 6, (await Permits.ListNumbersAsync("7", today, Cancellation)).Any());
             Assert.Equal(days is > 0 and < 5, upcoming.Total > 0);
             Assert.Equal(days > 6, await expired.AnyAsync(Cancellation));
         }
