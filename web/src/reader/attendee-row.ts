@@ -1,7 +1,6 @@
 import { L, P } from '../i18n';
 import { isRefusal } from '../shared/admission/answers';
 import type { Direction } from '../shared/database';
-import { readHolder } from '../shared/ticket-holder';
 import { button, create } from '../ui/dom';
 import type { FoundAttendee } from './attendee-search';
 import {
@@ -15,6 +14,7 @@ import {
 } from './refusal-texts';
 import { createIcon, createRowText, getDisplayName, type RowStatus } from './ticket-rows';
 import { createTicketTypeLabel } from './ticket-type-label';
+import { isPermit, listLabelledFields } from './permit-ticket';
 
 /**
  * Creates a search result: the attendee's name, ticket type and status, and a button that scans the ticket.
@@ -34,7 +34,7 @@ export function createAttendeeRow(
 ): HTMLElement {
   const { certificate } = attendee;
   const context = { ...readerContext, ticket: certificate };
-  const fields = readHolder(certificate.data).entries.filter(
+  const fields = listLabelledFields(certificate.data).filter(
     (entry) => !isReplacedByTicketType(entry, context),
   );
   const values = new Set([...fields, ...Object.entries(certificate.details ?? {})].map(formatDetail));
@@ -97,6 +97,8 @@ function describeAttendee(
   const isLeaving = direction === 'exit' && awaitsExit;
   if (awaitsExit && !isInside && (isLeaving || !isRefusal(answer) || answer === 'expired'))
     return { tone: 'warning', icon: null, text: P('attendee status', 'Not checked out') };
+  if (answer === 'early' && !isLeaving && isPermit(context.ticket?.data))
+    return { tone: 'warning', icon: null, text: explainRefusal(answer, context) };
   if (isRefusal(answer) && answer !== 'duplicate' && !isLeaving)
     return { tone: 'error', icon: 'refused', text: explainRefusal(answer, context) };
   if (direction === null) return { tone: 'success', icon: 'valid', text: L('Valid ticket') };

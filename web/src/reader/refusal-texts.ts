@@ -1,4 +1,5 @@
 import { formatNumber, getDateFormat, getLanguage, L, N } from '../i18n';
+import type { StoredCertificate } from '../shared/database';
 import { findEntryPeriod, getLocalDay } from '../shared/admission/days';
 import {
   findTicketType,
@@ -10,6 +11,7 @@ import {
   type Ticket,
   type TimeWindow,
 } from '../shared/admission/rules';
+import { isPermit } from './permit-ticket';
 import type { RejectionReason } from './scan-result';
 import { formatEnd, formatTime } from './time-format';
 
@@ -17,7 +19,7 @@ import { formatEnd, formatTime } from './time-format';
 export interface RefusalContext {
   readonly rules: Rules;
   readonly zone: string;
-  readonly ticket?: Ticket | undefined;
+  readonly ticket?: (Ticket & Partial<Pick<StoredCertificate, 'data'>>) | undefined;
   /** The current time, in Unix seconds. */
   readonly now: number;
 }
@@ -188,6 +190,11 @@ function explainExpired(context: RefusalContext): string {
 function explainEarly(context: RefusalContext): string {
   const start = context.ticket?.validityStart ?? null;
   if (start === null) return L('Ticket not valid yet.');
+  if (isPermit(context.ticket?.data)) {
+    // A permit starts at midnight in its office's time zone, which may not be the event's.
+    const date = format(start + 12 * 3600, context, { day: 'numeric', month: 'long', year: 'numeric' });
+    return L('Valid from {date}.', { date });
+  }
   return L('Ticket not valid yet. Starts: {time}', { time: formatEventTime(start, context) });
 }
 

@@ -4,6 +4,7 @@ import type { StoredCertificate, StoredReader } from '../shared/database';
 import { readHolder } from '../shared/ticket-holder';
 import { byId, create, setText, setIcon } from '../ui/dom';
 import { describeRelianceOnClock, explainFault } from './fault-texts';
+import { isPermit, listLabelledFields } from './permit-ticket';
 import {
   describeNextVisit,
   describeSession,
@@ -130,10 +131,12 @@ export class ScanResultView {
       tone,
       unreliable: isUnreliable,
       local: isLocal,
+      upcoming: isUpcomingPermit(result),
       reason: 'reason' in result ? result.reason : '',
       certificate: certificate?.certificate ?? '',
     });
-    setIcon(byId('answer-use'), isUnreliable || tone === 'unchecked' ? 'unconfirmed' : tone);
+    const icon = isUpcomingPermit(result) ? 'alert' : tone;
+    setIcon(byId('answer-use'), isUnreliable || tone === 'unchecked' ? 'unconfirmed' : icon);
     const linked = this.getLinkedDoorNames();
     setText(byId('answer-word'), getTitle(result, context, isLocal && linked.length === 0));
     setText(byId('answer-zone'), reader.zones ? getZoneName(reader.rules, zone) : '');
@@ -148,9 +151,10 @@ export class ScanResultView {
     byId('answer-type').replaceChildren(...createTicketTypeLabel(context.rules, certificate));
     const showsNote = !this.isKioskMode && ['note', 'refused', 'duplicate', 'unchecked'].includes(tone);
     setText(byId('answer-ticket-note'), showsNote ? isolatePhoneNumbers(certificate?.note ?? '') : '');
-    const { name, entries } = readHolder(certificate?.data);
-    setText(byId('answer-name'), name);
-    const fields = entries.filter((entry) => !isReplacedByTicketType(entry, context));
+    setText(byId('answer-name'), readHolder(certificate?.data).name);
+    const fields = listLabelledFields(certificate?.data).filter(
+      (entry) => !isReplacedByTicketType(entry, context),
+    );
     byId('answer-data').replaceChildren(...createDefinitionRows(fields));
     const lines = [tone === 'admitted' ? this.getCapacityWarning() : '', ...getRemarks(result, context)];
     setText(byId('answer-notes'), lines.filter(Boolean).join('\n'));
@@ -284,6 +288,9 @@ const createDefinitionRows = (entries: readonly (readonly [string, string])[]): 
     create('dd', '', isolate(value)),
   ]);
 
+const isUpcomingPermit = (result: ScanResult): boolean =>
+  result.tone === 'refused' && result.reason === 'early' && isPermit(result.certificate?.data);
+
 /** @param isThisDeviceOnly True if this phone accepted the scan alone, with no API and no linked phone. */
 export function getTitle(
   result: ScanResult,
@@ -314,6 +321,7 @@ export function getTitle(
       return P('scan result', 'Read the note');
     case 'refused':
       if (result.reason === 'absent') return P('scan result', 'No current check-in');
+      if (isUpcomingPermit(result)) return P('permit', 'Not valid today');
       if (ticket?.sessionId && result.reason === 'early') return P('scan result', 'Too early');
       if (ticket?.sessionId && result.reason === 'expired') return P('scan result', 'Too late');
       return P('scan result', 'Refused');

@@ -1,6 +1,6 @@
 /** The shown details by which a roll can be narrowed, such as a bus or a group. */
 import type { StoredCertificate } from '../../shared/database';
-import { readHolder } from '../../shared/ticket-holder';
+import { listLabelledFields } from '../permit-ticket';
 
 export type Detail = readonly [label: string, value: string];
 
@@ -14,7 +14,7 @@ const sharedAnswerRemark = /\u00a0\([^(]*\)$/;
 
 /** Returns the details that an attendee's row shows. */
 export const listDetails = ({ data, details }: Pick<StoredCertificate, 'data' | 'details'>): Detail[] => [
-  ...readHolder(data).entries,
+  ...listLabelledFields(data),
   ...Object.entries(details ?? {})
     .filter(([, value]) => value !== '')
     .map(([label, value]): Detail => [label, value.replace(sharedAnswerRemark, '')]),
