@@ -31,6 +31,10 @@ internal static class PermitAudit
         "permits.correct_permit",
         Translatable("Corrected a permit")
     );
+    public static readonly AuditAction ReplacePermitSheet = new(
+        "permits.replace_permit_sheet",
+        Translatable("Replaced a permit’s sheet")
+    );
     public static readonly AuditAction RenewPermit = new("permits.renew_permit", Translatable("Renewed a permit"));
     public static readonly AuditAction RenewPermits = new("permits.renew_permits", Translatable("Renewed permits"));
     public static readonly AuditAction RemovePermitTerm = new(

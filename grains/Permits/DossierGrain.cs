@@ -167,6 +167,16 @@ internal sealed partial class DossierGrain(
         await SyncCertificateAsync();
     }
 
+    public async Task ReplaceSheetAsync(string? checkCode)
+    {
+        await ChangeAsync(old =>
+            ManualPermits.IsKey(Key) && old.Record.CheckCode == checkCode
+                ? ApplyAlertRules(old.WithNewSheet(time.GetUtcNow()))
+                : old
+        );
+        await SyncCertificateAsync();
+    }
+
     public async Task RemoveDetailAsync(string id) => await ChangeAsync(old => old.WithoutDetail(id));
 
     public async Task ConfirmImportAsync(Guid importId)
@@ -309,7 +319,7 @@ internal sealed partial class DossierGrain(
                 return new(IssueStatus.ArchivedCampaign, Certificate: null);
             }
 
-            await permitCertificates.RevokeAllAsync(stored);
+            await permitCertificates.EraseAsync(stored.ListCertificates());
 
             // Store the certificate's ID before creating the certificate. Otherwise a crash between the two steps would
             // leave a certificate that this grain cannot revoke.
@@ -335,7 +345,7 @@ internal sealed partial class DossierGrain(
     /// <remarks>It comes before the write, because the dossier then forgets the certificate.</remarks>
     private async Task<StoredDossier> EndHolderAsync(StoredDossier old)
     {
-        await permitCertificates.RevokeAllAsync(old);
+        await permitCertificates.EraseAllAsync(old);
         await persistence.DeleteLookupsAsync(old);
         return old.EndHolder(time.GetUtcNow());
     }
@@ -346,7 +356,7 @@ internal sealed partial class DossierGrain(
     {
         while (_dossier is { } old && (version is null || old.Version == version))
         {
-            await permitCertificates.RevokeAllAsync(old);
+            await permitCertificates.EraseAllAsync(old);
             await persistence.DeleteLookupsAsync(old);
 
             // Reload instead of assuming success. A second activation of this grain may have changed the dossier and
@@ -378,9 +388,10 @@ internal sealed partial class DossierGrain(
         try
         {
             DossierCertificate? updated = null;
+            var revoked = stored.RevokedCertificates;
             if (PermitCertificates.FindGranted(stored) is not { } permit)
             {
-                await permitCertificates.RevokeAllAsync(stored);
+                revoked = await permitCertificates.WithdrawAsync(stored);
             }
             else if (
                 await permitCertificates.SaveAsync(certificate, stored.MergedCertificates, permit)
@@ -390,7 +401,9 @@ internal sealed partial class DossierGrain(
                 updated = certificate with { IsStale = false };
             }
 
-            await ChangeAsync(old => ApplyAlertRules(old.WithCertificate(updated) with { NextLook = null }));
+            await ChangeAsync(old =>
+                ApplyAlertRules(old.WithCertificate(updated) with { NextLook = null, RevokedCertificates = revoked })
+            );
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {

@@ -58,6 +58,12 @@ internal sealed class TicketReplacementGrain(
             return null;
         }
 
+        // The permit may have been withdrawn. Only it can issue a new code.
+        if (certificate.Revoked && PermitTickets.IsPermit(certificate) && !await HasReplacementAsync(campaign))
+        {
+            return null;
+        }
+
         // The replacement would get the UUID of the lost transfer, and so revive the other person's code and link.
         if (await ticketStore.IsTransferLostAsync(Id, CancellationToken.None))
         {

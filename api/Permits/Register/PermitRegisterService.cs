@@ -210,6 +210,22 @@ internal sealed class PermitRegisterService(
             SetWithdrawnAsync(caller, id, isWithdrawn: false, cancellationToken)
         );
 
+    /// <summary>Ends a lost sheet of an entered or imported permit. The holder needs the new one.</summary>
+    /// <param name="checkCode">The permit's code as the caller saw it, so that a repeat does not end the new sheet.</param>
+    public Task ReplaceSheetAsync(Caller caller, string id, string? checkCode, CancellationToken cancellationToken) =>
+        actions.RunAsync(
+            caller,
+            PermitAudit.ReplacePermitSheet,
+            PermitScopes.Write,
+            PermitAuditSubjects.Dossier(id),
+            async () =>
+            {
+                var permit = await ReadManualAsync(caller, id, cancellationToken);
+                await grains.GetDossierGrain(permit.Id).ReplaceSheetAsync(checkCode);
+                return true;
+            }
+        );
+
     public async Task DeletePermitAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
         await ReadManualAsync(caller, id, cancellationToken);

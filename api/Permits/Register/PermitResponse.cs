@@ -46,7 +46,7 @@ internal sealed record PermitResponse(
     /// <summary>The email that announces the end of the last term, or null if none is planned or was sent.</summary>
     public PermitReminder? Reminder { get; init; }
 
-    /// <summary>Whether the check needs the code: the permit has no date of birth, or a former holder's.</summary>
+    /// <summary>Whether the check needs the code: there is no date of birth, or an ended sheet has it.</summary>
     public bool NeedsCheckCode { get; init; }
 
     public static PermitResponse From(RegisteredPermit permit, DateOnly today, string baseUrl)

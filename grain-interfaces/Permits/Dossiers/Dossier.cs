@@ -148,7 +148,7 @@ public sealed record Dossier
     [Id(27)]
     public string? CheckCode { get; init; }
 
-    /// <summary>Whether the public check refuses the birth date, because a former holder's link contains it.</summary>
+    /// <summary>Whether the public check refuses the birth date, because a former or lost sheet contains it.</summary>
     [Id(28)]
     public bool NeedsCheckCode { get; init; }
 }

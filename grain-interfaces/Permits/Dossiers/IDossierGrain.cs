@@ -107,6 +107,14 @@ public interface IDossierGrain : IGrainWithStringKey
     [Alias("set-withdrawn"), Idempotent]
     Task SetWithdrawnAsync(bool isWithdrawn);
 
+    /// <summary>
+    /// Ends the sheets and links of a permit that has no source, by giving it a new check code. Its birth date no longer
+    /// passes the public check.
+    /// </summary>
+    /// <param name="checkCode">The code to replace, or null for none. If the permit has another, nothing changes.</param>
+    [Alias("replace-sheet"), Idempotent]
+    Task ReplaceSheetAsync(string? checkCode);
+
     /// <summary>Deletes the value of one of the office's own details, also from what an undo would restore.</summary>
     [Alias("remove-detail"), Idempotent]
     Task RemoveDetailAsync(string id);

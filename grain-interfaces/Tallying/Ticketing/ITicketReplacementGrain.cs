@@ -16,8 +16,8 @@ public interface ITicketReplacementGrain : IGrainWithStringKey
     /// </summary>
     /// <returns>
     /// The replacement's UUID, which is the same for every call, or null if the certificate does not exist in this
-    /// campaign, has been erased, is for a session or an event that was called off, or was revoked by a transfer
-    /// that a restore has lost.
+    /// campaign, has been erased, is for a session or an event that was called off, was revoked by a transfer that
+    /// a restore has lost, or is a permit's and revoked.
     /// </returns>
     [Alias("replace"), Idempotent]
     Task<Guid?> ReplaceAsync(string campaign);

@@ -14,11 +14,13 @@ public sealed class DossierStore(Tables tables)
     private const string Columns =
         "version, etag, saved_at, next_look, source_id, group_id, group_label, state, initiated_at, received_at, "
         + "processed_at, starts, ends, nationality, faults, origin, record, "
-        + "permit_number, search_text, withdrawn, import_id, imported_at, reference_key, transfers, name_key";
+        + "permit_number, search_text, withdrawn, import_id, imported_at, reference_key, transfers, name_key, "
+        + "replaced_sheets";
     private const string ValuesSql =
         "@Version, @etag, @SavedAt, @NextLook, @sourceId, @group, @label, @State, @InitiatedAt, @ReceivedAt, "
         + "@ProcessedAt, @starts, @ends, @nationality, @faults, @Origin, @record, "
-        + "@listedNumber, @searchText, @withdrawn, @importId, @importedAt, @referenceKey, @Transfers, @nameKey";
+        + "@listedNumber, @searchText, @withdrawn, @importId, @importedAt, @referenceKey, @Transfers, @nameKey, "
+        + "@ReplacedSheets";
     private const string InsertSql =
         $"INSERT INTO permit_case (key, {Columns}) VALUES (@key, {ValuesSql}) ON CONFLICT DO NOTHING";
     private const string UpdateSql =
@@ -47,10 +49,10 @@ public sealed class DossierStore(Tables tables)
         // for the permit.
         var parts = await tables.ListAsync<PartRow>(
             """
-            SELECT 0 AS part, 0 AS code, record, version, saved_at, next_look, transfers
+            SELECT 0 AS part, 0 AS code, record, version, saved_at, next_look, transfers, replaced_sheets
             FROM permit_case WHERE key = @key
-            UNION ALL SELECT 1, code, record, 0, 0, NULL, 0 FROM permit_alert WHERE key = @key
-            UNION ALL SELECT 2, 0, record, 0, 0, NULL, 0 FROM permit WHERE key = @key ORDER BY part, code
+            UNION ALL SELECT 1, code, record, 0, 0, NULL, 0, 0 FROM permit_alert WHERE key = @key
+            UNION ALL SELECT 2, 0, record, 0, 0, NULL, 0, 0 FROM permit WHERE key = @key ORDER BY part, code
             """,
             new { key },
             cancellationToken
@@ -76,7 +78,9 @@ public sealed class DossierStore(Tables tables)
             Imports = [.. imports ?? []],
             FormerImports = document.FormerImports,
             MergedCertificates = document.MergedCertificates,
+            RevokedCertificates = [.. document.RevokedCertificates ?? []],
             Transfers = first.Transfers,
+            ReplacedSheets = first.ReplacedSheets,
             TransferredAt = document.TransferredAt,
             FormerBirthDates = [.. document.FormerBirthDates ?? []],
         };
@@ -149,6 +153,7 @@ public sealed class DossierStore(Tables tables)
                 changed.SavedAt,
                 changed.NextLook,
                 changed.Transfers,
+                changed.ReplacedSheets,
                 sourceId = Truncate(record.SourceId),
                 group = record.Group.Id,
                 label = Truncate(record.Group.Label),
@@ -167,6 +172,9 @@ public sealed class DossierStore(Tables tables)
                     {
                         FormerImports = changed.FormerImports,
                         MergedCertificates = changed.MergedCertificates,
+                        RevokedCertificates = changed.RevokedCertificates.IsEmpty
+                            ? null
+                            : [.. changed.RevokedCertificates],
                         FormerBirthDates = changed.FormerBirthDates.IsEmpty ? null : [.. changed.FormerBirthDates],
                         TransferredAt = changed.TransferredAt,
                     }
@@ -503,6 +511,8 @@ public sealed class DossierStore(Tables tables)
 
         public ImmutableArray<DossierCertificate> MergedCertificates { get; init; } = [];
 
+        public DossierCertificate[]? RevokedCertificates { get; init; }
+
         public DateOnly[]? FormerBirthDates { get; init; }
 
         public DateTimeOffset? TransferredAt { get; init; }
@@ -515,7 +525,8 @@ public sealed class DossierStore(Tables tables)
         long Version,
         DateTimeOffset SavedAt,
         DateTimeOffset? NextLook,
-        int Transfers
+        int Transfers,
+        int ReplacedSheets
     );
 
     private sealed record RecordRow(string Key, byte[] Record);

@@ -32,13 +32,19 @@ internal sealed record StoredDossier(
     /// <summary>The certificates of merged permits. They change and end with <see cref="Certificate"/>.</summary>
     public ImmutableArray<DossierCertificate> MergedCertificates { get; init; } = [];
 
+    /// <summary>The certificates that the last withdrawal revoked. Their data is erased with the holder's.</summary>
+    public ImmutableArray<DossierCertificate> RevokedCertificates { get; init; } = [];
+
+    /// <summary>How often staff have replaced a lost sheet.</summary>
+    public int ReplacedSheets { get; init; }
+
     /// <summary>How often the permit has got a new holder.</summary>
     public int Transfers { get; init; }
 
     /// <summary>When the permit last got a new holder, or null if it never did or that was before 2.3.</summary>
     public DateTimeOffset? TransferredAt { get; init; }
 
-    /// <summary>The dates in the links of former holders. They are never shown, and never pass the check.</summary>
+    /// <summary>The dates in the links of former holders and on lost sheets. They never pass the check.</summary>
     public ImmutableArray<DateOnly> FormerBirthDates { get; init; } = [];
 
     /// <summary>Returns the dossier with new data. It keeps the alerts and the withdrawal of the old one.</summary>
@@ -70,11 +76,30 @@ internal sealed record StoredDossier(
             Alerts = [],
             Transfers = Transfers + 1,
             TransferredAt = now,
-            FormerBirthDates =
-                ManualPermits.IsKey(Record.Key) && Record.BirthDate is { } born
-                    ? [.. FormerBirthDates.Union([born]).TakeLast(MaxFormerBirthDates)]
-                    : FormerBirthDates,
+            RevokedCertificates = [],
+            FormerBirthDates = RetireBirthDate(),
         };
+
+    /// <summary>Gives the permit a new check code, which is then the only secret that passes the check.</summary>
+    /// <remarks>It closes the imports, because an undo could bring back the birth date of an earlier sheet.</remarks>
+    public StoredDossier WithNewSheet(DateTimeOffset now)
+    {
+        var record = Record with
+        {
+            CheckCode = PermitSecret.CreateCode(),
+            NeedsCheckCode = Record.BirthDate is not null,
+            Merged = [.. Record.Merged.Select(merged => merged with { CheckCode = null })],
+        };
+        return From(CloseImports(), record, now) with
+        {
+            ReplacedSheets = ReplacedSheets + 1,
+            FormerBirthDates = RetireBirthDate(),
+        };
+    }
+
+    /// <summary>Returns the certificates that are in use: the permit's own, and those of merged permits.</summary>
+    public ImmutableArray<DossierCertificate> ListCertificates() =>
+        Certificate is null ? MergedCertificates : MergedCertificates.Add(Certificate);
 
     public StoredDossier WithCertificate(DossierCertificate? certificate) =>
         this with
@@ -141,6 +166,11 @@ internal sealed record StoredDossier(
                 }
                 : step;
     }
+
+    private ImmutableArray<DateOnly> RetireBirthDate() =>
+        ManualPermits.IsKey(Record.Key) && Record.BirthDate is { } born
+            ? [.. FormerBirthDates.Union([born]).TakeLast(MaxFormerBirthDates)]
+            : FormerBirthDates;
 
     /// <summary>A renewal changed only the terms, so its undo can keep a correction of the other values.</summary>
     private StoredDossier KeepLatestRenewals()

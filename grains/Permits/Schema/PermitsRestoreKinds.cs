@@ -3,7 +3,11 @@ namespace Actors.Permits;
 /// <summary>What a restore keeps and counts of permits and dossiers.</summary>
 internal static class PermitsRestoreKinds
 {
-    private static readonly ComparedTable s_dossiers = new("permit_case", "key", "withdrawn, starts, ends, transfers");
+    private static readonly ComparedTable s_dossiers = new(
+        "permit_case",
+        "key",
+        "withdrawn, starts, ends, transfers, replaced_sheets"
+    );
     private static readonly ComparedTable s_earlierTerms = new("permit_earlier_term", "key, starts", "ends");
     private static readonly ComparedTable s_permits = new("permit", "key");
     private static readonly ComparedTable s_details = ComparedTable.ForSetting(OfficeDetailStore.SettingName);
@@ -32,6 +36,12 @@ internal static class PermitsRestoreKinds
                       WHERE r.transfers > c.transfers)
                     """
                 )
+        ),
+        new(
+            "replaced-permit-sheets",
+            Translatable("permits with a replaced sheet, whose holders need a new one again"),
+            [s_dossiers],
+            EndLostSheetsAsync
         ),
         // The dossier itself stays, because its deletion may be the reason for the restore. A permit also loses its row
         // once it has ended.
@@ -101,6 +111,60 @@ internal static class PermitsRestoreKinds
             CountChangedTermsAsync
         ),
     ];
+
+    /// <summary>
+    /// Does what <see cref="DossierGrain.ReplaceSheetAsync"/> does. The backup has the lost sheet's secret, and lacks the
+    /// code that replaced it.
+    /// </summary>
+    private static async Task<int> EndLostSheetsAsync(RestoreComparison comparison)
+    {
+        var rows = await comparison.ListAsync<DossierRow>(
+            """
+            SELECT c.key, c.record FROM main.permit_case c JOIN replaced.permit_case r ON r.key = c.key
+            WHERE r.replaced_sheets > c.replaced_sheets
+            """
+        );
+        var now = comparison.Now;
+        foreach (var (key, record) in rows)
+        {
+            var document = DossierCodec.Decode<DossierStore.Document>(record);
+            var old = StoredDossier.From(old: null, document.Case, now) with
+            {
+                Certificate = document.Certificate,
+                WithdrawnAt = document.WithdrawnAt,
+                Imports = [.. document.Imports ?? []],
+                FormerImports = document.FormerImports,
+                FormerBirthDates = [.. document.FormerBirthDates ?? []],
+            };
+            var next = old.WithNewSheet(now);
+            var changed = document with
+            {
+                Case = next.Record,
+                Certificate = next.Certificate,
+                Imports = null,
+                FormerImports = next.FormerImports,
+                FormerBirthDates = [.. next.FormerBirthDates],
+            };
+            await comparison.ExecuteAsync(
+                """
+                UPDATE permit_case SET record = @document, version = version + 1, saved_at = @now, next_look = @now,
+                  import_id = NULL, imported_at = NULL,
+                  replaced_sheets = (SELECT replaced_sheets FROM replaced.permit_case r WHERE r.key = @key)
+                WHERE key = @key;
+                UPDATE permit SET record = @permit WHERE key = @key
+                """,
+                new
+                {
+                    key,
+                    now,
+                    document = DossierCodec.Encode(changed),
+                    permit = next.Permit is null ? null : DossierCodec.Encode(next.Permit),
+                }
+            );
+        }
+
+        return rows.Length;
+    }
 
     /// <summary>A detail that was removed comes back for the office alone.</summary>
     private static async Task<int> KeepHiddenDetailsAsync(RestoreComparison comparison)

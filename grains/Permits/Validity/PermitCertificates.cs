@@ -51,18 +51,38 @@ internal sealed class PermitCertificates(
             }
             else
             {
-                await RevokeAsync(other);
+                await EraseAsync(other);
             }
         }
 
         return status;
     }
 
-    public async Task RevokeAllAsync(StoredDossier stored)
+    /// <summary>
+    /// Revokes the certificates of a withdrawn or refused permit, and returns them. They keep their data, so that a
+    /// scan still names the permit. The dossier remembers only one withdrawal, so those of the last one are erased.
+    /// </summary>
+    public async Task<ImmutableArray<DossierCertificate>> WithdrawAsync(StoredDossier stored)
     {
-        foreach (var certificate in stored.MergedCertificates.Append(stored.Certificate).OfType<DossierCertificate>())
+        var current = stored.ListCertificates();
+        foreach (var certificate in current)
         {
-            await RevokeAsync(certificate);
+            await tickets.RevokeAsync(certificate.Campaign, certificate.Id);
+        }
+
+        await EraseAsync(stored.RevokedCertificates);
+        return current;
+    }
+
+    /// <summary>Revokes and erases every certificate that has the holder's data.</summary>
+    public Task EraseAllAsync(StoredDossier stored) =>
+        EraseAsync(stored.ListCertificates().AddRange(stored.RevokedCertificates));
+
+    public async Task EraseAsync(ImmutableArray<DossierCertificate> ended)
+    {
+        foreach (var certificate in ended)
+        {
+            await EraseAsync(certificate);
         }
     }
 
@@ -93,7 +113,7 @@ internal sealed class PermitCertificates(
         {
             // The dossier is about to forget this ticket. It could then neither withdraw it from another holder, nor
             // follow a replacement with which staff revive it.
-            await RevokeAsync(certificate);
+            await EraseAsync(certificate);
         }
 
         return status;
@@ -126,7 +146,7 @@ internal sealed class PermitCertificates(
     /// Revokes a certificate with any replacements that staff have made, and removes their data. The dossier then
     /// forgets the certificate, so a later erasure could not find it.
     /// </summary>
-    private async Task RevokeAsync(DossierCertificate certificate)
+    private async Task EraseAsync(DossierCertificate certificate)
     {
         await tickets.RevokeAsync(certificate.Campaign, certificate.Id);
         var issued = await ticketStore.ListCertificatesAsync(certificate.Id, CancellationToken.None);

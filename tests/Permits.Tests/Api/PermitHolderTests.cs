@@ -1,3 +1,5 @@
+using Actors.Api.Auth;
+using Actors.Api.Permits;
 using Actors.Privacy;
 
 namespace Actors.Permits.Tests.Api;
@@ -163,6 +165,39 @@ public sealed class PermitHolderTests(PermitApi api)
 
         Assert.True((await code.GetAsync())!.Revoked);
         Assert.True(await IsValidAsync("761005/1970-01-02"));
+    }
+
+    [Theory]
+    [InlineData(761_020, Born)]
+    [InlineData(761_021, null)]
+    public async Task ReplaceSheet_EndsTheLostLinkOnce_AlsoAfterACorrection(long number, string? born)
+    {
+        var body = Describe("Morwen", $"Tregear {number}", born);
+        body["number"] = number;
+        body["email"] = "holder@example.org";
+        var lost = await SendAsync(HttpMethod.Post, "/api/permits", body);
+        var path = $"/api/permits/{lost["id"]}";
+
+        await ReplaceAsync();
+        var replaced = await api.GetJsonAsync(path);
+        await ReplaceAsync();
+        await SendAsync(HttpMethod.Put, path, Describe("Morwenna", $"Tregear {number}", born, isNewHolder: false));
+
+        Assert.False(await IsValidAsync(lost["checkUrl"]!.ToString().Split('#')[1]));
+        Assert.True(await IsValidAsync(replaced["checkUrl"]!.ToString().Split('#')[1]));
+        Assert.Equal((born, "holder@example.org"), ((string?)replaced["birthDate"], (string?)replaced["email"]));
+        var audit = await api.GetJsonAsync($"/api/audit?descending=true&search={lost["id"]}");
+        Assert.Contains(audit["items"]!.AsArray(), item => (string?)item!["action"] is "permits.replace_permit_sheet");
+
+        Task ReplaceAsync() =>
+            api
+                .Services.GetRequiredService<PermitRegisterService>()
+                .ReplaceSheetAsync(
+                    new Caller("clerk", "Clerk", [PermitScopes.Write], BaseUrl: "http://localhost"),
+                    $"{lost["id"]}",
+                    (string?)lost["checkCode"],
+                    TestContext.Current.CancellationToken
+                );
     }
 
     private static JsonObject Describe(

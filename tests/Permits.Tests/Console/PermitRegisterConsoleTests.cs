@@ -19,6 +19,37 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
 
         page.ShouldShow("/permit#730001/1990-12-10");
         Assert.False(page.ShowsText("Correct the permit"));
+        Assert.False(page.ShowsText("Replace the sheet"));
+        page.ShouldShow("A lost sheet cannot be cancelled");
+    }
+
+    [Fact]
+    public async Task PermitThatStartsLater_NamesItsFirstDayToClerkAndWarden_AndItsSheetCanBeReplaced()
+    {
+        const string Verdict = "Not valid today. Valid from Friday 1 March 2097.";
+        await host.PostAsync(
+            "/api/permits",
+            new
+            {
+                number = 730_201,
+                lastName = "Rowse",
+                birthDate = "1965-02-03",
+                starts = "2097-03-01",
+                ends = "2097-12-31",
+            }
+        );
+        await using var warden = await host.OpenPageAsync("/console/permits/lookup");
+        await warden.FillAsync("Permit number", "730201");
+        await warden.SubmitAsync();
+        Assert.Equal(Verdict, Assert.Single(warden.GetTexts("h2.note.info")));
+
+        await using var page = await host.OpenPageAsync("/console/permits/manual_730201");
+        page.ShouldShow(Verdict);
+        page.ShouldShow("#730201/1965-02-03");
+        await page.ClickAndConfirmAsync("Replace the sheet", "cannot keep a finder from reading the name");
+
+        page.ShouldShow("Check code");
+        Assert.False(page.ShowsText("#730201/1965-02-03"));
     }
 
     [Fact]

@@ -155,7 +155,7 @@ public sealed class DossierTests(SharedCluster cluster) : IClassFixture<SharedCl
         );
 
         var after = (await grains.GetCertificateGrain(third).GetAsync())!;
-        Assert.Equal((isRevoked, state is "refused"), (after.Revoked, after.Erased));
+        Assert.Equal((isRevoked, false), (after.Revoked, after.Erased));
         Assert.Equal(!isRevoked, after.ValidityEnd < before.ValidityEnd);
         Assert.Equal(isRevoked ? null : issued, (await world.GetDossierGrain(dossier).GetAsync())!.Certificate);
     }
@@ -180,6 +180,41 @@ public sealed class DossierTests(SharedCluster cluster) : IClassFixture<SharedCl
         );
 
         Assert.Null(await tickets.ReplaceAsync(_campaign, issued.Id));
+    }
+
+    [Theory]
+    [InlineData("deletion")]
+    [InlineData("new holder")]
+    [InlineData("second withdrawal")]
+    public async Task PermitQrCode_Withdrawn_NamesItsPermitAndCannotBeRevived_UntilItIsErased(string end)
+    {
+        await using var world = await cluster.CreateWorldAsync();
+        var entry = new PermitEntry("Ada", "Veld", new(1990, 1, 1), s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
+        var grain = world.Cluster.Grains.GetDossierGrain(ManualPermits.GetKey(100_002));
+        await grain.EnterAsync(new(entry));
+        await world.Cluster.Grains.GetCampaignGrain(_campaign).ApplyAsync(new CampaignChange("Permis"));
+        var id = (await grain.IssueCertificateAsync(_campaign)).Certificate!.Id;
+        var code = world.Cluster.Grains.GetCertificateGrain(id);
+        var name = (await code.GetAsync())!.Name;
+        var tickets = world.Cluster.Services.GetRequiredService<Actors.Tallying.Ticketing.Tickets>();
+
+        await grain.SetWithdrawnAsync(isWithdrawn: true);
+        Assert.Null(await tickets.ReplaceAsync(_campaign, id));
+        await grain.SetWithdrawnAsync(isWithdrawn: false);
+        await grain.IssueCertificateAsync(_campaign);
+        var withdrawn = (await code.GetAsync())!;
+        Assert.Equal((true, false, name), (withdrawn.Revoked, withdrawn.Erased, withdrawn.Name));
+
+        var ending = end switch
+        {
+            "deletion" => grain.DeleteAsync(),
+            "new holder" => grain.EnterAsync(
+                new(entry with { LastName = "Kern" }, MayReplace: true) { IsNewHolder = true }
+            ),
+            _ => grain.SetWithdrawnAsync(isWithdrawn: true),
+        };
+        await ending;
+        Assert.True((await code.GetAsync())!.Erased);
     }
 
     [Fact]

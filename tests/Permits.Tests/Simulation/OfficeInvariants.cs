@@ -48,6 +48,7 @@ internal sealed class OfficeInvariants(OfficeWorld world)
         CheckStoredValues();
         await CheckStaffViewsAsync();
         await CheckSheetsAsync();
+        await CheckLostSheetsAsync(step);
         await CheckCodesAsync();
         await CheckAlertsAsync();
         await CheckFiguresAsync(step);
@@ -56,6 +57,9 @@ internal sealed class OfficeInvariants(OfficeWorld world)
     }
 
     private static bool IsValid(JsonNode? permit) => permit?.Text("status") is "valid";
+
+    /// <summary>Returns the permit that the public check shows, which is valid or upcoming.</summary>
+    private static JsonNode? FindShown(JsonNode answer) => answer.Items("data").FirstOrDefault() ?? answer["upcoming"];
 
     private static string GetPerson(JsonNode permit) => $"{permit["firstName"]} {permit["lastName"]}";
 
@@ -208,20 +212,28 @@ internal sealed class OfficeInvariants(OfficeWorld world)
                 // Each failed check counts as a guess, so an outdated sheet is tried once.
                 Invariant.Holds(
                     "messages: an outdated sheet is not valid",
-                    !IsValid(answer),
+                    FindShown(answer) is null,
                     $"{sheet}: {answer.ToJsonString()}"
                 );
                 world.Sheets.Remove(sheet);
                 continue;
             }
 
+            var shown = FindShown(answer);
+            var isUpcoming = permit.Text("status") is "upcoming";
             Invariant.Agree(
                 OneAnswer,
                 sheet.PermitId,
-                ("the list", IsValid(permit)),
+                ("the list", IsValid(permit) || (isUpcoming && !permit.Flag("isManual"))),
                 ("the public check", IsValid(answer))
             );
-            if (answer.Items("data") is [var shown])
+            Invariant.Agree(
+                OneAnswer,
+                $"{sheet.PermitId} starts later",
+                ("the list", isUpcoming),
+                ("the public check", shown?["has_not_begun"] is not null)
+            );
+            if (shown is not null)
             {
                 Invariant.Agree(
                     OneAnswer,
@@ -236,6 +248,17 @@ internal sealed class OfficeInvariants(OfficeWorld world)
                     ("the list", GetPerson(permit))
                 );
             }
+        }
+    }
+
+    private async Task CheckLostSheetsAsync(Step? step)
+    {
+        // A permit that is entered again is a new one. Each failed check counts as a guess, so few are made.
+        world.LostSheets.RemoveWhere(sheet => Find(sheet.PermitId) is null);
+        foreach (var sheet in world.LostSheets.Where(_ => step is ReplaceSheet or Restore))
+        {
+            var answer = await CheckPubliclyAsync(sheet.Url.Split('#')[1]);
+            Invariant.Holds("withdrawals: a replaced sheet shows nothing", FindShown(answer) is null, $"{sheet}");
         }
     }
 

@@ -37,6 +37,9 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
 
     public HashSet<Sheet> Sheets { get; } = [];
 
+    /// <summary>The sheets that staff have replaced. They stay ended after a restore.</summary>
+    public HashSet<Sheet> LostSheets { get; } = [];
+
     /// <summary>The permits that staff have withdrawn, and not reinstated or deleted.</summary>
     public HashSet<string> Withdrawn { get; } = [];
 

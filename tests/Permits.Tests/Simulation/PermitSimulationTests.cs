@@ -107,6 +107,35 @@ public sealed class PermitSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Restore_AfterASheetWasReplaced_DoesNotBringItBack() =>
+        ReplayAsync(
+            """
+            PermitOffice(MidJune, HasPermits: true)
+            IssueCode(Ada)
+            BackUp()
+            ReplaceSheet(Ada)
+            ScanCode(Ada)
+            ReplaceSheet(Bob)
+            Restore()
+            Correct(Ada, Long, Usual)
+            """
+        );
+
+    [Fact]
+    public Task Check_BeforeAndBetweenTerms_AgreesWithTheList() =>
+        ReplayAsync(
+            """
+            PermitOffice(MidJune, HasPermits: true)
+            Correct(Ada, AfterGap, Usual)
+            Correct(Bob, EndsToday, Usual)
+            Renew(Bob, AfterGap: true)
+            Wait(ADay)
+            Withdraw(Ada)
+            Wait(ADay)
+            """
+        );
+
+    [Fact]
     public Task Restore_LosesAWithdrawnPermit_LetsItBeImportedAnew() =>
         ReplayAsync(
             """

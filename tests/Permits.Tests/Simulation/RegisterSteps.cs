@@ -1,3 +1,4 @@
+using Actors.Api.Permits;
 using Actors.ApiKit.Simulation;
 
 namespace Actors.Permits.Tests.Simulation;
@@ -147,6 +148,24 @@ internal sealed record NameSuccessor(Applicant Applicant, bool InFile) : PermitS
             new StringContent($"{PermitForm.Header}\n{form.ToRow()}")
         );
         return reply.Required().Json["id"] is null ? Outcome.NoEffect : Outcome.Done;
+    }
+}
+
+/// <summary>A clerk replaces a lost sheet.</summary>
+[Step("correction", "PermitRegisterService.ReplaceSheetAsync", Weight = 8)]
+internal sealed record ReplaceSheet(Applicant Applicant) : PermitStep(Applicant)
+{
+    protected override bool IsPossibleIn(OfficeWorld world) =>
+        Applicant is not Applicant.Cleo && base.IsPossibleIn(world);
+
+    protected override async Task<Outcome> RunAsync(OfficeWorld world, string id)
+    {
+        var code = (string?)world.FindPermit(Applicant)!["checkCode"];
+        await world.Get<PermitRegisterService>().ReplaceSheetAsync(world.Clerk, id, code, World.Cancellation);
+        world.Decisions.Decide(Applicant, $"birthDate of {world.GetName(id)}");
+        world.LostSheets.UnionWith(world.Sheets.Where(sheet => sheet.PermitId == id));
+        world.Sheets.ExceptWith(world.LostSheets);
+        return Outcome.Done;
     }
 }
 

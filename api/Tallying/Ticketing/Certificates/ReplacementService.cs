@@ -26,10 +26,18 @@ internal sealed class ReplacementService(
                 if (await tickets.ReplaceAsync(slug, id) is not { } replacement)
                 {
                     await ticketStore.EnsureNotTransferredAsync(id);
-                    var isErased = (await GetTicketAsync(slug, uuid)).Erased;
-                    throw new ProblemException(
-                        isErased ? TallyProblems.CertificateErased : TallyProblems.SessionCalledOff
-                    );
+                    var refused = await GetTicketAsync(slug, uuid);
+                    throw refused switch
+                    {
+                        { Erased: true } => new ProblemException(TallyProblems.CertificateErased),
+                        { Revoked: true } when PermitTickets.IsPermit(refused) => new ProblemException(
+                            TallyProblems.TicketFollowsPermit,
+                            Translatable(
+                                "This permit’s QR code is revoked. Only the permit office can issue a new one."
+                            )
+                        ),
+                        _ => new ProblemException(TallyProblems.SessionCalledOff),
+                    };
                 }
 
                 // Checking afterwards also covers a transfer that was still in progress.

@@ -213,7 +213,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             DELETE FROM permit_earlier_term WHERE key IN ('manual_1', 'manual_2');
             UPDATE permit_case SET ends = ends - 31 WHERE key = 'manual_1';
             UPDATE permit_case SET starts = starts + 365, ends = ends + 365 WHERE key = 'manual_2';
-            UPDATE permit_case SET ends = ends + 31 WHERE key = 'manual_3';
+            UPDATE permit_case SET ends = ends + 31, replaced_sheets = 1 WHERE key = 'manual_3';
             UPDATE permit_source SET address = NULL, procedure_number = NULL, token = NULL;
             DELETE FROM print_member WHERE id = 1;
             INSERT INTO print_limit (member, sheets, daily_sheets) VALUES (2, 0, 3);
