@@ -14,12 +14,30 @@ internal static class Appearance
             .violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html}`))
         """;
 
+    /// <summary>Lists the animations that last over a second, except those that show work in progress.</summary>
+    private const string ListLongAnimationsScript = """
+        document.getAnimations()
+            .filter(({ playState, effect }) => playState === 'running' && effect.getComputedTiming().endTime > 1000)
+            .filter(({ effect }) => !effect.target.closest('[aria-busy=true]'))
+            .map(({ effect }) => effect.target.cloneNode().outerHTML)
+        """;
+
     private static readonly (int Width, int Height)[] s_screenSizes = [(1280, 800), (740, 360), (360, 740)];
 
     /// <summary>
+    /// Asserts that nothing keeps moving. An animation makes the browser draw every frame, and terminals, scanners and
+    /// the console stay open all day on small devices.
+    /// </summary>
+    public static async Task AssertAtRestAsync(this IPage page, string name)
+    {
+        var animated = await page.EvaluateAsync<string[]>(ListLongAnimationsScript);
+        Assert.True(animated.Length == 0, $"{name} keeps animating:\n{string.Join('\n', animated)}");
+    }
+
+    /// <summary>
     /// Asserts that the page has no accessibility violations (axe) in light and dark mode. Also asserts that it does
-    /// not scroll horizontally on a desktop, portrait or landscape screen. If ACTORS_PICTURES names a folder, saves
-    /// screenshots there.
+    /// not scroll horizontally on a desktop, portrait or landscape screen, and that it is at rest. If ACTORS_PICTURES
+    /// names a folder, saves screenshots there.
     /// </summary>
     /// <param name="savesWholePage">Whether the screenshots include what is below the visible area.</param>
     public static async Task AssertAccessibleAndResponsiveAsync(
@@ -29,6 +47,7 @@ internal static class Appearance
     )
     {
         await Assertions.Expect(page.Locator(".list[aria-busy]")).ToHaveCountAsync(0);
+        await page.AssertAtRestAsync(name);
         if (!await page.EvaluateAsync<bool>("'axe' in window"))
         {
             await page.EvaluateAsync(new BundledAxeScriptProvider().GetScript());

@@ -54,8 +54,7 @@ public sealed class TerminalPage : PrintingPageUnderFault
         if (fault == Fault.WrongDate)
         {
             // The ring counts down the code's five minutes, and the code is hidden when it ends.
-            var lifetimeMs = await Page.Locator("#ring")
-                .EvaluateAsync<double>("ring => ring.getAnimations()[0].effect.getTiming().duration");
+            var lifetimeMs = await Page.Locator("#ring").EvaluateAsync<double>("ring => +ring.dataset.lifetimeMs");
             Assert.InRange(lifetimeMs, 60_000, 310_000);
             return;
         }

@@ -124,6 +124,21 @@ public sealed partial class KioskPageTests
     }
 
     [Fact]
+    public async Task Kiosk_Idle_CountsDownWithoutAnAnimation()
+    {
+        await using var api = await PrintTestSetup.StartApiAsync();
+        var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
+        await using var browser = await SharedBrowser.NewContextAsync(new() { Locale = "en-GB" });
+        var page = await browser.NewPageAsync();
+
+        await page.GotoAsync(new Uri(api.BaseAddress, $"/terminal#token={token}").ToString());
+
+        await Expect(page.Locator("#qr")).ToHaveAttributeAsync("data-token", QrLinkPattern());
+        await Expect(page.Locator("#ring")).Not.ToHaveCSSAsync("stroke-dashoffset", "0px");
+        await page.AssertAtRestAsync("kiosk-idle");
+    }
+
+    [Fact]
     public async Task SampleKiosk_OnATablet_ShowsTheWholeQrCodeAndItsTexts()
     {
         await using var api = await TestApi.StartAsync();

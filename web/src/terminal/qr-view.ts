@@ -6,13 +6,15 @@ import type { QrToken } from './terminal-hub';
 /** A QR code stays on the screen this long after it expires. The API still accepts it during that time. */
 const expiryGraceMs = 3_000;
 const maxLifetimeMs = 600_000;
+/** The ring moves in steps. An animation would repaint the screen 60 times a second, all day long. */
+const ringStepMs = 1_000;
 
 /** Shows the QR code with a ring that counts down to its expiry. */
 export class QrView {
   private readonly container = byId('qr');
   private readonly countdownRing = document.querySelector<SVGElement>('#ring')!;
   private hideTimer = 0;
-  private animation: Animation | null = null;
+  private ringTimer = 0;
 
   /**
    * @param typedCodeLength Instead of scanning, users can type this many characters from the end of the
@@ -29,19 +31,26 @@ export class QrView {
     // Assume 30 seconds.
     const remainingMs = Date.parse(expires) - getApiTime();
     const lifetimeMs = remainingMs > 1_000 && remainingMs < maxLifetimeMs ? remainingMs : 30_000;
-    this.animation = this.countdownRing.animate([{ strokeDashoffset: 0 }, { strokeDashoffset: 1 }], {
-      duration: lifetimeMs,
-      fill: 'forwards',
-    });
+    this.startCountdown(lifetimeMs);
     this.hideTimer = window.setTimeout(() => this.hide(), lifetimeMs + expiryGraceMs);
   }
 
   hide(): void {
     window.clearTimeout(this.hideTimer);
-    this.animation?.cancel();
+    window.clearInterval(this.ringTimer);
+    this.countdownRing.style.strokeDashoffset = '0';
     this.container.replaceChildren();
     delete this.container.dataset['token'];
     setText(byId('code'), '');
+  }
+
+  private startCountdown(lifetimeMs: number): void {
+    const start = performance.now();
+    this.countdownRing.dataset['lifetimeMs'] = String(lifetimeMs);
+    this.ringTimer = window.setInterval(() => {
+      const elapsed = Math.min(1, (performance.now() - start) / lifetimeMs);
+      this.countdownRing.style.strokeDashoffset = String(elapsed);
+    }, ringStepMs);
   }
 }
 
