@@ -5,6 +5,22 @@ namespace Actors.Browser.Tests.Printing;
 /// <summary>Follows jobs from the upload page, through the kiosk launcher and CUPS, to the printer's output.</summary>
 public sealed class KioskPrinterTests
 {
+    /// <summary>Returns the width of the ink below a page's first line, relative to the page's height.</summary>
+    private const string MeasureInkScript = """
+        async (source) => {
+          const picture = typeof source === 'string'
+            ? await createImageBitmap(new Blob([Uint8Array.from(atob(source), (byte) => byte.charCodeAt(0))]))
+            : source;
+          const { width, height } = picture;
+          const context = new OffscreenCanvas(width, height).getContext('2d');
+          context.drawImage(picture, 0, 0);
+          const { data } = context.getImageData(0, 0, width, height);
+          const columns = [];
+          for (let i = width * Math.round(height / 4); i < width * height; i++) if (data[4 * i + 2] < 200) columns.push(i % width);
+          return columns.length && (Math.max(...new Set(columns)) - Math.min(...new Set(columns))) / height;
+        }
+        """;
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -78,6 +94,53 @@ public sealed class KioskPrinterTests
         await Expect(screen.Locator("#connection")).ToContainTextAsync("The printer is out of paper.");
     }
 
+    [Fact]
+    public async Task Kiosk_FileWithAFormAndComments_PrintsThePreviewAndKeepsOtherPagesAsText()
+    {
+        Prerequisites.Require(Prerequisite.Browser, Prerequisite.Display, Prerequisite.Shell, Prerequisite.Poppler);
+        await using var printer = await CupsPrinter.StartAsync(Cancellation);
+        await using var api = await PrintTestSetup.StartApiAsync();
+        using var staff = api.CreateClient();
+        var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
+        await using var kiosk = new KioskProcess(api.BaseAddress, token, printer);
+        await WaitForTerminalAsync(staff, kiosk, terminal => (bool?)terminal["abilities"]?["colour"] is true);
+        var screen = await kiosk.WatchScreenAsync();
+        await using var phone = await Phone.CreateAsync();
+        var page = await PrintPage.OpenAsync(phone, api);
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
+        var file = PdfBuilder.WithAnnotations(
+            SampleAnnotations.Link,
+            SampleAnnotations.CyrillicField,
+            SampleAnnotations.Square,
+            SampleAnnotations.SquareForTheScreen
+        );
+        await page.ChooseFilesAsync(("form.pdf", file));
+        await page.ExpectTextAsync("#selection-words", "4 sheets");
+        await page.OpenOptionsAsync();
+        int[] order = [3, 2, 1, 4, 2];
+        await page.SetPageRangeAsync(string.Join(',', order));
+        await page.ExpectTextAsync("#selection-words", "5 sheets");
+        var thumbnails = phone.Page.Locator(".thumbnail canvas");
+        await Expect(thumbnails).ToHaveCountAsync(4);
+        await Expect(phone.Page.Locator(".preview-warning")).ToBeHiddenAsync();
+
+        await PrintAsync(page, screen);
+
+        var printout = new Printout((await printer.WaitForOutputAsync(1, Cancellation)).Pdf);
+        var texts = Enumerable.Reverse(await printout.ReadPageTextsAsync()).Select(text => text.Trim());
+        Assert.Equal(["", "", "Page 1", "Page 4", ""], texts);
+        foreach (var (index, number) in order.Index())
+        {
+            var picture = Convert.ToBase64String(await printout.RenderAsync(dotsPerInch: 72, order.Length - index));
+            var printed = await phone.Page.EvaluateAsync<double>(MeasureInkScript, picture);
+            var previewed = await thumbnails.Nth(number - 1).EvaluateAsync<double>(MeasureInkScript);
+            Assert.Equal(number is 2 or 3, previewed > 0);
+
+            // CUPS shrinks the A4 page a little, to fit the margins of the Letter paper.
+            Assert.InRange(printed, previewed * 0.9, previewed * 1.02);
+        }
+    }
+
     [Theory]
     [InlineData("copies=2", "accepted")]
     [InlineData("copies='1 -o raw'", "refused")]
@@ -86,6 +149,11 @@ public sealed class KioskPrinterTests
     [InlineData("pages=[0]", "refused")]
     [InlineData("pages=[]", "refused")]
     [InlineData("pageSize=[90, '54mm raw']", "refused")]
+    [InlineData("replacements=dict(pdf='JVBERi0xLjQ=', pages=[2])", "accepted")]
+    [InlineData("replacements=dict(pdf='JVBERi0xLjQ=', pages=['--'])", "refused")]
+    [InlineData("replacements=dict(pdf='JVBERi0xLjQ=', pages=[2]), pages=None", "refused")]
+    [InlineData("replacements=dict(pdf='JSFQUw==', pages=[2])", "refused")]
+    [InlineData("replacements='/etc/passwd'", "refused")]
     [InlineData("twoSided='yes'", "refused")]
     [InlineData("shortEdge='yes'", "refused")]
     [InlineData("pdf='JSFQUw=='", "refused")]

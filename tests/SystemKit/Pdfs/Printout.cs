@@ -45,9 +45,9 @@ public sealed class Printout(byte[] pdf)
         }
     }
 
-    /// <summary>Renders the first page as a PNG image.</summary>
-    public Task<byte[]> RenderAsync(int dotsPerInch) =>
-        RunAsync(pdf, "pdftoppm", "-png", "-r", $"{dotsPerInch}", "-singlefile", "-");
+    /// <summary>Renders a page as a PNG image.</summary>
+    public Task<byte[]> RenderAsync(int dotsPerInch, int page = 1) =>
+        RunAsync(pdf, "pdftoppm", "-png", "-r", $"{dotsPerInch}", "-f", $"{page}", "-singlefile", "-");
 
     /// <summary>
     /// Renders part of a page as a 640 by 480 JPEG that a <see cref="Phone"/> can use as its camera image.

@@ -156,6 +156,31 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
+    /// <summary>Creates a page with a line of text for each annotation, which is given as dictionary entries.</summary>
+    public static byte[] WithAnnotations(params string[] annotations)
+    {
+        const string Fonts = "<< /Font << /F1 3 0 R >> >>";
+        var pdf = new PdfBuilder();
+        pdf.AddPages(annotations.Length);
+        var fields = new List<string>();
+        foreach (var (index, entries) in annotations.Index())
+        {
+            var annotation = pdf.AddObject(ToLatin1Bytes($"<< /Type /Annot /Rect [80 500 500 560] {entries} >>"));
+            var content = FirstContentObjectNumber + (2 * index);
+            pdf._objects[content - 2] = ToLatin1Bytes(
+                $"<< {PageEntries} /Resources {Fonts} /Contents {content} 0 R /Annots [{annotation} 0 R] >>"
+            );
+            if (entries.Contains("/Widget", StringComparison.Ordinal))
+            {
+                fields.Add($"{annotation} 0 R");
+            }
+        }
+
+        var form = $"<< /Fields [{string.Join(' ', fields)}] /NeedAppearances true /DR {Fonts} >>";
+        pdf._objects[0] = ToLatin1Bytes($"<< /Type /Catalog /Pages 2 0 R /AcroForm {form} >>");
+        return pdf.ToBytes();
+    }
+
     /// <summary>Creates one page whose compressed content has an incorrect checksum.</summary>
     public static byte[] WithWrongChecksum() =>
         WithFirstContent(1, [.. Deflate(ToLatin1Bytes(DrawSquareOperators))[..^4], 0, 0, 0, 0]);

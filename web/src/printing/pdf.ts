@@ -10,7 +10,8 @@ const maxPixels = 16_000_000;
  * Both the library and its worker must be the legacy build. The default build calls functions such as
  * `Map.getOrInsertComputed`, which Safari has only since 26.2.
  *
- * Read ADR 141 before you change the version of pdf.js, or use it for more than drawing on a canvas.
+ * Read ADR 141 before you change the version of pdf.js, or use it for more than reading pages and drawing them
+ * on a canvas.
  */
 export async function openPdf(data: Uint8Array): Promise<PDFDocumentProxy> {
   const { getDocument, GlobalWorkerOptions } = await import('pdfjs-dist/legacy/build/pdf.mjs');
@@ -36,12 +37,14 @@ export interface RenderedPage {
   readonly height: number;
 }
 
-/** Renders a page at `dotsPerInch`. Uses a lower resolution if the canvas would exceed `maxPixels`. */
+/**
+ * Renders a page as it is printed, which leaves out what is only for the screen, such as a form's buttons. Uses
+ * a lower resolution than `dotsPerInch` if the canvas would exceed `maxPixels`.
+ */
 export async function renderPage(
   pdf: PDFDocumentProxy,
   number: number,
   dotsPerInch: number,
-  intent: 'display' | 'print' = 'display',
 ): Promise<RenderedPage> {
   const page = await pdf.getPage(number);
   try {
@@ -52,7 +55,7 @@ export async function renderPage(
     const canvas = document.createElement('canvas');
     canvas.width = Math.max(1, Math.floor(viewport.width));
     canvas.height = Math.max(1, Math.floor(viewport.height));
-    await page.render({ canvas, viewport, intent }).promise;
+    await page.render({ canvas, viewport, intent: 'print' }).promise;
     return { canvas, width, height };
   } finally {
     page.cleanup();

@@ -1,15 +1,18 @@
+import type { PDFDocumentProxy } from 'pdfjs-dist';
+import { findAnnotatedPages } from '../printing/annotations';
 import { expandPageRange } from '../printing/pages';
 import { openPdf } from '../printing/pdf';
 import type { Launcher, LauncherRequest } from './launcher';
+import { renderAsPdf } from './picture-pdf';
 import { PrintFailure } from './print-job';
 import type { JobFile, KioskJob } from './terminal-hub';
 
 const millimetresPerPoint = 25.4 / 72;
 
-/** Prints the original PDFs with CUPS, through the launcher. */
+/** Prints PDFs with CUPS, through the launcher. */
 export class CupsPrinter {
   constructor(
-    private readonly launcher: Pick<Launcher, 'print'>,
+    private readonly launcher: Pick<Launcher, 'print' | 'canReplacePages'>,
     private readonly prepare = createRequest,
   ) {}
 
@@ -31,7 +34,8 @@ export class CupsPrinter {
           printed = total;
           onSheet(total);
         };
-        const request = await this.prepare(await fetchFile(file), file, job.isBadge === true);
+        const data = await fetchFile(file);
+        const request = await this.prepare(data, file, job.isBadge === true, this.launcher.canReplacePages);
         await this.launcher.print(request, count, cancellation);
         // Not every printer counts its sheets.
         count(file.sheets);
@@ -47,6 +51,7 @@ async function createRequest(
   data: Uint8Array,
   { options }: JobFile,
   isBadge: boolean,
+  canReplacePages: boolean,
 ): Promise<LauncherRequest> {
   // Encode the file first, because pdf.js takes its buffer away.
   const encoded = toBase64(data);
@@ -54,11 +59,9 @@ async function createRequest(
   try {
     const pages = expandPageRange(options.pages, pdf.numPages);
     if (typeof pages === 'string') throw new PrintFailure('pages-missing');
-    const isWholeFile = pages.length === pdf.numPages && pages.every((page, index) => page === index + 1);
     const { width, height } = (await pdf.getPage(pages[0]!)).getViewport({ scale: 1 });
     return {
-      pdf: encoded,
-      pages: isWholeFile ? null : pages,
+      ...(await chooseContent(pdf, encoded, pages, canReplacePages)),
       copies: options.copies,
       twoSided: options.twoSided,
       shortEdge: options.shortEdge ?? false,
@@ -68,6 +71,26 @@ async function createRequest(
   } finally {
     await pdf.loadingTask.destroy();
   }
+}
+
+/**
+ * Keeps the original of ordinary pages, and replaces those with form fields or comments by pictures, because
+ * CUPS would not draw them as the preview does (ADR 180).
+ */
+async function chooseContent(
+  pdf: PDFDocumentProxy,
+  original: string,
+  pages: readonly number[],
+  canReplacePages: boolean,
+): Promise<Pick<LauncherRequest, 'pdf' | 'pages' | 'replacements'>> {
+  const annotated = await findAnnotatedPages(pdf, pages);
+  if (annotated.length === 0) {
+    const isWholeFile = pages.length === pdf.numPages && pages.every((page, index) => page === index + 1);
+    return { pdf: original, pages: isWholeFile ? null : pages };
+  }
+  if (!canReplacePages) return { pdf: toBase64(await renderAsPdf(pdf, pages)), pages: null };
+  const replacements = { pdf: toBase64(await renderAsPdf(pdf, annotated)), pages: annotated };
+  return { pdf: original, pages, replacements };
 }
 
 function toBase64(data: Uint8Array): string {

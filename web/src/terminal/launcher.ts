@@ -16,6 +16,8 @@ export interface LauncherStatus {
     /** Null while CUPS can still print the job. */
     readonly outcome: 'done' | FailureReason | null;
   } | null;
+  /** Whether the launcher understands `replacements`. That of 2.2.0 ignores them. */
+  readonly canReplacePages?: boolean;
 }
 
 /** One file to print. */
@@ -24,6 +26,8 @@ export interface LauncherRequest {
   readonly pdf: string;
   /** The page numbers in print order, or null for the whole file. */
   readonly pages: readonly number[] | null;
+  /** A second PDF in Base64. Its first page is printed instead of the first of these `pages`, and so on. */
+  readonly replacements?: { readonly pdf: string; readonly pages: readonly number[] };
   readonly copies: number;
   readonly twoSided: boolean;
   readonly shortEdge?: boolean;
@@ -57,6 +61,7 @@ interface RunningJob {
 
 /** Hands files to the launcher, and follows each one to its outcome. */
 export class Launcher {
+  canReplacePages = false;
   private running: RunningJob | null = null;
   private jobCount = 0;
   /** Keeps job IDs apart from those that the launcher remembers from before a reload. */
@@ -76,7 +81,8 @@ export class Launcher {
   }
 
   /** Receives the launcher's status, and returns what the launcher must do next. */
-  exchange({ printer, job }: LauncherStatus): LauncherAnswer {
+  exchange({ printer, job, canReplacePages = false }: LauncherStatus): LauncherAnswer {
+    this.canReplacePages = canReplacePages;
     const running = this.running;
     if (running === null) return { jobId: null, request: null };
 

@@ -120,7 +120,7 @@ async function renderSide(
   number: number,
   dotsPerInch: number,
 ): Promise<SheetSide> {
-  const { canvas, width, height } = await renderPage(pdf, number, dotsPerInch, 'print').catch(() => {
+  const { canvas, width, height } = await renderPage(pdf, number, dotsPerInch).catch(() => {
     throw new PrintFailure('file-unreadable');
   });
   const picture = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'));

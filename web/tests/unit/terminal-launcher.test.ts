@@ -1,7 +1,19 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { CupsPrinter } from '../../src/terminal/cups-printer';
 import { Launcher, type LauncherRequest, type LauncherStatus } from '../../src/terminal/launcher';
 import { PrintFailure } from '../../src/terminal/print-job';
+
+// Every file has three pages, of which the second has a form. A PDF of pictures is the list of its pages.
+vi.mock('../../src/printing/pdf', () => {
+  const page = { getViewport: () => ({ width: 595, height: 842 }) };
+  return { openPdf: () => ({ numPages: 3, getPage: () => page, loadingTask: { destroy: () => {} } }) };
+});
+vi.mock('../../src/printing/annotations', () => ({
+  findAnnotatedPages: (_pdf: unknown, pages: number[]) => (pages.includes(2) ? [2] : []),
+}));
+vi.mock('../../src/terminal/picture-pdf', () => ({
+  renderAsPdf: (_pdf: unknown, pages: number[]) => new TextEncoder().encode(`pictures of ${pages.join()}`),
+}));
 
 const request: LauncherRequest = {
   pdf: '',
@@ -54,13 +66,39 @@ describe('Launcher', () => {
 
 describe('CupsPrinter', () => {
   it.each([
+    ['3,1', true, [btoa('original'), [3, 1], undefined]],
+    ['3,1', undefined, [btoa('original'), [3, 1], undefined]],
+    ['', true, [btoa('original'), [1, 2, 3], { pdf: btoa('pictures of 2'), pages: [2] }]],
+    ['3,2', undefined, [btoa('pictures of 3,2'), null, undefined]],
+  ])(
+    'sends pages "%s" of a form to a launcher that can replace pages: %s',
+    async (pages, canReplacePages, expected) => {
+      const launcher = new Launcher();
+      launcher.exchange({ ...status(null), ...(canReplacePages && { canReplacePages }) });
+      const print = vi.spyOn(launcher, 'print').mockResolvedValue();
+      const file = { filename: 'f', name: 'f', sheets: 3, options: { pages, copies: 1, twoSided: false } };
+
+      await new CupsPrinter(launcher).print(
+        { id: 'a', files: [file] },
+        () => Promise.resolve(new TextEncoder().encode('original')),
+        () => {},
+        new AbortController().signal,
+      );
+
+      const [sent] = print.mock.calls[0]!;
+      expect([sent.pdf, sent.pages, sent.replacements]).toEqual(expected);
+    },
+  );
+
+  it.each([
     [0, 3],
     [2, 5],
     [9, 6],
   ])('counts the first file when the second is aborted after %i sheets', async (sheets, printed) => {
     const file = { filename: 'f', name: 'f', sheets: 3, options: { pages: '', copies: 1, twoSided: false } };
     let files = 0;
-    const launcher: Pick<Launcher, 'print'> = {
+    const launcher: Pick<Launcher, 'print' | 'canReplacePages'> = {
+      canReplacePages: true,
       print: (_request, onSheets) => {
         files++;
         if (files === 1) return Promise.resolve();
