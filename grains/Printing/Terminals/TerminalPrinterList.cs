@@ -9,7 +9,7 @@ public sealed class TerminalPrinterList(Tables tables)
         var rows = await tables.ListAsync<PrinterCounts>(
             """
             SELECT count(*) AS terminals, count(*) FILTER (WHERE two_sided) AS two_sided,
-              count(*) FILTER (WHERE colour) AS colour
+              count(*) FILTER (WHERE colour) AS colour, count(*) FILTER (WHERE annotations) AS annotations
             FROM print_terminal_printer
             """,
             parameters: null,
@@ -31,16 +31,18 @@ public sealed class TerminalPrinterList(Tables tables)
     internal async Task SetAsync(string terminal, ListedPrinter printer, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
-            INSERT INTO print_terminal_printer (terminal, two_sided, colour, problem)
-            VALUES (@terminal, @TwoSided, @Colour, @problem)
+            INSERT INTO print_terminal_printer (terminal, two_sided, colour, annotations, problem)
+            VALUES (@terminal, @TwoSided, @Colour, @Annotations, @problem)
             ON CONFLICT (terminal) DO UPDATE
-            SET two_sided = excluded.two_sided, colour = excluded.colour, problem = excluded.problem
+            SET two_sided = excluded.two_sided, colour = excluded.colour, annotations = excluded.annotations,
+              problem = excluded.problem
             """,
             new
             {
                 terminal,
                 printer.TwoSided,
                 printer.Colour,
+                printer.Annotations,
                 problem = printer.Problem is null ? null : ColumnText.Truncate(printer.Problem),
             },
             cancellationToken

@@ -178,7 +178,12 @@ internal sealed record TerminalState
     public ListedPrinter? ToListedPrinter() =>
         SeenAt is null || IsRemoved
             ? null
-            : new ListedPrinter(Abilities?.TwoSided ?? true, Abilities?.Colour is true, Printer?.Problem);
+            : new ListedPrinter(
+                Abilities?.TwoSided ?? true,
+                Abilities?.Colour is true,
+                Abilities is not null,
+                Printer?.Problem
+            );
 
     public bool IsQueuedOrEnded(Guid id) => FindQueuedItem(id) is not null || FindEndedJob(id) is not null;
 

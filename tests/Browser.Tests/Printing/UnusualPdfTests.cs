@@ -43,4 +43,25 @@ public sealed class UnusualPdfTests
         await phone.Page.Keyboard.TypeAsync($"{pins[1]}\n");
         await Expect(sheets).ToHaveCountAsync(3);
     }
+
+    [Fact]
+    public async Task Upload_FormWhileNoTerminalIsKnownToBeOurs_WarnsAboutTheChosenPages()
+    {
+        await using var api = await PrintTestSetup.StartApiAsync();
+        await PrintTestSetup.CreateMemberAndTerminalAsync(api);
+        await using var phone = await Phone.CreateAsync();
+        var page = await PrintPage.OpenAsync(phone, api);
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
+        var form = PdfBuilder.WithAnnotations(SampleAnnotations.Link, SampleAnnotations.CyrillicField);
+
+        await page.ChooseFilesAsync(("form.pdf", form));
+
+        var warning = phone.Page.Locator(".preview-warning");
+        await Expect(warning).ToContainTextAsync("form fields and comments");
+        await phone.Page.AssertAccessibleAndResponsiveAsync("print-form-warning", savesWholePage: true);
+        await page.OpenOptionsAsync();
+        await Expect(phone.Page.Locator(".thumbnail canvas")).ToHaveCountAsync(2);
+        await page.SetPageRangeAsync("1");
+        await Expect(warning).ToBeHiddenAsync();
+    }
 }

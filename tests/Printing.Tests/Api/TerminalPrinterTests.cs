@@ -138,6 +138,27 @@ public sealed class TerminalPrinterTests(PrintApi api)
         }
     }
 
+    [Fact]
+    public async Task Configuration_WithATerminalThatReportsNoPrinter_DoesNotPromiseAnnotations()
+    {
+        await using var own = await PrintApi.StartAsync();
+        Assert.Equal("none", await GetSupportAsync());
+
+        await using var ours = await KioskPage.OpenAsync(own.BaseAddress, (await own.NewTerminalAsync()).Token);
+        await ours.ReportPrinterAsync(twoSided: true, colour: false);
+        Assert.Equal("all", await GetSupportAsync());
+
+        await using var other = await KioskPage.OpenAsync(own.BaseAddress, (await own.NewTerminalAsync()).Token);
+        await other.WaitForMessageAsync("Token");
+        Assert.Equal("some", await GetSupportAsync());
+
+        async Task<string?> GetSupportAsync()
+        {
+            var all = await own.AnonymousClient.GetFromJsonAsync<JsonNode>("/api/print/configuration", Cancellation);
+            return (string?)all!["options"]!["annotations"];
+        }
+    }
+
     private async Task<JsonNode> GetAsync(string path) =>
         (await api.AdminClient.GetFromJsonAsync<JsonNode>(path.ToUri(), Cancellation))!;
 

@@ -1,10 +1,12 @@
 import type { PDFDocumentProxy } from 'pdfjs-dist';
 import { L } from '../i18n';
+import { findAnnotatedPages } from '../printing/annotations';
 import { formatRanges } from '../printing/page-ranges';
 import { expandPageRange } from '../printing/pages';
 import { openPdf, renderPage } from '../printing/pdf';
 import { button, create, setText } from '../ui/dom';
 import type { FileUpload } from './file-upload';
+import { describeAnnotationRisk, type AnnotatedPages } from './terminal-printer';
 
 const thumbnailsPerView = 12;
 const thumbnailDpi = 22;
@@ -15,9 +17,13 @@ const approvalDpi = 40;
  */
 let loadQueue: Promise<void> = Promise.resolve();
 
-/** Shows page thumbnails, twelve at a time. Tapping one includes or excludes that page. */
+/**
+ * Shows page thumbnails, twelve at a time. Tapping one includes or excludes that page. Warns if the paper may
+ * differ from them.
+ */
 export class Preview {
   private readonly helpText: HTMLElement;
+  private readonly warning: HTMLElement;
   private readonly grid: HTMLElement;
   private readonly previousButton: HTMLElement;
   private readonly nextButton: HTMLElement;
@@ -25,6 +31,8 @@ export class Preview {
   private isOpen = false;
   private hasFailed = false;
   private pdf: PDFDocumentProxy | null = null;
+  private annotated: AnnotatedPages | null = null;
+  private isInspectionQueued = false;
 
   constructor(
     card: HTMLElement,
@@ -32,6 +40,7 @@ export class Preview {
   ) {
     const findElement = (selector: string) => card.querySelector<HTMLElement>(selector)!;
     this.helpText = findElement('.preview-help');
+    this.warning = findElement('.preview-warning');
     this.grid = findElement('.thumbnails');
     this.previousButton = findElement('[name=earlier]');
     this.nextButton = findElement('[name=later]');
@@ -51,6 +60,7 @@ export class Preview {
   }
 
   show(): void {
+    this.showWarning();
     const count = this.pdf?.numPages ?? 0;
     setText(
       this.helpText,
@@ -67,6 +77,37 @@ export class Preview {
       thumbnail.setAttribute('aria-pressed', String(chosen.includes(page)));
       thumbnail.setAttribute('aria-label', L('Page {page}', { page }));
     }
+  }
+
+  private showWarning(): void {
+    const { phase, format, options, offeredOptions } = this.file;
+    // A file that is not on this device is inspected only once it has been downloaded for the preview.
+    const isAtHand = this.pdf !== null || (phase === 'ready' && format === 'pdf');
+    if (isAtHand && offeredOptions.annotations !== 'all' && !this.isInspectionQueued) {
+      this.isInspectionQueued = true;
+      loadQueue = loadQueue.then(() => this.inspect());
+    }
+    const warning = phase === 'ready' ? describeAnnotationRisk(this.annotated, options, offeredOptions) : '';
+    setText(this.warning, warning);
+  }
+
+  private async inspect(): Promise<void> {
+    try {
+      const pdf = this.pdf ?? (await this.openFile());
+      if (!pdf) return;
+      const pageCount = pdf.numPages;
+      const pages = Array.from({ length: pageCount }, (_, i) => i + 1);
+      this.annotated = { numbers: await findAnnotatedPages(pdf, pages), pageCount };
+      if (pdf !== this.pdf) await pdf.destroy();
+    } catch {
+      // pdf.js cannot parse the file, so there is no preview for the paper to differ from.
+    }
+    this.showWarning();
+  }
+
+  private async openFile(): Promise<PDFDocumentProxy | null> {
+    const content = await this.file.loadPdfBytes();
+    return content && openPdf(content);
   }
 
   private async load(): Promise<void> {

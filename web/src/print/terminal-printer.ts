@@ -1,7 +1,7 @@
 import { L } from '../i18n';
 import { describePrintFault } from '../printing/fault-messages';
 import type { OfferedOptions } from '../printing/jobs';
-import type { PrinterAbilities, PrintOptions } from '../printing/pages';
+import { expandPageRange, type PrinterAbilities, type PrintOptions } from '../printing/pages';
 import { request, type ApiResult } from '../ui/http';
 import { formatSince } from '../ui/outage-notice';
 
@@ -23,6 +23,8 @@ export function getPrinterOptions({ abilities }: TerminalPrinter): OfferedOption
   return {
     twoSided: abilities?.twoSided === false ? 'none' : 'all',
     colour: abilities?.colour === true ? 'all' : 'none',
+    // Only our own terminal page reports its abilities.
+    annotations: abilities ? 'all' : 'none',
   };
 }
 
@@ -66,4 +68,24 @@ export function describeOptionLimits(chosen: PrintOptions, offered: OfferedOptio
     limits.push(L('Some terminals print single-sided only, which uses more sheets.'));
   if (offered.colour === 'some') limits.push(L('Only some terminals let you choose colour.'));
   return limits.join(' ');
+}
+
+/** The pages of a file that have form fields or comments to print. */
+export interface AnnotatedPages {
+  readonly numbers: readonly number[];
+  readonly pageCount: number;
+}
+
+/** Warns if a terminal may not print the chosen pages as previewed. Otherwise, returns an empty string. */
+export function describeAnnotationRisk(
+  annotated: AnnotatedPages | null,
+  chosen: PrintOptions,
+  offered: OfferedOptions,
+): string {
+  if (annotated === null || offered.annotations === 'all') return '';
+  const pages = expandPageRange(chosen.pages, annotated.pageCount);
+  if (typeof pages === 'string' || !pages.some((page) => annotated.numbers.includes(page))) return '';
+  return L(
+    'The terminal may print this file’s form fields and comments incorrectly, or leave them out. To avoid this, open the file, print it to a new PDF and upload that instead.',
+  );
 }

@@ -28,6 +28,8 @@ export type OptionSupport = 'none' | 'some' | 'all';
 export interface OfferedOptions {
   readonly twoSided: OptionSupport;
   readonly colour: OptionSupport;
+  /** Printing form fields and comments as the preview shows them. */
+  readonly annotations: OptionSupport;
 }
 
 export function isJobInProgress(job: PrintJob | null): boolean {

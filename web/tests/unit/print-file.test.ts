@@ -112,7 +112,7 @@ beforeEach(() => {
     isGuest: () => false,
     onOwnerAccepted: saveOwner,
     isPageHidden: () => false,
-    getOfferedOptions: () => ({ twoSided: 'all', colour: 'none' }),
+    getOfferedOptions: () => ({ twoSided: 'all', colour: 'none', annotations: 'all' }),
   };
 });
 
@@ -170,7 +170,7 @@ describe('counting sheets', () => {
     file.setOptions({ pages: '', copies: 1, twoSided: true });
     expect(file.sheetCount).toBe(6);
 
-    service.getOfferedOptions = () => ({ twoSided: 'none', colour: 'none' });
+    service.getOfferedOptions = () => ({ twoSided: 'none', colour: 'none', annotations: 'all' });
 
     expect(file.sheetCount).toBe(12);
     expect(file.options.twoSided).toBe(true);

@@ -1,16 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { describeJob } from '../../src/print/job-status';
 import {
+  describeAnnotationRisk,
   describeOptionLimits,
   getPrinterOptions,
   listPrinterWarnings,
   type TerminalPrinter,
 } from '../../src/print/terminal-printer';
+import { canAppearOnPaper } from '../../src/printing/annotations';
 import type { OfferedOptions, PrintJob } from '../../src/printing/jobs';
 import type { PrintOptions } from '../../src/printing/pages';
 import { turnBacks } from '../../src/terminal/print-job';
 
-const mixed: OfferedOptions = { twoSided: 'some', colour: 'some' };
+const mixed: OfferedOptions = { twoSided: 'some', colour: 'some', annotations: 'some' };
 const plain: PrintOptions = { pages: '', copies: 1, twoSided: false };
 const silent: TerminalPrinter = { abilities: null, problem: null };
 const printer = (twoSided: boolean, colour: boolean | null): TerminalPrinter => ({
@@ -20,10 +22,10 @@ const printer = (twoSided: boolean, colour: boolean | null): TerminalPrinter => 
 
 describe('the options of a claimed terminal', () => {
   it.each([
-    [silent, { twoSided: 'all', colour: 'none' }],
-    [printer(false, null), { twoSided: 'none', colour: 'none' }],
-    [printer(true, false), { twoSided: 'all', colour: 'none' }],
-    [printer(true, true), { twoSided: 'all', colour: 'all' }],
+    [silent, { twoSided: 'all', colour: 'none', annotations: 'none' }],
+    [printer(false, null), { twoSided: 'none', colour: 'none', annotations: 'all' }],
+    [printer(true, false), { twoSided: 'all', colour: 'none', annotations: 'all' }],
+    [printer(true, true), { twoSided: 'all', colour: 'all', annotations: 'all' }],
   ])('%j', (claimed, offered) => expect(getPrinterOptions(claimed)).toEqual(offered));
 });
 
@@ -54,7 +56,9 @@ describe('warnings before printing', () => {
 
   it('say that the number of sheets depends on the terminal', () => {
     expect(describeOptionLimits({ ...plain, twoSided: true }, mixed)).toContain('uses more sheets');
-    expect(describeOptionLimits({ ...plain, twoSided: true }, { twoSided: 'all', colour: 'all' })).toBe('');
+    expect(
+      describeOptionLimits({ ...plain, twoSided: true }, { ...mixed, twoSided: 'all', colour: 'all' }),
+    ).toBe('');
   });
 });
 
@@ -74,4 +78,40 @@ describe('the status of a job at a faulty printer', () => {
     [{ printed: 0, refunded: 5 }, 'No sheets were counted.'],
     [{ state: 'queued', reason: 'paper-out' }, 'Waiting to print · The printer is out of paper.'],
   ])('%j', (part, words) => expect(describeJob({ ...job, ...part })).toContain(words));
+});
+
+describe('form fields and comments', () => {
+  it.each([
+    ['Widget', 4, false, 0, true],
+    ['Highlight', 28, true, 0, true],
+    ['Widget', 0, true, 1, false],
+    ['Link', 4, false, 0, false],
+    ['Link', 0, false, 1, false],
+    ['Link', 4, false, 1, true],
+    ['Link', 4, true, 0, true],
+  ])(
+    'of the type %s with flags %i, appearance %s and border %i can appear on paper: %s',
+    (subtype, annotationFlags, hasAppearance, width, expected) => {
+      expect(canAppearOnPaper({ subtype, annotationFlags, hasAppearance, borderStyle: { width } })).toBe(
+        expected,
+      );
+    },
+  );
+
+  it.each([
+    ['', 'none', true],
+    ['2-3', 'some', true],
+    ['', 'all', false],
+    ['1,3', 'none', false],
+  ] as const)(
+    'on page 2 of "%s", with support from %s terminals, get a warning: %s',
+    (pages, annotations, expected) => {
+      const warning = describeAnnotationRisk(
+        { numbers: [2], pageCount: 3 },
+        { ...plain, pages },
+        { ...mixed, annotations },
+      );
+      expect(warning !== '').toBe(expected);
+    },
+  );
 });

@@ -33,15 +33,34 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
     public async Task PrinterList_AfterUpdatesAndARemoval_HasTheLatestAbilitiesAndFaults()
     {
         var printers = Storage.GetService<TerminalPrinterList>();
-        Assert.Equal(new PrinterCounts(0, 0, 0), await printers.CountAsync(Cancellation));
+        Assert.Equal(new PrinterCounts(0, 0, 0, 0), await printers.CountAsync(Cancellation));
 
-        await printers.SetAsync("hall", new(TwoSided: false, Colour: false, "paper-out"), Cancellation);
-        await printers.SetAsync("hall", new(TwoSided: true, Colour: true, Problem: null), Cancellation);
-        await printers.SetAsync("library", new(TwoSided: true, Colour: false, "paper-jam"), Cancellation);
-        await printers.SetAsync("removed", new(TwoSided: true, Colour: true, "offline"), Cancellation);
+        await printers.SetAsync(
+            "hall",
+            new(TwoSided: false, Colour: false, Annotations: false, "paper-out"),
+            Cancellation
+        );
+        await printers.SetAsync(
+            "hall",
+            new(TwoSided: true, Colour: true, Annotations: true, Problem: null),
+            Cancellation
+        );
+        await printers.SetAsync(
+            "library",
+            new(TwoSided: true, Colour: false, Annotations: false, "paper-jam"),
+            Cancellation
+        );
+        await printers.SetAsync(
+            "removed",
+            new(TwoSided: true, Colour: true, Annotations: true, "offline"),
+            Cancellation
+        );
         await printers.DeleteAsync("removed", Cancellation);
 
-        Assert.Equal(new PrinterCounts(Terminals: 2, TwoSided: 2, Colour: 1), await printers.CountAsync(Cancellation));
+        Assert.Equal(
+            new PrinterCounts(Terminals: 2, TwoSided: 2, Colour: 1, Annotations: 1),
+            await printers.CountAsync(Cancellation)
+        );
         var fault = Assert.Single(await printers.ListFaultsAsync(10, Cancellation));
         Assert.Equal(new TerminalFault("library", "paper-jam"), fault);
     }
