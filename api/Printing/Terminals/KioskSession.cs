@@ -4,16 +4,16 @@ namespace Actors.Api.Printing;
 internal sealed class KioskSession(
     string terminal,
     ITerminalGrain grain,
-    HubConnectionContext page,
-    ISingleClientProxy client,
+    HubCallerContext connection,
+    ITerminalClient page,
     string prefix,
     PrintingOptions options,
     TimeProvider time
 ) : TerminalSession(terminal, grain, new TerminalAbilities(Acknowledges: true, Reports: true))
 {
-    public override CancellationToken ConnectionClosed => page.ConnectionAborted;
+    public override CancellationToken ConnectionClosed => connection.ConnectionAborted;
 
-    public override void AbortConnection() => page.Abort();
+    public override void AbortConnection() => connection.Abort();
 
     /// <summary>
     /// Sends a QR token, job, command or cancellation to the kiosk page (see docs/reference/module-hubs.md).
@@ -22,37 +22,21 @@ internal sealed class KioskSession(
     {
         if (token is not null)
         {
-            await SendToPageAsync("Token", new { QrToken = prefix + token.Text, Expires = token.ShownUntil });
+            await page.Token(new KioskQrToken(prefix + token.Text, token.ShownUntil), ConnectionClosed);
         }
 
         if (item is { Command: { } command })
         {
-            await SendToPageAsync(
-                "Command",
-                new { item.Id, Command = command is TerminalCommand.Reboot ? "reboot" : "update" }
-            );
+            await page.Command(new KioskCommand(item.Id, command), ConnectionClosed);
         }
         else if (item is not null)
         {
-            var files = item.Files.Select(static file => new
-            {
-                Filename = file.StoredName,
-                file.Name,
-                file.Sheets,
-                file.Options,
-            });
-            var job = new
-            {
-                item.Id,
-                Files = files,
-                IsBadge = BadgeJob.IsBadge(item),
-            };
-            await SendToPageAsync("Job", job);
+            await page.Job(KioskJob.From(item), ConnectionClosed);
         }
 
         if (cancelled is { } cancelledJob)
         {
-            await SendToPageAsync("Cancelled", cancelledJob);
+            await page.Cancelled(cancelledJob, ConnectionClosed);
         }
     }
 
@@ -62,14 +46,11 @@ internal sealed class KioskSession(
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, ConnectionClosed);
         try
         {
-            await client.InvokeAsync<object?>("Alive", limit.Token);
+            await page.Alive(limit.Token);
         }
         catch (HubException) when (!limit.IsCancellationRequested)
         {
             // An error response, such as "no such method", also shows that the page is alive.
         }
     }
-
-    private async Task SendToPageAsync(string method, object argument) =>
-        await page.WriteAsync(HubMessages.CreateInvocation(method, argument), ConnectionClosed);
 }

@@ -69,7 +69,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
     /// </summary>
     public async Task SendErrorAndCloseAsync(string error)
     {
-        await SendAsync(new { Error = error });
+        await SendAsync(new PrintApiFrame { Error = error });
         await CloseAsync();
     }
 
@@ -143,27 +143,20 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
         }
 
         _displayedToken = token ?? _displayedToken!;
-        var frame = new Dictionary<string, object>(StringComparer.Ordinal)
+        var frame = new PrintApiFrame
         {
-            ["qr_token"] = _qrTokenPrefix + _displayedToken.Text,
+            QrToken = _qrTokenPrefix + _displayedToken.Text,
+            Id = withId ? item?.Id.ToString("N") : null,
+            Reboot = item?.Command is TerminalCommand.Reboot,
+            ManualUpdate = item?.Command is TerminalCommand.Update,
+            Files = item is { Command: null }
+                ? [.. item.Files.Select(static file => new PrintApiFrameFile(file.StoredName, file.Options))]
+                : null,
         };
-        if (item is not null && withId)
-        {
-            frame["id"] = item.Id.ToString("N");
-        }
 
         // A print-api terminal does not acknowledge commands, so a command sent on a dead connection would be lost.
         // Ping the terminal first.
         var isPrintApiCommand = item is { Command: not null } && !withId;
-        if (item is { Command: { } command })
-        {
-            frame[command is TerminalCommand.Reboot ? "reboot" : "manual_update"] = true;
-        }
-        else if (item is not null)
-        {
-            frame["files"] = item.Files.Select(static file => new { Filename = file.StoredName, file.Options });
-        }
-
         if (isPrintApiCommand)
         {
             await PingAndWaitAsync();
@@ -178,7 +171,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
 
     protected override Task PingAndWaitAsync() => _stream.PingAndWaitAsync(_closeSource.Token);
 
-    private async Task SendAsync(object frame)
+    private async Task SendAsync(PrintApiFrame frame)
     {
         using var timeout = new CancellationTokenSource(s_sendTimeout, _time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _closeSource.Token);

@@ -1,19 +1,17 @@
-using Microsoft.AspNetCore.Http.Features;
-
 namespace Actors.Api.Printing;
 
 /// <summary>The SignalR hub to which kiosk pages connect to receive jobs and report their progress.</summary>
 internal sealed class TerminalsHub(
     TerminalConnections connections,
     IGrainFactory grains,
-    IHubContext<TerminalsHub> hub,
+    IHubContext<TerminalsHub, ITerminalClient> hub,
     PrintService service,
     PinLimiter limiter,
     GuestStore guests,
     TerminalQrCodes codes,
     IOptions<PrintingOptions> options,
     TimeProvider time
-) : Hub
+) : Hub<ITerminalClient>
 {
     private KioskSession Session => (KioskSession)Context.Items[typeof(KioskSession)]!;
 
@@ -23,7 +21,7 @@ internal sealed class TerminalsHub(
         var page = new KioskSession(
             terminal,
             grains.GetTerminalGrain(terminal),
-            Context.Features.GetRequiredFeature<HubConnectionContext>(),
+            Context,
             hub.Clients.Client(Context.ConnectionId),
             codes.GetPrefix(Context.GetHttpContext()!.Request),
             options.Value,
