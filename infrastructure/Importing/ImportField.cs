@@ -13,6 +13,9 @@ public sealed record ImportField(string Name, LocalizableText Label, string Head
     /// <summary>The field's header in the attendance export, if it differs from <see cref="Label"/>.</summary>
     public LocalizableText? ExportHeader { get; init; }
 
+    /// <summary>Rules for the wordings that <see cref="Headers"/> cannot list, best match first.</summary>
+    public IReadOnlyList<Predicate<string>> HeaderRules { get; init; } = [];
+
     /// <summary>Whether the field can be read from a column that is also used for something else.</summary>
     public bool SharesColumn { get; init; }
 

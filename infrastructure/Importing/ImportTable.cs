@@ -285,7 +285,8 @@ public sealed partial record ImportTable(
         IReadOnlyList<ImportField> fields
     )
     {
-        var keys = names.Select(NormalizeHeader).ToList();
+        var headers = names.Select(name => ColumnText.Truncate(name)).ToList();
+        var keys = headers.ConvertAll(NormalizeHeader);
         var taken = new HashSet<int> { 0 };
         return fields.ToImmutableDictionary(
             field => field,
@@ -293,6 +294,7 @@ public sealed partial record ImportTable(
                 s_normalizedHeaders
                     .GetOrAdd(field, static known => [.. known.GetKnownHeaders().Select(NormalizeHeader)])
                     .Select(key => keys.IndexOf(key) + 1)
+                    .Concat(field.HeaderRules.Select(rule => headers.FindIndex(rule) + 1))
                     .FirstOrDefault(column => field.SharesColumn ? column > 0 : taken.Add(column))
         );
     }

@@ -16,16 +16,20 @@ public static class MemberColumns
         "unionNumber",
         Translatable("Member number"),
         "union_number, union number, union #, member #, membership #, card #, "
-            + "numéro de membre, numéro d’adhérent, n° adhérent, n° membre, n° carte, mitgliedsnummer, "
-            + "номер профсоюзного билета, профсоюзный билет, профбилет, номер"
-    );
+            + "numéro de membre, numéro d’adhérent, n° adhérent, n° membre, n° carte, mitgliedsnummer"
+    )
+    {
+        HeaderRules = [MemberNumberHeaders.IsOfMember, MemberNumberHeaders.IsOfAnyCard, MemberNumberHeaders.IsBareNumber],
+    };
 
     public static readonly ImportField StudentNumber = new(
         "studentNumber",
         Translatable("Student number"),
-        "student_number, student #, student id, n° étudiant, matricule, "
-            + "номер студенческого билета, студенческий билет"
-    );
+        "student_number, student #, student id, n° étudiant, matricule"
+    )
+    {
+        HeaderRules = [MemberNumberHeaders.IsOfStudent],
+    };
 
     /// <summary>The fields that can be imported. Only the surname column is required.</summary>
     public static IReadOnlyList<ImportField> All { get; } = [Surname, UnionNumber, StudentNumber];
