@@ -100,7 +100,7 @@ internal sealed partial class PrintMailProcessor(
                     _processingTimeByMember.GetValueOrDefault(member) + time.GetElapsedTime(started);
             }
 
-            lines.Add(PrinterTexts.DescribeOutcome(job, language, limits));
+            lines.Add(PrinterTexts.DescribeOutcome(job, await printers.FindShortfallAsync(job), language, limits));
         }
 
         if (contents is null)

@@ -198,6 +198,28 @@ internal sealed class PrinterService(
         return await FinishAsync(printer, job, IntakeResult.Rejected(problem), notificationValidTo);
     }
 
+    /// <summary>Returns the member's allowance if a terminal would refuse the job's file now, or else null.</summary>
+    public async Task<SheetAllowance?> FindShortfallAsync(PrinterJob job)
+    {
+        try
+        {
+            if (job.Pin is null || await grains.GetPrintFileGrain(job.Pin).GetAsync() is not { } file)
+            {
+                return null;
+            }
+
+            var allowance = file.QuotaAccount is { } account
+                ? await grains.GetPrintQuotaGrain(account).GetAllowanceAsync(file.Id)
+                : null;
+            return allowance?.CountExcess(file.Sheets) > 0 ? allowance : null;
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            // The file is stored. An error would make the client send the document again.
+            return null;
+        }
+    }
+
     public void Dispose() => _uploadLimiter.Dispose();
 
     private static string Derive(string purpose, string secret) =>
@@ -249,10 +271,11 @@ internal sealed class PrinterService(
     private async Task NotifyAsync(PersonalPrinter printer, PrinterJob job, DateTimeOffset validTo)
     {
         var language = organisation.Current.ChooseLanguage(printer.Language);
+        var shortfall = await FindShortfallAsync(job);
         var content = new NotificationContent(
             options.Value.PrinterName,
-            PrinterTexts.GetNotificationTitle(job, language),
-            PrinterTexts.DescribeOutcome(job, language, options.Value),
+            PrinterTexts.GetNotificationTitle(job, shortfall, language),
+            PrinterTexts.DescribeOutcome(job, shortfall, language, options.Value),
             "/print",
             Icon: null,
             Image: null,

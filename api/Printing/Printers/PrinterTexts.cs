@@ -6,15 +6,43 @@ internal static class PrinterTexts
     /// <summary>Returns the language that the printer was installed with, which its IPP responses keep.</summary>
     public static Language GetLanguage(PersonalPrinter printer) => Languages.Choose([printer.Language]);
 
-    public static string GetNotificationTitle(PrinterJob job, Language language) =>
-        job.State is PrinterJobState.Completed
+    /// <param name="shortfall">The member's allowance if it does not cover the file, and otherwise null.</param>
+    public static string GetNotificationTitle(PrinterJob job, SheetAllowance? shortfall, Language language) =>
+        job.State is PrinterJobState.Completed && shortfall is null
             ? language.P("notification title", "Ready to print")
             : language.P("notification title", "Unable to print");
 
-    public static string DescribeOutcome(PrinterJob job, Language language, PrintingOptions options) =>
-        job.Pin is { } pin
-            ? language.L("PIN {pin}: {file}", pin, job.Name)
-            : language.L("{file}: {reason}", job.Name, ExplainProblem(job.Problem, language, options));
+    /// <param name="shortfall">The member's allowance if it does not cover the file, and otherwise null.</param>
+    public static string DescribeOutcome(
+        PrinterJob job,
+        SheetAllowance? shortfall,
+        Language language,
+        PrintingOptions options
+    )
+    {
+        if (job.Pin is not { } pin)
+        {
+            return language.L("{file}: {reason}", job.Name, ExplainProblem(job.Problem, language, options));
+        }
+
+        if (shortfall is { Limit: 0, Left: <= 0 })
+        {
+            var block = language.L("Printing is blocked for your account. Ask a member of staff.");
+            return language.L("{file}: {reason}", job.Name, block);
+        }
+
+        var outcome = language.L("PIN {pin}: {file}", pin, job.Name);
+        if (shortfall is null)
+        {
+            return outcome;
+        }
+
+        var warning = language.L(
+            "You do not have enough sheets left for this file. Choose fewer pages on the print page, or ask a member "
+                + "of staff."
+        );
+        return $"{warning}\n{outcome}";
+    }
 
     /// <summary>Explains why a document was rejected.</summary>
     /// <param name="problem">The error code, or null if the document was not fully received.</param>

@@ -101,6 +101,10 @@ export class FileCard {
     return isPrintable && (job === null || job.state === 'cancelled');
   }
 
+  get isReadyToPrint(): boolean {
+    return this.isWaitingForTerminal && this.file.refusal === null;
+  }
+
   /** Whether the options and the preview are open. Opening them closes those of the other cards. */
   private get isExpanded(): boolean {
     return this.findElement<HTMLDetailsElement>('details').open;
@@ -128,8 +132,9 @@ export class FileCard {
       phase === 'refused' && ['not-a-member', 'owner-missing'].includes(problem?.key ?? '');
     const message = isAboutOwner
       ? L('Waiting to upload')
-      : describeProblem(problem ?? file.pollProblem ?? file.guestLimitWarning ?? file.quotaWarning);
+      : describeProblem(problem ?? file.pollProblem ?? file.refusal);
     this.setElementText('.problem', message);
+    this.element.classList.toggle('is-refused', isPrintable && file.refusal !== null);
     this.setElementText('.expiry', isReady ? this.describeValidity() : '');
     this.setElementText('.copy-label', this.isCopied ? L('Copied') : L('Copy'));
     this.setElementText('[name=refit]', file.fill ? L('Fit to page') : L('Fill page'));

@@ -85,6 +85,8 @@ export class FileUpload {
   /** Whether the sender is a member whose limit is 0, and who has no added sheets. */
   private isBlocked = false;
   private sheetsLeft: number | null = null;
+  /** Whether the upload has ended, and the API has yet to say whether its sender may print it. */
+  private isAwaitingAllowance = false;
   private sniffedFormat: string | null = null;
   private savedOptions: PrintOptions = this.options;
   private lastSave = Promise.resolve(true);
@@ -136,7 +138,15 @@ export class FileUpload {
 
   /** Whether the page offers to print the file, with its PIN or with "Print now". */
   get isPrintable(): boolean {
-    return this.phase === 'ready' && !this.needsApproval && this.guestLimitWarning === null;
+    if (this.phase !== 'ready' || this.needsApproval || this.isAwaitingAllowance) return false;
+    // An expired or blocked file keeps the controls of a job that is under way or done.
+    return this.guestLimitWarning === null && !(this.isUnprinted && this.isRefusedWhateverTheOptions);
+  }
+
+  /** Why a terminal would refuse the file now, or null. The page then does not call it ready. */
+  get refusal(): Problem | null {
+    if (this.hasExpired) return this.isUnprinted ? createProblem('expired') : null;
+    return this.guestLimitWarning ?? this.quotaWarning;
   }
 
   /** Whether there are no pages or sides to choose. A page range that is already set stays editable. */
@@ -179,8 +189,8 @@ export class FileUpload {
 
   /** A warning that too few sheets are left for the next print, or null. The PIN may still work later. */
   get quotaWarning(): Problem | null {
-    const { sheetsLeft, job } = this;
-    const isToBePrinted = this.isSelected || !job || job.state === 'cancelled' || job.state === 'failed';
+    const { sheetsLeft } = this;
+    const isToBePrinted = this.isSelected || this.isUnprinted;
     if (!isToBePrinted || sheetsLeft === null || this.countedSheets <= sheetsLeft) return null;
     if (this.releasedSheets > 0)
       return createProblem('released-quota', { sheets: Math.max(0, sheetsLeft) + this.releasedSheets });
@@ -195,6 +205,19 @@ export class FileUpload {
     return this.pageCount === 0 || typeof numbers === 'string' || !this.hasValidCopies()
       ? null
       : countSheets(numbers.length, this.effectiveOptions);
+  }
+
+  private get isUnprinted(): boolean {
+    return !this.job || this.job.state === 'cancelled' || this.job.state === 'failed';
+  }
+
+  private get hasExpired(): boolean {
+    return this.expiresAt !== null && this.expiresAt <= getApiTime();
+  }
+
+  /** Fewer pages or another day help a sender who is only short of sheets, so that sender keeps the PIN. */
+  private get isRefusedWhateverTheOptions(): boolean {
+    return this.hasExpired || (this.isBlocked && this.releasedSheets === 0);
   }
 
   /** The sheets of the next print that count towards the limit. */
@@ -228,6 +251,7 @@ export class FileUpload {
       return this.setPhase('refused', this.toProblem('upload', result));
     this.needsApproval = this.format !== 'pdf';
     this.isSelected = !this.needsApproval;
+    this.isAwaitingAllowance = true;
     this.setPhase('ready');
     await this.refresh();
   }
@@ -286,6 +310,7 @@ export class FileUpload {
     const { savedOptions, pin } = this;
     const result = await this.context.api.getFile(pin);
     if (this.isRemoved() || pin !== this.pin) return;
+    this.isAwaitingAllowance = false;
     if (result.kind === 'ok') this.applyFileState(result.value, savedOptions);
     // Check the code, because a proxy's 404 must not make the device forget the PIN.
     else if (result.kind === 'refused' && result.code === 'files_unknown')

@@ -162,7 +162,7 @@ function getSelectedFiles(): readonly FileUpload[] {
 /** Leads from choosing a file to collecting its printout. */
 function showProgress(): void {
   const hasFiles = cards.length > 0;
-  const isReady = cards.some((card) => card.isWaitingForTerminal);
+  const isReady = cards.some((card) => card.isReadyToPrint);
   const title = isReady ? L('Ready to print') : L('Print a document');
   setText(byId('title'), title);
   setPageTitle(title);

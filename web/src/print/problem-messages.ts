@@ -115,6 +115,7 @@ const messages = {
   'terminal-full': () => L('This terminal’s queue is full. Wait a few minutes or use another terminal.'),
   quota: ({ sheetsLeft = null }) => describeQuota(sheetsLeft),
   blocked: describeBlock,
+  expired: () => L('This file has expired.'),
   'daily-quota': ({ sheetsLeft = 0 }) => describeDailyQuota(sheetsLeft),
   'guest-quota': ({ sheetsLeft = 0 }) => describeGuestQuota(sheetsLeft),
   'released-quota': ({ sheets = 0 }) =>

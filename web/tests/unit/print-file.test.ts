@@ -164,6 +164,56 @@ describe('counting sheets', () => {
     expect(file.memberSheetsLeft).toBeNull();
   });
 
+  it.each([
+    ['is blocked', { limit: 0, left: 0 }, 'blocked', false],
+    ['is blocked, with too few released sheets', { limit: 0, left: 0, released: 2 }, 'released-quota', true],
+    ['is blocked, with a release', { limit: 0, left: 0, released: 12 }, undefined, true],
+    ['has too few sheets', { limit: 20, left: 3 }, 'quota', true],
+  ])('knows the refusal and the use of the PIN if the member %s', async (_, allowance, key, hasPin) => {
+    server.allowance = allowance;
+    const file = chosen();
+    await file.upload();
+    expect([file.refusal?.key, file.isPrintable]).toEqual([key, hasPin]);
+  });
+
+  it('never offers the PIN to a blocked member, until staff lift the block', async () => {
+    server.allowance = { limit: 0, left: 0 };
+    const file = chosen();
+    const offers: boolean[] = [];
+    file.onChange = () => offers.push(file.isPrintable);
+    await file.upload();
+    expect(offers).not.toContain(true);
+
+    server.allowance = null;
+    await file.refresh();
+
+    expect([file.refusal, file.isPrintable]).toEqual([null, true]);
+  });
+
+  it('offers the PIN if the API does not say whether the member may print', async () => {
+    server.found = { kind: 'offline' };
+    const file = chosen();
+    await file.upload();
+    expect(file.isPrintable).toBe(true);
+  });
+
+  it('knows that a guest is refused once guest printing is off', async () => {
+    server.acceptsGuests = true;
+    server.allowance = { limit: 20, left: 0 };
+    service.getOwner = () => null;
+    service.isGuest = () => true;
+    const file = chosen();
+    await file.upload();
+    expect(file.refusal?.key).toBe('guest-quota');
+  });
+
+  it('no longer offers the PIN of an expired file', async () => {
+    const file = chosen();
+    await file.upload();
+    vi.setSystemTime(file.expiresAt!);
+    expect([file.refusal?.key, file.isPrintable]).toEqual(['expired', false]);
+  });
+
   it('counts one sheet per page if the terminal cannot print double-sided', async () => {
     const file = chosen();
     await file.upload();
