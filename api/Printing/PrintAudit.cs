@@ -75,6 +75,10 @@ internal static class PrintAudit
         Translatable("Updated or restarted a print terminal"),
         consoleName: "Command"
     );
+    public static readonly AuditAction UnlockTerminal = new(
+        "print.unlock_terminal",
+        Translatable("Unlocked a print terminal")
+    );
     public static readonly AuditAction RemoveTerminal = new(
         "print.remove_terminal",
         Translatable("Removed a print terminal")

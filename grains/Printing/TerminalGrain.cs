@@ -66,6 +66,9 @@ internal sealed partial class TerminalGrain(
                 _terminal.Items.Count(item => item.Item.Command is null),
                 _terminal.Abilities
             )
+            {
+                UnlockId = _terminal.UnlockId,
+            }
         );
 
     public async Task<ConnectOutcome> ConnectAsync(ConnectTerminal command, ITerminalObserver observer)
@@ -358,6 +361,8 @@ internal sealed partial class TerminalGrain(
             await StoreAndPropagateAsync(next);
         }
     }
+
+    public Task UnlockAsync(Guid id) => StoreAsync(_terminal with { UnlockId = id });
 
     public async Task RemoveAsync()
     {

@@ -20,6 +20,15 @@ public readonly record struct Requester(string Key, int MaxFailedAttempts, strin
     /// <summary>The IPv6 networks that contain the client's own, widest first.</summary>
     public ImmutableArray<string> WiderNetworks { get; init; } = [];
 
+    /// <summary>
+    /// Identifies the last time that staff forgave the client's failed attempts, or null. The attempts are counted
+    /// under it, because the count that each API process keeps in memory cannot be cleared from another.
+    /// </summary>
+    public Guid? ResetId { get; init; }
+
+    /// <summary>The key under which the client's own attempts are counted.</summary>
+    public string CounterKey => ResetId is { } reset ? $"{Key} since {reset:N}" : Key;
+
     /// <summary>What the guess is about, such as a surname, if it has a limit of its own.</summary>
     private (string Key, int MaxFailedAttempts)? Subject { get; init; }
 
@@ -42,7 +51,7 @@ public readonly record struct Requester(string Key, int MaxFailedAttempts, strin
     /// <summary>Returns every key under which the client's attempts are counted, with its limit.</summary>
     public IEnumerable<(string Key, int Limit)> ListLimits()
     {
-        var networks = WiderNetworks.Add(Key);
+        var networks = WiderNetworks.Add(CounterKey);
         var limits = ClientNetworks.GetLimits(networks, MaxFailedAttempts);
         if (Subject is not { } subject)
         {

@@ -45,5 +45,17 @@ internal sealed record PrintingToday(IReadOnlyList<TerminalResponse> Terminals) 
                 href
             );
         }
+
+        if (terminal.PinLockedUntil is { } lockedUntil)
+        {
+            yield return new AttentionItem(
+                Icons.Named("printer"),
+                IsUrgent: true,
+                language.L("Wrong PINs have locked the keypad of “{name}”", terminal.Name),
+                language.L("Until {time}", formatTime(lockedUntil)),
+                language.L("All print terminals"),
+                "/console/print/terminals"
+            );
+        }
     }
 }

@@ -300,7 +300,8 @@ internal static class FileEndpoints
         PrintService service,
         GuestFiles guests,
         PinLimiter pins,
-        PinExemptions exemptions
+        PinExemptions exemptions,
+        IGrainFactory grains
     )
     {
         var body = await PrintApiRequestBodies.ReadAsync<PrintByQrTokenRequest>(http, MaxBodyBytes);
@@ -314,7 +315,7 @@ internal static class FileEndpoints
             }
 
             var result = await pins.RunRateLimitedLookupAsync(
-                pins.GetRateLimitKey(http),
+                await pins.GetRateLimitKeyAsync(http, grains),
                 body.Surname,
                 surname => service.PrintAsync(terminal, token, [.. body.Pins], surname, http.RequestAborted),
                 static result => result.IsWrongPin,

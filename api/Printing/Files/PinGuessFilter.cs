@@ -25,7 +25,7 @@ internal sealed class PinGuessFilter(
 
         var needsSurname = false;
         var guess = await limiter.RunRateLimitedLookupAsync(
-            limiter.GetRateLimitKey(http),
+            await limiter.GetRateLimitKeyAsync(http, grains),
             http.Request.Query["surname"],
             surname =>
             {

@@ -8,11 +8,12 @@ namespace Actors.Api.Printing;
 internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, IOptions<PrintingOptions> options)
 {
     /// <summary>Identifies the client to rate-limit: a terminal, another API token or an IP address.</summary>
-    public (GuessKind Kind, Requester Asker) GetRateLimitKey(HttpContext http)
+    public async Task<(GuessKind Kind, Requester Asker)> GetRateLimitKeyAsync(HttpContext http, IGrainFactory grains)
     {
         if (TerminalNames.GetTerminalId(http.User) is { } terminal)
         {
-            return GetTerminalRateLimitKey(terminal);
+            var state = await grains.GetTerminalGrain(terminal).GetAsync();
+            return GetTerminalRateLimitKey(terminal, state.UnlockId);
         }
 
         var client = limiter.GetRequester(http, PrintGuesses.Pins);
@@ -24,8 +25,16 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
         return (PrintGuesses.Pins, client with { MaxFailedAttempts = options.Value.PinMisses });
     }
 
-    public (GuessKind Kind, Requester Asker) GetTerminalRateLimitKey(string terminal) =>
-        (PrintGuesses.TerminalPins, new Requester("terminal " + terminal, options.Value.TerminalPinMisses));
+    /// <param name="unlockId">The terminal's <see cref="TerminalInfo.UnlockId"/>.</param>
+    public (GuessKind Kind, Requester Asker) GetTerminalRateLimitKey(string terminal, Guid? unlockId = null) =>
+        (
+            PrintGuesses.TerminalPins,
+            new Requester("terminal " + terminal, options.Value.TerminalPinMisses) { ResetId = unlockId }
+        );
+
+    /// <summary>Returns for how long a terminal refuses every PIN, or null if it is not locked.</summary>
+    public Task<TimeSpan?> GetLockDurationAsync(TerminalInfo terminal, CancellationToken cancellationToken) =>
+        GetLockDurationAsync(GetTerminalRateLimitKey(terminal.Id, terminal.UnlockId).Asker, cancellationToken);
 
     /// <summary>
     /// Runs a PIN lookup unless the client is rate-limited. A failed lookup counts towards the limits.
@@ -71,6 +80,11 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
             isFailedAttempt,
             cancellationToken
         );
+        if (guess.RetryAfter is { } wait && isTerminal)
+        {
+            return guess with { RetryAfter = await GetLockDurationAsync(limitedClient.Asker, cancellationToken) ?? wait };
+        }
+
         if (guess.RetryAfter is not null || !isFailedAttempt(guess.Value!))
         {
             return guess;
@@ -81,5 +95,24 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
         return requiredSurname is null
             ? guess
             : new(GuessLimiter.GetRetryAfter(globalFailures, globalLimit), default, PrintProblems.SurnameNeeded);
+    }
+
+    private async Task<TimeSpan?> GetLockDurationAsync(Requester terminal, CancellationToken cancellationToken)
+    {
+        var kind = PrintGuesses.TerminalPins.Name;
+        var own = await counter.GetCountAsync(kind, terminal.CounterKey, cancellationToken);
+        if (own.EstimatedCount < 1)
+        {
+            return null;
+        }
+
+        // A terminal is locked while it is over its own limit, or has a wrong PIN while all together are over theirs.
+        var all = await counter.GetCountAsync(kind, requesterKey: null, cancellationToken);
+        TimeSpan[] globalConditions = [GetWait(own, 1), GetWait(all, options.Value.TotalTerminalPinMisses)];
+        TimeSpan[] locks = [GetWait(own, terminal.MaxFailedAttempts), globalConditions.Min()];
+        return locks.Max() > TimeSpan.Zero ? locks.Max() : null;
+
+        static TimeSpan GetWait(AttemptTally count, int limit) =>
+            count.EstimatedCount >= limit ? GuessLimiter.GetRetryAfter(count, limit) : TimeSpan.Zero;
     }
 }

@@ -36,6 +36,13 @@ internal static class TerminalEndpoints
             .WithSummary("Cancels a job, even if the terminal has received it. Its sheets are not charged.")
             .Produces(StatusCodes.Status204NoContent);
         terminals
+            .MapDelete("{terminalId}/pin-lock", UnlockAsync)
+            .WithName("unlockTerminal")
+            .WithAuditAction(PrintAudit.UnlockTerminal)
+            .WithSummary("Lifts the lock that wrong PINs put on a terminal. Answers 409 if it is not locked.")
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        terminals
             .MapPatch("{terminalId}", RenameAsync)
             .WithName("renameTerminal")
             .WithAuditAction(PrintAudit.RenameTerminal)
@@ -108,6 +115,17 @@ internal static class TerminalEndpoints
     )
     {
         await terminals.CancelTerminalJobAsync(caller, terminalId, jobId, cancellationToken);
+        return Results.NoContent();
+    }
+
+    private static async Task<IResult> UnlockAsync(
+        string terminalId,
+        Caller caller,
+        TerminalService terminals,
+        CancellationToken cancellationToken
+    )
+    {
+        await terminals.UnlockTerminalAsync(caller, terminalId, cancellationToken);
         return Results.NoContent();
     }
 

@@ -6,6 +6,10 @@ namespace Actors.Api.Printing;
 /// <param name="Jobs">The unfinished jobs, followed by the most recently finished ones.</param>
 /// <param name="Printer">The last reported printer status, or null if the terminal has not reported one.</param>
 /// <param name="Abilities">What the printer can do, or null if the terminal has not reported it.</param>
+/// <param name="PinLockedUntil">
+/// The time until which the terminal refuses every PIN after wrong ones, rounded up to a minute, or null. Its QR code
+/// works meanwhile.
+/// </param>
 public sealed record TerminalResponse(
     string Id,
     string Name,
@@ -14,5 +18,6 @@ public sealed record TerminalResponse(
     int Waiting,
     ImmutableArray<TerminalJobResponse> Jobs,
     PrinterStatus? Printer,
-    PrinterAbilities? Abilities = null
+    PrinterAbilities? Abilities = null,
+    DateTimeOffset? PinLockedUntil = null
 );

@@ -5,6 +5,7 @@ internal sealed class TerminalService(
     IGrainFactory grains,
     TokenService tokens,
     TerminalNames names,
+    PinLimiter pins,
     StaffActions actions,
     TimeProvider time
 )
@@ -76,7 +77,7 @@ internal sealed class TerminalService(
         var known = (await tokens.ListAsync(cancellationToken))
             .Where(token => TerminalNames.IsTerminal(token.Scopes))
             .ToList();
-        return await GrainCallBatches.SelectAsync(known, DescribeTerminalAsync);
+        return await GrainCallBatches.SelectAsync(known, token => DescribeTerminalAsync(token, cancellationToken));
     }
 
     public async Task<TerminalResponse> GetTerminalAsync(
@@ -86,7 +87,7 @@ internal sealed class TerminalService(
     )
     {
         actions.Authorize(caller, PrintScopes.TerminalService);
-        return await DescribeTerminalAsync(await GetTerminalTokenAsync(terminal, cancellationToken));
+        return await DescribeTerminalAsync(await GetTerminalTokenAsync(terminal, cancellationToken), cancellationToken);
     }
 
     /// <summary>Cancels a job, even if the terminal has received it or its files have been deleted.</summary>
@@ -138,6 +139,31 @@ internal sealed class TerminalService(
             }
         );
 
+    /// <summary>Lets a terminal that wrong PINs have locked accept PINs again.</summary>
+    /// <remarks>Its wrong PINs still count towards the limit of all terminals together (ADR 20).</remarks>
+    public async Task UnlockTerminalAsync(Caller caller, string terminal, CancellationToken cancellationToken) =>
+        await actions.RunAsync(
+            caller,
+            PrintAudit.UnlockTerminal,
+            PrintScopes.TerminalService,
+            $"{terminal} {await names.FindAsync(terminal, cancellationToken)}",
+            async () =>
+            {
+                await GetTerminalTokenAsync(terminal, cancellationToken);
+                var grain = grains.GetTerminalGrain(terminal);
+                if (await pins.GetLockDurationAsync(await grain.GetAsync(), cancellationToken) is null)
+                {
+                    throw new ProblemException(
+                        Problem.Conflict,
+                        Translatable("This print terminal is not locked. It already accepts PINs.")
+                    );
+                }
+
+                await grain.UnlockAsync(Guid.NewGuid());
+                return true;
+            }
+        );
+
     public Task<bool> RenameTerminalAsync(
         Caller caller,
         string terminal,
@@ -181,7 +207,7 @@ internal sealed class TerminalService(
             Translatable("This print terminal does not exist. Check the list of terminals.")
         );
 
-    private async Task<TerminalResponse> DescribeTerminalAsync(ApiToken token)
+    private async Task<TerminalResponse> DescribeTerminalAsync(ApiToken token, CancellationToken cancellationToken)
     {
         var state = await grains.GetTerminalGrain(token.Id).GetAsync();
         var jobs = state.Jobs.Select((job, index) => TerminalJobResponse.From(job, isOpen: index < state.OpenJobs));
@@ -193,9 +219,15 @@ internal sealed class TerminalService(
             state.Waiting,
             [.. jobs],
             state.Printer,
-            state.PrinterAbilities
+            state.PrinterAbilities,
+            await pins.GetLockDurationAsync(state, cancellationToken) is { } duration
+                ? RoundUpToMinute(time.GetUtcNow() + duration)
+                : null
         );
     }
+
+    private static DateTimeOffset RoundUpToMinute(DateTimeOffset instant) =>
+        DateTimeOffset.FromUnixTimeSeconds((instant.ToUnixTimeSeconds() + 59) / 60 * 60);
 
     /// <summary>
     /// Throws unless the caller may rename or remove the terminal. Only an admin may do so if the terminal's API token

@@ -74,6 +74,13 @@ internal sealed class TerminalsHub(
             ? grains.GetTerminalGrain(Session.TerminalId).ReportPrinterAsync(Session.Id, report.ToReport())
             : throw HubProblems.CreateException(Problem.Invalid);
 
+    /// <summary>Returns for how many seconds this kiosk refuses every PIN after wrong ones, or 0.</summary>
+    public async Task<int> GetPinLockSeconds()
+    {
+        var duration = await limiter.GetLockDurationAsync(await Session.Grain.GetAsync(), Context.ConnectionAborted);
+        return (int)(duration?.TotalSeconds ?? 0);
+    }
+
     /// <summary>
     /// Queues the file whose PIN was typed at this kiosk. The kiosk then receives it as a normal job.
     /// </summary>
@@ -85,8 +92,9 @@ internal sealed class TerminalsHub(
         }
 
         var code = TypedCode.Normalize(pin);
+        var terminal = await Session.Grain.GetAsync();
         var result = await limiter.RunRateLimitedLookupAsync(
-            limiter.GetTerminalRateLimitKey(Session.TerminalId),
+            limiter.GetTerminalRateLimitKey(terminal.Id, terminal.UnlockId),
             surname: null,
             surname => service.PrintAsync(Session.TerminalId, token: null, [code], surname, Context.ConnectionAborted),
             static result => result.IsWrongPin,

@@ -149,6 +149,10 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("clean-up"), Idempotent]
     Task CleanUpAsync(DateTimeOffset queuedBefore);
 
+    /// <summary>Stores the <see cref="TerminalInfo.UnlockId"/>, under which wrong PINs are counted afresh.</summary>
+    [Alias("unlock"), Idempotent]
+    Task UnlockAsync(Guid id);
+
     /// <summary>Marks the terminal as removed. Cancels all its jobs and rejects any new ones.</summary>
     [Alias("remove"), Idempotent]
     Task RemoveAsync();

@@ -18,6 +18,10 @@ public sealed record TerminalInfo(
     PrinterAbilities? PrinterAbilities = null
 )
 {
+    /// <summary>Identifies the last time that staff lifted the lock after wrong PINs, or null.</summary>
+    [Id(0)]
+    public Guid? UnlockId { get; init; }
+
     /// <summary>Returns since when the terminal has been offline, or null if it is connected or never was.</summary>
     public DateTimeOffset? GetOfflineSince() => IsConnected ? null : SeenAt;
 

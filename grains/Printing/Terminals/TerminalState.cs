@@ -65,6 +65,10 @@ internal sealed record TerminalState
     [Id(6)]
     public bool IsRemoved { get; init; }
 
+    /// <inheritdoc cref="TerminalInfo.UnlockId"/>
+    [Id(20)]
+    public Guid? UnlockId { get; init; }
+
     /// <summary>
     /// The quota reservations of finished prints that still have to be removed. They are saved in the same write that
     /// finishes the print, so a crash cannot lose them.

@@ -12,12 +12,7 @@ public sealed partial class KioskPageTests
     [Fact]
     public async Task Kiosk_PairedByStaff_PrintsByPinOrShowsTheError()
     {
-        await using var api = await PrintTestSetup.StartApiAsync(
-            "--Print:MonthlySheets",
-            "3",
-            "--Print:TerminalPinMisses",
-            "3"
-        );
+        await using var api = await PrintTestSetup.StartApiAsync("--Print:MonthlySheets", "3");
         using var admin = api.CreateClient();
         var tooLong = await UploadFileAsync(admin, pages: 2, options: new { pages = "2,1,1,2" });
         await using var kiosk = await Phone.CreateAsync();
@@ -106,17 +101,6 @@ public sealed partial class KioskPageTests
         await page.ExpectTextAsync(".job", "Hall · Your printout is ready");
         await Expect(phone.Page.Locator("#selection")).ToBeHiddenAsync();
 
-        for (
-            var i = 0;
-            i < 10 && !(await answer.InnerTextAsync()).StartsWith("Too many", StringComparison.Ordinal);
-            i++
-        )
-        {
-            await EnterPinAsync(kiosk.Page, "NOSUCH");
-            await Expect(answer).ToContainTextAsync("PIN");
-        }
-
-        await Expect(answer).ToContainTextAsync("Too many wrong PINs");
         Assert.DoesNotContain(kiosk.BrowserLog, line => line.StartsWith("error:", StringComparison.Ordinal));
         await api.StopAsync();
         await EnterPinAsync(kiosk.Page, "NOSUCH");

@@ -89,6 +89,9 @@ internal sealed class KioskPage : IAsyncDisposable
     public async Task<JsonNode> PrintAsync(string pin) =>
         JsonNode.Parse((await _hub.InvokeAsync("Print", Cancellation, pin)).GetRawText())!;
 
+    public async Task<int> GetPinLockSecondsAsync() =>
+        (await _hub.InvokeAsync("GetPinLockSeconds", Cancellation)).GetInt32();
+
     public Task SendInvalidProgressAsync() => _hub.InvokeAsync("Progress", Cancellation, new { state = "on fire" });
 
     public ValueTask DisposeAsync() => _hub.DisposeAsync();

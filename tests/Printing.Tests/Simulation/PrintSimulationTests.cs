@@ -27,6 +27,11 @@ public sealed class PrintSimulationTests : SimulationTests
                 "POST /api/print/members/import/refused.xlsx",
                 "POST /api/print/terminal-printer",
                 "POST /print/share",
+                "TerminalsHub.GetPinLockSeconds",
+            ],
+            ["Wrong PINs are counted in memory, and the world never reaches a limit. TerminalLockTests covers it."] =
+            [
+                "DELETE /api/print/terminals/{terminalId}/pin-lock",
             ],
             ["The world's two terminals exist from the start, and their names decide nothing."] =
             [

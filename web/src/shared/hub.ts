@@ -49,9 +49,9 @@ export class ReconnectingHub {
    * Invokes a hub method, or throws if the hub is disconnected. Use this in message handlers: they can run
    * before `start` has finished, when `activeConnection` is still null.
    */
-  async invoke<T>(method: string, value: unknown): Promise<T> {
+  async invoke<T>(method: string, ...values: unknown[]): Promise<T> {
     if (!this.connection) throw new Error('not connected');
-    return watchForSilence(this.connection.invoke<T>(method, value));
+    return watchForSilence(this.connection.invoke<T>(method, ...values));
   }
 
   /** Connects. Call it again when the network may have returned, to skip the retry delay. */

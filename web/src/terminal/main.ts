@@ -17,15 +17,7 @@ import { PrintedJobs } from './printed-jobs';
 import { QrView } from './qr-view';
 import { describeConnection, describeStoppedPrinter, describeTerminalOutage } from './status-messages';
 import { StatusView } from './status-view';
-import {
-  getErrorCode,
-  TerminalHub,
-  type ConnectionState,
-  type JobFile,
-  type KioskCommand,
-  type KioskJob,
-  type QrToken,
-} from './terminal-hub';
+import { getErrorCode, TerminalHub, type ConnectionState, type JobFile } from './terminal-hub';
 import {
   forgetIdentity,
   isSampleToken,
@@ -136,6 +128,8 @@ function renderConnection(): void {
   } else if (connectionState === 'connected' && printerFault !== null) {
     state = 'stands';
     message = describeStoppedPrinter(printerFault);
+  } else if (connectionState === 'connected' && pinView?.isLocked) {
+    message = L('Ready for printing by QR code');
   }
   // Once a restart is under way, the line says so until the page is gone.
   if (isRestarting) message = L('Restarting…');
@@ -204,10 +198,10 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
   const hub: TerminalHub = new TerminalHub(
     token,
     {
-      Token: (code: QrToken) => qr.show(code),
-      Job: (job: KioskJob) => queue.add(job),
-      Command: (command: KioskCommand) => queue.add(command),
-      Cancelled: (id: string) => queue.cancel(id),
+      Token: (code) => qr.show(code),
+      Job: (job) => queue.add(job),
+      Command: (command) => queue.add(command),
+      Cancelled: (id) => queue.cancel(id),
       Alive: () => true,
     },
     (now) => {
@@ -215,10 +209,13 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
       if (now !== 'connected') {
         qr.hide();
         queue.clear();
+        // There is no QR code to point to.
+        pinView?.setLockSeconds(0);
       }
       render();
       // The poll finds out whose fault it is, or that the fault is over.
       void poll();
+      void refreshPinLock(hub);
     },
     () => {
       if (isSampleToken(token)) return location.replace('/');
@@ -231,11 +228,20 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
   const view = new PinView(configuration, (typed) => void printByPin(hub, view, typed));
   pinView = view;
   pollWhileVisible(poll, pollIntervalMs);
+  pollWhileVisible(() => refreshPinLock(hub), pollIntervalMs);
   isIdle = () => queue.isIdle && !printer.isRebootRequested;
   printer.start();
 }
 
 const poll = (): Promise<unknown> => request(configurationUrl, { isPoll: true });
+
+/** Wrong PINs at other terminals can begin a lock, and staff can end one, so the page keeps asking. */
+async function refreshPinLock(hub: TerminalHub): Promise<void> {
+  const seconds = await hub.getPinLockSeconds();
+  if (seconds === null) return;
+  pinView?.setLockSeconds(seconds);
+  renderConnection();
+}
 
 async function printByPin(hub: TerminalHub, view: PinView, typed: string): Promise<void> {
   if (!hub.isConnected) return view.showMessage('offline');
@@ -250,6 +256,7 @@ async function printByPin(hub: TerminalHub, view: PinView, typed: string): Promi
     const code = getPinErrorCode(error);
     if (view.pinRevision === pinRevision) view.showError(code, parseSheetsLeft(String(error)));
     if (code === 'unconfirmed') await poll();
+    if (code === 'pin_unknown' || code === 'too_many_misses') await refreshPinLock(hub);
   }
 }
 

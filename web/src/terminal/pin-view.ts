@@ -1,4 +1,4 @@
-import { L } from '../i18n';
+import { L, N } from '../i18n';
 import type { PrintConfiguration } from '../printing/jobs';
 import {
   describeBlock,
@@ -63,6 +63,7 @@ export class PinView {
   private message: PinMessage | null = null;
   private sheetsLeft: number | null = null;
   private isSingleSided = false;
+  private lockMinutes = 0;
   /** Counts the changes to the PIN. An answer is shown only for the PIN that is still on the screen. */
   pinRevision = 0;
 
@@ -87,7 +88,7 @@ export class PinView {
     byId('clear').addEventListener('click', () => this.handleKey('Escape'));
     byId('print').addEventListener('click', () => this.entry.submit());
     document.addEventListener('keydown', (event) => {
-      if (event.ctrlKey || event.altKey || event.metaKey) return;
+      if (this.isLocked || event.ctrlKey || event.altKey || event.metaKey) return;
       // Let Enter activate a focused button.
       if (event.key === 'Enter' && event.target instanceof HTMLButtonElement) return;
       if (!this.handleKey(normaliseTypedCode(getLatinKey(event)))) return;
@@ -96,6 +97,19 @@ export class PinView {
       if (event.target instanceof HTMLButtonElement) event.target.blur();
     });
     this.showPin();
+  }
+
+  get isLocked(): boolean {
+    return this.lockMinutes > 0;
+  }
+
+  /** While the terminal refuses PINs, a notice that points to the QR code replaces the keypad. */
+  setLockSeconds(seconds: number): void {
+    const wasLocked = this.isLocked;
+    this.lockMinutes = Math.ceil(seconds / 60);
+    // The last PIN may be a right one that was refused. The next person must not find it.
+    if (this.isLocked !== wasLocked) this.reset();
+    this.render();
   }
 
   showMessage(message: PinMessage | null): void {
@@ -138,6 +152,15 @@ export class PinView {
     messageElement.dataset['bad'] = String(!['asking', 'accepted', null].includes(this.message));
     const message = this.message ?? (this.isSingleSided ? 'single_sided' : null);
     setText(messageElement, message ? messages[message](this.sheetsLeft) : '');
+    byId('pin-lock').hidden = !this.isLocked;
+    setText(
+      byId('pin-lock-time'),
+      N(
+        'Too many wrong PINs. The keypad is locked for {count} more minute.',
+        'Too many wrong PINs. The keypad is locked for {count} more minutes.',
+        this.lockMinutes,
+      ),
+    );
   }
 
   private reset(): void {

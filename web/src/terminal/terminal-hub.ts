@@ -1,4 +1,4 @@
-import { type HubMethods, ReconnectingHub } from '../shared/hub';
+import { ReconnectingHub } from '../shared/hub';
 import type { PrinterAbilities, PrintOptions } from '../printing/pages';
 import { request, sleep } from '../ui/http';
 
@@ -54,6 +54,15 @@ export interface QrToken {
   readonly expires: string;
 }
 
+/** What the hub calls on the page. It mirrors `ITerminalClient` in the API. */
+export interface TerminalClient {
+  readonly Token: (token: QrToken) => void;
+  readonly Job: (job: KioskJob) => void;
+  readonly Command: (command: KioskCommand) => void;
+  readonly Cancelled: (jobId: string) => void;
+  readonly Alive: () => boolean;
+}
+
 /** The state of the hub connection. `elsewhere` means that another page is connected with the same token. */
 export type ConnectionState = 'connecting' | 'connected' | 'lost' | 'elsewhere';
 
@@ -73,7 +82,7 @@ export class TerminalHub {
   /** Connects to the hub. `onRefused` is called when the API no longer accepts the terminal's token. */
   constructor(
     token: string,
-    methods: HubMethods,
+    client: TerminalClient,
     onConnection: (connection: ConnectionState) => void,
     onRefused: () => void,
   ) {
@@ -90,7 +99,7 @@ export class TerminalHub {
     };
     this.hub = new ReconnectingHub(
       '/hubs/terminals',
-      methods,
+      { ...client },
       (...change) => void handleConnectionChange(...change),
       {
         token,
@@ -117,6 +126,16 @@ export class TerminalHub {
 
   async printByPin(pin: string): Promise<{ readonly isSingleSidedInstead: boolean }> {
     return this.hub.invoke<{ isSingleSidedInstead: boolean }>('Print', pin);
+  }
+
+  /** Returns for how many seconds the terminal refuses PINs, or null if the API did not answer. */
+  async getPinLockSeconds(): Promise<number | null> {
+    try {
+      return await this.hub.invoke<number>('GetPinLockSeconds');
+    } catch {
+      // The status line reports the outage, and the next poll asks again.
+      return null;
+    }
   }
 
   /**

@@ -15,7 +15,7 @@ public sealed record KioskJob(Guid Id, ImmutableArray<KioskJobFile> Files, bool 
 /// <param name="Name">The name that the sender gave the file.</param>
 public sealed record KioskJobFile(
     string Filename,
-    [property: JsonConverter(typeof(AsciiStringConverter))] string? Name,
+    [property: JsonConverter(typeof(AsciiStringConverter))] string Name,
     int Sheets,
     PrintOptions Options
 )

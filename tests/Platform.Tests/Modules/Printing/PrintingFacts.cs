@@ -64,6 +64,7 @@ internal sealed class PrintingFacts : ModuleFacts
             print.terminal.service    PATCH  /api/print/terminals/{terminalId}
             print.terminal.service    POST   /api/print/terminals/{terminalId}/commands
             print.terminal.service    DELETE /api/print/terminals/{terminalId}/jobs/{jobId}
+            print.terminal.service    DELETE /api/print/terminals/{terminalId}/pin-lock
             token                     GET    /auth/me
             print.file.service        GET    /console/print/files
             print.user.update         GET    /console/print/guests
@@ -96,6 +97,7 @@ internal sealed class PrintingFacts : ModuleFacts
             anyone                    GET    /terminal
             anyone                    GET    /terminals
             print.qr_task.get         HUB    TerminalsHub.Acknowledge
+            print.qr_task.get         HUB    TerminalsHub.GetPinLockSeconds
             print.qr_task.get         HUB    TerminalsHub.Print
             print.qr_task.get         HUB    TerminalsHub.Printer
             print.qr_task.get         HUB    TerminalsHub.Progress
