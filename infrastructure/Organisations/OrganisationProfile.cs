@@ -74,6 +74,13 @@ public sealed record OrganisationProfile
     /// <summary>Returns the first offered language among some BCP 47 tags, or else the default language.</summary>
     public Language ChooseLanguage(params IEnumerable<string?> preferred) => FindLanguage(preferred) ?? DefaultLanguage;
 
+    /// <summary>
+    /// Returns the language of an email to staff: the default language if it has the console's texts, and otherwise
+    /// English. A language with only the public texts would mix with English within a sentence.
+    /// </summary>
+    /// <param name="area">The part of the console that has the email's texts.</param>
+    public Language GetStaffLanguage(string area = "console") => Languages.Choose([DefaultLanguage.Code], area);
+
     public bool IsEnabled(ProductModule productModule) => !DisabledModules.Contains(productModule);
 
     public string GetMemberNumberLabel(Language language) => MemberNumberLabel ?? language.L("Member number");

@@ -69,7 +69,7 @@ internal sealed class ReportMailService(
 
             var profile = organisation.Current;
             var mail = await ComposeAsync(caller, template, CancellationToken.None);
-            var test = new MailServerTest(mailServer.Current, profile, profile.DefaultLanguage, directMailer);
+            var test = new MailServerTest(mailServer.Current, profile, profile.GetStaffLanguage(), directMailer);
             return await test.RunAsync(address, mail);
         });
 

@@ -119,7 +119,7 @@ internal sealed class MailServerService(
                 }
 
                 var profile = organisation.Current;
-                var test = new MailServerTest(options, profile, profile.DefaultLanguage, mailer);
+                var test = new MailServerTest(options, profile, profile.GetStaffLanguage(), mailer);
                 return await test.RunAsync(to);
             }
         );

@@ -76,7 +76,7 @@ public sealed class InstructorMails(
 
         async Task<bool> QueueForAsync(string address)
         {
-            var text = organisation.Current.DefaultLanguage.L("Your alerts");
+            var text = organisation.Current.GetStaffLanguage().L("Your alerts");
             var mail = new OutgoingMail(GetId(address, now), [new(address, Name: null)], text, text)
             {
                 Mailing = "permits/instructors",
@@ -98,7 +98,7 @@ public sealed class InstructorMails(
     )
     {
         var profile = organisation.Current;
-        var language = profile.DefaultLanguage;
+        var language = profile.GetStaffLanguage();
         var title = language.N("{count} alert to handle", "{count} alerts to handle", toDo.Total);
         var day = language.FormatLongDate(calendar.GetLocalDate(now));
         var mail = new MailBuilder(profile, language)

@@ -25,7 +25,7 @@ internal sealed class ProbeGrain(MailServerProvider mailServer, OrganisationProv
         }
 
         var organisation = organisations.Current;
-        var test = new MailServerTest(mail, organisation, organisation.DefaultLanguage, mailer);
+        var test = new MailServerTest(mail, organisation, organisation.GetStaffLanguage(), mailer);
         return await test.RunAsync(address);
     }
 }

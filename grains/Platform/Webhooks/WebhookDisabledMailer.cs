@@ -39,7 +39,7 @@ internal sealed class WebhookDisabledMailer(
     private OutgoingMail CreateDisabledMail(Webhook hook, string result, int retentionDays)
     {
         var host = new Uri(hook.Url).Host;
-        var language = organisation.Current.DefaultLanguage;
+        var language = organisation.Current.GetStaffLanguage();
         var cause = language.L(
             "The webhook “{name}” has been disabled because {host} has not "
                 + "accepted any events for a day (last result: {result}).",

@@ -5,6 +5,25 @@ namespace Actors.Browser.Tests.Printing;
 public sealed class MemberImportConsoleTests
 {
     [Fact]
+    public async Task ImportMembers_InRussian_FindsTheUnionCardAndHasNoEnglish()
+    {
+        await using var api = await TestApi.StartAsync();
+        await using var desk = await ConsoleBrowser.OpenAsync(
+            api.BaseAddress,
+            "/console/print/members/import",
+            locale: "ru-RU"
+        );
+        await desk.ChooseFileAsync(
+            "список.csv",
+            Encoding.UTF8.GetBytes("№;Фамилия;Группа;Номер профбилета\n1;Чайковский;101;7730001\n2;Глинка;102;")
+        );
+
+        await Expect(desk.Row("ЧАЙКОВСКИЙ").Last).ToContainTextAsync("7730001");
+        Assert.DoesNotMatch(@"[A-Za-z]{2,} [a-z]{2,}", await desk.MainContent.InnerTextAsync());
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-member-import-ru");
+    }
+
+    [Fact]
     public async Task ImportMembers_FromACyrillicFile_LetsThemPrint()
     {
         await using var api = await TestApi.StartAsync();

@@ -1,3 +1,5 @@
+using Actors.Organisations;
+
 namespace Actors.Platform.Tests.Localization;
 
 public sealed class LanguageTests
@@ -40,6 +42,18 @@ public sealed class LanguageTests
             """
         )
     );
+
+    [Theory]
+    [InlineData("fr", "console", "fr")]
+    [InlineData("ru", "console/*", "ru")]
+    [InlineData("ru", "console", "en")]
+    [InlineData("de", "console/*", "en")]
+    public void GetStaffLanguage_DefaultLanguageWithoutTheTexts_IsEnglish(string code, string area, string expected)
+    {
+        var organisation = new OrganisationProfile { DefaultLanguage = Languages.Choose([code]) };
+
+        Assert.Equal(expected, organisation.GetStaffLanguage(area).Code);
+    }
 
     [Fact]
     public void Translate_WithReorderedPlaceholders_InsertsEachValueVerbatimInItsPlace() =>

@@ -2,11 +2,12 @@
 //
 // Updates the catalogs in locales/ from the source code: adds the new texts to the French catalog, and removes unused
 // texts from all of them. If languages are named, only their catalogs change. Each gets an empty entry for each
-// public text that it lacks, and is created if necessary.
+// text that it lacks among the public ones and those of its console areas, and is created if necessary.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { po } from 'gettext-parser';
 import { completeLanguage, parseCatalog, readCatalogs } from './catalog.mjs';
+import { findConsoleTexts } from './console-areas.mjs';
 import { extractAll, getKey } from './extract.mjs';
 import { findPublicTexts } from './public-texts.mjs';
 
@@ -20,12 +21,13 @@ for (const language of requested) {
 
 for (const catalog of catalogs) {
   if (requested.length > 0 && !requested.includes(catalog.language)) continue;
-  update(catalog, new Set(listTextsToAdd(catalog.language).map(getKey)));
+  update(catalog, new Set(listTextsToAdd(catalog).map(getKey)));
 }
 
-function listTextsToAdd(/** @type {string} */ language) {
+function listTextsToAdd(/** @type {import('./catalog.mjs').Catalog} */ { language, consoleAreas }) {
   if (language === completeLanguage) return messages;
-  return requested.includes(language) ? findPublicTexts(root, messages) : [];
+  if (!requested.includes(language)) return [];
+  return [...findPublicTexts(root, messages), ...findConsoleTexts(root, messages, consoleAreas)];
 }
 
 function createCatalog(/** @type {string} */ language) {

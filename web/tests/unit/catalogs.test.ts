@@ -5,8 +5,9 @@ import {
   checkPlurals,
   parseCatalog,
 } from '../../build/translations/catalog.mjs';
+import { selectAreaTexts } from '../../build/translations/console-areas.mjs';
 import { extract } from '../../build/translations/extract.mjs';
-import { selectPublicTexts } from '../../build/translations/public-texts.mjs';
+import { checkStaffEmails, selectPublicTexts } from '../../build/translations/public-texts.mjs';
 
 describe('extracting texts', () => {
   it.each([
@@ -122,5 +123,37 @@ describe('public texts', () => {
       '"Empty" is missing from locales/es.po.',
       '"Absent" is missing from locales/es.po.',
     ]);
+  });
+});
+
+describe('the texts of a console area', () => {
+  it('are those of its pages, their components and the listed files', () => {
+    const sources: Record<string, string> = {
+      'api/Pets/Page.razor': '@page "/console/pets/import"\n@L("Page") <Importer /> @code { List<Owner> x; }',
+      'api/Shared/Importer.razor': '@L("Child") <Rows Of="x" />',
+      'api/Shared/Rows.razor': '@L("Grandchild") <Importer />',
+      'api/Shared/Owner.razor': '@L("Only a type argument")',
+      'api/Cars/Page.razor': '@page "/console/cars/all"\n@L("Other page") <Rows />',
+      'grains/Pets/Planner.cs': 'Translatable("Listed")',
+    };
+    const messages = Object.entries(sources).flatMap(([file, source]) => extract(file, source).messages);
+    const components = Object.keys(sources).filter((file) => file.endsWith('.razor'));
+
+    const texts = selectAreaTexts(messages, 'console/pets', 'grains/Pets/', components, (file) => sources[file]!);
+
+    expect(texts.map(({ english }) => english)).toEqual(['Page', 'Child', 'Grandchild', 'Listed']);
+  });
+});
+
+describe('an email with texts for staff', () => {
+  it.each([
+    ['var language = profile.DefaultLanguage; new OutgoingMail(L("Hello"), L("On {date}", d))', 1],
+    ['var language = profile.GetStaffLanguage(); new OutgoingMail(L("Hello"), L("On {date}", d))', 0],
+    ['var language = profile.DefaultLanguage; new OutgoingMail(L("Hello"))', 0],
+    ['var language = profile.DefaultLanguage; L("On {date}", d)', 0],
+  ])('must not be in the default language: %s', (source, problems) => {
+    const { messages } = extract('a.cs', source);
+    const publicTexts = extract('b.cs', 'L("Hello")').messages;
+    expect(checkStaffEmails(messages, publicTexts, () => source)).toHaveLength(problems);
   });
 });

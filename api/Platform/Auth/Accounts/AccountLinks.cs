@@ -38,7 +38,7 @@ internal sealed class AccountLinks(
     /// <summary>Queues an invitation or, if the account has a password, an email to reset it.</summary>
     public async Task SendAsync(StaffAccount account, StaffLink link, string url, CancellationToken cancellationToken)
     {
-        var language = organisations.Current.DefaultLanguage;
+        var language = organisations.Current.GetStaffLanguage(area: "console/*");
         var isInvitation = account.PasswordHash is null;
         var name = organisations.Current.Name;
         var subject = isInvitation

@@ -20,7 +20,7 @@ public sealed class CredentialNotices(
         }
 
         var profile = organisations.Current;
-        var language = profile.DefaultLanguage;
+        var language = profile.GetStaffLanguage(area: "console/*");
         var now = organisation.Zone.ToLocalTime(time.GetUtcNow());
         string[] paragraphs =
         [

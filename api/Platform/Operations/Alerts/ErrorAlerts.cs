@@ -64,7 +64,7 @@ internal sealed class ErrorAlerts(
 
     private IEnumerable<Alert> ListAlerts(StatusReport status)
     {
-        var language = organisations.Current.DefaultLanguage;
+        var language = organisations.Current.GetStaffLanguage();
         return status
             .Checks.Where(check => check.IsEmailed && status.Shows(check))
             .SelectMany(check => check.Evaluate(status))

@@ -73,7 +73,7 @@ internal sealed partial class ErrorMailer(
     private OutgoingMail Compose(IReadOnlyList<AlertNotice> notices, string address)
     {
         var organisation = organisations.Current;
-        var language = organisation.DefaultLanguage;
+        var language = organisation.GetStaffLanguage();
         var started = notices
             .Where(notice => !notice.HasEnded)
             .Select(notice => notice.Alert)

@@ -65,7 +65,7 @@ internal sealed class AnonymisationMailer(
 
     private OutgoingMail CreateMail(StaffAccount account, CampaignLine campaign, DateOnly day)
     {
-        var language = organisations.Current.DefaultLanguage;
+        var language = organisations.Current.GetStaffLanguage();
         List<string> paragraphs =
         [
             language.L("Hello {name},", account.Name),
