@@ -82,7 +82,10 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
         );
         if (guess.RetryAfter is { } wait && isTerminal)
         {
-            return guess with { RetryAfter = await GetLockDurationAsync(limitedClient.Asker, cancellationToken) ?? wait };
+            return guess with
+            {
+                RetryAfter = await GetLockDurationAsync(limitedClient.Asker, cancellationToken) ?? wait,
+            };
         }
 
         if (guess.RetryAfter is not null || !isFailedAttempt(guess.Value!))

@@ -19,7 +19,12 @@ public static class MemberColumns
             + "numéro de membre, numéro d’adhérent, n° adhérent, n° membre, n° carte, mitgliedsnummer"
     )
     {
-        HeaderRules = [MemberNumberHeaders.IsOfMember, MemberNumberHeaders.IsOfAnyCard, MemberNumberHeaders.IsBareNumber],
+        HeaderRules =
+        [
+            MemberNumberHeaders.IsOfMember,
+            MemberNumberHeaders.IsOfAnyCard,
+            MemberNumberHeaders.IsBareNumber,
+        ],
     };
 
     public static readonly ImportField StudentNumber = new(

@@ -50,6 +50,9 @@ internal static partial class MemberNumberHeaders
     [GeneratedRegex(Card, Options, TimeoutMilliseconds)]
     private static partial Regex CardRegex();
 
-    [GeneratedRegex($"^({Filler})*({Number}|{Card})({Number}|{Card}|{Filler})*$", Options | RegexOptions.NonBacktracking)]
+    [GeneratedRegex(
+        $"^({Filler})*({Number}|{Card})({Number}|{Card}|{Filler})*$",
+        Options | RegexOptions.NonBacktracking
+    )]
     private static partial Regex RestRegex();
 }

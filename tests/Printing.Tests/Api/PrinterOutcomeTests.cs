@@ -18,7 +18,18 @@ public sealed class PrinterOutcomeTests(PrintApi api)
         var file = (await grains.GetPrintFileGrain(pin).GetAsync())!;
         await grains.GetPrintQuotaGrain(file.Owner!.Id).SetLimitAsync(limit);
         var settings = new DocumentSettings(PrintOptions.Default);
-        var job = new PrinterJob(1, file.Id, "essay.pdf", "mail", settings, PrinterJobState.Completed, Problem: null, CreatedAt: default, EndedAt: null, pin);
+        var job = new PrinterJob(
+            1,
+            file.Id,
+            "essay.pdf",
+            "mail",
+            settings,
+            PrinterJobState.Completed,
+            Problem: null,
+            CreatedAt: default,
+            EndedAt: null,
+            pin
+        );
 
         var shortfall = await api.Server.Services.GetRequiredService<PrinterService>().FindShortfallAsync(job);
 

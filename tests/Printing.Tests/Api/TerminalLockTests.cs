@@ -110,7 +110,10 @@ public sealed class TerminalLockTests
 
     private static async Task<HttpStatusCode> UnlockAsync(PrintApi api, string terminal)
     {
-        using var response = await api.AdminClient.DeleteAsync($"/api/print/terminals/{terminal}/pin-lock", Cancellation);
+        using var response = await api.AdminClient.DeleteAsync(
+            $"/api/print/terminals/{terminal}/pin-lock",
+            Cancellation
+        );
         return response.StatusCode;
     }
 

@@ -34,7 +34,10 @@ public sealed partial class TerminalWireTests(PrintApi api)
         );
 
         var jobId = (string)JsonNode.Parse(job)!["arguments"]![0]!["id"]!;
-        using var cancelled = await api.AdminClient.DeleteAsync($"/api/print/terminals/{id}/jobs/{jobId}", Cancellation);
+        using var cancelled = await api.AdminClient.DeleteAsync(
+            $"/api/print/terminals/{id}/jobs/{jobId}",
+            Cancellation
+        );
         Assert.Equal(
             $$"""{"type":1,"target":"Cancelled","arguments":["{{jobId}}"]}""",
             await ReadAsync(socket, "\"Cancelled\"")

@@ -32,7 +32,9 @@ export function findConsoleTexts(root, messages, areas) {
  */
 export function selectAreaTexts(messages, area, list, components, read) {
   const isListed = parsePathList(list);
-  const shown = new Set(components.filter((file) => isListed(file) || read(file).includes(`@page "/${area}/`)));
+  const shown = new Set(
+    components.filter((file) => isListed(file) || read(file).includes(`@page "/${area}/`)),
+  );
   // The loop also visits the components that it adds.
   for (const file of shown) {
     const tags = new Set(read(file).match(/(?<=(?<!\w)<)[A-Z]\w+/g));

@@ -51,7 +51,9 @@ export function selectPublicTexts(messages, staffOnly, read) {
  */
 export function checkStaffEmails(messages, publicTexts, read) {
   const publicKeys = new Set(publicTexts.map(getKey));
-  const files = new Set(messages.filter((message) => !publicKeys.has(getKey(message))).map(({ file }) => file));
+  const files = new Set(
+    messages.filter((message) => !publicKeys.has(getKey(message))).map(({ file }) => file),
+  );
   const text =
     'This email has texts that only staff read, which the default language may lack. ' +
     'Write it in GetStaffLanguage(), or remove the file from locales/staff-only.txt.';

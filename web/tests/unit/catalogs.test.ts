@@ -139,7 +139,13 @@ describe('the texts of a console area', () => {
     const messages = Object.entries(sources).flatMap(([file, source]) => extract(file, source).messages);
     const components = Object.keys(sources).filter((file) => file.endsWith('.razor'));
 
-    const texts = selectAreaTexts(messages, 'console/pets', 'grains/Pets/', components, (file) => sources[file]!);
+    const texts = selectAreaTexts(
+      messages,
+      'console/pets',
+      'grains/Pets/',
+      components,
+      (file) => sources[file]!,
+    );
 
     expect(texts.map(({ english }) => english)).toEqual(['Page', 'Child', 'Grandchild', 'Listed']);
   });
