@@ -28,8 +28,9 @@ public sealed partial class TerminalWireTests(PrintApi api)
         Assert.Equal(
             $$"""{"type":1,"target":"Job","arguments":[{"id":"GUID","files":[{"filename":"{{file}}","name":"""
                 + """
-                "\u042F \u0026 I.pdf","sheets":2,"options":{"pages":"1-2","copies":2,"twoSided":true}}],"isBadge":false}]}
-                """,
+                "\u042F \u0026 I.pdf","sheets":2,"options":{"pages":"1-2","copies":2,"twoSided":true}}],
+                """
+                + "\"isBadge\":false}]}",
             Mask(job)
         );
 
@@ -84,8 +85,9 @@ public sealed partial class TerminalWireTests(PrintApi api)
 
         var file = await PrintAsync(qrToken);
         var job = await ReadAsync(socket, "\"files\"");
+        qrToken = (string)JsonNode.Parse(job)!["qr_token"]!;
         Assert.Equal(
-            $$"""{"qr_token":"{{JsonNode.Parse(job)!["qr_token"]}}",{{itemId}}"files":[{"filename":"{{file}}","options":"""
+            $$"""{"qr_token":"{{qrToken}}",{{itemId}}"files":[{"filename":"{{file}}","options":"""
                 + """{"pages":"1-2","copies":2,"two_sided":true}}]}""",
             Mask(job)
         );
