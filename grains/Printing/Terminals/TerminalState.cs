@@ -65,10 +65,6 @@ internal sealed record TerminalState
     [Id(6)]
     public bool IsRemoved { get; init; }
 
-    /// <inheritdoc cref="TerminalInfo.UnlockId"/>
-    [Id(20)]
-    public Guid? UnlockId { get; init; }
-
     /// <summary>
     /// The quota reservations of finished prints that still have to be removed. They are saved in the same write that
     /// finishes the print, so a crash cannot lose them.
@@ -93,6 +89,10 @@ internal sealed record TerminalState
     /// </summary>
     [Id(10)]
     public ImmutableArray<WithdrawnFile>? Withdrawn { get; init; }
+
+    /// <inheritdoc cref="TerminalInfo.UnlockId"/>
+    [Id(11)]
+    public Guid? UnlockId { get; init; }
 
     /// <summary>Returns a copy in which arrays left uninitialized by deserialization are empty.</summary>
     public TerminalState WithInitializedArrays() =>
