@@ -86,7 +86,13 @@ internal static class JobEndpoints
         );
     }
 
-    private static async Task<IResult> GetAsync(HttpContext http, IGrainFactory grains, TerminalNames names, string pin)
+    private static async Task<IResult> GetAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        TerminalNames names,
+        MissingPrints missingPrints,
+        string pin
+    )
     {
         if (await grains.GetPrintFileGrain(pin).GetAsync() is not { } file)
         {
@@ -94,6 +100,7 @@ internal static class JobEndpoints
         }
 
         var job = file.Job is { } place ? await grains.GetTerminalGrain(place.Terminal).GetJobAsync(place.Job) : null;
+        var prints = await missingPrints.ListAsync(file, job, http.RequestAborted);
         job = job?.ForFile(file.Id);
         var terminal = file.Job?.Terminal;
         if (file.TakenAt is { } takenAt && (job is null || job.QueuedAt < takenAt))
@@ -149,6 +156,9 @@ internal static class JobEndpoints
                 file.IsGuest,
                 quota
             )
+            {
+                Prints = prints,
+            }
         );
     }
 
@@ -204,7 +214,11 @@ public sealed record PrintFileResponse(
     PrintJobProgressResponse? Job,
     bool IsGuest = false,
     SheetAllowance? Allowance = null
-);
+)
+{
+    /// <summary>The latest ten prints that count or will count, with their refunds, newest first.</summary>
+    public ImmutableArray<FilePrint> Prints { get; init; } = [];
+}
 
 /// <summary>The progress of a file's print job. The numbers count only the sheets of this file.</summary>
 /// <param name="TerminalName">The terminal's name, or null.</param>

@@ -60,6 +60,11 @@ internal static class PrintAudit
         Translatable("Took back the release of a print")
     );
     public static readonly AuditAction RefundPrint = new("print.refund_print", Translatable("Refunded a print"));
+    public static readonly AuditAction ViewRefundRequests = new(
+        "print.view_refund_requests",
+        Translatable("Viewed refund requests")
+    );
+    public static readonly AuditAction DeclineRefund = new("print.decline_refund", Translatable("Declined a refund"));
     public static readonly AuditAction CancelJob = new("print.cancel_job", Translatable("Cancelled a print"));
     public static readonly AuditAction RemoveFile = new("print.remove_file", Translatable("Removed a file"));
     public static readonly AuditAction CreateTerminal = new(

@@ -231,6 +231,21 @@ internal static class PrintProblems
         403,
         Translatable("Only the file's owner may delete it")
     );
+    public static readonly Problem NotThePrintsOwner = Create(
+        "print_foreign",
+        403,
+        Translatable("Only the person who uploaded this file can ask for a refund.")
+    );
+    public static readonly Problem PrintNotCounted = Create(
+        "print_not_counted",
+        404,
+        Translatable("No sheets were counted.")
+    );
+    public static readonly Problem TooManyRefundRequests = Create(
+        "refund_requests_too_many",
+        409,
+        Translatable("Too many refund requests are waiting for an answer. Ask a member of staff.")
+    );
     public static readonly Problem WebSocketRequired = Create(
         "upgrade_required",
         426,

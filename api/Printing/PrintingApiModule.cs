@@ -45,6 +45,9 @@ public sealed class PrintingApiModule : IApiModule
         services.AddSingleton<TerminalService>();
         services.AddSingleton<PrintStatisticsService>();
         services.AddSingleton<HelpDeskService>();
+        services.AddSingleton<MissingPrints>();
+        services.AddSingleton<PrintRefunder>();
+        services.AddSingleton<RefundService>();
         services.AddSingleton<BadgePrinterService>();
         services.AddSingleton<BadgeRequestQueue>();
         services.AddSingleton<BadgeDownloads>();
@@ -119,6 +122,7 @@ public sealed class PrintingApiModule : IApiModule
         api.MapJobs();
         api.MapPrinters();
         api.MapHelpDesk();
+        api.MapRefunds();
         api.MapPrintStatistics();
         app.MapBadgePrinters();
         app.MapIpp();

@@ -75,6 +75,7 @@ public sealed class PrintingGrainModule : IGrainModule
             .AddSingleton<MemberImportStore>()
             .AddSingleton<QuotaStore>()
             .AddSingleton<JobReleaseStore>()
+            .AddSingleton<RefundRequestStore>()
             .AddSingleton<GuestStore>()
             .AddSingleton<PrinterStore>()
             .AddSingleton<MailCodeStore>()

@@ -29,6 +29,7 @@ internal static class PrintingConsole
                 PrintingGrainModule.Product,
                 [
                     new("print/files", PrintScopes.FileService, Translatable("Files")),
+                    new("print/refunds", PrintScopes.FileService, Translatable("Refunds")),
                     new("print/members", PrintScopes.UserUpdate, Translatable("Members")),
                     new("print/guests", PrintScopes.UserUpdate, TranslatableIn("printing", "Guests")),
                     new("print/terminals", PrintScopes.TerminalService, Translatable("Print terminals")),

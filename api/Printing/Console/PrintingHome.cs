@@ -4,7 +4,8 @@ using Actors.Api.StaffConsole.Home;
 namespace Actors.Api.StaffConsole.Printing;
 
 /// <summary>Reads the print terminals for the home page.</summary>
-internal sealed class PrintingHome(TerminalService terminals, TerminalNames names) : IHomeContributor
+internal sealed class PrintingHome(TerminalService terminals, RefundService refunds, TerminalNames names)
+    : IHomeContributor
 {
     public ProductModule Product => PrintingGrainModule.Product;
 
@@ -26,12 +27,15 @@ internal sealed class PrintingHome(TerminalService terminals, TerminalNames name
 
     public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)
     {
+        var openRequests = caller.HasScope(PrintScopes.FileService)
+            ? await refunds.CountOpenRequestsAsync(caller, cancellationToken)
+            : 0;
         if (!caller.HasScope(PrintScopes.TerminalService))
         {
-            return null;
+            return openRequests > 0 ? new PrintingToday(Terminals: [], openRequests) : null;
         }
 
-        return new PrintingToday(await terminals.ListTerminalsAsync(caller, cancellationToken));
+        return new PrintingToday(await terminals.ListTerminalsAsync(caller, cancellationToken), openRequests);
     }
 
     public IEnumerable<Finding> CondenseFindings(IEnumerable<Finding> findings, Today today)

@@ -4,15 +4,31 @@ using Actors.Api.StaffConsole.Home;
 
 namespace Actors.Api.StaffConsole.Printing;
 
-/// <summary>The print terminals on the home page.</summary>
-internal sealed record PrintingToday(IReadOnlyList<TerminalResponse> Terminals) : IHomeSummary
+/// <summary>The print terminals and the open requests for refunds on the home page.</summary>
+internal sealed record PrintingToday(IReadOnlyList<TerminalResponse> Terminals, long RefundRequests = 0) : IHomeSummary
 {
     public bool HasActivity => Terminals.Count > 0;
 
     public bool HasRealTerminal => Terminals.Any(terminal => !SampleIds.IsSample(terminal.Id));
 
     public IEnumerable<AttentionItem> ListProblems(ConsoleState state, Func<DateTimeOffset?, string> formatTime) =>
-        Terminals.SelectMany(terminal => CheckTerminal(terminal, state, formatTime));
+        Terminals.SelectMany(terminal => CheckTerminal(terminal, state, formatTime)).Concat(CheckRefunds(state));
+
+    private IEnumerable<AttentionItem> CheckRefunds(ConsoleState state)
+    {
+        if (RefundRequests > 0)
+        {
+            var language = state.PageLanguage;
+            yield return new AttentionItem(
+                Icons.Named("printer"),
+                IsUrgent: false,
+                language.L("Refund requests"),
+                language.L("Waiting for an answer: {number}", language.FormatNumber(RefundRequests)),
+                language.L("View requests"),
+                "/console/print/refunds"
+            );
+        }
+    }
 
     private static IEnumerable<AttentionItem> CheckTerminal(
         TerminalResponse terminal,

@@ -9,6 +9,7 @@ internal sealed class HelpDeskService(
     PrintFileList list,
     GuestStore guests,
     JobReleaseStore releases,
+    PrintRefunder refunder,
     TerminalNames names,
     FileCountQuota uploads,
     StaffActions actions
@@ -109,9 +110,7 @@ internal sealed class HelpDeskService(
             id,
             async _ =>
             {
-                var prints = await list.ListPrintsAsync([id], cancellationToken);
-                var (print, _, released) = prints.FirstOrDefault(row => row.Print.Id == printId);
-                if (print is not { Member: { } member })
+                if (!await refunder.TryRefundAsync(id, printId, cancellationToken))
                 {
                     throw new ProblemException(
                         Problem.NotFound,
@@ -119,8 +118,7 @@ internal sealed class HelpDeskService(
                     );
                 }
 
-                // The released sheets return to the file's release, so that they cannot be spent on another file.
-                return await grains.GetPrintQuotaGrain(member).GrantSheetsAsync(print.Id, print.Sheets - released);
+                return true;
             },
             cancellationToken
         );

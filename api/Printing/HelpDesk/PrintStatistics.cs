@@ -6,6 +6,7 @@ namespace Actors.Api.Printing;
 /// <param name="Rows">One row per day, member or terminal, ordered by key. The row with an empty key is first.</param>
 /// <param name="IsCut">Whether rows may be missing because the limit of 10,000 rows was reached.</param>
 /// <param name="Released">The part of the sheets that staff released beyond a limit, without refunded prints.</param>
+/// <param name="Refunded">The part of the sheets that staff refunded, whenever they did.</param>
 public sealed record PrintStatistics(
     PrintSumBy By,
     string From,
@@ -14,10 +15,11 @@ public sealed record PrintStatistics(
     long Prints,
     long Sheets,
     bool IsCut,
-    long Released
+    long Released,
+    long Refunded
 )
 {
-    /// <summary>Returns the rows as the console and its export list them: latest day or most sheets first.</summary>
+    /// <summary>Returns the rows as the exports list them: latest day or most sheets first.</summary>
     internal IEnumerable<PrintStatisticsRow> SortRows() =>
         By is PrintSumBy.Day ? Rows.Reverse() : Rows.OrderByDescending(row => row.Sheets);
 }

@@ -25,6 +25,63 @@ internal static class PrintStatisticsEndpoints
             .WithDescription("It includes member numbers if the caller also has the scope `print.user.update`.")
             .RequireScope(PrintScopes.TerminalService)
             .ProducesFile(Workbook.ContentType);
+        api.MapGet("/report", ReadPeriodReportAsync)
+            .WithName("getPrintPeriodReport")
+            .WithSummary("Returns the prints, sheets and refunds of a period by month and terminal.")
+            .WithDescription("`from` and `to` are those of `/api/print/statistics`.")
+            .RequireScope(PrintScopes.TerminalService);
+        api.MapGet("/report.xlsx", ExportPeriodReportAsync)
+            .WithName("exportPrintPeriodReport")
+            .WithAuditAction(PrintAudit.GetStatistics)
+            .WithSummary("Returns the report of a period as a workbook, with further sheets by day and by member.")
+            .WithDescription("It includes member numbers if the caller also has the scope `print.user.update`.")
+            .RequireScope(PrintScopes.TerminalService)
+            .ProducesFile(Workbook.ContentType);
+    }
+
+    private static Task<PrintPeriodReport> ReadPeriodReportAsync(
+        string? from,
+        string? to,
+        Caller caller,
+        PrintStatisticsService service,
+        TimeProvider time,
+        PublicOptions publicOptions,
+        CancellationToken cancellationToken
+    )
+    {
+        var (_, first, end) = Parse(new() { From = from, To = to }, time, publicOptions);
+        return service.GetReportAsync(caller, first, end, cancellationToken);
+    }
+
+    private static async Task<IResult> ExportPeriodReportAsync(
+        string? from,
+        string? to,
+        string? language,
+        Caller caller,
+        PrintStatisticsService service,
+        TimeProvider time,
+        PublicOptions publicOptions,
+        OrganisationProvider organisation,
+        CancellationToken cancellationToken
+    )
+    {
+        var report = await ReadPeriodReportAsync(from, to, caller, service, time, publicOptions, cancellationToken);
+        var texts = Languages.Find(language, "console/print") ?? organisation.Current.DefaultLanguage;
+        var days = await CreateSheetAsync(PrintSumBy.Day);
+        var members = await CreateSheetAsync(PrintSumBy.Member);
+        var workbook = new PrintReportWorkbook(report, days, members, texts);
+        return Results.Stream(
+            output => workbook.WriteAsync(output, cancellationToken),
+            Workbook.ContentType,
+            workbook.FileName
+        );
+
+        async Task<PrintStatisticsWorkbook> CreateSheetAsync(PrintSumBy by)
+        {
+            var statistics = await service.GetStatisticsAsync(caller, by, report.From, report.To, cancellationToken);
+            var listed = await service.ListMembersAsync(caller, statistics, cancellationToken);
+            return new(statistics, listed, organisation.Current, texts);
+        }
     }
 
     private static async Task<IResult> ExportReportAsync(
@@ -75,6 +132,16 @@ internal static class PrintStatisticsEndpoints
         CancellationToken cancellationToken
     )
     {
+        var (by, from, to) = Parse(query, time, organisation);
+        return await service.GetStatisticsAsync(caller, by, from, to, cancellationToken);
+    }
+
+    private static (PrintSumBy By, DateOnly From, DateOnly To) Parse(
+        PrintStatisticsQuery query,
+        TimeProvider time,
+        PublicOptions organisation
+    )
+    {
         var today = DateOnly.FromDateTime(organisation.Zone.ToLocalTime(time.GetUtcNow()));
         var errors = new Dictionary<string, LocalizableText[]>(StringComparer.Ordinal);
         var first = ParseDay(query.From, new DateOnly(today.Year, today.Month, 1), "from", errors);
@@ -96,7 +163,7 @@ internal static class PrintStatisticsEndpoints
             throw new ProblemException(errors);
         }
 
-        return await service.GetStatisticsAsync(caller, grouping!.Value, first, end, cancellationToken);
+        return (grouping!.Value, first, end);
     }
 
     private static DateOnly ParseDay(

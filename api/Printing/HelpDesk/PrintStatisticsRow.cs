@@ -6,7 +6,15 @@ namespace Actors.Api.Printing;
 /// </param>
 /// <param name="Label">The text to display: the day, the member's name or the terminal's name.</param>
 /// <param name="Released">The part of the sheets that staff released beyond a limit, without refunded prints.</param>
-public sealed record PrintStatisticsRow(string Key, string Label, long Prints, long Sheets, long Released)
+/// <param name="Refunded">The part of the sheets that staff refunded, whenever they did.</param>
+public sealed record PrintStatisticsRow(
+    string Key,
+    string Label,
+    long Prints,
+    long Sheets,
+    long Released,
+    long Refunded
+)
 {
     /// <summary>Returns the name of the row's member or terminal, or says why it has none.</summary>
     internal string GetName(PrintSumBy by, Language language) =>

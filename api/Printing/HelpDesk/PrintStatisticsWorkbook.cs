@@ -22,28 +22,31 @@ internal sealed class PrintStatisticsWorkbook(
 
     private DateOnly LastDay => DateOnly.ParseExact(statistics.To, "O").AddDays(-1);
 
+    public static string[] GetFigureTitles(Language language) =>
+        [language.L("Prints"), language.L("Sheets"), language.L("Of which released"), language.L("Of which refunded")];
+
     public Task WriteAsync(Stream output, CancellationToken cancellationToken) =>
         Workbook.WriteAsync(
             output,
-            book => WriteSheetAsync(book, cancellationToken),
+            book => WriteSheetAsync(book, language.L("Statistics"), cancellationToken),
             complete: null,
             cancellationToken
         );
 
-    private async Task WriteSheetAsync(Spreadsheet book, CancellationToken cancellationToken)
+    public async Task WriteSheetAsync(Spreadsheet book, string sheetName, CancellationToken cancellationToken)
     {
         var text = book.AddStyle(Workbook.TextStyle);
         var bold = book.AddStyle(new Style { Font = { Bold = true } });
         var date = book.AddStyle(new Style { Format = NumberFormat.Standard(StandardNumberFormat.ShortDate) });
         var nameTitles = GetNameTitles();
-        string[] titles = [.. nameTitles, language.L("Prints"), language.L("Sheets"), language.L("Of which released")];
+        string[] titles = [.. nameTitles, .. GetFigureTitles(language)];
         var options = new WorksheetOptions();
         for (var column = 1; column <= titles.Length; column++)
         {
             options.Column(column).Width = ColumnWidth;
         }
 
-        await book.StartWorksheetAsync(language.L("Statistics"), options, cancellationToken);
+        await book.StartWorksheetAsync(sheetName, options, cancellationToken);
         await AddRowAsync([Title(language.P("period", "From")), Day(FirstDay)]);
         await AddRowAsync([Title(language.P("period", "To")), Day(LastDay)]);
         await AddRowAsync(statistics.IsCut ? [Title(DescribeCut())] : []);
@@ -54,7 +57,7 @@ internal sealed class PrintStatisticsWorkbook(
                 statistics.By is PrintSumBy.Day
                     ? [Day(DateOnly.ParseExact(row.Key, "O"))]
                     : [.. GetNames(row).Select(name => Workbook.CreateTextCell(name, text))];
-            await AddRowAsync([.. names, new(row.Prints), new(row.Sheets), new(row.Released)]);
+            await AddRowAsync([.. names, new(row.Prints), new(row.Sheets), new(row.Released), new(row.Refunded)]);
         }
 
         await AddRowAsync([
@@ -63,6 +66,7 @@ internal sealed class PrintStatisticsWorkbook(
             new(statistics.Prints, bold),
             new(statistics.Sheets, bold),
             new(statistics.Released, bold),
+            new(statistics.Refunded, bold),
         ]);
 
         Cell Title(string title) => Workbook.CreateTextCell(title, bold);

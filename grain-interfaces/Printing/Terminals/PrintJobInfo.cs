@@ -7,6 +7,7 @@ namespace Actors.Printing;
 /// <param name="FileStates">
 /// The state of each of these files, if a print-api terminal has downloaded some of them. Otherwise null.
 /// </param>
+/// <param name="FilePrints">The <see cref="QueuedFile.Print"/> of each of these files, or null if unknown.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.job-info")]
 public sealed record PrintJobInfo(
     Guid Id,
@@ -16,7 +17,8 @@ public sealed record PrintJobInfo(
     DateTimeOffset QueuedAt,
     ImmutableArray<Guid>? FileIds = null,
     ImmutableArray<int>? FileSheets = null,
-    ImmutableArray<PrintState>? FileStates = null
+    ImmutableArray<PrintState>? FileStates = null,
+    ImmutableArray<Guid>? FilePrints = null
 )
 {
     /// <summary>Returns whether the job is known to be waiting or printing. A terminal can lose a taken job.</summary>
@@ -24,6 +26,9 @@ public sealed record PrintJobInfo(
 
     /// <summary>Returns the sheets of a failed job that came out, or null if the job has not failed.</summary>
     public int? GetSheetsPrintedBeforeFailure() => Progress.State is PrintState.Failed ? (Progress.Printed ?? 0) : null;
+
+    /// <summary>Returns the ID under which this job's print of a file is charged, or null if it is unknown.</summary>
+    public Guid? FindPrint(Guid file) => FileIds?.IndexOf(file) is int index and >= 0 ? FilePrints?[index] : null;
 
     /// <summary>Returns the job with the sheets and the progress of only one of its files.</summary>
     /// <remarks>A terminal prints the files in order, and counts the sheets over all of them.</remarks>

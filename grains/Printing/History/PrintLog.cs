@@ -11,6 +11,11 @@ public sealed class PrintLog(Tables tables)
     /// <summary>The sheets of a row that every view shows as released. A refund returns them to the release.</summary>
     internal const string ReleasedSql = "CASE WHEN is_refunded THEN 0 ELSE released END";
 
+    private const string TotalsSql = $"""
+        count(*) AS prints, CAST(sum(sheets) AS bigint) AS sheets, CAST(sum({ReleasedSql}) AS bigint) AS released,
+        CAST(sum(CASE WHEN is_refunded THEN sheets ELSE 0 END) AS bigint) AS refunded
+        """;
+
     private const string PeriodSql = "at >= @since AND at < @until";
 
     /// <summary>
@@ -96,8 +101,7 @@ public sealed class PrintLog(Tables tables)
         };
         var sums = await tables.ListAsync<PrintTotals>(
             $"""
-            SELECT CAST({key} AS text) AS key, count(*) AS prints, CAST(sum(sheets) AS bigint) AS sheets,
-              CAST(sum({ReleasedSql}) AS bigint) AS released
+            SELECT CAST({key} AS text) AS key, {TotalsSql}
             FROM print_fact WHERE {PeriodSql} GROUP BY {key} ORDER BY {key} NULLS FIRST LIMIT @limit
             """,
             new
@@ -118,7 +122,8 @@ public sealed class PrintLog(Tables tables)
                 day.Key,
                 day.Sum(sum => sum.Prints),
                 day.Sum(sum => sum.Sheets),
-                day.Sum(sum => sum.Released)
+                day.Sum(sum => sum.Released),
+                day.Sum(sum => sum.Refunded)
             ));
         return [.. days.Take(limit)];
 
@@ -128,8 +133,62 @@ public sealed class PrintLog(Tables tables)
             return $"{zone.ToLocalTime(start):yyyy-MM-dd}";
         }
     }
+
+    /// <summary>Returns the totals of each terminal that printed, for each month that overlaps a period.</summary>
+    /// <param name="to">The day after the last day of the period.</param>
+    public async Task<ILookup<DateOnly, PrintTotals>> GetTerminalTotalsByMonthAsync(
+        DateOnly from,
+        DateOnly to,
+        TimeZoneInfo zone,
+        CancellationToken cancellationToken
+    )
+    {
+        var months = new List<DateOnly>();
+        for (var month = from.AddDays(1 - from.Day); month < to; month = month.AddMonths(1))
+        {
+            months.Add(month);
+        }
+
+        var bounds = months.Skip(1).Prepend(from).Append(to).Select(GetStart).ToList();
+        var periods = months.Select(
+            (_, index) =>
+                new
+                {
+                    ordinal = index,
+                    since = bounds[index],
+                    until = bounds[index + 1],
+                }
+        );
+
+        // CROSS JOIN makes SQLite look up the prints of each month, and not the month of each print.
+        var rows = await tables.ListAsync<MonthRow>(
+            $"""
+            SELECT item.ordinal, terminal, {TotalsSql}
+            FROM {tables.JsonRowsSql("@rows", "ordinal integer, since bigint, until bigint")} CROSS JOIN print_fact
+            WHERE at >= item.since AND at < item.until GROUP BY item.ordinal, terminal ORDER BY item.ordinal, terminal
+            """,
+            new { rows = ColumnTypes.ToJson(periods) },
+            cancellationToken
+        );
+        return rows.ToLookup(
+            row => months[row.Ordinal],
+            row => new PrintTotals(row.Terminal, row.Prints, row.Sheets, row.Released, row.Refunded)
+        );
+
+        long GetStart(DateOnly day) => ColumnTypes.ToTicks(zone.ToInstant(day.ToDateTime(default)));
+    }
+
+    private sealed record MonthRow(
+        int Ordinal,
+        string Terminal,
+        long Prints,
+        long Sheets,
+        long Released,
+        long Refunded
+    );
 }
 
 /// <summary>The number of prints and sheets in one group of the statistics.</summary>
 /// <param name="Released">The sheets that were printed beyond a limit and not refunded.</param>
-public sealed record PrintTotals(string? Key, long Prints, long Sheets, long Released = 0);
+/// <param name="Refunded">The sheets of the prints that were refunded, whenever that was.</param>
+public sealed record PrintTotals(string? Key, long Prints, long Sheets, long Released = 0, long Refunded = 0);

@@ -12,6 +12,7 @@ internal sealed class MemberCleanUp(
     PrintLog printLog,
     QuotaStore quotas,
     JobReleaseStore releases,
+    RefundRequestStore refundRequests,
     MemberImportStore imports,
     RetentionPeriods retention
 )
@@ -23,6 +24,7 @@ internal sealed class MemberCleanUp(
                 () => formerMembers.RequestMissedErasuresAsync(cancellationToken),
                 () => ApplyAsync(PrintRetention.History, printLog.AnonymiseOldAsync),
                 () => ApplyAsync(PrintRetention.History, quotas.DeleteOldGrantsAsync),
+                () => ApplyAsync(PrintRetention.History, refundRequests.DeleteOldAsync),
                 () => releases.DeleteExpiredAsync(cancellationToken),
                 () => ApplyAsync(PrintRetention.MailCodes, codes.DeleteOldAsync),
                 () => ApplyAsync(PrintRetention.Imports, imports.DeleteOldAsync),

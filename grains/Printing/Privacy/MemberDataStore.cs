@@ -87,9 +87,25 @@ internal sealed class MemberDataStore(Tables tables)
     public ValueTask<ImmutableArray<PrintRow>> ListPrintsAsync(long member, CancellationToken cancellationToken) =>
         ListAsync<PrintRow>(
             """
-            SELECT fact.at, fact.sheets, fact.released, coalesce(token.name, fact.terminal) AS terminal
+            SELECT fact.at, fact.sheets, fact.released, fact.is_refunded,
+              coalesce(token.name, fact.terminal) AS terminal
             FROM print_fact fact LEFT JOIN api_token token ON token.id = fact.terminal
             WHERE fact.member = @member ORDER BY fact.at DESC
+            """,
+            member,
+            cancellationToken
+        );
+
+    public ValueTask<ImmutableArray<RefundRequestRow>> ListRefundRequestsAsync(
+        long member,
+        CancellationToken cancellationToken
+    ) =>
+        ListAsync<RefundRequestRow>(
+            $"""
+            SELECT request.asked_at, request.printed_at, request.sheets, {RefundRequestStore.StatusSql} AS status,
+              coalesce(token.name, request.terminal) AS terminal
+            FROM {RefundRequestStore.RequestsSql} LEFT JOIN api_token token ON token.id = request.terminal
+            WHERE request.member = @member ORDER BY request.asked_at DESC
             """,
             member,
             cancellationToken
@@ -153,6 +169,7 @@ internal sealed class MemberDataStore(Tables tables)
         await tables.WriteAsync(
             $"""
             DELETE FROM print_kept WHERE member IN {idsSql};
+            DELETE FROM print_refund_request WHERE member IN {idsSql};
             DELETE FROM print_mail_code WHERE member IN {idsSql};
             DELETE FROM print_deleted_member WHERE id IN {idsSql}
             """,
@@ -199,7 +216,15 @@ internal sealed class MemberDataStore(Tables tables)
 
     public sealed record GrantRow(DateTimeOffset At, int Sheets);
 
-    public sealed record PrintRow(DateTimeOffset At, int Sheets, string Terminal, int Released);
+    public sealed record PrintRow(DateTimeOffset At, int Sheets, string Terminal, int Released, bool IsRefunded);
+
+    public sealed record RefundRequestRow(
+        DateTimeOffset AskedAt,
+        DateTimeOffset PrintedAt,
+        int Sheets,
+        string Terminal,
+        RefundStatus Status
+    );
 
     public sealed record PrinterRow(
         string Surname,

@@ -17,6 +17,7 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
         var lastUse = await data.FindLastUseAsync(member, cancellationToken);
         var grants = await data.ListGrantsAsync(member, cancellationToken);
         var prints = await data.ListPrintsAsync(member, cancellationToken);
+        var requests = await data.ListRefundRequestsAsync(member, cancellationToken);
         var printers = (await data.ListPrintersAsync(member, cancellationToken)).RemoveAll(printer =>
             IsEarlierHolder(printer.Surname)
         );
@@ -35,6 +36,7 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
             CreateSection("files", Translatable("Files to print"), files, file => DescribeFile(file, released)),
             CreateSection("ipAddresses", Translatable("IP addresses of uploads"), addresses, DescribeIpAddress),
             CreateSection("prints", Translatable("Print history"), prints, DescribePrint),
+            CreateSection("refundRequests", Translatable("Refund requests"), requests, DescribeRefundRequest),
             CreateSection("printers", Translatable("Personal printers"), printers, DescribePrinter),
             CreateSection("printerJobs", Translatable("Documents sent to personal printers"), jobs, DescribeJob),
             CreateSection("mailCodes", Translatable("Confirmation codes for printing by email"), codes, DescribeCode),
@@ -103,6 +105,16 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
             new("terminal", Translatable("Print terminal"), print.Terminal),
             new("sheets", Translatable("Sheets"), print.Sheets),
             new("releasedSheets", Translatable("Released sheets"), print.Released),
+            new("refundedSheets", Translatable("Sheets refunded"), print.IsRefunded ? print.Sheets : 0),
+        ];
+
+    private static PersonalDataField[] DescribeRefundRequest(MemberDataStore.RefundRequestRow request) =>
+        [
+            new("at", Translatable("When"), request.AskedAt),
+            new("printedAt", Translatable("Time of the print"), request.PrintedAt),
+            new("terminal", Translatable("Print terminal"), request.Terminal),
+            new("sheets", Translatable("Sheets"), request.Sheets),
+            new("status", Translatable("Status"), request.Status.ToString(), RefundStatusTexts.Get(request.Status)),
         ];
 
     private static PersonalDataField[] DescribePrinter(MemberDataStore.PrinterRow printer) =>

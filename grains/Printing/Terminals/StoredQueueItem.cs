@@ -84,7 +84,8 @@ internal sealed record StoredQueueItem(
             QueuedAt,
             listed.Select(file => file.File).ToImmutableArray(),
             listed.Select(file => file.Sheets).ToImmutableArray(),
-            Fetched.IsEmpty ? null : listed.Select(GetState).ToImmutableArray()
+            Fetched.IsEmpty ? null : listed.Select(GetState).ToImmutableArray(),
+            listed.Select(file => file.Print).ToImmutableArray()
         );
     }
 

@@ -68,17 +68,17 @@ public sealed class PaidPrintingTests
         await EnterPinAsync(kiosk.Page, pin);
         await Expect(answer).ToContainTextAsync("no sheets left today");
 
-        await desk.Page.GotoAsync("/console/print/terminals/statistics?by=member");
+        await desk.Page.GotoAsync("/console/print/terminals/statistics");
         await Expect(desk.DetailValue("Of which released")).ToHaveTextAsync("6");
         await desk.Page.AssertAccessibleAndResponsiveAsync("paid-print-statistics");
-        var report = PrintReport.ReadRows(await desk.DownloadAsync("Download Excel file"));
+        var report = PrintReport.ReadRows(await desk.DownloadAsync("Download Excel file"), sheetNumber: 3);
         Assert.Matches(@"^From\|\d+ To\|\d+$", $"{report[0]} {report[1]}");
         Assert.Equal(
             [
-                "Member|Member number|Prints|Sheets|Of which released",
-                "IVANOV|1015000|1|14|4",
-                "Guests|1|12|2",
-                "Total|2|26|6",
+                "Member|Member number|Prints|Sheets|Of which released|Of which refunded",
+                "IVANOV|1015000|1|14|4|0",
+                "Guests|1|12|2|0",
+                "Total|2|26|6|0",
             ],
             report[^4..]
         );

@@ -219,9 +219,11 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.ClickAsync("Statistics");
         await Expect(desk.MainContent.GetByRole(AriaRole.Img, new() { Name = "Sheets by day" })).ToBeVisibleAsync();
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-print-statistics");
-        await desk.ClickAsync("Print terminal", desk.MainContent.Locator(".segments"));
-        await Expect(desk.Row("Basement").Locator("td")).ToHaveTextAsync(["Basement", "1", "3"]);
-        Assert.Contains("Basement|1|3|0", PrintReport.ReadRows(await desk.DownloadAsync("Download Excel file")));
+        await Expect(desk.Row("Basement").Locator("td")).ToHaveTextAsync(["1", "3", "0"]);
+        Assert.Contains(
+            "Total|Basement|1|3|0|0",
+            PrintReport.ReadRows(await desk.DownloadAsync("Download Excel file"))
+        );
         await desk.Field("To").FillAsync("2001-01-01");
         await Expect(desk.MainContent.GetByRole(AriaRole.Alert)).ToContainTextAsync("Choose a period");
         await Expect(code).ToBeVisibleAsync();

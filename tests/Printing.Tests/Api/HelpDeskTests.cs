@@ -114,13 +114,15 @@ public sealed class HelpDeskTests(PrintApi api)
         var report = "/api/print/statistics.xlsx?by=member".ToUri();
 
         Assert.Contains(
-            "REPORTED|REPORTED-1|1|2|0",
+            "REPORTED|REPORTED-1|1|2|0|0",
             PrintReport.ReadRows(await api.AdminClient.GetByteArrayAsync(report, Cancellation))
         );
         Assert.Contains(
-            "REPORTED …-1|1|2|0",
+            "REPORTED …-1|1|2|0|0",
             PrintReport.ReadRows(await technician.GetByteArrayAsync(report, Cancellation))
         );
+        var periodReport = await technician.GetByteArrayAsync("/api/print/report.xlsx".ToUri(), Cancellation);
+        Assert.Contains("REPORTED …-1|1|2|0|0", PrintReport.ReadRows(periodReport, sheetNumber: 3));
     }
 
     [Fact]

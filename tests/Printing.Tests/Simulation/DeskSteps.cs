@@ -20,10 +20,7 @@ internal sealed record Refund(Document Document) : FileStep(Document)
     {
         var printout = FindPrintout(world)!;
         var charge = world.Desk[printout.Upload].Row.Items("charges").Last(charge => !charge.Flag("isRefunded"));
-        world.Ledger.Printouts = world.Ledger.Printouts.Replace(printout, printout with { IsRefunded = true });
-        world.Ledger.Credits = world.Ledger.Credits.Add(
-            new(printout.Account, world.Now, printout.Sheets - printout.Released)
-        );
+        world.Ledger.Refund(printout, world.Now);
         return (await world.Staff.PutAsync($"{world.GetDeskPath(Document)}/refunds/{charge["id"]}")).Required().Outcome;
     }
 

@@ -85,6 +85,9 @@ internal sealed record Printout(
 )
 {
     public bool IsRefunded { get; init; }
+
+    /// <summary>The job's ID, or null if the Windows terminal fetched the file by PIN.</summary>
+    public string? Job { get; init; }
 }
 
 /// <summary>Sheets that staff added to a member's allowance, or refunded, or deducted.</summary>
@@ -101,6 +104,8 @@ internal sealed record Ledger
     public ImmutableList<Order> Orders { get; set; } = [];
 
     public ImmutableList<Printout> Printouts { get; set; } = [];
+
+    public ImmutableList<Complaint> Complaints { get; set; } = [];
 
     public ImmutableList<Credit> Credits { get; set; } = [];
 
@@ -135,9 +140,17 @@ internal sealed record Ledger
 
     public int CountUnusedRelease(string upload) => Get(upload).Released - CountUsedRelease(upload);
 
-    public void AddPrintout(string upload, Terminal terminal, DateTimeOffset at, int sheets)
+    public void AddPrintout(string upload, Terminal terminal, DateTimeOffset at, int sheets, string? job = null)
     {
         var released = Math.Min(sheets, CountUnusedRelease(upload));
-        Printouts = Printouts.Add(new(Printouts.Count, upload, Get(upload).Account, terminal, at, sheets, released));
+        Printouts = Printouts.Add(
+            new(Printouts.Count, upload, Get(upload).Account, terminal, at, sheets, released) { Job = job }
+        );
+    }
+
+    public void Refund(Printout printout, DateTimeOffset at)
+    {
+        Printouts = Printouts.Replace(printout, printout with { IsRefunded = true });
+        Credits = Credits.Add(new(printout.Account, at, printout.Sheets - printout.Released));
     }
 }

@@ -77,4 +77,46 @@ public sealed class PrintSimulationTests : SimulationTests
             Restore()
             """
         );
+
+    [Fact]
+    public Task NothingCameOut_AcrossAnswersARestoreAndADeletion_RefundsOnce() =>
+        ReplayAsync(
+            """
+            CopyShop(EndOfMonth, TwelveAMonth)
+            ScanCode(BobsForm, Kiosk)
+            NothingCameOut(BobsForm)
+            TypePin(GussMap, Windows)
+            NothingCameOut(GussMap, ByStranger: true)
+            NothingCameOut(GussMap)
+            AnswerRefundRequest(GussMap, Grants: true)
+            ScanCode(AdasLetter, Windows)
+            NothingCameOut(AdasLetter, ByStranger: true)
+            NothingCameOut(AdasLetter)
+            BackUp()
+            AnswerRefundRequest(AdasLetter, Grants: true)
+            Restore()
+            AnswerRefundRequest(AdasLetter)
+            DeleteFile(AdasLetter, Sender)
+            AnswerRefundRequest(AdasLetter, Grants: true)
+            AnswerRefundRequest(AdasLetter, Grants: true)
+            AnswerRefundRequest(AdasLetter)
+            """
+        );
+
+    [Fact]
+    public Task NothingCameOut_BeforeTheJobIsCharged_RefundsOnlyWhatIsChargedLater() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, TwelveAMonth)
+            TypePin(AdasThesis, Kiosk)
+            WorkOnJob(Stopped)
+            NothingCameOut(AdasThesis)
+            WorkOnJob(FailsAfterOneSheet)
+            AnswerRefundRequest(AdasThesis, Grants: true)
+            TypePin(BobsForm, Kiosk)
+            WorkOnJob(Stopped)
+            NothingCameOut(BobsForm)
+            AnswerRefundRequest(BobsForm, Grants: true)
+            """
+        );
 }

@@ -27,6 +27,7 @@ internal sealed class ShopInvariants(ShopWorld world)
         await CheckStatisticsAsync("day", printout => $"{Allowances.GetDay(printout.At):O}");
         await CheckStatisticsAsync("terminal", printout => world.GetDevice(printout.Terminal).Id);
         await CheckStatisticsAsync("member", GetMemberKey);
+        await new RefundInvariants(world).CheckAsync();
         await CheckPrintersAsync();
         await world.Door.CheckAsync();
         if (step is ErasureStep erasure)

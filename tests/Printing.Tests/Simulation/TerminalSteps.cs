@@ -121,7 +121,7 @@ internal sealed record WorkOnJob(Progress Progress) : Step<ShopWorld>
             );
             if (sheets > 0)
             {
-                world.Ledger.AddPrintout(order.Upload, Terminal.Kiosk, world.Now, sheets);
+                world.Ledger.AddPrintout(order.Upload, Terminal.Kiosk, world.Now, sheets, order.Job);
             }
         }
     }

@@ -89,7 +89,7 @@ internal sealed class WindowsDevice(ShopWorld world) : Device(world, Terminal.Wi
             Invariant.Holds(ShopInvariants.StaysGone, Shop.IsLive(Shop.Ledger.Get(order.Upload)), $"{order} was sent");
             await PrintAsync(file, order);
             Shop.Ledger.Update(order, order with { State = "taken", IsDownloaded = true });
-            Shop.Ledger.AddPrintout(order.Upload, Terminal.Windows, Shop.Now, order.Sheets);
+            Shop.Ledger.AddPrintout(order.Upload, Terminal.Windows, Shop.Now, order.Sheets, order.Job);
         }
     }
 }

@@ -5,6 +5,7 @@ import { byId, create, setText } from '../ui/dom';
 import { getApiTime } from '../ui/http';
 import { isPhoto } from './formats';
 import { describeJob } from './job-status';
+import { MissingPrintsView } from './missing-prints-view';
 import { Preview } from './preview';
 import { describeProblem } from './problem-messages';
 import type { FileUpload } from './file-upload';
@@ -36,6 +37,7 @@ export class FileCard {
   private readonly shortEdgeCheckbox: HTMLInputElement;
   private readonly colourCheckbox: HTMLInputElement;
   private readonly preview: Preview;
+  private readonly missingPrints: MissingPrintsView;
   private isCopied = false;
   /**
    * The preview opens by itself once per upload. This is the `storedName` of the upload that it last opened
@@ -54,6 +56,11 @@ export class FileCard {
     this.shortEdgeCheckbox = this.findElement('[name=short-edge]');
     this.colourCheckbox = this.findElement('[name=colour]');
     this.preview = new Preview(this.element, file);
+    this.missingPrints = new MissingPrintsView(
+      this.findElement('.missing-prints'),
+      file.missingPrints,
+      (id) => file.reportMissingPrint(id),
+    );
     const actions = {
       copy: () => this.copyPin(),
       share: () => this.sharePin(),
@@ -159,6 +166,7 @@ export class FileCard {
       this.findElement<HTMLDetailsElement>('details').open = true;
     }
     this.showOptions();
+    this.missingPrints.show();
   }
 
   /** Removes the card and releases its preview. */

@@ -8,6 +8,7 @@ import { expandPageRange, countSheets, type PrintOptions } from '../printing/pag
 import { getApiTime, type ApiResult } from '../ui/http';
 import { removeSavedFile, addSavedFile, type SavedFile } from './device-storage';
 import { allFormats, detectFormat, isPhoto, sniffPhotoFormat } from './formats';
+import { MissingPrints } from './missing-prints';
 import { isFileAlreadyUploaded, type FileOwner, type PrintApi, type PrintFile } from './print-api';
 import type { Problem, ProblemKey } from './problem-messages';
 import { createProblem, getLimitMessageValues, toProblem, type PrintOperation } from './problems';
@@ -80,6 +81,7 @@ export class FileUpload {
   isPinUnsaved = false;
   /** The job that the file had when it was sent again. Its result says nothing about the new print. */
   supersededJobId: string | null = null;
+  readonly missingPrints: MissingPrints;
   onChange: () => void = () => undefined;
   private pageCount = 0;
   /** Whether the sender is a member whose limit is 0, and who has no added sheets. */
@@ -107,6 +109,7 @@ export class FileUpload {
     public pin: string | null = null,
   ) {
     this.phase = file ? 'waiting' : 'ready';
+    this.missingPrints = new MissingPrints(context);
   }
 
   static fromExistingPin(
@@ -335,6 +338,15 @@ export class FileUpload {
     this.onChange();
   }
 
+  async reportMissingPrint(printId: string): Promise<void> {
+    if (this.pin === null) return;
+    const report = this.missingPrints.report(this.pin, printId, this.getOwner());
+    this.onChange();
+    await report;
+    this.onChange();
+    await this.refresh();
+  }
+
   async remove(): Promise<void> {
     const owner = this.getOwner();
     if (this.pin === null) return this.markRemoved();
@@ -373,6 +385,7 @@ export class FileUpload {
   }
 
   private applyFileState(info: PrintFile, savedBefore: PrintOptions): void {
+    this.missingPrints.update(info.prints ?? []);
     this.pageCount = info.pages;
     this.storedName = info.storedName;
     this.isGuestFile = info.isGuest === true;

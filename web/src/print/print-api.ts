@@ -9,6 +9,15 @@ import {
 } from '../ui/http';
 import { ensureGuestKey, getGuestHeaders } from './guest-key';
 
+/** A print that counts towards the owner's limit, or will once it has ended. */
+export interface FilePrint {
+  readonly id: string;
+  readonly at: string;
+  readonly terminalName: string | null;
+  readonly sheets: number;
+  readonly refund: 'requested' | 'declined' | 'granted' | null;
+}
+
 /** A file, as returned by the API. */
 export interface PrintFile {
   readonly pin: string;
@@ -20,6 +29,8 @@ export interface PrintFile {
   readonly sheets: number;
   readonly expiresAt: string;
   readonly job: PrintJob | null;
+  /** The latest prints, newest first. */
+  readonly prints?: readonly FilePrint[];
   readonly isGuest?: boolean;
   /** The sender's sheets. Null without a limit, or while a job is in progress. */
   readonly allowance?: {
@@ -88,6 +99,16 @@ export class PrintApi {
 
   cancelJob(pin: string): Promise<ApiResult<unknown>> {
     return send(this.buildUrl('/api/print/files', pin, '/job'), { method: 'DELETE' });
+  }
+
+  /** Cancels the print's job if it has not begun, and otherwise asks staff for a refund. */
+  reportMissingPrint(
+    pin: string,
+    printId: string,
+    owner: FileOwner | null,
+  ): Promise<ApiResult<{ readonly isCancelled: boolean; readonly refund: FilePrint['refund'] }>> {
+    const url = this.buildUrl('/api/print/files', pin, `/missing-prints/${printId}`);
+    return send(url, { method: 'PUT', body: { ...owner } });
   }
 
   /** Downloads a file for the preview. Returns null on failure. */

@@ -93,6 +93,12 @@ const messages = {
       'Only the person who uploaded this file can delete it. It will be deleted automatically when it expires.',
     ),
 
+  // Refunds
+  'not-your-print': () => L('Only the person who uploaded this file can ask for a refund.'),
+  'print-not-counted': () => L('No sheets were counted.'),
+  'refund-requests-too-many': () =>
+    L('Too many refund requests are waiting for an answer. Ask a member of staff.'),
+
   // Print options
   'pages-form': () => L('Enter page numbers or ranges, such as 1-5, 8.'),
   beyond: ({ pages = 0 }) => describeMissingPage(pages),

@@ -77,6 +77,8 @@ const problemKeys: Readonly<Record<string, ProblemKey>> = {
   mail_code_invalid: 'mail-code-invalid',
   mail_codes_too_many: 'mail-codes-too-many',
   page_unknown: 'beyond',
+  print_not_counted: 'print-not-counted',
+  refund_requests_too_many: 'refund-requests-too-many',
   printer_unknown: 'printer-gone',
   printers_too_many: 'printers-too-many',
   'claim 400': 'qr-unknown',

@@ -30,7 +30,15 @@ internal sealed partial class MarkerScenario
         await PutAsync($"/api/print/members/by-id/{id}/limit", new { monthlySheets = 10 });
         await PostAsync($"/api/print/members/by-id/{id}/grants", new { sheets = 5 });
 
-        await SendToTerminalAsync(await UploadAsync(person, surname, number), prints: true);
+        var pin = await UploadAsync(person, surname, number);
+        await SendToTerminalAsync(pin, prints: true);
+        var print = (await GetAsync($"/api/print/files/{pin}"))["prints"]![0]!["id"];
+        await SendAsync(
+            _visitor,
+            HttpMethod.Put,
+            $"/api/print/files/{pin}/missing-prints/{print}",
+            new { surname, number }
+        );
 
         var created = await PostAsVisitorAsync(
             "/api/print/printers",

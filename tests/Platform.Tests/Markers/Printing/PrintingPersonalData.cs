@@ -16,6 +16,7 @@ internal sealed class PrintingPersonalData : ModulePersonalData
             new("print_kept", Deleted, "Member ID and IP address of an upload"),
             new("print_limit", Deleted, "A member's limits"),
             new("print_grant", Deleted, "Sheets given to a member"),
+            new("print_refund_request", Deleted, "A member's requests for refunds"),
             new("print_printer", Deleted, "Surname and email address of a personal printer"),
             new("print_printer_job", Deleted, "Document name and user name"),
             new("print_mail_code", Deleted, "Email address and IP address"),

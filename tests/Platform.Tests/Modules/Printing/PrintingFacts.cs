@@ -22,9 +22,13 @@ internal sealed class PrintingFacts : ModuleFacts
             print.file.service        DELETE /api/print/desk/files/{fileId}/release
             print.file.service        GET    /api/print/desk/files/{fileId}/release
             print.file.service        PUT    /api/print/desk/files/{fileId}/release
+            print.file.service        GET    /api/print/desk/refund-requests/
+            print.file.service        POST   /api/print/desk/refund-requests/{printId}/decline
+            print.file.service        POST   /api/print/desk/refund-requests/{printId}/grant
             anyone                    GET    /api/print/files/{pin}/
             anyone                    PUT    /api/print/files/{pin}/document
             anyone                    DELETE /api/print/files/{pin}/job
+            anyone                    PUT    /api/print/files/{pin}/missing-prints/{printId}
             print.user.update         GET    /api/print/guests
             print.user.update         PUT    /api/print/guests
             print.user.create+print.user.update+print.user.delete GET /api/print/member-imports
@@ -39,6 +43,7 @@ internal sealed class PrintingFacts : ModuleFacts
             print.user.update         POST   /api/print/members/by-id/{memberId}/grants
             print.user.update         PUT    /api/print/members/by-id/{memberId}/limit
             print.user.update         DELETE /api/print/members/by-id/{memberId}/printers
+            print.user.update         GET    /api/print/members/by-id/{memberId}/prints
             print.user.create+print.user.update+print.user.delete POST /api/print/members/import
             print.user.create+print.user.update+print.user.delete POST /api/print/members/import/refused.xlsx
             print.user.delete         DELETE /api/print/members/{number}
@@ -52,6 +57,8 @@ internal sealed class PrintingFacts : ModuleFacts
             anyone                    GET    /api/print/printers/{secret}/printer.mobileconfig
             anyone                    GET    /api/print/printers/{secret}/qr.svg
             anyone                    POST   /api/print/printers/{secret}/tokens
+            print.terminal.service    GET    /api/print/report
+            print.terminal.service    GET    /api/print/report.xlsx
             print.terminal.service    GET    /api/print/statistics
             print.terminal.service    GET    /api/print/statistics.csv
             print.terminal.service    GET    /api/print/statistics.xlsx
@@ -70,6 +77,7 @@ internal sealed class PrintingFacts : ModuleFacts
             print.user.update         GET    /console/print/guests
             print.user.update         GET    /console/print/members
             print.user.create+print.user.update+print.user.delete GET /console/print/members/import
+            print.file.service        GET    /console/print/refunds
             print.terminal.service    GET    /console/print/terminals
             print.terminal.service    GET    /console/print/terminals/statistics
             print.terminal.service    GET    /console/print/terminals/{terminalId}/jobs
@@ -135,6 +143,6 @@ internal sealed class PrintingFacts : ModuleFacts
             print_badge print_chunk print_content print_deleted_member print_fact print_file print_file_expiry
             print_general_limit print_grant print_guest_file print_kept print_mail_code print_printer_job
             print_terminal print_terminal_printer state:pairing state:print-quota state:print-submission
-            state:qr-token print_import print_import_change state:member-undo-intent
+            state:qr-token print_import print_import_change state:member-undo-intent print_refund_request
             """;
 }

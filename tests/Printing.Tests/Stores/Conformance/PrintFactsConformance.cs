@@ -159,7 +159,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
             10,
             Cancellation
         );
-        Assert.Equal(new("7", Prints: 2, Sheets: 6, Released: 1), Assert.Single(totals));
+        Assert.Equal(new("7", Prints: 2, Sheets: 6, Released: 1, Refunded: 3), Assert.Single(totals));
     }
 
     [Fact]

@@ -1,0 +1,33 @@
+namespace Actors.Api.Printing;
+
+/// <summary>What was printed in a period, by month and terminal. A refund counts in the month of its print.</summary>
+/// <param name="From">The first day of the period, in Public:TimeZone.</param>
+/// <param name="To">The day after the last day of the period.</param>
+/// <param name="Months">Every month from the period's first print to its last, oldest first.</param>
+public sealed record PrintPeriodReport(
+    DateOnly From,
+    DateOnly To,
+    PrintReportSection Total,
+    ImmutableArray<PrintReportSection> Months
+);
+
+/// <summary>The totals of a month or of a whole period.</summary>
+/// <param name="Month">The first day of the month, or null for the whole period.</param>
+/// <param name="Terminals">The terminals that printed, with the most sheets first.</param>
+public sealed record PrintReportSection(DateOnly? Month, ImmutableArray<PrintStatisticsRow> Terminals)
+{
+    public long Prints => Terminals.Sum(row => row.Prints);
+
+    public long Sheets => Terminals.Sum(row => row.Sheets);
+
+    /// <summary>The part of the sheets that staff released beyond a limit, without refunded prints.</summary>
+    public long Released => Terminals.Sum(row => row.Released);
+
+    /// <summary>The part of the sheets that staff refunded.</summary>
+    public long Refunded => Terminals.Sum(row => row.Refunded);
+
+    internal string GetTitle(Language language) =>
+        Month is { } month
+            ? language.Culture.TextInfo.ToTitleCase(month.ToString("MMMM yyyy", language.Culture))
+            : language.L("Total");
+}

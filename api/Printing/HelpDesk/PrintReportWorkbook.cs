@@ -1,0 +1,84 @@
+using Actors.Spreadsheets;
+using SpreadCheetah;
+using SpreadCheetah.Styling;
+using SpreadCheetah.Worksheets;
+
+namespace Actors.Api.Printing;
+
+/// <summary>Writes a period's report: a sheet by month and terminal, one by day and one by member.</summary>
+internal sealed class PrintReportWorkbook(
+    PrintPeriodReport report,
+    PrintStatisticsWorkbook days,
+    PrintStatisticsWorkbook members,
+    Language language
+)
+{
+    private const int ColumnWidth = 24;
+
+    public string FileName => $"prints-{report.From:O}-{LastDay:O}.xlsx";
+
+    private DateOnly LastDay => report.To.AddDays(-1);
+
+    public Task WriteAsync(Stream output, CancellationToken cancellationToken) =>
+        Workbook.WriteAsync(
+            output,
+            async book =>
+            {
+                await WriteMonthsAsync(book, cancellationToken);
+                await days.WriteSheetAsync(book, language.L("Sheets by day"), cancellationToken);
+                await members.WriteSheetAsync(book, language.L("Members"), cancellationToken);
+            },
+            complete: null,
+            cancellationToken
+        );
+
+    private async Task WriteMonthsAsync(Spreadsheet book, CancellationToken cancellationToken)
+    {
+        var text = book.AddStyle(Workbook.TextStyle);
+        var bold = book.AddStyle(new Style { Font = { Bold = true } });
+        var date = book.AddStyle(new Style { Format = NumberFormat.Standard(StandardNumberFormat.ShortDate) });
+        string[] titles =
+        [
+            language.L("Month"),
+            language.L("Print terminal"),
+            .. PrintStatisticsWorkbook.GetFigureTitles(language),
+        ];
+        var options = new WorksheetOptions();
+        for (var column = 1; column <= titles.Length; column++)
+        {
+            options.Column(column).Width = ColumnWidth;
+        }
+
+        await book.StartWorksheetAsync(language.L("Statistics"), options, cancellationToken);
+        await AddRowAsync([Title(language.P("period", "From")), new(report.From.ToDateTime(default), date)]);
+        await AddRowAsync([Title(language.P("period", "To")), new(LastDay.ToDateTime(default), date)]);
+        await AddRowAsync([]);
+        await AddRowAsync([.. titles.Select(Title)]);
+        foreach (var section in report.Months.Add(report.Total))
+        {
+            foreach (var row in section.Terminals)
+            {
+                await AddRowAsync([
+                    Workbook.CreateTextCell(section.GetTitle(language), text),
+                    Workbook.CreateTextCell(row.GetName(PrintSumBy.Terminal, language), text),
+                    new(row.Prints),
+                    new(row.Sheets),
+                    new(row.Released),
+                    new(row.Refunded),
+                ]);
+            }
+
+            await AddRowAsync([
+                Title(section.GetTitle(language)),
+                Title(language.L("All print terminals")),
+                new(section.Prints, bold),
+                new(section.Sheets, bold),
+                new(section.Released, bold),
+                new(section.Refunded, bold),
+            ]);
+        }
+
+        Cell Title(string title) => Workbook.CreateTextCell(title, bold);
+        ValueTask AddRowAsync(Cell[] cells) => book.AddRowAsync(cells, cancellationToken);
+    }
+}

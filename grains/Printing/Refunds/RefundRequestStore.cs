@@ -1,0 +1,154 @@
+namespace Actors.Printing;
+
+/// <summary>Stores visitors' requests for refunds, one for each print (ADR 179).</summary>
+public sealed class RefundRequestStore(Tables tables)
+{
+    /// <summary>Keeps one member from filling the staff's list.</summary>
+    public const int MaxOpenPerMember = 10;
+
+    /// <summary>All guests share one account.</summary>
+    public const int MaxOpenOfGuests = 200;
+
+    /// <summary>A request with its print, which is in the log only once it is charged.</summary>
+    internal const string RequestsSql =
+        "print_refund_request request LEFT JOIN print_fact fact ON fact.id = request.id";
+
+    /// <summary>The status of a request. A refund grants it, however staff made that refund.</summary>
+    internal const string StatusSql = "CASE WHEN fact.is_refunded THEN 2 ELSE request.status END";
+
+    private const string IsOpenSql = "request.status = 0 AND fact.is_refunded IS NOT TRUE";
+
+    private const string FromSql = $"{RequestsSql} LEFT JOIN print_file listed ON listed.id = request.file";
+
+    private const string Columns = $"""
+        request.id, request.file, request.member, request.terminal, request.job, request.sheets, request.printed_at,
+        request.asked_at, request.job_state, request.job_reason, request.is_connected, request.seen_at,
+        request.printer_problem, {StatusSql} AS status, fact.sheets AS charged, listed.name AS file_name
+        """;
+
+    private const string PrintsSql = $"""
+        (SELECT fact.id, fact.file, fact.member, fact.at, fact.terminal, fact.sheets, {StatusSql} AS refund
+        FROM print_fact fact LEFT JOIN print_refund_request request ON request.id = fact.id
+        WHERE fact.member IS NOT NULL
+        UNION ALL SELECT request.id, request.file, request.member, request.printed_at, request.terminal,
+          request.sheets, request.status
+        FROM {RequestsSql} WHERE fact.id IS NULL) AS prints
+        """;
+
+    private const string PrintColumns = "id, at, terminal, sheets, refund";
+
+    /// <summary>Adds a request unless its print has one, and returns the stored request.</summary>
+    /// <returns>Null if the account has too many open requests, or the member has just been removed.</returns>
+    public async Task<RefundRequest?> AddAsync(RefundRequest request, CancellationToken cancellationToken)
+    {
+        var insert = new SqlStatement(
+            $"""
+            INSERT INTO print_refund_request (id, file, member, terminal, job, sheets, printed_at, asked_at, status,
+              job_state, job_reason, is_connected, seen_at, printer_problem)
+            SELECT @Id, @File, @Member, @Terminal, @Job, @Sheets, @PrintedAt, @AskedAt, 0,
+              @jobState, @jobReason, @IsConnected, @SeenAt, @printerProblem
+            WHERE (@Member = {GuestAccount.Id} OR EXISTS (SELECT 1 FROM print_member WHERE id = @Member))
+              AND (SELECT count(*) FROM {RequestsSql} WHERE request.member = @Member AND {IsOpenSql}) < @maxOpen
+            ON CONFLICT (id) DO NOTHING
+            """,
+            new
+            {
+                request.Id,
+                request.File,
+                request.Member,
+                request.Terminal,
+                request.Job,
+                request.Sheets,
+                request.PrintedAt,
+                request.AskedAt,
+                jobState = (int?)request.JobState,
+                jobReason = request.JobReason is { } reason ? ColumnText.Truncate(reason) : null,
+                request.IsConnected,
+                request.SeenAt,
+                printerProblem = request.PrinterProblem is { } problem ? ColumnText.Truncate(problem) : null,
+                maxOpen = request.Member == GuestAccount.Id ? MaxOpenOfGuests : MaxOpenPerMember,
+            }
+        );
+
+        // The lock keeps concurrent requests within the limit, and an erasure from missing this row.
+        await tables.WriteAsync([tables.Lock(AdvisoryLock.PrintMembers), insert], cancellationToken);
+        return await FindAsync(request.Id, cancellationToken);
+    }
+
+    public ValueTask<RefundRequest?> FindAsync(Guid id, CancellationToken cancellationToken) =>
+        tables.FindAsync<RefundRequest>(
+            $"SELECT {Columns} FROM {FromSql} WHERE request.id = @id",
+            new { id },
+            cancellationToken
+        );
+
+    /// <summary>Raises a request's status. A repeated or a lower answer has no effect.</summary>
+    public async Task AnswerAsync(Guid id, RefundStatus answer, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE print_refund_request SET status = @status WHERE id = @id AND status < @status",
+            new { id, status = (int)answer },
+            cancellationToken
+        );
+
+    /// <summary>Returns a page of the open requests, oldest first, or of the answered ones, newest first.</summary>
+    public Task<ListPage<RefundRequest>> SearchAsync(
+        ListQuery query,
+        bool isAnswered,
+        CancellationToken cancellationToken
+    ) =>
+        tables.PageAsync<RefundRequest>(
+            new(Columns, FromSql, isAnswered ? "request.asked_at DESC, request.id" : "request.asked_at, request.id")
+            {
+                Where = isAnswered ? $"NOT ({IsOpenSql})" : IsOpenSql,
+                NameSearchSql = "coalesce((SELECT search_key FROM print_member WHERE id = request.member), '')",
+            },
+            query,
+            new { },
+            cancellationToken
+        );
+
+    public ValueTask<long> CountOpenAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<long>(
+            $"SELECT count(*) FROM {RequestsSql} WHERE {IsOpenSql}",
+            parameters: null,
+            cancellationToken
+        );
+
+    /// <summary>Returns a file's latest prints, newest first.</summary>
+    public ValueTask<ImmutableArray<AccountedPrint>> ListPrintsOfFileAsync(
+        Guid file,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<AccountedPrint>(
+            $"SELECT {PrintColumns} FROM {PrintsSql} WHERE file = @file ORDER BY at DESC, id LIMIT @limit",
+            new { file, limit },
+            cancellationToken
+        );
+
+    /// <summary>Returns a page of a member's prints, newest first.</summary>
+    public Task<ListPage<AccountedPrint>> ListPrintsOfMemberAsync(
+        long member,
+        ListQuery query,
+        CancellationToken cancellationToken
+    ) =>
+        tables.PageAsync<AccountedPrint>(
+            new(PrintColumns, PrintsSql, "at DESC, id") { Where = "member = @member" },
+            query,
+            new { member },
+            cancellationToken
+        );
+
+    /// <summary>Deletes the requests about the prints before a time.</summary>
+    internal Task DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+        Tables.DeleteInBatchesAsync(limit =>
+            tables.WriteAsync(
+                """
+                DELETE FROM print_refund_request
+                WHERE id IN (SELECT id FROM print_refund_request WHERE printed_at < @before LIMIT @limit)
+                """,
+                new { before, limit },
+                cancellationToken
+            )
+        );
+}
