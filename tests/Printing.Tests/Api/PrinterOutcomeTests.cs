@@ -1,5 +1,4 @@
 using Actors.Api.Printing;
-using Actors.Localization;
 
 namespace Actors.Printing.Tests.Api;
 
