@@ -36,7 +36,7 @@ internal static class ReportEndpoints
                     + "The report is brought up to date first."
             )
             .ProducesFile(Workbook.ContentType);
-        app.MapGet("/api/permits/reports/{month}/report.xlsx", DownloadTotalAsync)
+        app.MapGet("/api/permits/total-reports/{month}/report.xlsx", DownloadTotalAsync)
             .RequireScope(PermitScopes.Read)
             .WithBasicChallenge()
             .WithName("downloadTotalReport")

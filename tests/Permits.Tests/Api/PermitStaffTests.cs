@@ -386,10 +386,10 @@ public sealed class PermitStaffTests(PermitApi api)
     [Fact]
     public async Task TotalReport_OfAPastMonth_CanBeDownloaded()
     {
-        using var past = await api.SendAsync(HttpMethod.Get, "/api/permits/reports/2026-01/report.xlsx");
+        using var past = await api.SendAsync(HttpMethod.Get, "/api/permits/total-reports/2026-01/report.xlsx");
         using var running = await api.SendAsync(
             HttpMethod.Get,
-            $"/api/permits/reports/{api.Today:yyyy-MM}/report.xlsx"
+            $"/api/permits/total-reports/{api.Today:yyyy-MM}/report.xlsx"
         );
 
         Assert.Equal("WIF_2026-01.xlsx", past.Content.Headers.ContentDisposition?.FileNameStar);

@@ -13,7 +13,7 @@ internal static class OverviewLinks
     public static string GetWorkbook(Overview month) =>
         month.Department is { } department
             ? $"/api/permits/reports/{Uri.EscapeDataString(department.Id)}/{month.Period}/report.xlsx"
-            : $"/api/permits/reports/{month.Period}/report.xlsx";
+            : $"/api/permits/total-reports/{month.Period}/report.xlsx";
 
     /// <summary>Returns the list of what a figure counts, or null if there is none.</summary>
     /// <remarks>Alerts and expiring permits are listed only as they are now.</remarks>

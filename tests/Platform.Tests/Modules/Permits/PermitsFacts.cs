@@ -50,7 +50,7 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.read              GET    /api/permits/reminders
             permits.admin             PUT    /api/permits/reminders
             permits.read              GET    /api/permits/reports
-            permits.read              GET    /api/permits/reports/{month}/report.xlsx
+            permits.read              GET    /api/permits/total-reports/{month}/report.xlsx
             permits.read              GET    /api/permits/reports/{group}/{month}/report.xlsx
             admin                     GET    /api/permits/source/
             admin                     PUT    /api/permits/source/
