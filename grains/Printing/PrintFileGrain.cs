@@ -13,7 +13,7 @@ internal sealed class PrintFileGrain(
     TimeProvider time
 ) : Grain, IPrintFileGrain, IMayBeEmpty
 {
-    /// <summary>If a terminal fetches the file by PIN again within this time, no second print is counted.</summary>
+    /// <summary>If a terminal repeats a fetch by PIN within this time, no second print is counted.</summary>
     private static readonly TimeSpan s_deduplicationWindow = TimeSpan.FromMinutes(1);
 
     /// <summary>
@@ -100,7 +100,8 @@ internal sealed class PrintFileGrain(
             return new(IsInQuota: true, UnexpiredFile?.ToFileInfo(Pin));
         }
 
-        var printer = (await GrainFactory.GetTerminalGrain(terminal).GetAsync()).PrinterAbilities;
+        var terminalGrain = GrainFactory.GetTerminalGrain(terminal);
+        var printer = (await terminalGrain.GetAsync()).PrinterAbilities;
         var effective = EffectivePrint.For(file.ToFileInfo(Pin), printer);
         if (effective.Exceeds(_options.MaxPageCount))
         {
@@ -109,9 +110,14 @@ internal sealed class PrintFileGrain(
 
         var now = time.GetUtcNow();
 
-        // A fetch with other options is not a retry. Otherwise one charged sheet would pay for any number of copies.
-        var hasOtherOptions = file.TakenOptions != effective.File.Options;
-        if (hasOtherOptions || file.Terminal != terminal || now - file.TakenAt >= s_deduplicationWindow)
+        // A fetch with other options or after the download is not a retry. Otherwise one charged sheet would pay for any
+        // number of copies.
+        var isRetry =
+            file.Terminal == terminal
+            && now - file.TakenAt < s_deduplicationWindow
+            && file.TakenOptions == effective.File.Options
+            && await terminalGrain.MayExpectDownloadAsync(file.StoredName);
+        if (!isRetry)
         {
             await CancelReplacedJobsAsync(file.Id);
             var print = new PrintLogEntry(
@@ -156,8 +162,14 @@ internal sealed class PrintFileGrain(
             await fileList.SetProgressAsync([FileProgress.From(print)], CancellationToken.None);
         }
 
-        await GrainFactory.GetTerminalGrain(terminal).AllowDownloadAsync(file.StoredName);
-        return new(IsInQuota: true, EffectivePrint.For(_file!.ToFileInfo(Pin), printer).File);
+        var downloadName = await terminalGrain.ExpectDownloadAsync(file.StoredName);
+        return new(
+            IsInQuota: true,
+            EffectivePrint.For(_file!.ToFileInfo(Pin), printer).File with
+            {
+                StoredName = downloadName,
+            }
+        );
     }
 
     public Task CancelReplacedJobsAsync(Guid file)

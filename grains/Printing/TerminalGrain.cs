@@ -29,6 +29,9 @@ internal sealed partial class TerminalGrain(
     private IGrainTimer? _cleanupTimer;
     private IGrainTimer? _deadlineTimer;
 
+    /// <summary>The file that the terminal last fetched by PIN, or null if this activation has seen none.</summary>
+    private (string StoredName, bool IsDownloaded)? _lastPinFetch;
+
     /// <summary>The interval at which jobs and commands are resent until the terminal confirms receipt.</summary>
     private static readonly TimeSpan s_redeliveryInterval = TimeSpan.FromSeconds(30);
 
@@ -220,13 +223,14 @@ internal sealed partial class TerminalGrain(
             CancelReasons.Replaced
         );
 
-    public async Task AllowDownloadAsync(string storedName)
+    public Task<string> ExpectDownloadAsync(string storedName)
     {
-        if (_terminal.IsWithdrawn(storedName))
-        {
-            await StoreAsync(_terminal.RemoveWithdrawn(storedName));
-        }
+        _lastPinFetch = (storedName, IsDownloaded: false);
+        return Task.FromResult(_terminal.GetDownloadName(storedName, print: Guid.Empty));
     }
+
+    public Task<bool> MayExpectDownloadAsync(string storedName) =>
+        Task.FromResult(_lastPinFetch is null || _lastPinFetch == (storedName, false));
 
     public async Task<bool> ForceCancelJobAsync(Guid job)
     {
@@ -276,7 +280,13 @@ internal sealed partial class TerminalGrain(
         await CancelOverdueJobsAsync();
         if (_terminal.FindJobAwaitingDownload(storedName) is not var (item, file))
         {
-            return !_terminal.IsWithdrawn(storedName);
+            if (_terminal.IsWithdrawn(storedName))
+            {
+                return false;
+            }
+
+            _lastPinFetch = (DownloadNames.GetStoredName(storedName), IsDownloaded: true);
+            return true;
         }
 
         var isAcknowledging = _lease.Connection?.Abilities.Acknowledges == true;

@@ -247,7 +247,7 @@ internal static class FileEndpoints
     {
         await using var content = BadgeJob.ParseFileName(filename) is { } badge
             ? await badges.OpenAsync(badge, TerminalNames.GetTerminalId(http.User), http.RequestAborted)
-            : await store.OpenAsync(filename, http.RequestAborted);
+            : await store.OpenAsync(DownloadNames.GetStoredName(filename), http.RequestAborted);
         if (content is null)
         {
             return Problem.NotFound.ToResult();
@@ -281,7 +281,7 @@ internal static class FileEndpoints
                 );
                 if (!mayComplete)
                 {
-                    // The file was deleted or expired during the download, and its sheets have been released.
+                    // The file is gone or its job was cancelled, and its sheets have been released.
                     http.Abort();
                     return Results.Empty;
                 }

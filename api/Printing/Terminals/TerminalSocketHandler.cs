@@ -74,7 +74,10 @@ internal sealed partial class TerminalSocketHandler(
         }
         else if (message.ReportedJobId is { } job)
         {
-            await grain.ReportProgressAsync(socket.Id, job, message.Progress!);
+            // This protocol cannot take a job back, so one that is stopped before its first sheet must count as begun.
+            var progress = message.Progress!;
+            var mayBeCancelled = progress is { State: PrintState.Stopped, Sheet: 0 };
+            await grain.ReportProgressAsync(socket.Id, job, mayBeCancelled ? progress with { Sheet = null } : progress);
         }
         else if (message.Printer is { } printer)
         {

@@ -26,8 +26,8 @@ public interface IPrintFileGrain : IGrainWithStringKey
 
     /// <summary>Returns the file to a terminal at which the PIN was entered. The file then counts as printed.</summary>
     /// <remarks>
-    /// Calls from the same terminal within one minute count as one print if the options match. A new print cancels the
-    /// jobs in which the file has not begun.
+    /// Calls from the same terminal within one minute count as one print if the options match, and the terminal has not
+    /// downloaded the file in between. A new print cancels the jobs in which the file has not begun.
     /// </remarks>
     [Alias("take"), Idempotent]
     Task<FetchByPinOutcome> FetchForPrintingAsync(string terminal);

@@ -83,9 +83,13 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("replace-jobs"), Idempotent]
     Task CancelReplacedJobsAsync(Guid file, Guid? job);
 
-    /// <summary>Lets the terminal download a file that it has fetched by PIN, although a job with it was cancelled.</summary>
-    [Alias("allow-download"), Idempotent]
-    Task AllowDownloadAsync(string storedName);
+    /// <summary>Records that the terminal has fetched a file by PIN, and returns the name under which to download it.</summary>
+    [Alias("expect-download"), Idempotent]
+    Task<string> ExpectDownloadAsync(string storedName);
+
+    /// <summary>Returns whether the terminal's last fetch by PIN may be of this file, and not yet downloaded.</summary>
+    [Alias("may-expect-download"), Idempotent, ReadOnly]
+    Task<bool> MayExpectDownloadAsync(string storedName);
 
     /// <summary>
     /// Cancels a job, even if the terminal has received it. If the terminal prints it anyway, the owner is not charged.

@@ -211,13 +211,15 @@ internal sealed record TerminalState
         return null;
     }
 
-    /// <summary>Returns whether a file was withdrawn, and is in no job that the terminal has acknowledged.</summary>
     public bool IsWithdrawn(string storedName)
     {
         var hash = WithdrawnFile.HashName(storedName);
-        return Withdrawn?.Any(file => file.NameHash == hash) is true
-            && !Items.Any(job => job.IsTaken && job.Item.Files.Any(file => file.StoredName == storedName));
+        return Withdrawn?.Any(file => file.NameHash == hash) is true;
     }
+
+    /// <summary>Returns the name under which the terminal may download a new print of a file.</summary>
+    public string GetDownloadName(string storedName, Guid print) =>
+        IsWithdrawn(storedName) ? DownloadNames.Create(storedName, print) : storedName;
 
     public TerminalState AddWithdrawn(ImmutableArray<QueuedFile> files, DateTimeOffset now)
     {
@@ -228,23 +230,27 @@ internal sealed record TerminalState
         return this with { Withdrawn = (Withdrawn ?? []).Union(added).TakeLast(MaxWithdrawnFiles).ToImmutableArray() };
     }
 
-    public TerminalState RemoveWithdrawn(string storedName)
-    {
-        var hash = WithdrawnFile.HashName(storedName);
-        return this with { Withdrawn = Withdrawn?.RemoveAll(file => file.NameHash == hash) };
-    }
-
     public TerminalState RemoveOldWithdrawn(DateTimeOffset now) =>
         this with
         {
             Withdrawn = Withdrawn?.RemoveAll(file => file.Until <= now),
         };
 
-    public TerminalState Enqueue(TerminalQueueItem item, DateTimeOffset now) =>
-        this with
-        {
-            Items = Items.Add(new StoredQueueItem(item, now, TakenAt: null, Fetched: [], s_queuedProgress)),
-        };
+    public TerminalState Enqueue(TerminalQueueItem item, DateTimeOffset now)
+    {
+        var files = item.Files.Select(file => file with { StoredName = GetDownloadName(file.StoredName, file.Print) });
+        var stored = new StoredQueueItem(
+            item with
+            {
+                Files = [.. files],
+            },
+            now,
+            TakenAt: null,
+            Fetched: [],
+            s_queuedProgress
+        );
+        return this with { Items = Items.Add(stored) };
+    }
 
     public TerminalState ReplaceItem(StoredQueueItem item) =>
         this with
@@ -292,7 +298,7 @@ internal sealed record TerminalState
 
     /// <param name="reason">One of <see cref="CancelReasons"/>, or null.</param>
     public TerminalState Cancel(StoredQueueItem item, string? reason, DateTimeOffset now) =>
-        AddWithdrawn(item.IsTaken ? [] : item.WithoutFetchedFiles.Files, now)
+        AddWithdrawn(item.IsTaken || BadgeJob.IsBadge(item.Item) ? [] : item.WithoutFetchedFiles.Files, now)
             .FinishItem(item with { Progress = item.Progress with { State = PrintState.Cancelled, Reason = reason } });
 
     /// <summary>

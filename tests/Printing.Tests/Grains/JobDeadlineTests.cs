@@ -135,25 +135,43 @@ public sealed class JobDeadlineTests(SharedCluster shared)
     }
 
     [Fact]
-    public async Task PrintAgain_AtAPrintApiTerminalThatHasBothJobs_AllowsOneDownload()
+    public async Task PrintAgain_AtAPrintApiTerminalThatHasBothJobs_AllowsOnlyTheSecond()
     {
         var first = await StartWithJobAsync(isKiosk: false, crashes: false);
 
         var second = await SubmitAsync(_world.TerminalId);
 
-        Assert.Equal((true, false), (await TryPrintAsync(first), await TryPrintAsync(second)));
+        Assert.Equal((false, true), (await TryPrintAsync(first), await TryPrintAsync(second)));
         Assert.Equal((Sheets, 0), await ReadAccountAsync());
     }
 
     [Fact]
-    public async Task PrintAgain_ByPinAtTheSamePrintApiTerminal_CanBeDownloaded()
+    public async Task PrintAgain_ByPinAtAPrintApiTerminalThatHasTheJob_AllowsOnlyThatPrint()
     {
         var job = await StartWithJobAsync(isKiosk: false, crashes: false);
 
+        var fetched = await _world.File.FetchForPrintingAsync(_world.TerminalId);
+
+        Assert.True(await _world.Terminal.TryMarkFileDownloadedAsync(fetched.File!.StoredName!));
+        Assert.False(await TryPrintAsync(job));
+        Assert.Equal((Sheets, 0), await ReadAccountAsync());
+    }
+
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 2)]
+    public async Task Pin_TypedAgainWithinAMinute_IsARetryOnlyBeforeTheDownload(bool isDownloaded, int charges)
+    {
+        await StartAsync(isKiosk: false, crashes: false);
+        var fetched = await _world.File.FetchForPrintingAsync(_world.TerminalId);
+        if (isDownloaded)
+        {
+            await _world.Terminal.TryMarkFileDownloadedAsync(fetched.File!.StoredName!);
+        }
+
         await _world.File.FetchForPrintingAsync(_world.TerminalId);
 
-        Assert.True(await _world.Terminal.TryMarkFileDownloadedAsync(job.Files[0].StoredName));
-        Assert.Equal((Sheets, 0), await ReadAccountAsync());
+        Assert.Equal((charges * Sheets, 0), await ReadAccountAsync());
     }
 
     [Fact]
@@ -201,6 +219,7 @@ public sealed class JobDeadlineTests(SharedCluster shared)
         return await SubmitAsync(_world.TerminalId);
     }
 
+    /// <summary>Returns the job as the terminal gets it.</summary>
     private async Task<QueuePrintJob> SubmitAsync(string terminal)
     {
         var job = _world.CreatePrintRequest();
@@ -208,8 +227,17 @@ public sealed class JobDeadlineTests(SharedCluster shared)
             QueueStatus.Queued,
             (await _world.Cluster.Grains.GetPrintSubmissionGrain(terminal).SubmitAsync(job)).Status
         );
+        var file = job.Files[0];
+        var followsCancellation = (await _world.Terminal.GetAsync()).Jobs.Any(earlier =>
+            earlier.Progress.State is PrintState.Cancelled
+        );
         await CrashIfWantedAsync();
-        return job;
+        return followsCancellation
+            ? job with
+            {
+                Files = [file with { StoredName = DownloadNames.Create(file.StoredName, file.Print) }],
+            }
+            : job;
     }
 
     private Task CrashIfWantedAsync() => _crashes ? _world.Cluster.DeactivateAllAsync() : Task.CompletedTask;

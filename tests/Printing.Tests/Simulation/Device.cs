@@ -145,7 +145,13 @@ internal abstract class Device(ShopWorld world, Terminal terminal)
             "printing: a terminal gets the file and the options that were asked for",
             upload.Name,
             ("the request", (upload.StoredName, order.Sheets)),
-            ("the terminal", (file.Text("filename"), Layout.Read(file["options"]!).CountSheets(upload.Document)))
+            (
+                "the terminal",
+                (
+                    DownloadNames.GetStoredName(file.Text("filename")),
+                    Layout.Read(file["options"]!).CountSheets(upload.Document)
+                )
+            )
         );
     }
 

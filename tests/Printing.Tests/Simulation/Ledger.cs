@@ -37,9 +37,6 @@ internal sealed record Upload(
     /// <summary>The sheets that staff have released, and not taken back.</summary>
     public int Released { get; init; }
 
-    /// <summary>When and how the Windows terminal last fetched it by PIN and was charged.</summary>
-    public (DateTimeOffset At, Layout Layout)? LastFetch { get; init; }
-
     public bool IsGuest => !char.IsDigit(Account[0]);
 }
 

@@ -63,6 +63,9 @@ public sealed class PrintSimulationTests : SimulationTests
             ScanCode(BobsForm, Windows, WithAnother: true, PowerFails: true)
             Wait(ADay)
             PlugIn(Windows)
+            ScanCode(AdasLetter, Windows)
+            TypePin(AdasLetter, Windows)
+            TypePin(AdasLetter, Windows)
             """
         );
 

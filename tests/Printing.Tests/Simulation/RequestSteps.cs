@@ -97,26 +97,12 @@ internal sealed record TypePin(Document Document, Terminal Terminal) : RequestSt
         var upload = GetUpload(world);
         var order = Draft(world, upload);
         var reply = await world.Windows.FetchAsync(upload.Pin);
-
-        // print-api's request has no ID. PrintFileGrain takes the same one within a minute for a retry.
-        if (
-            upload.LastFetch is { } last
-            && last.Layout == upload.Layout
-            && world.Now - last.At < TimeSpan.FromMinutes(1)
-            && world.IsLive(upload)
-        )
-        {
-            reply.Required();
-            return Outcome.NoEffect;
-        }
-
         var outcome = CheckAnswer(world, reply.IsSuccess, order);
         if (reply.IsSuccess)
         {
             await world.Windows.PrintAsync(reply.Json, order);
             world.Ledger.Orders = world.Ledger.Orders.Add(order with { State = "taken", IsDownloaded = true });
             world.Ledger.AddPrintout(upload.Name, Terminal, order.At, order.Sheets);
-            world.Ledger.Update(upload with { LastFetch = (order.At, upload.Layout) });
         }
 
         return outcome;

@@ -83,7 +83,7 @@ internal sealed class WindowsDevice(ShopWorld world) : Device(world, Terminal.Wi
 
             var order = Shop.Ledger.Orders.Find(order =>
                 order is { Terminal: Terminal.Windows, IsWaiting: true }
-                && Shop.Ledger.Get(order.Upload).StoredName == file.Text("filename")
+                && Shop.Ledger.Get(order.Upload).StoredName == DownloadNames.GetStoredName(file.Text("filename"))
             );
             Invariant.Holds(ShopInvariants.OneWish, order is not null, $"The Windows terminal got {file}");
             Invariant.Holds(ShopInvariants.StaysGone, Shop.IsLive(Shop.Ledger.Get(order.Upload)), $"{order} was sent");

@@ -210,7 +210,7 @@ export class FileUpload {
       : countSheets(numbers.length, this.effectiveOptions);
   }
 
-  private get isUnprinted(): boolean {
+  get isUnprinted(): boolean {
     return !this.job || this.job.state === 'cancelled' || this.job.state === 'failed';
   }
 

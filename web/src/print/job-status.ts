@@ -7,6 +7,8 @@ import { describeOfflineTerminal } from './terminal-printer';
 export function describeJob(job: PrintJob): string {
   const facts = [job.terminalName, describeState(job).join(' ')];
   if (job.terminalOfflineSince) facts.push(describeOfflineTerminal(job.terminalOfflineSince));
+  if (job.terminalOfflineSince && job.state === 'queued')
+    facts.push(L('You can print at another terminal instead. The sheets are counted only once.'));
   return joinFacts(...facts.filter((fact): fact is string => Boolean(fact)));
 }
 

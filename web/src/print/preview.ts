@@ -87,7 +87,8 @@ export class Preview {
       this.isInspectionQueued = true;
       loadQueue = loadQueue.then(() => this.inspect());
     }
-    const warning = phase === 'ready' ? describeAnnotationRisk(this.annotated, options, offeredOptions) : '';
+    const isToBePrinted = phase === 'ready' && (this.file.isSelected || this.file.isUnprinted);
+    const warning = isToBePrinted ? describeAnnotationRisk(this.annotated, options, offeredOptions) : '';
     setText(this.warning, warning);
   }
 
