@@ -18,9 +18,14 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         var api = Cluster.Apis[1].Process;
         await using var pages = await HubScenario.ConnectAsync(api, run.Cancellation);
         using var meetings = await MeetingScenario.StartAsync(Cluster, fixture.Bbb, run.Cancellation);
-        await using var printing = await PrintScenario.UploadAsync(api, PdfBuilder.WithPageCount(1), run.Cancellation);
         // Nine terminals are enough to place terminal grains on every silo.
-        await printing.ConnectTerminalsAsync(api, count: 9, run.Cancellation);
+        await using var printing = await PrintScenario.UploadAsync(
+            api,
+            PdfBuilder.WithPageCount(1),
+            terminals: 9,
+            run.Cancellation
+        );
+        await printing.ConnectTerminalsAsync(api, run.Cancellation);
         await printing.SubmitJobsAsync(api, run.Cancellation);
         await using var pushes = await PushScenario.StartSendingAsync(Cluster.Apis[0].Process, run.Cancellation);
 
@@ -75,9 +80,10 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         await using var printing = await PrintScenario.UploadAsync(
             killed,
             PdfBuilder.LargerThan(600_000),
+            terminals: 1,
             deadline.Token
         );
-        await printing.ConnectTerminalsAsync(survivor, count: 1, deadline.Token);
+        await printing.ConnectTerminalsAsync(survivor, deadline.Token);
 
         await killed.KillAsync();
 

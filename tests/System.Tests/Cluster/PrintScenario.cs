@@ -1,29 +1,36 @@
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>A test scenario that uploads a file and sends it to print terminals while a process is killed.</summary>
+/// <summary>A test scenario that uploads files and sends them to print terminals while a process is killed.</summary>
 internal sealed class PrintScenario : IAsyncDisposable
 {
     private const string MemberNumber = "1815";
 
     private readonly List<(WindowsTerminal Terminal, string Code)> _terminals = [];
     private readonly byte[] _content;
-    private readonly string _pin;
+    private readonly List<string> _pins = [];
 
-    private PrintScenario(byte[] content, string pin)
-    {
-        _content = content;
-        _pin = pin;
-    }
+    private PrintScenario(byte[] content) => _content = content;
 
+    /// <param name="terminals">Each terminal gets a file of its own, because a second request replaces the first.</param>
     public static async Task<PrintScenario> UploadAsync(
         ApiProcess api,
         byte[] content,
+        int terminals,
         CancellationToken cancellationToken
-    ) => new(content, await CreateFileAsync(api, content, cancellationToken));
-
-    public async Task ConnectTerminalsAsync(ApiProcess api, int count, CancellationToken cancellationToken)
+    )
     {
-        for (var i = 0; i < count; i++)
+        var scenario = new PrintScenario(content);
+        for (var i = 0; i < terminals; i++)
+        {
+            scenario._pins.Add(await CreateFileAsync(api, content, cancellationToken));
+        }
+
+        return scenario;
+    }
+
+    public async Task ConnectTerminalsAsync(ApiProcess api, CancellationToken cancellationToken)
+    {
+        for (var i = 0; i < _pins.Count; i++)
         {
             var token = await CreateTerminalAsync(api, cancellationToken);
             var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, cancellationToken);
@@ -32,9 +39,9 @@ internal sealed class PrintScenario : IAsyncDisposable
         }
     }
 
-    /// <summary>Submits the file to every terminal.</summary>
+    /// <summary>Submits a file to every terminal.</summary>
     public Task SubmitJobsAsync(ApiProcess api, CancellationToken cancellationToken) =>
-        Task.WhenAll(_terminals.Select(terminal => PrintAsync(api, terminal.Code, _pin, cancellationToken)));
+        Task.WhenAll(_terminals.Zip(_pins, (terminal, pin) => PrintAsync(api, terminal.Code, pin, cancellationToken)));
 
     public async Task AssertJobsArriveAsync(CancellationToken cancellationToken)
     {
