@@ -77,8 +77,17 @@ internal sealed class RefundService(
             caller,
             PrintAudit.DeclineRefund,
             id,
-            async _ =>
+            async request =>
             {
+                // The job may still fail, and its owner would then be refused sheets that were never charged.
+                if (request.Charged is null)
+                {
+                    throw new ProblemException(
+                        Problem.Conflict,
+                        Translatable("No sheets have been counted for this print, so there is nothing to decline.")
+                    );
+                }
+
                 await requests.AnswerAsync(id, RefundStatus.Declined, cancellationToken);
                 if (await requests.FindAsync(id, cancellationToken) is { Status: RefundStatus.Granted })
                 {

@@ -114,6 +114,7 @@ public sealed class PrintSimulationTests : SimulationTests
             TypePin(AdasThesis, Kiosk)
             WorkOnJob(Stopped)
             NothingCameOut(AdasThesis)
+            AnswerRefundRequest(AdasThesis)
             WorkOnJob(FailsAfterOneSheet)
             AnswerRefundRequest(AdasThesis, Grants: true)
             TypePin(BobsForm, Kiosk)

@@ -96,15 +96,16 @@ internal sealed record AnswerRefundRequest(Document Document, bool Grants) : Fil
         var ledger = world.Ledger;
         var complaint = FindComplaint(world)!;
         var wasGranted = complaint.GetStatus(ledger) is "granted";
+        var mayDecline = !wasGranted && complaint.FindPrintout(ledger) is not null;
         var reply = await world.Staff.PostAsync(
             $"/api/print/desk/refund-requests/{complaint.Print}/{(Grants ? "grant" : "decline")}"
         );
         Invariant.Holds(
-            "printing: a refund cannot be taken back",
-            reply.IsSuccess == (Grants || !wasGranted),
+            "printing: only sheets that still count can be declined",
+            reply.IsSuccess == (Grants || mayDecline),
             $"{reply}"
         );
-        if (wasGranted)
+        if (wasGranted || !reply.IsSuccess)
         {
             return Grants ? Outcome.NoEffect : Outcome.Refused;
         }
