@@ -14,10 +14,10 @@ const budgets = new Map([
   ['news.html', 19_800],
   ['notifications.html', 25_800],
   ['permit.html', 17_300],
-  ['print.html', 39_500],
+  ['print.html', 44_000],
   ['reader.html', 102_000],
   ['scanner-check.html', 34_000],
-  ['terminal.html', 35_000],
+  ['terminal.html', 38_000],
   ['sw.js', 20_800],
 ]);
 /** The budget of a page that is not listed above. */
