@@ -63,7 +63,8 @@ public sealed partial class ParkingOfficeTests
         await Expect(desk.MainContent.Locator("li", new() { HasText = "Only the office" })).ToHaveCountAsync(3);
         await desk.ClickAsync("All permits");
         await Expect(desk.MainContent).ToContainTextAsync("of 300");
-        await Expect(desk.MainContent.Locator(".tabs a")).ToHaveTextAsync(["All permits", "Options"]);
+        await Expect(desk.MainContent.Locator(".tabs a"))
+            .ToHaveTextAsync(["All permits", "Overview", "Reports", "Options"]);
 
         await desk.ClickAsync("New permit");
         await Expect(desk.Field("Vehicle registration")).ToBeVisibleAsync();

@@ -35,7 +35,7 @@ public sealed class PermitsConsoleTests
         await desk.ClickAsync("Effacer les filtres");
         await Expect(desk.Row()).ToHaveCountAsync(4);
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-dossiers");
-        await ReadReportsAsync(desk, lastMonth);
+        await ReadReportsAsync(desk);
         await HandleAlertsAsync(desk, office);
         await desk.ClickMenuAsync("Journal d’audit");
         await Expect(desk.Row("123-378401/100"))
@@ -137,7 +137,7 @@ public sealed class PermitsConsoleTests
         await desk.ClickAsync("Toutes les autorisations");
     }
 
-    private static async Task ReadReportsAsync(ConsoleBrowser desk, DateOnly lastMonth)
+    private static async Task ReadReportsAsync(ConsoleBrowser desk)
     {
         await desk.ClickAsync("Options");
         await desk.ClickAsync("Tâches planifiées");
@@ -146,28 +146,30 @@ public sealed class PermitsConsoleTests
         await desk.SubmitDialogAsync();
         await schedule.GetByText("Dernières exécutions").ClickAsync();
         await Expect(schedule).ToContainTextAsync("Terminée après");
-        await Expect(schedule).ToContainTextAsync("créés mais pas envoyés");
+        await Expect(schedule).ToContainTextAsync("faute de destinataire");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-schedules");
 
         await desk.ClickAsync("Rapports");
-        await Expect(desk.Row("Paris").Locator(".number")).ToHaveTextAsync(["1", "1", "0", "0"]);
-        await Expect(desk.MainContent.GetByLabel($"Acceptés, plus de 3 mois: {lastMonth:MM/yyyy}: 1"))
-            .ToBeVisibleAsync();
+        await Expect(desk.Row("Paris").Locator(".number")).ToHaveTextAsync(["1", "1", "0", "0", ""]);
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-reports");
         await desk.Field("Département").SelectOptionAsync("Paris");
         await Expect(desk.Row()).ToHaveCountAsync(1);
         Assert.Equal("PK"u8.ToArray(), (await desk.DownloadAsync("Télécharger"))[..2]);
 
-        await desk.ClickAsync("Départements");
+        await desk.ClickAsync("Vue d’ensemble");
         await Expect(desk.DetailValue("Alertes ouvertes")).ToHaveTextAsync("3");
-        await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-departments");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-overview");
     }
 
     private static async Task HandleAlertsAsync(ConsoleBrowser desk, PermitOfficeFixture office)
     {
-        await desk.ClickAsync("Alertes ouvertes, Nord, 2");
+        await desk.Row("Nord").GetByRole(AriaRole.Link).ClickAsync();
+        await desk.MainContent.GetByLabel("Alertes ouvertes 2", new() { Exact = true }).ClickAsync();
         await Expect(desk.Field("Département")).ToHaveValueAsync("59");
         await Expect(desk.Row().Locator("a")).ToHaveTextAsync(["123-378401", "123-378402"]);
+
+        // The figure counts snoozed alerts, so its list includes them. Without any, the box then disappears.
+        await desk.MainContent.GetByLabel("Inclure les alertes reportées").ClickAsync();
 
         // After Enter is pressed, the focus stays on the button, which has turned into the undo button.
         var alert = desk.Row("123-378401");
