@@ -21,7 +21,7 @@ internal static class DossierColumns
     public static byte[]? GetFaults(Dossier dossier) =>
         DossierCorrections.List(dossier) is { IsEmpty: false } faults ? DossierCodec.Encode(faults) : null;
 
-    /// <summary>Returns <c>permit_alert.instructors</c>. A sample belongs to nobody, so it causes no email.</summary>
+    /// <summary>Returns <c>permit_alert.instructors</c>. A sample has none, so it causes no email.</summary>
     public static string GetInstructors(Dossier dossier)
     {
         if (SampleIds.IsSample(dossier.Group.Id))
