@@ -9,7 +9,7 @@ namespace Actors.Meetings;
 internal sealed partial class MeetingGrain(
     [PersistentState(MeetingState.Name)] IPersistentState<MeetingState> state,
     ConferenceManager conferences,
-    ConferenceMonitor monitor,
+    ConferenceWatch watch,
     HostAccounts hosts,
     InvitationOutbox outbox,
     PushReminders pushReminders,
@@ -17,7 +17,6 @@ internal sealed partial class MeetingGrain(
     RecordingRemover recordings,
     MeetingExpiry expiry,
     MeetingSecrets secrets,
-    MeetingInstruments instruments,
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,
     TimeProvider time,
@@ -27,24 +26,7 @@ internal sealed partial class MeetingGrain(
     /// <summary>The state as last stored. Interleaved calls read it, so they never see a write in progress.</summary>
     private MeetingState _saved = new();
 
-    /// <summary>The latest participant counts, or null if this activation has not received any.</summary>
-    private MeetingPresence? _presence;
-
-    /// <summary>When this activation last saw the conference running. The timer stores it a moment later.</summary>
-    private DateTimeOffset? _lastSeenRunning;
-
-    private IGrainTimer? _presenceWriteTimer;
-
-    /// <summary>Since when BigBlueButton has not responded for this meeting, or null.</summary>
-    private DateTimeOffset? _outageStart;
-
-    /// <summary>The value of <see cref="_outageStart"/> that the open lobby pages last received.</summary>
-    private DateTimeOffset? _pushedOutageStart;
-
-    private long? _outageCheckTimestamp;
-
-    /// <summary>The open lobby pages.</summary>
-    private readonly Watchers _watchers = new(time, logger);
+    private IGrainTimer? _observationTimer;
 
     /// <summary>Fires daily for as long as anything is stored.</summary>
     private const string ExpiryReminderName = "expiry";
@@ -57,12 +39,6 @@ internal sealed partial class MeetingGrain(
 
     private static readonly TimeSpan s_expiryCheckInterval = TimeSpan.FromDays(1);
 
-    /// <summary>How old the participant counts can be before they are reloaded.</summary>
-    private static readonly TimeSpan s_presenceMaxAge = TimeSpan.FromMinutes(1);
-
-    /// <summary>Keeps a full lobby from calling the server's grain for every request.</summary>
-    private static readonly TimeSpan s_outageCheckInterval = TimeSpan.FromSeconds(1);
-
     /// <summary>An erasure also covers recordings that a fast BigBlueButton clock dated in the future.</summary>
     private static readonly TimeSpan s_maxBbbClockSkew = TimeSpan.FromHours(12);
 
@@ -72,15 +48,7 @@ internal sealed partial class MeetingGrain(
 
     private TimeZoneInfo Zone => organisation.Value.Zone;
 
-    private bool IsRunning => _presence is { Running: true };
-
-    private MeetingPresence CurrentPresence =>
-        (_presence ?? MeetingPresence.Empty(time.GetUtcNow())) with
-        {
-            UnavailableSince = _outageStart,
-        };
-
-    private DateTimeOffset? LastTimeRunning => _lastSeenRunning ?? _saved.Meeting?.LastTimeRunning;
+    private DateTimeOffset? LastTimeRunning => watch.LastSeenRunning ?? _saved.Meeting?.LastTimeRunning;
 
     bool IMayBeEmpty.IsEmpty => _saved.Meeting is null;
 
@@ -132,8 +100,8 @@ internal sealed partial class MeetingGrain(
             return null;
         }
 
-        await RefreshPresenceAsync();
-        await CheckForOutageAsync(meeting);
+        await RefreshPresenceAsync(meeting);
+        await watch.CheckForOutageAsync(meeting);
         return await ToInfoAsync(meeting);
     }
 
@@ -169,7 +137,7 @@ internal sealed partial class MeetingGrain(
                 await pushReminders.DeleteAsync(Id, _saved.Links);
             }
 
-            await StoreAsync(MeetingRules.Reschedule(_saved, move, _presence, time.GetUtcNow()));
+            await StoreAsync(MeetingRules.Reschedule(_saved, move, watch.Presence, time.GetUtcNow()));
         }
 
         await FinishReschedulingAsync();
@@ -214,7 +182,7 @@ internal sealed partial class MeetingGrain(
         var status = await conferences.EndAsync(Id, meeting);
 
         // An unreachable BigBlueButton server matters only if it has people to disconnect.
-        return IsRunning ? status : MeetingStatus.Done;
+        return watch.IsRunning ? status : MeetingStatus.Done;
     }
 
     public async Task<LinkOutcome> AddLinkAsync(AddLink command)
@@ -428,9 +396,9 @@ internal sealed partial class MeetingGrain(
             return null;
         }
 
-        await RefreshPresenceAsync();
-        await CheckForOutageAsync(meeting);
-        return CurrentPresence;
+        await RefreshPresenceAsync(meeting);
+        await watch.CheckForOutageAsync(meeting);
+        return watch.Current;
     }
 
     public async Task UpdatePresenceAsync(string server, MeetingPresence presence)
@@ -438,9 +406,7 @@ internal sealed partial class MeetingGrain(
         if (_saved.Meeting is { } meeting && meeting.Server == server)
         {
             SetPresence(presence);
-
-            await NotifyWatchersAsync();
-            await monitor.PublishAsync(Id, meeting, presence);
+            await watch.PublishAsync(Id, meeting, presence);
         }
     }
 
@@ -458,8 +424,7 @@ internal sealed partial class MeetingGrain(
         return true;
     }
 
-    public Task<ImmutableArray<AttendanceEntry>> GetAttendanceAsync() =>
-        Task.FromResult(AttendanceLog.AsOf(_saved.GetAttendance(), time.GetUtcNow(), monitor.MaxObservationGap));
+    public Task<ImmutableArray<AttendanceEntry>> GetAttendanceAsync() => Task.FromResult(watch.GetAttendance(_saved));
 
     public async Task EraseLinkAsync(Guid recordId)
     {
@@ -545,27 +510,17 @@ internal sealed partial class MeetingGrain(
 
     public async Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId)
     {
-        if (await GetPresenceAsync() is { } presence)
+        if (await GetPresenceAsync() is not null)
         {
-            // A server that is down reports nothing, so the regular renewal of a subscription announces its outage.
-            if (_outageStart != _pushedOutageStart)
-            {
-                await NotifyWatchersAsync();
-            }
-
-            _watchers.Add(subscription);
-            if (knownActivationId != _watchers.ActivationId)
-            {
-                await subscription.SendAsync(new PresencePush(presence));
-            }
+            await watch.AddPageAsync(subscription, knownActivationId);
         }
 
-        return _watchers.ActivationId;
+        return watch.ActivationId;
     }
 
     public Task UnwatchAsync(PageSubscription subscription)
     {
-        _watchers.Remove(subscription);
+        watch.RemovePage(subscription);
         return Task.CompletedTask;
     }
 
@@ -604,14 +559,14 @@ internal sealed partial class MeetingGrain(
     /// <summary>BigBlueButton keeps a conference's parameters until it ends, even if it is empty.</summary>
     private async Task<bool> TryEndEmptyConferenceAsync(StoredMeeting meeting)
     {
-        await RefreshPresenceAsync();
-        if (_presence is null)
+        await RefreshPresenceAsync(meeting);
+        if (watch.Presence is null)
         {
             await GrainFactory.GetBbbServerGrain(meeting.Server).ForcePollAsync();
-            await RefreshPresenceAsync();
+            await RefreshPresenceAsync(meeting);
         }
 
-        return _presence is { Running: false } && await conferences.EndAsync(Id, meeting) is MeetingStatus.Done;
+        return watch.Presence is { Running: false } && await conferences.EndAsync(Id, meeting) is MeetingStatus.Done;
     }
 
     private async Task FinishReschedulingAsync()
@@ -620,7 +575,7 @@ internal sealed partial class MeetingGrain(
         {
             await indexer.UpdateMeetingListAsync(Id, _saved);
             await indexer.UpdateRecordIndexAsync(Id, _saved);
-            await NotifyWatchersAsync();
+            await watch.NotifyPagesAsync();
             if (meeting.Closed is null)
             {
                 await SchedulePushRemindersAsync(meeting, _saved.Links);
@@ -637,7 +592,7 @@ internal sealed partial class MeetingGrain(
         if (_saved.Meeting is { Closed: null })
         {
             await this.RegisterRetryReminderAsync(NotifyReminderName);
-            await StoreAsync(MeetingRules.Close(_saved, cancel, _presence, Zone, time.GetUtcNow()));
+            await StoreAsync(MeetingRules.Close(_saved, cancel, watch.Presence, Zone, time.GetUtcNow()));
         }
 
         await FinishClosingAsync();
@@ -646,7 +601,7 @@ internal sealed partial class MeetingGrain(
     private async Task FinishClosingAsync()
     {
         await indexer.UpdateMeetingListAsync(Id, _saved);
-        await NotifyWatchersAsync();
+        await watch.NotifyPagesAsync();
         await SendPendingEmailsAsync();
         await this.UnregisterReminderIfExistsAsync(NotifyReminderName);
     }
@@ -756,20 +711,20 @@ internal sealed partial class MeetingGrain(
     /// <summary>Returns why a participant cannot join at this time, or null.</summary>
     private async Task<JoinOutcome?> RejectIfNotOpenAsync(StoredMeeting meeting, MeetingRole role, LinkDefinition? link)
     {
-        var rejection = JoinRules.RejectIfOutsideJoinWindow(meeting, role, link, IsRunning, time.GetUtcNow());
+        var rejection = JoinRules.RejectIfOutsideJoinWindow(meeting, role, link, watch.IsRunning, time.GetUtcNow());
         if (rejection is not null || !meeting.Content.WaitsForAgent || role is MeetingRole.Agent)
         {
             return rejection;
         }
 
-        await RefreshPresenceAsync();
-        if (_presence is { Moderators: > 0 })
+        await RefreshPresenceAsync(meeting);
+        if (watch.Presence is { Moderators: > 0 })
         {
             return null;
         }
 
-        await CheckForOutageAsync(meeting);
-        return new JoinOutcome(MeetingStatus.WaitingForAgent, At: _outageStart);
+        await watch.CheckForOutageAsync(meeting);
+        return new JoinOutcome(MeetingStatus.WaitingForAgent, At: watch.OutageStart);
     }
 
     /// <summary>Ensures that the conference exists, and returns the join URL for an authorized participant.</summary>
@@ -779,8 +734,7 @@ internal sealed partial class MeetingGrain(
     /// </param>
     private async Task<JoinOutcome> AdmitAsync(StoredMeeting meeting, JoinMeeting command, StoredLink? usedLink)
     {
-        var outcome = await conferences.FindOrCreateAsync(Id, meeting, IsRunning);
-        instruments.Joins.Increment(outcome.Status.ToString());
+        var outcome = await conferences.PrepareJoinAsync(Id, meeting, watch.IsRunning);
         if (outcome is not { Status: MeetingStatus.Done, Conference: { } conference })
         {
             return new(outcome.Status, Problem: outcome.Problem);
@@ -801,86 +755,50 @@ internal sealed partial class MeetingGrain(
     }
 
     /// <summary>Reloads the participant counts if they are missing or stale.</summary>
-    private async Task RefreshPresenceAsync()
+    private async Task RefreshPresenceAsync(StoredMeeting meeting)
     {
-        var isFresh = _presence is { } cached && (time.GetUtcNow() - cached.At).Duration() < s_presenceMaxAge;
-        if (isFresh || _saved.Meeting is not { Server.Length: > 0 } meeting)
+        if (await watch.FindNewerPresenceAsync(Id, meeting) is { } presence)
         {
-            return;
-        }
-
-        var seen = await monitor.TryGetPresenceAsync(Id, meeting.Server);
-        if (seen is not null && (_presence is null || seen.At > _presence.At))
-        {
-            SetPresence(seen);
-        }
-    }
-
-    private async Task CheckForOutageAsync(StoredMeeting meeting)
-    {
-        var isFresh = _outageCheckTimestamp is { } last && time.GetElapsedTime(last) < s_outageCheckInterval;
-        if (!isFresh && meeting.Server.Length > 0)
-        {
-            _outageStart = await monitor.FindOutageStartAsync(meeting);
-            _outageCheckTimestamp = time.GetTimestamp();
+            SetPresence(presence);
         }
     }
 
     /// <remarks>Interleaved calls must not write, so a timer stores the change in a turn of its own.</remarks>
     private void SetPresence(MeetingPresence presence)
     {
-        var wasRunning = IsRunning;
-        _presence = presence;
-        if (presence.Running)
+        var hasEnded = watch.IsRunning && !presence.Running;
+        watch.SetPresence(presence);
+        if (hasEnded)
         {
-            _lastSeenRunning = presence.At;
-        }
-        else if (wasRunning)
-        {
-            // The conference has ended, so the next join must create a new one.
             conferences.ForgetConfirmation();
         }
 
-        if (presence.Running || wasRunning || _saved.GetAttendance().Any(entry => entry.IsPresent))
+        if (presence.Running || hasEnded || _saved.GetAttendance().Any(entry => entry.IsPresent))
         {
-            _presenceWriteTimer ??= this.RegisterGrainTimer(
-                StorePresenceAsync,
+            _observationTimer ??= this.RegisterGrainTimer(
+                StoreObservationsAsync,
                 TimeSpan.Zero,
                 Timeout.InfiniteTimeSpan
             );
         }
     }
 
-    private async Task StorePresenceAsync()
+    private async Task StoreObservationsAsync()
     {
-        _presenceWriteTimer?.Dispose();
-        _presenceWriteTimer = null;
-        if (_saved.Meeting is not { } meeting || _presence is not { } presence)
+        _observationTimer?.Dispose();
+        _observationTimer = null;
+        var next = await watch.ApplyToAsync(Id, _saved);
+        if (!ReferenceEquals(next, _saved))
         {
-            return;
-        }
-
-        var known = _saved.GetAttendance();
-        var attendance = await monitor.ObserveAttendanceAsync(Id, _saved, presence);
-        if (LastTimeRunning != meeting.LastTimeRunning || !attendance.SequenceEqual(known))
-        {
-            await indexer.AddAttendeesAsync(Id, attendance.Skip(known.Length));
-            var seen = meeting with { LastTimeRunning = LastTimeRunning };
-            await StoreAsync(_saved with { Meeting = seen, Attendance = [.. attendance] });
+            await indexer.AddAttendeesAsync(Id, next.GetAttendance().Skip(_saved.GetAttendance().Length));
+            await StoreAsync(next);
         }
     }
 
     private void ForgetConference()
     {
         conferences.ForgetConfirmation();
-        _presence = null;
-        _lastSeenRunning = null;
-    }
-
-    private Task NotifyWatchersAsync()
-    {
-        _pushedOutageStart = _outageStart;
-        return _watchers.NotifyAsync(new PresencePush(CurrentPresence));
+        watch.Forget();
     }
 
     /// <summary>Deletes what has expired, and completes the steps that a crash may have interrupted.</summary>
@@ -910,9 +828,9 @@ internal sealed partial class MeetingGrain(
             meeting.Content,
             meeting.Created,
             meeting.Updated,
-            IsRunning,
+            watch.IsRunning,
             LastTimeRunning,
-            _presence?.Participants ?? 0,
+            watch.Presence?.Participants ?? 0,
             await Keys.DeriveJoinKeyAsync(MeetingRole.User),
             await Keys.DeriveJoinKeyAsync(MeetingRole.Agent),
             meeting.CreateAnswer,
@@ -925,7 +843,7 @@ internal sealed partial class MeetingGrain(
             _saved.HasInvitees() || await hosts.HasAnyEndedAsync(_saved.Links, meeting.Closed),
             meeting.IsAdjourned,
             meeting.FormerNames,
-            _outageStart
+            watch.OutageStart
         );
 
     [LoggerMessage(

@@ -36,9 +36,10 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddHostedService<ServerWatch>()
             .AddHostedService<ConferenceEndPoller>();
 
-        // The collaborators of MeetingGrain. Each activation has its own scope, and so its own ConferenceManager.
+        // The collaborators of MeetingGrain. Each activation has its own scope, and so its own scoped ones.
         services
             .AddScoped<ConferenceManager>()
+            .AddScoped<ConferenceWatch>()
             .AddSingleton<ConferenceMonitor>()
             .AddSingleton<BbbApiProvider>()
             .AddSingleton<BbbServerSelector>()

@@ -10,6 +10,7 @@ internal sealed partial class ConferenceManager(
     MeetingSecrets secrets,
     BbbApiProvider bbb,
     BbbServerProvider servers,
+    MeetingInstruments instruments,
     IGrainFactory grains,
     IOptions<MeetingOptions> options,
     TimeProvider time,
@@ -36,11 +37,19 @@ internal sealed partial class ConferenceManager(
     private string? _lastConferenceCreateTime;
     private long? _gaveUpTimestamp;
 
+    /// <summary>Finds or creates the conference for a participant, and counts the join.</summary>
+    public async Task<ConferenceOutcome> PrepareJoinAsync(Guid meetingId, StoredMeeting meeting, bool isRunning)
+    {
+        var outcome = await FindOrCreateAsync(meetingId, meeting, isRunning);
+        instruments.Joins.Increment(outcome.Status.ToString());
+        return outcome;
+    }
+
     /// <summary>
     /// Finds or creates the conference. If the BigBlueButton server is unreachable, keeps retrying for up to
     /// <see cref="MeetingOptions.RetryTimeout"/>, and may switch to another server in the pool.
     /// </summary>
-    public async Task<ConferenceOutcome> FindOrCreateAsync(Guid meetingId, StoredMeeting meeting, bool isRunning)
+    private async Task<ConferenceOutcome> FindOrCreateAsync(Guid meetingId, StoredMeeting meeting, bool isRunning)
     {
         if (
             _confirmed is { } known
