@@ -136,7 +136,7 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("erase"), Idempotent]
     Task EraseAsync(Guid recordId);
 
-    /// <summary>Deletes the meeting if its retention period has ended. Returns whether it no longer exists.</summary>
+    /// <summary>Deletes what has passed its retention period. Returns whether the meeting no longer exists.</summary>
     [Alias("delete-if-expired"), Idempotent]
     Task<bool> DeleteIfExpiredAsync();
 }

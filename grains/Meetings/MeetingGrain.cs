@@ -2,20 +2,18 @@ namespace Actors.Meetings;
 
 /// <summary>Owns one meeting: its definition, its personal links, its attendance and its choice of server.</summary>
 /// <remarks>
-/// One write stores a change together with its pending emails, before the caller gets an answer. The lists and the mail
-/// queue follow, and a repeated request or a reminder completes them after a crash; only the participant counts may be
-/// stale. If a write fails or conflicts, the grain deactivates, and the next call starts from what is stored.
+/// A command decides on the next state with pure rules, and passes it to <see cref="CommitAsync"/>. Lists, emails and
+/// pushes then follow from the stored state in <see cref="MeetingReconciler"/>, also after a crash (ADR 181). Joins and
+/// polls only store what was observed. If a write fails or conflicts, the grain deactivates, and the next call starts
+/// from what is stored.
 /// </remarks>
 internal sealed partial class MeetingGrain(
     [PersistentState(MeetingState.Name)] IPersistentState<MeetingState> state,
+    MeetingReconciler reconciler,
+    MeetingEraser eraser,
     ConferenceManager conferences,
     ConferenceWatch watch,
     HostAccounts hosts,
-    InvitationOutbox outbox,
-    PushReminders pushReminders,
-    MeetingIndexer indexer,
-    RecordingRemover recordings,
-    MeetingExpiry expiry,
     MeetingSecrets secrets,
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,
@@ -23,32 +21,19 @@ internal sealed partial class MeetingGrain(
     ILogger<MeetingGrain> logger
 ) : Grain, IMeetingGrain, IRemindable, IMayBeEmpty
 {
+    /// <summary>The meeting's only Orleans reminder. It repeats every minute until its work has succeeded.</summary>
+    internal const string ReminderName = "reconcile";
+
     /// <summary>The state as last stored. Interleaved calls read it, so they never see a write in progress.</summary>
     private MeetingState _saved = new();
 
     private IGrainTimer? _observationTimer;
-
-    /// <summary>Fires daily for as long as anything is stored.</summary>
-    private const string ExpiryReminderName = "expiry";
-
-    /// <summary>Fires when a push reminder is due, or after closing the meeting was interrupted.</summary>
-    private const string NotifyReminderName = "remind";
-
-    /// <summary>Fires after rescheduling the meeting was interrupted.</summary>
-    private const string RescheduleReminderName = "reschedule";
-
-    private static readonly TimeSpan s_expiryCheckInterval = TimeSpan.FromDays(1);
-
-    /// <summary>An erasure also covers recordings that a fast BigBlueButton clock dated in the future.</summary>
-    private static readonly TimeSpan s_maxBbbClockSkew = TimeSpan.FromHours(12);
 
     private Guid Id => Guid.Parse(this.GetId());
 
     private MeetingKeys Keys => new(Id, secrets);
 
     private TimeZoneInfo Zone => organisation.Value.Zone;
-
-    private DateTimeOffset? LastTimeRunning => watch.LastSeenRunning ?? _saved.Meeting?.LastTimeRunning;
 
     bool IMayBeEmpty.IsEmpty => _saved.Meeting is null;
 
@@ -62,7 +47,7 @@ internal sealed partial class MeetingGrain(
     {
         if (_saved.Meeting is { } existing)
         {
-            await indexer.UpdateMeetingListAsync(Id, _saved);
+            await ReconcileAsync();
             return (existing.Original ?? existing.Content).ContentEquals(command.Content)
                 ? new(MeetingStatus.Done, await ToInfoAsync(existing))
                 : new(MeetingStatus.NotUnique);
@@ -82,13 +67,8 @@ internal sealed partial class MeetingGrain(
             return new(outcome.Status, Problem: outcome.Problem);
         }
 
-        // Register the reminder before writing the state, so that a crash cannot leave a meeting that never expires.
-        await this.RegisterOrUpdateReminder(ExpiryReminderName, s_expiryCheckInterval, s_expiryCheckInterval);
-        await indexer.AddRecordsAsync([MeetingRecord.ForMeeting(Id, meeting)]);
         var placed = meeting.MoveTo(server) with { CreateAnswer = outcome.Conference?.CreateResponseValues ?? [] };
-        await StoreAsync(_saved with { Meeting = placed });
-
-        await indexer.UpdateMeetingListAsync(Id, _saved);
+        await CommitAsync(_saved with { Meeting = placed });
         LogCreated(Id, server);
         return new(MeetingStatus.Done, await ToInfoAsync(placed));
     }
@@ -128,19 +108,9 @@ internal sealed partial class MeetingGrain(
             return RescheduleStatus.ConferenceNotEnded;
         }
 
-        if (move.ChangesAnything)
-        {
-            await this.RegisterRetryReminderAsync(RescheduleReminderName);
-            if (move.ChangesStart)
-            {
-                // These notifications name the old time, and their IDs cannot be derived after the write.
-                await pushReminders.DeleteAsync(Id, _saved.Links);
-            }
-
-            await StoreAsync(MeetingRules.Reschedule(_saved, move, watch.Presence, time.GetUtcNow()));
-        }
-
-        await FinishReschedulingAsync();
+        await CommitAsync(
+            move.ChangesAnything ? MeetingRules.Reschedule(_saved, move, watch.Presence, time.GetUtcNow()) : _saved
+        );
         return RescheduleStatus.Done;
     }
 
@@ -153,12 +123,12 @@ internal sealed partial class MeetingGrain(
 
         if (close)
         {
-            await CloseAsync(cancel: false);
+            await CommitAsync(MeetingRules.Close(_saved, cancel: false, watch.Presence, Zone, time.GetUtcNow()));
         }
         else if (_saved.Links.Exists(link => link.UsedBy is not null))
         {
             // A single-use link must not admit its browser to the next conference.
-            await StoreAsync(_saved.WithEachLink(link => link with { UsedBy = null }));
+            await CommitAsync(_saved.WithEachLink(link => link with { UsedBy = null }));
         }
 
         return await conferences.EndAsync(Id, meeting);
@@ -176,9 +146,7 @@ internal sealed partial class MeetingGrain(
             return MeetingStatus.TooLate;
         }
 
-        await CloseAsync(cancel: true);
-
-        await pushReminders.DeleteAsync(Id, _saved.Links);
+        await CommitAsync(MeetingRules.Close(_saved, cancel: true, watch.Presence, Zone, time.GetUtcNow()));
         var status = await conferences.EndAsync(Id, meeting);
 
         // An unreachable BigBlueButton server matters only if it has people to disconnect.
@@ -187,7 +155,7 @@ internal sealed partial class MeetingGrain(
 
     public async Task<LinkOutcome> AddLinkAsync(AddLink command)
     {
-        if (await BeginChangeAsync() is not { } meeting)
+        if (await BeginChangeAsync() is null)
         {
             return new(LinkStatus.UnknownMeeting);
         }
@@ -200,22 +168,14 @@ internal sealed partial class MeetingGrain(
 
         if (_saved.FindActiveLink(command.Content.Id) is { } existing)
         {
-            if (command.Invites && existing.Invited is null)
-            {
-                var invited = existing.Invite(address: null, time.GetUtcNow());
-                await StoreAsync(_saved.WithLink(invited));
-                return await SendPendingEmailAsync(invited);
-            }
-
-            await FinishLinkChangeAsync();
-            return new(LinkStatus.Done, await ToInfoAsync(existing));
+            var isFirstInvitation = command.Invites && existing.Invited is null;
+            var link = isFirstInvitation ? existing.Invite(address: null, time.GetUtcNow()) : existing;
+            await CommitAsync(isFirstInvitation ? _saved.WithLink(link) : _saved);
+            return new(LinkStatus.Done, await ToInfoAsync(link));
         }
 
         var added = LinkRules.Create(_saved, command, await hosts.FindHolderAsync(command), time.GetUtcNow());
-        await SchedulePushRemindersAsync(meeting, [.. _saved.Links, added]);
-        await StoreLinkChangeAsync(LinkRules.Add(_saved, added));
-
-        await FinishLinkChangeAsync();
+        await CommitAsync(await ApplyAsync(LinkRules.Add(_saved, added)));
         return new(LinkStatus.Done, await ToInfoAsync(added));
     }
 
@@ -243,12 +203,9 @@ internal sealed partial class MeetingGrain(
             return obstacle;
         }
 
-        if (assignment.ChangesAnything)
-        {
-            await StoreLinkChangeAsync(assignment.ToChange(time.GetUtcNow()));
-        }
-
-        await FinishLinkChangeAsync();
+        await CommitAsync(
+            assignment.ChangesAnything ? await ApplyAsync(assignment.ToChange(time.GetUtcNow())) : _saved
+        );
         return LinkStatus.Done;
     }
 
@@ -268,15 +225,12 @@ internal sealed partial class MeetingGrain(
                 return new(LinkStatus.UnknownLink);
             }
 
-            // Its cancellation email may still be pending.
-            await FinishLinkChangeAsync();
+            await ReconcileAsync();
             return new(LinkStatus.Done, await ToInfoAsync(alreadyRevoked));
         }
 
         var revoked = notifies ? active.Revoke(time.GetUtcNow()) : active.RevokeSilently(time.GetUtcNow());
-        await StoreLinkChangeAsync(LinkRules.Revoke(_saved, revoked));
-
-        await FinishLinkChangeAsync();
+        await CommitAsync(await ApplyAsync(LinkRules.Revoke(_saved, revoked)));
         return new(LinkStatus.Done, await ToInfoAsync(revoked));
     }
 
@@ -297,13 +251,13 @@ internal sealed partial class MeetingGrain(
             return new(rejection);
         }
 
-        if (!LinkRules.IsRepeatedInvitation(link, time.GetUtcNow()))
-        {
-            link = link.Invite(address, time.GetUtcNow());
-            await StoreAsync(_saved.WithLink(link));
-        }
+        var isRepeated = LinkRules.IsRepeatedInvitation(link, time.GetUtcNow());
+        var invited = isRepeated ? link : link.Invite(address, time.GetUtcNow());
+        await CommitAsync(isRepeated ? _saved : _saved.WithLink(invited));
 
-        return await SendPendingEmailAsync(link);
+        // The reconciler skips an email that cannot be queued, which this request must not report as sent.
+        var isQueued = _saved.FindActiveLink(id) is { HasToNotify: false };
+        return isQueued ? new(LinkStatus.Done, await ToInfoAsync(invited)) : new(LinkStatus.NotInvitable);
     }
 
     public async Task<bool> IsInvitationCurrentAsync(string mailId) =>
@@ -317,7 +271,7 @@ internal sealed partial class MeetingGrain(
             return false;
         }
 
-        await StoreAsync(_saved with { IsInvitationOnly = isInvitationOnly });
+        await CommitAsync(_saved with { IsInvitationOnly = isInvitationOnly });
         return true;
     }
 
@@ -339,13 +293,8 @@ internal sealed partial class MeetingGrain(
 
     public async Task UpdateListAsync()
     {
-        if (await BeginChangeAsync() is null)
-        {
-            await indexer.RemoveRowsAsync(Id);
-            return;
-        }
-
-        await indexer.UpdateMeetingListAsync(Id, _saved);
+        await BeginChangeAsync();
+        await ReconcileAsync();
     }
 
     public async Task<JoinOutcome> JoinAsync(JoinMeeting command)
@@ -428,69 +377,52 @@ internal sealed partial class MeetingGrain(
 
     public async Task EraseLinkAsync(Guid recordId)
     {
-        if (_saved.Meeting is { } meeting && ParticipantErasure.Find(Id, _saved, recordId) is { } erasure)
+        if (_saved.Meeting is not { } meeting || ParticipantErasure.Find(Id, _saved, recordId) is not { } erasure)
         {
-            if (erasure.CoversRecordings)
-            {
-                await recordings.QueueDeletionAsync(Id, meeting, LastTimeRunning, time.GetUtcNow(), isErasure: true);
-            }
-
-            if (erasure.Link is { Content.Role: MeetingRole.User })
-            {
-                await ReplaceWaitingHostInvitationsAsync();
-            }
-
-            if (erasure.Link is { } link)
-            {
-                await pushReminders.DeleteAsync(Id, [link]);
-            }
-
-            await StoreAsync(await erasure.ApplyAsync(_saved, Keys, options.Value.MaxLinks));
+            await ReconcileAsync();
+            return;
         }
 
-        await SendPendingEmailsAsync();
-        await indexer.UpdateAppointmentAsync(Id, _saved);
-        await indexer.UpdateRecordIndexAsync(Id, _saved);
+        if (erasure.Link is { Content.Role: MeetingRole.User })
+        {
+            // Do not reconcile yet, because the new emails would name the guest again.
+            var (replaced, mailIds) = await eraser.ReplaceHostEmailsAsync(Id, _saved);
+            await StoreAsync(replaced);
+            await eraser.EraseEmailsAsync(mailIds);
+        }
+
+        await eraser.EraseParticipantAsync(Id, meeting, erasure);
+        await CommitAsync(await erasure.ApplyAsync(_saved, Keys, options.Value.MaxLinks));
     }
 
     public async Task EraseAsync(Guid recordId)
     {
-        if (_saved.Meeting is { } meeting && MeetingRecord.GetId(Id, MeetingRecord.NoLink, meeting.Created) == recordId)
+        if (
+            _saved.Meeting is not { } meeting
+            || MeetingRecord.GetId(Id, MeetingRecord.NoLink, meeting.Created) != recordId
+        )
         {
-            // Ignore the result, because an unreachable BigBlueButton server must not delay an erasure.
-            await conferences.EndAsync(Id, meeting);
-            await pushReminders.DeleteAsync(Id, _saved.Links);
-            var startedBefore = time.GetUtcNow() + s_maxBbbClockSkew;
-            await recordings.QueueDeletionAsync(Id, meeting, LastTimeRunning, startedBefore, isErasure: true);
-
-            await StoreAsync(new MeetingState { ErasedAt = time.GetUtcNow() });
-            ForgetConference();
+            await ReconcileAsync();
+            return;
         }
 
-        if (_saved.Meeting is null)
-        {
-            await indexer.RemoveRowsAsync(Id);
-        }
-        else
-        {
-            await indexer.UpdateRecordIndexAsync(Id, _saved);
-        }
+        // Ignore the result, because an unreachable BigBlueButton server must not delay an erasure.
+        await conferences.EndAsync(Id, meeting);
+        await StoreObservationsAsync();
+        await CommitAsync(await eraser.EraseMeetingAsync(Id, _saved));
+        ForgetConference();
     }
 
     public async Task<bool> DeleteIfExpiredAsync()
     {
-        if (_saved.Meeting is { } meeting)
+        await StoreObservationsAsync();
+        if (await eraser.ExpireAsync(Id, _saved) is { } kept)
         {
-            if (!await expiry.HasExpiredAsync(meeting, LastTimeRunning))
-            {
-                return false;
-            }
-
-            await recordings.QueueDeletionAsync(Id, meeting, LastTimeRunning, time.GetUtcNow(), isErasure: false);
+            await CommitAsync(kept);
+            return _saved.Meeting is null;
         }
 
-        var keepsErasureTime = await expiry.KeepsErasureTimeAsync(_saved);
-        if (state.RecordExists && !keepsErasureTime)
+        if (state.RecordExists)
         {
             await this.ClearIfStoredAsync(state);
             _saved = new MeetingState();
@@ -498,13 +430,7 @@ internal sealed partial class MeetingGrain(
             LogExpired(Id);
         }
 
-        await indexer.RemoveRowsAsync(Id);
-        await this.UnregisterReminderIfExistsAsync(NotifyReminderName);
-        if (!keepsErasureTime)
-        {
-            await this.UnregisterReminderIfExistsAsync(ExpiryReminderName);
-        }
-
+        await ReconcileAsync();
         return true;
     }
 
@@ -524,19 +450,61 @@ internal sealed partial class MeetingGrain(
         return Task.CompletedTask;
     }
 
-    public Task ReceiveReminder(string reminderName, TickStatus status) =>
-        reminderName switch
+    public async Task ReceiveReminder(string reminderName, TickStatus status)
+    {
+        // Applying the retention periods ends by reconciling, as every command does.
+        await DeleteIfExpiredAsync();
+        if (reminderName != ReminderName)
         {
-            NotifyReminderName when _saved.Meeting is { Closed: not null } => FinishClosingAsync(),
-            NotifyReminderName => SendDuePushRemindersAsync(),
-            RescheduleReminderName => FinishReschedulingAsync(),
-            _ => RunDailyCheckAsync(),
-        };
+            // Version 2.2 registered up to three reminders, which the one above now replaces.
+            await this.UnregisterReminderIfExistsAsync(reminderName);
+        }
+    }
+
+    /// <summary>Stores a command's decision, and brings everything else in line with it.</summary>
+    /// <param name="next">
+    /// The next state. A command that changes nothing passes the stored one, because it may be the retry of a request
+    /// that was interrupted after its write.
+    /// </param>
+    private async Task CommitAsync(MeetingState next)
+    {
+        if (!ReferenceEquals(next, _saved))
+        {
+            // Register the reminder first, so that no crash can leave a stored change without its effects.
+            await this.RegisterRetryReminderAsync(ReminderName);
+            await StoreAsync(next);
+        }
+
+        await ReconcileAsync();
+    }
+
+    /// <summary>Carries out what follows from the stored state, and sets the reminder to the next due work.</summary>
+    private async Task ReconcileAsync()
+    {
+        await watch.NotifyPagesAsync();
+        await StoreAsync(await reconciler.ReconcileAsync(Id, _saved));
+        if (reconciler.GetNextDueTime(_saved) is { } due)
+        {
+            var delay = due - time.GetUtcNow();
+            await this.RegisterOrUpdateReminder(
+                ReminderName,
+                delay > TimeSpan.Zero ? delay : TimeSpan.Zero,
+                ReminderExtensions.RetryInterval
+            );
+        }
+        else
+        {
+            await this.UnregisterReminderIfExistsAsync(ReminderName);
+        }
+    }
 
     private async Task StoreAsync(MeetingState next)
     {
-        await this.StoreAsync(state, next);
-        _saved = next;
+        if (!ReferenceEquals(next, _saved))
+        {
+            await this.StoreAsync(state, next);
+            _saved = next;
+        }
     }
 
     /// <summary>
@@ -549,8 +517,7 @@ internal sealed partial class MeetingGrain(
         var links = await hosts.RevokeIfLeftAsync(_saved.Links);
         if (!links.SequenceEqual(_saved.Links))
         {
-            await StoreAsync(_saved with { Links = links });
-            await indexer.UpdateAppointmentAsync(Id, _saved);
+            await CommitAsync(_saved with { Links = links });
         }
 
         return _saved.Meeting;
@@ -569,143 +536,17 @@ internal sealed partial class MeetingGrain(
         return watch.Presence is { Running: false } && await conferences.EndAsync(Id, meeting) is MeetingStatus.Done;
     }
 
-    private async Task FinishReschedulingAsync()
-    {
-        if (_saved.Meeting is { } meeting)
-        {
-            await indexer.UpdateMeetingListAsync(Id, _saved);
-            await indexer.UpdateRecordIndexAsync(Id, _saved);
-            await watch.NotifyPagesAsync();
-            if (meeting.Closed is null)
-            {
-                await SchedulePushRemindersAsync(meeting, _saved.Links);
-            }
-
-            await SendPendingEmailsAsync();
-        }
-
-        await this.UnregisterReminderIfExistsAsync(RescheduleReminderName);
-    }
-
-    private async Task CloseAsync(bool cancel)
-    {
-        if (_saved.Meeting is { Closed: null })
-        {
-            await this.RegisterRetryReminderAsync(NotifyReminderName);
-            await StoreAsync(MeetingRules.Close(_saved, cancel, watch.Presence, Zone, time.GetUtcNow()));
-        }
-
-        await FinishClosingAsync();
-    }
-
-    private async Task FinishClosingAsync()
-    {
-        await indexer.UpdateMeetingListAsync(Id, _saved);
-        await watch.NotifyPagesAsync();
-        await SendPendingEmailsAsync();
-        await this.UnregisterReminderIfExistsAsync(NotifyReminderName);
-    }
-
-    private async Task StoreLinkChangeAsync(LinkChange change)
+    /// <summary>Returns the state after a change to the links.</summary>
+    private async Task<MeetingState> ApplyAsync(LinkChange change)
     {
         var dropped = change.FindLinkToDrop(_saved, options.Value.MaxLinks);
         if (dropped is not null)
         {
             // The dropped link may hold the only record that its cancellation has not been queued yet.
-            await SendPendingEmailsAsync();
+            await ReconcileAsync();
         }
 
-        if (change.Added is { } added)
-        {
-            await indexer.AddRecordsAsync([MeetingRecord.ForLink(Id, added)]);
-        }
-
-        await StoreAsync(change.ApplyTo(_saved, dropped, Zone, time.GetUtcNow()));
-        if (dropped is not null)
-        {
-            await indexer.UpdateRecordIndexAsync(Id, _saved);
-        }
-    }
-
-    private async Task FinishLinkChangeAsync()
-    {
-        await indexer.UpdateAppointmentAsync(Id, _saved);
-        await SendPendingEmailsAsync();
-    }
-
-    /// <summary>Queues the link's pending email, if any. Unlike in a batch, a failure reaches the caller.</summary>
-    private async Task<LinkOutcome> SendPendingEmailAsync(StoredLink link)
-    {
-        if (link.HasToNotify)
-        {
-            await outbox.QueueAsync(Id, _saved, link);
-            await StoreAsync(_saved.WithLink(link.MarkMailed()));
-        }
-
-        return new(LinkStatus.Done, await ToInfoAsync(link));
-    }
-
-    /// <summary>Queues all pending emails, and records that in one write however many links there are.</summary>
-    private async Task SendPendingEmailsAsync()
-    {
-        var queued = await outbox.QueuePendingAsync(Id, _saved);
-        if (queued.Count > 0)
-        {
-            await StoreAsync(_saved.WithEachLink(link => queued.Contains(link.Number) ? link.MarkMailed() : link));
-        }
-    }
-
-    /// <summary>Takes back the hosts' waiting emails, which name guests, and makes new ones pending.</summary>
-    private async Task ReplaceWaitingHostInvitationsAsync()
-    {
-        foreach (var host in _saved.Links.Where(link => link.Content.Role is MeetingRole.Agent))
-        {
-            var emails = await outbox.FindWaitingInvitationsAsync(Id, host);
-            if (emails.Ids.Count > 0 && (host.Revoked is null || emails.IncludesCancellation))
-            {
-                await StoreAsync(_saved.WithLink(host.ReplaceInvitation(isFirst: emails.IncludesFirst)));
-            }
-
-            await outbox.EraseAsync(emails);
-        }
-    }
-
-    /// <remarks>Call it before storing a new link. Otherwise a crash could leave the link without a reminder.</remarks>
-    private async Task SchedulePushRemindersAsync(StoredMeeting meeting, List<StoredLink> links)
-    {
-        if (!PushReminders.HasRecipients(links))
-        {
-            return;
-        }
-
-        var now = time.GetUtcNow();
-        if (links.Min(link => pushReminders.GetDueTime(meeting, link, now)) is { } due)
-        {
-            var delay = due > now ? due - now : TimeSpan.Zero;
-            await this.RegisterOrUpdateReminder(NotifyReminderName, delay, ReminderExtensions.RetryInterval);
-        }
-        else
-        {
-            await this.UnregisterReminderIfExistsAsync(NotifyReminderName);
-        }
-    }
-
-    private async Task SendDuePushRemindersAsync()
-    {
-        if (_saved.Meeting is not { } meeting || !PushReminders.HasRecipients(_saved.Links))
-        {
-            await this.UnregisterReminderIfExistsAsync(NotifyReminderName);
-            return;
-        }
-
-        var now = time.GetUtcNow();
-        foreach (var link in _saved.Links.Where(link => pushReminders.GetDueTime(meeting, link, now) <= now))
-        {
-            await pushReminders.SendOrSkipAsync(Id, meeting, link, now);
-            await StoreAsync(_saved.WithLink(link with { IsReminded = true }));
-        }
-
-        await SchedulePushRemindersAsync(meeting, _saved.Links);
+        return change.ApplyTo(_saved, dropped, Zone, time.GetUtcNow());
     }
 
     /// <summary>Returns why a participant cannot join at this time, or null.</summary>
@@ -783,41 +624,25 @@ internal sealed partial class MeetingGrain(
         }
     }
 
+    /// <summary>Stores the observations that wait for the timer. Call it before deciding by the last use.</summary>
     private async Task StoreObservationsAsync()
     {
-        _observationTimer?.Dispose();
+        if (_observationTimer is null)
+        {
+            return;
+        }
+
+        _observationTimer.Dispose();
         _observationTimer = null;
         var next = await watch.ApplyToAsync(Id, _saved);
-        if (!ReferenceEquals(next, _saved))
-        {
-            await indexer.AddAttendeesAsync(Id, next.GetAttendance().Skip(_saved.GetAttendance().Length));
-            await StoreAsync(next);
-        }
+        await reconciler.IndexArrivalsAsync(Id, _saved, next);
+        await StoreAsync(next);
     }
 
     private void ForgetConference()
     {
         conferences.ForgetConfirmation();
         watch.Forget();
-    }
-
-    /// <summary>Deletes what has expired, and completes the steps that a crash may have interrupted.</summary>
-    private async Task RunDailyCheckAsync()
-    {
-        if (await DeleteIfExpiredAsync() || _saved.Meeting is not { } meeting)
-        {
-            return;
-        }
-
-        await SendPendingEmailsAsync();
-        await indexer.UpdateMeetingListAsync(Id, _saved);
-        if (await expiry.FindRecordingCutoffAsync(meeting, _saved.GetAttendance()) is { } cutoff)
-        {
-            await recordings.QueueDeletionAsync(Id, meeting, LastTimeRunning, cutoff, isErasure: false);
-            await StoreAsync(MeetingRules.ExpireRecordingsAndAttendance(_saved, cutoff));
-        }
-
-        await indexer.UpdateRecordIndexAsync(Id, _saved);
     }
 
     private async Task<LinkInfo> ToInfoAsync(StoredLink link) => link.ToInfo(await Keys.DeriveLinkKeyAsync(link));
@@ -829,7 +654,7 @@ internal sealed partial class MeetingGrain(
             meeting.Created,
             meeting.Updated,
             watch.IsRunning,
-            LastTimeRunning,
+            watch.LastSeenRunning ?? meeting.LastTimeRunning,
             watch.Presence?.Participants ?? 0,
             await Keys.DeriveJoinKeyAsync(MeetingRole.User),
             await Keys.DeriveJoinKeyAsync(MeetingRole.Agent),

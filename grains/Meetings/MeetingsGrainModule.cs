@@ -48,6 +48,8 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddSingleton<WaitingInvitations>()
             .AddSingleton<IMailReviewer, InvitationReviewer>()
             .AddSingleton<PushReminders>()
+            .AddSingleton<MeetingReconciler>()
+            .AddSingleton<MeetingEraser>()
             .AddSingleton<MeetingIndexer>()
             .AddSingleton<RecordingRemover>()
             .AddSingleton<MeetingExpiry>();

@@ -13,8 +13,8 @@ internal sealed class InvitationOutbox(
     SkippedItemTracker skipped
 )
 {
-    /// <summary>Queues all pending emails, and returns the numbers of their links. A bad one is skipped.</summary>
-    public async Task<HashSet<int>> QueuePendingAsync(Guid meetingId, MeetingState state)
+    /// <summary>Queues all pending emails, and marks them in the state. A bad one is skipped.</summary>
+    public async Task<MeetingState> QueuePendingAsync(Guid meetingId, MeetingState state)
     {
         var queued = new HashSet<int>();
         foreach (var link in state.Links.Where(link => link.HasToNotify))
@@ -27,11 +27,13 @@ internal sealed class InvitationOutbox(
             });
         }
 
-        return queued;
+        return queued.Count == 0
+            ? state
+            : state.WithEachLink(link => queued.Contains(link.Number) ? link.MarkMailed() : link);
     }
 
     /// <summary>Queues a link's pending invitation or cancellation.</summary>
-    public async Task QueueAsync(Guid meetingId, MeetingState state, StoredLink link)
+    private async Task QueueAsync(Guid meetingId, MeetingState state, StoredLink link)
     {
         // The earlier emails that are still waiting will be recalled, so this one may be the first to arrive.
         var earlier = await waiting.FindAsync(meetingId, link, link.Sequence);
@@ -64,10 +66,4 @@ internal sealed class InvitationOutbox(
         );
         await invitations.EnqueueAsync(invitation, CancellationToken.None);
     }
-
-    /// <summary>Returns a link's waiting invitations and cancellation.</summary>
-    public Task<WaitingEmails> FindWaitingInvitationsAsync(Guid meetingId, StoredLink link) =>
-        waiting.FindAsync(meetingId, link, link.Sequence + 1);
-
-    public Task EraseAsync(WaitingEmails emails) => waiting.EraseAsync(emails);
 }

@@ -10,41 +10,75 @@ internal sealed class PushReminders(
     IGrainFactory grains,
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,
-    OrganisationProvider organisations
+    OrganisationProvider organisations,
+    TimeProvider time
 )
 {
     private const int DefaultDurationMinutes = 60;
 
-    public static bool HasRecipients(IEnumerable<StoredLink> links) => links.Any(link => link.Content.User is not null);
+    /// <summary>How many earlier starts of a meeting are checked for a reminder that still has to be deleted.</summary>
+    private const int MaxEarlierStarts = 10;
 
-    /// <summary>Returns when to send the push reminder to a link's holder, or null if there is none to send.</summary>
-    public DateTimeOffset? GetDueTime(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
+    /// <summary>Deletes the reminders that are no longer true, sends the due ones, and marks those in the state.</summary>
+    public async Task<MeetingState> ReconcileAsync(Guid meetingId, MeetingState state)
+    {
+        await DeleteAsync(meetingId, state.Links, includesCurrent: link => link.Revoked is not null);
+
+        var meeting = state.GetMeeting();
+        var now = time.GetUtcNow();
+        foreach (var link in state.Links.Where(link => GetDueTime(meeting, link, now) <= now))
+        {
+            // A bad reminder is skipped, so that it does not block the others.
+            var item = $"the reminder of link {link.Number} of meeting {new MaskedUuid(meetingId)}";
+            await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, () => SendAsync(meetingId, meeting, link, now));
+            state = state.WithLink(link with { IsReminded = true });
+        }
+
+        return state;
+    }
+
+    /// <summary>Returns when the next reminder is due, or null if there is none to send.</summary>
+    public DateTimeOffset? GetNextDueTime(MeetingState state) =>
+        state.Links.Min(link => GetDueTime(state.GetMeeting(), link, time.GetUtcNow()));
+
+    /// <summary>Deletes all reminders of these links. They contain the meeting's name and the link.</summary>
+    public Task DeleteAsync(Guid meetingId, IEnumerable<StoredLink> links) =>
+        DeleteAsync(meetingId, links, includesCurrent: _ => true);
+
+    /// <summary>Deletes the reminders that name an earlier start, and for some links also the current one.</summary>
+    private async Task DeleteAsync(
+        Guid meetingId,
+        IEnumerable<StoredLink> links,
+        Func<StoredLink, bool> includesCurrent
+    )
+    {
+        var keys = new MeetingKeys(meetingId, secrets);
+        List<string> ids = [];
+        foreach (var link in links.Where(link => link.Content.User is not null))
+        {
+            var lastMove = includesCurrent(link) ? link.Moves : link.Moves - 1;
+            for (var move = Math.Max(0, link.Moves - MaxEarlierStarts); move <= lastMove; move++)
+            {
+                ids.Add(await keys.DerivePushReminderIdAsync(link with { Moves = move }));
+            }
+        }
+
+        if (ids.Count > 0)
+        {
+            await messages.DeleteAsync([.. ids], CancellationToken.None);
+        }
+    }
+
+    private DateTimeOffset? GetDueTime(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
         var isPending = link is { IsReminded: false, Revoked: null, Content.User: not null } && !link.HasExpired(now);
-        if (!isPending || options.Value.RemindBefore <= TimeSpan.Zero)
+        if (!isPending || meeting.Closed is not null || options.Value.RemindBefore <= TimeSpan.Zero)
         {
             return null;
         }
 
         var start = meeting.GetStartTime(organisation.Value.Zone, link);
         return start > now ? start - options.Value.RemindBefore : null;
-    }
-
-    /// <summary>Sends a link's reminder. A bad one is skipped, so that it does not block the others.</summary>
-    public async Task SendOrSkipAsync(Guid meetingId, StoredMeeting meeting, StoredLink link, DateTimeOffset now)
-    {
-        var item = $"the reminder of link {link.Number} of meeting {new MaskedUuid(meetingId)}";
-        await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, () => SendAsync(meetingId, meeting, link, now));
-    }
-
-    /// <summary>Deletes the notifications sent before the meeting. They contain its name and a link.</summary>
-    public async Task DeleteAsync(Guid meetingId, IEnumerable<StoredLink> links)
-    {
-        var keys = new MeetingKeys(meetingId, secrets);
-        var ids = await Task.WhenAll(
-            links.Where(link => link.Content.User is not null).Select(keys.DerivePushReminderIdAsync)
-        );
-        await messages.DeleteAsync([.. ids], CancellationToken.None);
     }
 
     private async Task SendAsync(Guid meetingId, StoredMeeting meeting, StoredLink link, DateTimeOffset now)

@@ -31,8 +31,8 @@ internal sealed class WaitingInvitations(MailStore mails, TimeProvider time)
     }
 
     /// <summary>Deletes emails that name an erased person at once, without waiting for their review.</summary>
-    public Task EraseAsync(WaitingEmails emails) =>
-        mails.EraseAsync(emails.Ids, prefixes: [], time.GetUtcNow(), CancellationToken.None);
+    public Task EraseAsync(IReadOnlyCollection<string> ids) =>
+        mails.EraseAsync(ids, prefixes: [], time.GetUtcNow(), CancellationToken.None);
 }
 
 /// <summary>The rows of the mail queue that wait for one link's holder.</summary>

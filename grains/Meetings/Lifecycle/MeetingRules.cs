@@ -72,6 +72,11 @@ internal static class MeetingRules
     )
     {
         var meeting = state.GetMeeting();
+        if (meeting.Closed is not null)
+        {
+            return state;
+        }
+
         var isHeld = HasGuestAttended(state, presence) && !meeting.IsAdjourned;
         var next = state.WithEachLink(link =>
             link.Revoked is null && (cancel || IsStillAhead(link)) ? link.Revoke(now) : link

@@ -5,7 +5,7 @@ namespace Actors.Meetings;
 /// <summary>Decides what has expired in one meeting, by the periods of <see cref="MeetingRetention"/>.</summary>
 internal sealed class MeetingExpiry(RetentionPeriods retention, IOptions<PublicOptions> organisation)
 {
-    public async Task<bool> HasExpiredAsync(StoredMeeting meeting, DateTimeOffset? lastTimeRunning)
+    public async Task<bool> HasExpiredAsync(StoredMeeting meeting)
     {
         var cutoff = await retention.GetCutoffAsync(MeetingRetention.Meetings, CancellationToken.None);
         if (meeting.Closed is { } closed)
@@ -13,7 +13,7 @@ internal sealed class MeetingExpiry(RetentionPeriods retention, IOptions<PublicO
             return closed <= cutoff;
         }
 
-        var lastUsed = new[] { meeting.Updated, lastTimeRunning }.Max();
+        var lastUsed = new[] { meeting.Updated, meeting.LastTimeRunning }.Max();
         var lastPlanned = new[]
         {
             lastUsed,

@@ -11,7 +11,6 @@ internal sealed class RecordingRemover(
     public async Task QueueDeletionAsync(
         Guid meetingId,
         StoredMeeting meeting,
-        DateTimeOffset? lastTimeRunning,
         DateTimeOffset startedBefore,
         bool isErasure
     )
@@ -20,9 +19,9 @@ internal sealed class RecordingRemover(
 
         // A deletion for a removed server needs an administrator's attention, so queue it only if there is a reason.
         var hosts = meeting.UsedServers.Where(server =>
-            pool.All.ContainsKey(server) || AllowsRecording(meeting.Content)
+            pool.All.ContainsKey(server) || meeting.Content.AllowsRecording()
         );
-        var lastUsed = lastTimeRunning is { } seen && seen > meeting.Updated ? seen : meeting.Updated;
+        var lastUsed = meeting.LastTimeRunning is { } seen && seen > meeting.Updated ? seen : meeting.Updated;
         var lastCovered = lastUsed < startedBefore ? lastUsed : startedBefore;
         var watchUntil = lastCovered + RecordingDeletion.MaxProcessingTime;
         await recordingDeletions.AddAsync(
@@ -32,9 +31,4 @@ internal sealed class RecordingRemover(
             CancellationToken.None
         );
     }
-
-    private static bool AllowsRecording(MeetingDefinition content) =>
-        content.CreateParameters.Any(parameter =>
-            parameter.Name == "record" && string.Equals(parameter.Value, "true", StringComparison.OrdinalIgnoreCase)
-        );
 }

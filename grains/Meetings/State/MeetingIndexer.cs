@@ -1,10 +1,6 @@
 namespace Actors.Meetings;
 
 /// <summary>Keeps the tables through which a meeting is found in step with its grain's state.</summary>
-/// <remarks>
-/// Add records before the state is written and remove them afterwards, so that everything in the state can be found
-/// even after a crash.
-/// </remarks>
 internal sealed class MeetingIndexer(
     MeetingList list,
     AppointmentStore appointments,
@@ -14,25 +10,39 @@ internal sealed class MeetingIndexer(
     IOptions<PublicOptions> organisation
 )
 {
-    /// <summary>
-    /// Updates this meeting's row in <see cref="MeetingList"/>. Call it after saving the grain state.
-    /// </summary>
-    /// <remarks>
-    /// If a crash prevents this update, the row is updated by the caller's retry or by the daily expiry check.
-    /// </remarks>
-    public async Task UpdateMeetingListAsync(Guid meetingId, MeetingState state)
+    /// <summary>Writes the meeting's row in <see cref="MeetingList"/>, its hosts, and the records of its people.</summary>
+    public async Task UpdateAsync(Guid meetingId, MeetingState state)
     {
+        await UpdateRecordsAsync(meetingId, state);
         await list.SaveAsync(meetingId, state.GetMeeting(), organisation.Value.Zone, CancellationToken.None);
         await UpdateAppointmentAsync(meetingId, state);
     }
 
-    /// <summary>Updates only the people in that row. Call it after saving a change to the links.</summary>
-    public async Task UpdateAppointmentAsync(Guid meetingId, MeetingState state)
+    /// <summary>Adds the new attendees who have no personal link, and therefore no record yet.</summary>
+    public async Task AddAttendeesAsync(Guid meetingId, IEnumerable<AttendanceEntry> arrivals)
     {
-        if (state.Meeting is not { } meeting)
+        var added = arrivals
+            .Where(entry => entry.LinkId is null)
+            .Select(entry => MeetingRecord.ForAttendee(meetingId, entry))
+            .ToList();
+        if (added.Count > 0)
         {
-            return;
+            await records.AddAsync(added, CancellationToken.None);
         }
+    }
+
+    public async Task RemoveRowsAsync(Guid meetingId)
+    {
+        await events.RemoveAsync(meetingId, CancellationToken.None);
+        await list.RemoveAsync(meetingId, CancellationToken.None);
+
+        // An interrupted erasure finds the meeting through the index, so its rows are removed last.
+        await records.ReplaceAsync(meetingId, [], CancellationToken.None);
+    }
+
+    private async Task UpdateAppointmentAsync(Guid meetingId, MeetingState state)
+    {
+        var meeting = state.GetMeeting();
 
         // Cancelling revokes all links, but the list still shows whose meeting it was.
         var links = state.Links.Where(link => link.Revoked is null || link.Revoked == meeting.Closed).ToList();
@@ -51,23 +61,7 @@ internal sealed class MeetingIndexer(
         );
     }
 
-    public async Task AddRecordsAsync(IEnumerable<MeetingRecord> added) =>
-        await records.AddAsync(added, CancellationToken.None);
-
-    /// <summary>Adds the new attendees who have no personal link, and therefore no record yet.</summary>
-    public async Task AddAttendeesAsync(Guid meetingId, IEnumerable<AttendanceEntry> arrivals)
-    {
-        var added = arrivals
-            .Where(entry => entry.LinkId is null)
-            .Select(entry => MeetingRecord.ForAttendee(meetingId, entry))
-            .ToList();
-        if (added.Count > 0)
-        {
-            await AddRecordsAsync(added);
-        }
-    }
-
-    public Task UpdateRecordIndexAsync(Guid meetingId, MeetingState state)
+    private Task UpdateRecordsAsync(Guid meetingId, MeetingState state)
     {
         // An attendee has the same record ID as their personal link, and needs a record only without that link.
         var attendees = state.GetAttendance().Select(entry => MeetingRecord.ForAttendee(meetingId, entry));
@@ -76,14 +70,5 @@ internal sealed class MeetingIndexer(
             .Concat(attendees)
             .DistinctBy(record => record.Id);
         return records.ReplaceAsync(meetingId, all, CancellationToken.None);
-    }
-
-    public async Task RemoveRowsAsync(Guid meetingId)
-    {
-        await events.RemoveAsync(meetingId, CancellationToken.None);
-        await list.RemoveAsync(meetingId, CancellationToken.None);
-
-        // An interrupted erasure finds the meeting through the index, so its rows are removed last.
-        await records.ReplaceAsync(meetingId, [], CancellationToken.None);
     }
 }

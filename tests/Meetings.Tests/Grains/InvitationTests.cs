@@ -168,7 +168,7 @@ public sealed class InvitationTests(SharedCluster cluster)
         await Assert.ThrowsAnyAsync<Exception>(() => world.Meeting.RescheduleAsync(new(world.Now.AddDays(7))));
         world.MailFaults.ShouldFailEnqueue = false;
 
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, "reschedule");
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingGrain.ReminderName);
         world.AdvanceSeconds(60);
 
         await world.WaitForQueuedMailAsync();
@@ -221,8 +221,8 @@ public sealed class InvitationTests(SharedCluster cluster)
 
     private static async Task RunDailyReminderAsync(MeetingWorld world)
     {
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminderName);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingGrain.ReminderName);
         world.AdvanceDays(1);
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminderName);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingGrain.ReminderName);
     }
 }

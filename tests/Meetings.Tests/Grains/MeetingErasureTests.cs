@@ -74,8 +74,8 @@ public sealed class MeetingErasureTests(SharedCluster cluster)
         var endless = world.Cluster.Grains.GetMeetingGrain(Guid.NewGuid());
         await endless.CreateAsync(new(content, Origin));
         var reminders = world.Cluster.Services.GetRequiredService<IReminderTable>();
-        var reminder = await reminders.ReadRow(endless.GetGrainId(), MeetingWorld.ExpiryReminderName, Cancellation);
-        await reminders.RemoveRow(endless.GetGrainId(), MeetingWorld.ExpiryReminderName, reminder!.ETag!, Cancellation);
+        var reminder = await reminders.ReadRow(endless.GetGrainId(), MeetingGrain.ReminderName, Cancellation);
+        await reminders.RemoveRow(endless.GetGrainId(), MeetingGrain.ReminderName, reminder!.ETag!, Cancellation);
         await world.Cluster.RestartAsync();
 
         world.AdvanceDays(3 * 365);

@@ -15,7 +15,7 @@ public sealed class MeetingTimeTests(SharedCluster cluster)
         await AdvanceDaysAsync(world, 2);
         Assert.NotNull(await world.Meeting.GetAsync());
 
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminderName);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingGrain.ReminderName);
         world.AdvanceDays(2);
         await MeetingWorld.WaitUntilAsync(async () => await world.Meeting.GetAsync() is null);
         Assert.Equal(MeetingStatus.Unknown, (await world.JoinAsync(link)).Status);
@@ -49,7 +49,7 @@ public sealed class MeetingTimeTests(SharedCluster cluster)
         await Assert.ThrowsAnyAsync<Exception>(() => world.Meeting.EndConferenceAsync(close: true));
         world.MailFaults.ShouldFailEnqueue = false;
 
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, "remind");
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingGrain.ReminderName);
         world.AdvanceSeconds(60);
 
         await world.WaitForQueuedMailAsync();
@@ -118,11 +118,11 @@ public sealed class MeetingTimeTests(SharedCluster cluster)
     {
         for (var i = 0; i < days; i++)
         {
-            await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminderName);
+            await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingGrain.ReminderName);
             world.AdvanceDays(1);
         }
 
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminderName);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingGrain.ReminderName);
     }
 
     /// <summary>Advances by a number of poll intervals and returns how often BigBlueButton was polled.</summary>

@@ -7,9 +7,6 @@ internal sealed class MeetingWorld : IAsyncDisposable
 {
     public const string BbbServerName = "visio";
 
-    /// <summary>The name of the Orleans reminder that deletes an expired meeting.</summary>
-    public const string ExpiryReminderName = "expiry";
-
     /// <summary>
     /// The BigBlueButton poll interval. The value is deliberately unusual, because tests recognize the poll timer by
     /// its due time.
@@ -247,9 +244,6 @@ internal sealed class MeetingWorld : IAsyncDisposable
         {
             await Meeting.EraseAsync(MeetingRecord.GetId(MeetingId, MeetingRecord.NoLink, meeting.Created));
         }
-
-        // An erasure leaves the reminder for push notifications to the daily check.
-        await Meeting.DeleteIfExpiredAsync();
 
         var accounts = Cluster.Services.GetRequiredService<StaffAccountStore>();
         foreach (var id in _accountIds)

@@ -4,8 +4,6 @@ namespace Actors.Meetings.Tests.Grains;
 [Collection(SharedClusterCollection.Name)]
 public sealed class ReminderTests(SharedCluster cluster)
 {
-    private const string ReminderName = "remind";
-
     [Fact]
     public async Task LinkHolder_IsRemindedOnce_FifteenMinutesBeforeTheMeeting()
     {
@@ -99,6 +97,53 @@ public sealed class ReminderTests(SharedCluster cluster)
         Assert.Contains("09:05", reminder.Content.Body, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("expiry")]
+    [InlineData("remind")]
+    [InlineData("reschedule")]
+    public async Task OrleansReminder_OfVersion22_FinishesTheWorkAndIsReplaced(string name)
+    {
+        await using var world = await cluster.CreateWorldAsync();
+        var cancellation = TestContext.Current.CancellationToken;
+        var reminders = world.Cluster.Services.GetRequiredService<IReminderTable>();
+        var grainId = world.Meeting.GetGrainId();
+        world.MailFaults.ShouldFailEnqueue = true;
+        var link = MeetingWorld.CreateLinkContent(email: "marie@example.org");
+        await Assert.ThrowsAnyAsync<Exception>(() => world.AddLinkAsync(link, invites: true));
+        world.MailFaults.ShouldFailEnqueue = false;
+        var row = await reminders.ReadRow(grainId, MeetingGrain.ReminderName, cancellation);
+        await reminders.RemoveRow(grainId, MeetingGrain.ReminderName, row!.ETag!, cancellation);
+        await reminders.UpsertRow(
+            new()
+            {
+                GrainId = grainId,
+                ReminderName = name,
+                StartAt = row.StartAt,
+                Period = row.Period,
+            },
+            cancellation
+        );
+
+        await world.Meeting.AsReference<IRemindable>().ReceiveReminder(name, default);
+
+        Assert.Equal(["PUBLISH 0"], await world.DequeueInvitationMailsAsync());
+        var left = await reminders.ReadRows(grainId, cancellation);
+        Assert.Equal([MeetingGrain.ReminderName], left.Reminders.Select(reminder => reminder.ReminderName));
+    }
+
+    [Fact]
+    public async Task Reminder_OfARevokedLink_IsDeleted()
+    {
+        await using var world = await CreateWorldAsync();
+        world.Advance(TimeSpan.FromMinutes(55));
+        await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { User = GetUserId(world, "marie") });
+        await AdvanceUntilRemindedAsync(world, "marie");
+
+        await world.Meeting.RevokeLinkAsync("marie");
+
+        Assert.Empty(await ListNotificationsAsync(world, "marie"));
+    }
+
     /// <summary>Creates a meeting that starts in an hour.</summary>
     private async Task<MeetingWorld> CreateWorldAsync()
     {
@@ -127,13 +172,13 @@ public sealed class ReminderTests(SharedCluster cluster)
     {
         var reminders = world.Cluster.Services.GetRequiredService<IReminderTable>();
         return MeetingWorld.WaitUntilAsync(async () =>
-            (await reminders.ReadRow(world.Meeting.GetGrainId(), ReminderName))!.StartAt >= due.UtcDateTime
+            (await reminders.ReadRow(world.Meeting.GetGrainId(), MeetingGrain.ReminderName))!.StartAt >= due.UtcDateTime
         );
     }
 
     private static async Task AdvanceAsync(MeetingWorld world, TimeSpan time)
     {
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, ReminderName);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingGrain.ReminderName);
         world.Advance(time);
     }
 

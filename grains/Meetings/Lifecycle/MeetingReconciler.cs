@@ -1,0 +1,48 @@
+namespace Actors.Meetings;
+
+/// <summary>Brings everything that follows from a meeting's stored state in line with that state.</summary>
+/// <remarks>
+/// This is the one place for the side effects of a change (ADR 181). An effect looks only at the state and the time,
+/// never at the command, and must be safe to repeat. If it is due later, <see cref="GetNextDueTime"/> says when.
+/// </remarks>
+internal sealed class MeetingReconciler(
+    MeetingIndexer indexer,
+    InvitationOutbox outbox,
+    PushReminders pushReminders,
+    TimeProvider time
+)
+{
+    /// <summary>The longest time between two runs. Each reminder also applies the retention periods.</summary>
+    private static readonly TimeSpan s_maxInterval = TimeSpan.FromDays(1);
+
+    /// <summary>Returns the state with marks for what was sent, or the same instance if nothing was.</summary>
+    public async Task<MeetingState> ReconcileAsync(Guid meetingId, MeetingState state)
+    {
+        if (state.Meeting is null)
+        {
+            await indexer.RemoveRowsAsync(meetingId);
+            return state;
+        }
+
+        await indexer.UpdateAsync(meetingId, state);
+        state = await pushReminders.ReconcileAsync(meetingId, state);
+        return await outbox.QueuePendingAsync(meetingId, state);
+    }
+
+    /// <summary>Returns when to reconcile again, or null if nothing is stored.</summary>
+    public DateTimeOffset? GetNextDueTime(MeetingState state)
+    {
+        var latest = time.GetUtcNow() + s_maxInterval;
+        if (state.Meeting is null)
+        {
+            return state.ErasedAt is null ? null : latest;
+        }
+
+        DateTimeOffset?[] dueTimes = [latest, pushReminders.GetNextDueTime(state)];
+        return dueTimes.Min();
+    }
+
+    /// <summary>Makes the new attendees findable. It is all that an observation needs, and precedes its write.</summary>
+    public Task IndexArrivalsAsync(Guid meetingId, MeetingState before, MeetingState after) =>
+        indexer.AddAttendeesAsync(meetingId, after.GetAttendance().Skip(before.GetAttendance().Length));
+}

@@ -1,0 +1,87 @@
+namespace Actors.Meetings;
+
+/// <summary>Removes what is kept outside a meeting's state about data that is erased or has expired.</summary>
+/// <remarks>
+/// <see cref="MeetingReconciler"/> cannot do this, because the new state no longer says what there was. Call each
+/// method before the write that removes the data, so that a crash leaves the work to the next attempt.
+/// </remarks>
+internal sealed class MeetingEraser(
+    MeetingExpiry expiry,
+    RecordingRemover recordings,
+    PushReminders pushReminders,
+    WaitingInvitations waiting,
+    TimeProvider time
+)
+{
+    /// <summary>An erasure also covers recordings that a fast BigBlueButton clock dated in the future.</summary>
+    private static readonly TimeSpan s_maxBbbClockSkew = TimeSpan.FromHours(12);
+
+    /// <summary>Returns the state of the erased meeting.</summary>
+    public async Task<MeetingState> EraseMeetingAsync(Guid meetingId, MeetingState state)
+    {
+        var now = time.GetUtcNow();
+        await pushReminders.DeleteAsync(meetingId, state.Links);
+        await recordings.QueueDeletionAsync(meetingId, state.GetMeeting(), now + s_maxBbbClockSkew, isErasure: true);
+        return new MeetingState { ErasedAt = now };
+    }
+
+    /// <summary>Finds the hosts' waiting emails, which name guests, and makes new ones pending in their place.</summary>
+    /// <remarks>Store the returned state before erasing the emails, or a crash would lose an invitation.</remarks>
+    public async Task<(MeetingState State, List<string> MailIds)> ReplaceHostEmailsAsync(
+        Guid meetingId,
+        MeetingState state
+    )
+    {
+        List<string> mailIds = [];
+        foreach (var host in state.Links.Where(link => link.Content.Role is MeetingRole.Agent))
+        {
+            var emails = await waiting.FindAsync(meetingId, host, beforeSequence: host.Sequence + 1);
+            mailIds.AddRange(emails.Ids);
+            if (emails.Ids.Count > 0 && (host.Revoked is null || emails.IncludesCancellation))
+            {
+                state = state.WithLink(host.ReplaceInvitation(isFirst: emails.IncludesFirst));
+            }
+        }
+
+        return (state, mailIds);
+    }
+
+    public Task EraseEmailsAsync(List<string> mailIds) => waiting.EraseAsync(mailIds);
+
+    public async Task EraseParticipantAsync(Guid meetingId, StoredMeeting meeting, ParticipantErasure erasure)
+    {
+        if (erasure.CoversRecordings)
+        {
+            await recordings.QueueDeletionAsync(meetingId, meeting, time.GetUtcNow(), isErasure: true);
+        }
+
+        if (erasure.Link is { } link)
+        {
+            await pushReminders.DeleteAsync(meetingId, [link]);
+        }
+    }
+
+    /// <summary>Returns the state without what has expired, or the same instance if nothing has.</summary>
+    /// <returns>Null if nothing is left to store.</returns>
+    public async Task<MeetingState?> ExpireAsync(Guid meetingId, MeetingState state)
+    {
+        if (state.Meeting is not { } meeting)
+        {
+            return await expiry.KeepsErasureTimeAsync(state) ? state : null;
+        }
+
+        if (await expiry.HasExpiredAsync(meeting))
+        {
+            await recordings.QueueDeletionAsync(meetingId, meeting, time.GetUtcNow(), isErasure: false);
+            return null;
+        }
+
+        if (await expiry.FindRecordingCutoffAsync(meeting, state.GetAttendance()) is { } cutoff)
+        {
+            await recordings.QueueDeletionAsync(meetingId, meeting, cutoff, isErasure: false);
+            return MeetingRules.ExpireRecordingsAndAttendance(state, cutoff);
+        }
+
+        return state;
+    }
+}
