@@ -28,6 +28,7 @@ namespace Actors.Meetings;
 /// If the link ended with its holder's account or role, when that happened or was noticed. Otherwise null.
 /// </param>
 /// <param name="InheritedCalendarId">The ID of an earlier link's calendar event that this one updates, or null.</param>
+/// <param name="Declined">When the guest said that she cannot come to the current start, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored-link")]
 internal sealed record StoredLink(
     int Number,
@@ -50,7 +51,8 @@ internal sealed record StoredLink(
     DateTimeOffset? RenewalUsed = null,
     string? StandsInFor = null,
     DateTimeOffset? HolderLeft = null,
-    string? InheritedCalendarId = null
+    string? InheritedCalendarId = null,
+    DateTimeOffset? Declined = null
 )
 {
     /// <summary>Whether the latest invitation or cancellation still has to be queued.</summary>
