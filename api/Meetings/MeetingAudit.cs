@@ -8,6 +8,10 @@ internal static class MeetingAudit
         Translatable("Viewed meetings"),
         consoleName: "List"
     );
+    public static readonly AuditAction ExportOutcomes = new(
+        "meetings.export_outcomes",
+        Translatable("Exported the outcomes of meetings")
+    );
     public static readonly AuditAction CreateMeeting = new(
         "meetings.create_meeting",
         Translatable("Created a meeting"),

@@ -35,6 +35,7 @@ public sealed class MeetingsApiModule : IApiModule
             .AddSingleton<HostService>()
             .AddSingleton<RecordingService>()
             .AddSingleton<BbbServerService>()
+            .AddHostedService<ServerWatch>()
             .AddSingleton(new ErrorFormatPath(Prefix, new BbbEnvelope()));
         services.AddMeetingsConsole();
         services.AddMeetingsOperations();

@@ -118,8 +118,18 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("attendance"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<AttendanceEntry>> GetAttendanceAsync();
 
+    /// <summary>Notes that a person has the lobby page open. The page repeats this every 15 seconds.</summary>
+    /// <param name="key">The key of the person's link. Any other text stands for a guest with the shared link.</param>
+    /// <remarks>The note is stored just after the call, and only around the meeting's hours.</remarks>
+    [Alias("report-wait"), Idempotent, AlwaysInterleave]
+    Task ReportWaitAsync(string key);
+
+    /// <summary>Returns who waited or could not connect, earliest first.</summary>
+    [Alias("waits"), Idempotent, AlwaysInterleave]
+    Task<ImmutableArray<MeetingWait>> GetWaitsAsync();
+
     /// <summary>
-    /// Deletes a person's link and attendance without sending a cancellation. A request that creates the link again is
+    /// Deletes a person's link, waits and attendance without sending a cancellation. A request that creates the link again is
     /// rejected.
     /// </summary>
     /// <param name="recordId">

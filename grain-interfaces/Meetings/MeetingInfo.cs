@@ -21,6 +21,7 @@ namespace Actors.Meetings;
 /// <param name="IsAdjourned">Whether it was moved after a guest attended, and has not resumed yet.</param>
 /// <param name="FormerNames">Its earlier subjects, which an erasure must remove from the audit log.</param>
 /// <param name="UnavailableSince">Since when no BigBlueButton server has responded for it, or null.</param>
+/// <param name="Outcome">What became of the meeting, or null while it is not over.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.info")]
 public sealed record MeetingInfo(
     Guid Id,
@@ -42,7 +43,8 @@ public sealed record MeetingInfo(
     bool HasInvitees = false,
     bool IsAdjourned = false,
     ImmutableArray<string>? FormerNames = null,
-    DateTimeOffset? UnavailableSince = null
+    DateTimeOffset? UnavailableSince = null,
+    MeetingOutcome? Outcome = null
 )
 {
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>

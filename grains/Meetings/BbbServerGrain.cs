@@ -29,6 +29,7 @@ internal sealed partial class BbbServerGrain(
 
     private readonly MeetingOptions _options = options.Value;
     private readonly List<DateTimeOffset> _conferenceCreationTimes = [];
+    private readonly Reachability _reachability = new(time.GetUtcNow());
 
     /// <summary>
     /// The participant counts that each meeting grain last received. After each poll, counts that differ from these are
@@ -58,7 +59,19 @@ internal sealed partial class BbbServerGrain(
     public Task<BbbServerStatus> GetStatusAsync()
     {
         _conferenceCreationTimes.RemoveAll(at => time.GetUtcNow() - at > s_newConferenceLoadDuration);
-        return Task.FromResult(_status with { Placed = _conferenceCreationTimes.Count });
+        return Task.FromResult(
+            _status with
+            {
+                Placed = _conferenceCreationTimes.Count,
+                ReachableSince = _reachability.GetSince(time.GetUtcNow()),
+            }
+        );
+    }
+
+    public Task KeepWatchingAsync()
+    {
+        _reachability.RecordApiProcess(time.GetUtcNow());
+        return Task.CompletedTask;
     }
 
     public Task<MeetingPresence?> GetPresenceAsync(Guid meeting)
@@ -181,10 +194,12 @@ internal sealed partial class BbbServerGrain(
         {
             meetings = await Finder.PollAsync(_presenceByMeeting.Keys);
             instruments.Polls.Increment("Done");
+            _reachability.RecordPoll(polledAt, hasSucceeded: true);
         }
         catch (IOException exception)
         {
             instruments.Polls.Increment("Failed");
+            _reachability.RecordPoll(polledAt, hasSucceeded: false);
             if (_status.Answers)
             {
                 LogUnreachable(Name, exception.Message);

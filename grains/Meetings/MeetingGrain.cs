@@ -68,7 +68,7 @@ internal sealed partial class MeetingGrain(
         }
 
         var placed = meeting.MoveTo(server) with { CreateAnswer = outcome.Conference?.CreateResponseValues ?? [] };
-        await CommitAsync(_saved with { Meeting = placed });
+        await CommitAsync(_saved with { Meeting = placed, Evidence = MeetingEvidence.None });
         LogCreated(Id, server);
         return new(MeetingStatus.Done, await ToInfoAsync(placed));
     }
@@ -109,7 +109,9 @@ internal sealed partial class MeetingGrain(
         }
 
         await CommitAsync(
-            move.ChangesAnything ? MeetingRules.Reschedule(_saved, move, watch.Presence, time.GetUtcNow()) : _saved
+            move.ChangesAnything
+                ? MeetingRules.Reschedule(_saved, move, watch.Presence, Zone, time.GetUtcNow())
+                : _saved
         );
         return RescheduleStatus.Done;
     }
@@ -306,14 +308,14 @@ internal sealed partial class MeetingGrain(
 
         var rejection = JoinRules.RejectSharedLink(meeting, command.Role, _saved.IsInvitationOnly)
             ?? await RejectIfNotOpenAsync(meeting, command.Role, link: null);
-        if (rejection is not null)
+        if (command.IsPreview)
         {
-            return rejection;
+            return rejection ?? new(MeetingStatus.NeedsConfirmation);
         }
 
-        return command.IsPreview
-            ? new(MeetingStatus.NeedsConfirmation)
-            : await AdmitAsync(meeting, command, usedLink: null);
+        var outcome = rejection ?? await AdmitAsync(meeting, command, usedLink: null);
+        Observe(link: null, command.Role, JoinRules.GetVisitKind(outcome));
+        return outcome;
     }
 
     public async Task<LinkJoinOutcome> JoinByLinkAsync(JoinByLink command)
@@ -329,14 +331,20 @@ internal sealed partial class MeetingGrain(
             ?? (await hosts.HasLeftAsync(link) ? new JoinOutcome(MeetingStatus.Revoked) : null)
             ?? await RejectIfNotOpenAsync(meeting, link.Content.Role, link.Content)
             ?? JoinRules.RejectIfUnconfirmed(link, command);
-        if (rejection is not null)
-        {
-            return new(rejection, info, meeting.Content);
-        }
-
         var join = new JoinMeeting(link.Content.Role, command.Key, link.Content.Name);
-        return new(await AdmitAsync(meeting, join, link.Use(command.Visitor, now)), info, meeting.Content);
+        var outcome = rejection ?? await AdmitAsync(meeting, join, link.Use(command.Visitor, now));
+        Observe(link, link.Content.Role, command.IsPreview ? null : JoinRules.GetVisitKind(outcome));
+        return new(outcome, info, meeting.Content);
     }
+
+    public async Task ReportWaitAsync(string key)
+    {
+        var link = await Keys.FindLinkAsync(_saved.Links, key);
+        Observe(link, link?.Content.Role ?? MeetingRole.User, VisitKind.Waited);
+    }
+
+    public Task<ImmutableArray<MeetingWait>> GetWaitsAsync() =>
+        Task.FromResult(_saved.Evidence?.ListWaits(_saved) ?? []);
 
     public async Task<MeetingPresence?> GetPresenceAsync()
     {
@@ -377,6 +385,7 @@ internal sealed partial class MeetingGrain(
 
     public async Task EraseLinkAsync(Guid recordId)
     {
+        await StoreObservationsAsync();
         if (_saved.Meeting is not { } meeting || ParticipantErasure.Find(Id, _saved, recordId) is not { } erasure)
         {
             await ReconcileAsync();
@@ -392,7 +401,8 @@ internal sealed partial class MeetingGrain(
         }
 
         await eraser.EraseParticipantAsync(Id, meeting, erasure);
-        await CommitAsync(await erasure.ApplyAsync(_saved, Keys, options.Value.MaxLinks));
+        var rest = await erasure.ApplyAsync(_saved, Keys, options.Value.MaxLinks);
+        await CommitAsync(new OutcomeRules(_saved, Zone).KeepOutcome(rest, time.GetUtcNow()));
     }
 
     public async Task EraseAsync(Guid recordId)
@@ -514,6 +524,7 @@ internal sealed partial class MeetingGrain(
     /// </summary>
     private async Task<StoredMeeting?> BeginChangeAsync()
     {
+        await StoreObservationsAsync();
         var links = await hosts.RevokeIfLeftAsync(_saved.Links);
         if (!links.SequenceEqual(_saved.Links))
         {
@@ -604,7 +615,6 @@ internal sealed partial class MeetingGrain(
         }
     }
 
-    /// <remarks>Interleaved calls must not write, so a timer stores the change in a turn of its own.</remarks>
     private void SetPresence(MeetingPresence presence)
     {
         var hasEnded = watch.IsRunning && !presence.Running;
@@ -616,15 +626,24 @@ internal sealed partial class MeetingGrain(
 
         if (presence.Running || hasEnded || _saved.GetAttendance().Any(entry => entry.IsPresent))
         {
-            _observationTimer ??= this.RegisterGrainTimer(
-                StoreObservationsAsync,
-                TimeSpan.Zero,
-                Timeout.InfiniteTimeSpan
-            );
+            StoreObservationsSoon();
         }
     }
 
-    /// <summary>Stores the observations that wait for the timer. Call it before deciding by the last use.</summary>
+    private void Observe(StoredLink? link, MeetingRole role, VisitKind? kind)
+    {
+        if (kind is not null)
+        {
+            watch.AddSighting(link, role, kind.Value);
+            StoreObservationsSoon();
+        }
+    }
+
+    /// <remarks>Interleaved calls must not write and a join must not wait, so a timer stores them in its own turn.</remarks>
+    private void StoreObservationsSoon() =>
+        _observationTimer ??= this.RegisterGrainTimer(StoreObservationsAsync, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
+
+    /// <summary>Stores the observations that wait for the timer. Call it before deciding by them.</summary>
     private async Task StoreObservationsAsync()
     {
         if (_observationTimer is null)
@@ -636,7 +655,14 @@ internal sealed partial class MeetingGrain(
         _observationTimer = null;
         var next = await watch.ApplyToAsync(Id, _saved);
         await reconciler.IndexArrivalsAsync(Id, _saved, next);
-        await StoreAsync(next);
+        if (reconciler.HasNews(next))
+        {
+            await CommitAsync(next);
+        }
+        else
+        {
+            await StoreAsync(next);
+        }
     }
 
     private void ForgetConference()
@@ -668,7 +694,8 @@ internal sealed partial class MeetingGrain(
             _saved.HasInvitees() || await hosts.HasAnyEndedAsync(_saved.Links, meeting.Closed),
             meeting.IsAdjourned,
             meeting.FormerNames,
-            watch.OutageStart
+            watch.OutageStart,
+            _saved.Meeting is null ? null : new OutcomeRules(_saved, Zone).Find(time.GetUtcNow())
         );
 
     [LoggerMessage(

@@ -33,7 +33,6 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddHostedService<AppointmentBackfill>()
             .AddHostedService<FormerHostSweep>()
             .AddHostedService<RecordingDeletionJob>()
-            .AddHostedService<ServerWatch>()
             .AddHostedService<ConferenceEndPoller>();
 
         // The collaborators of MeetingGrain. Each activation has its own scope, and so its own scoped ones.
@@ -50,6 +49,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddSingleton<PushReminders>()
             .AddSingleton<MeetingReconciler>()
             .AddSingleton<MeetingEraser>()
+            .AddSingleton<OutcomeAnnouncer>()
             .AddSingleton<MeetingIndexer>()
             .AddSingleton<RecordingRemover>()
             .AddSingleton<MeetingExpiry>();
@@ -72,6 +72,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             // The ID of a link that staff create in the console is the guest's email address.
             .AddSingleton(new MaskedPrefixes("/links/"))
             .AddSingleton(new WebhookEventType(MeetingEndedWebhooks.EventType, Translatable("Meeting ended")))
+            .AddSingleton(new WebhookEventType(OutcomeAnnouncer.EventType, Translatable("Outcome of a meeting")))
             .AddSingleton(MeetingSecrets.KeySetting)
             .AddSingleton(BbbServerStore.SettingsColumn)
             // BigBlueButton's response, which the state keeps, contains the conference's passwords.

@@ -7,5 +7,6 @@ internal sealed record MeetingAttendance(
     bool ServerAnswers,
     IReadOnlyList<MeetingAttendee> Attendees,
     IReadOnlyList<InvitationMailStatus> Invitations,
-    IReadOnlyList<AttendanceEntry> History
+    IReadOnlyList<AttendanceEntry> History,
+    IReadOnlyList<MeetingWait> Waits
 );

@@ -4,12 +4,14 @@ namespace Actors.Api.Meetings;
 /// <param name="ServerAnswers">Whether BigBlueButton is reachable. If not, the attendees may be out of date.</param>
 /// <param name="Attendees">The people who are in the conference now.</param>
 /// <param name="History">The people who have attended, up to 3,000.</param>
+/// <param name="Waits">Who waited or could not connect, from an hour before the start to an hour after the end.</param>
 internal sealed record MeetingAttendanceResponse(
     string Server,
     bool ServerAnswers,
     IReadOnlyList<CurrentAttendee> Attendees,
     IReadOnlyList<RecordedAttendee> History,
-    IReadOnlyList<InvitationDelivery> Invitations
+    IReadOnlyList<InvitationDelivery> Invitations,
+    IReadOnlyList<RecordedWait> Waits
 )
 {
     public static MeetingAttendanceResponse From(MeetingAttendance attendance) =>
@@ -18,7 +20,8 @@ internal sealed record MeetingAttendanceResponse(
             attendance.ServerAnswers,
             [.. attendance.Attendees.Select(person => new CurrentAttendee(person.Name, person.IsModerator))],
             [.. attendance.History.Select(RecordedAttendee.From)],
-            [.. attendance.Invitations.Select(mail => new InvitationDelivery(mail.Email, mail.State, mail.Error))]
+            [.. attendance.Invitations.Select(mail => new InvitationDelivery(mail.Email, mail.State, mail.Error))],
+            [.. attendance.Waits.Select(RecordedWait.Create)]
         );
 }
 
@@ -48,6 +51,24 @@ internal sealed record RecordedAttendee(
             entry.LastSeen,
             (long)entry.Duration.TotalSeconds
         );
+}
+
+/// <summary>A period in which a person had the meeting page open, or was turned away.</summary>
+/// <param name="Name">The name on the link, or null if it has none.</param>
+/// <param name="LinkId">The person's personal link, or null. All people who use a shared link count as one.</param>
+/// <param name="Until">When the person was last seen waiting. It can be up to a minute early.</param>
+/// <param name="CouldNotConnect">Whether BigBlueButton failed the join or was down.</param>
+internal sealed record RecordedWait(
+    string? Name,
+    string? LinkId,
+    bool IsModerator,
+    DateTimeOffset From,
+    DateTimeOffset Until,
+    bool CouldNotConnect
+)
+{
+    public static RecordedWait Create(MeetingWait wait) =>
+        new(wait.Name, wait.LinkId, wait.IsModerator, wait.From, wait.Until, wait.CouldNotConnect);
 }
 
 /// <summary>The delivery status of the latest email for a personal link.</summary>

@@ -38,7 +38,7 @@ internal static class LobbyEndpoints
         app.MapPage("/meeting/{guid}", "meeting.html");
     }
 
-    /// <summary>Returns the lobby to a page that a person has open, and tells staff if they are waiting.</summary>
+    /// <summary>Returns the lobby to a page that a person has open, records the wait, and alerts staff.</summary>
     private static async Task<IResult> ReportVisitAsync(
         HttpContext http,
         IGrainFactory grains,
@@ -49,6 +49,11 @@ internal static class LobbyEndpoints
     )
     {
         var result = await GetAsync(http, grains, address, time, guid);
+        if (result is IValueHttpResult<LobbyResponse> { Value: { IsWaiting: true } open })
+        {
+            await grains.GetMeetingGrain(open.Id).ReportWaitAsync(http.Request.Headers[LinkHeader].ToString());
+        }
+
         if (result is IValueHttpResult<LobbyResponse> { Value: { IsWaitingGuest: true } lobby })
         {
             await grains.GetWaitingRoomGrain().ReportAsync(new(lobby.Id, id, lobby.GuestName, lobby.Now));

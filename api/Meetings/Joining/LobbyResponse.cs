@@ -66,14 +66,11 @@ public sealed record LobbyResponse(
     /// <summary>The name under which staff see the visitor, or null.</summary>
     internal string? GuestName { get; private init; }
 
-    internal bool IsWaitingGuest
-    {
-        get
-        {
-            var isOutsideHours = Over || Now > Closes || Now + s_earliestArrival < Opens;
-            return !IsAgent && !AgentPresent && !isOutsideHours && !(AgentHasLeft && HasAttended);
-        }
-    }
+    /// <summary>Whether the visitor has yet to meet the other side, as opposed to looking back after the call.</summary>
+    internal bool IsWaiting => !Over && !(Now > Closes) && !(AgentHasLeft && HasAttended);
+
+    /// <summary>Whether staff are alerted about the visitor.</summary>
+    internal bool IsWaitingGuest => IsWaiting && !IsAgent && !AgentPresent && !(Now + s_earliestArrival < Opens);
 
     private bool IsAgent { get; init; }
 

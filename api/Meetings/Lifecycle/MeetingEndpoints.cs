@@ -1,3 +1,4 @@
+using Actors.Spreadsheets;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -6,6 +7,11 @@ namespace Actors.Api.Meetings;
 /// <summary>The endpoints for listing, creating, reading, moving, cancelling and ending meetings.</summary>
 internal static class MeetingEndpoints
 {
+    private const string OutcomeFilterDescription =
+        "`outcome` is `held`, `couldNotConnect`, `cancelled`, `missedEachOther`, `hostDidNotCome`, `guestDidNotCome`, "
+        + "`noOneCame` or `unknown`. `from` and `to` are the first and the last day of the start, in the "
+        + "organisation's time zone. A meeting without a start counts by its creation.";
+
     public static void MapMeetings(this IEndpointRouteBuilder app)
     {
         app.MapGet("/api/meetings", ListAsync)
@@ -15,7 +21,15 @@ internal static class MeetingEndpoints
             .WithSummary(
                 "Lists meetings, newest first. The search matches `name` and `idempotentId`. Sort by `name`, "
                     + "`start` or `created`."
-            );
+            )
+            .WithDescription(OutcomeFilterDescription);
+        app.MapGet("/api/meetings.xlsx", ExportAsync)
+            .RequireScope(MeetingScopes.Manage)
+            .ProducesFile(Workbook.ContentType)
+            .WithName("exportMeetingOutcomes")
+            .WithAuditAction(MeetingAudit.ExportOutcomes)
+            .WithSummary("Downloads the meetings that are over, with the total of each outcome.")
+            .WithDescription(OutcomeFilterDescription);
         app.MapGet("/api/meetings/waiting", ListWaitingAsync)
             .RequireScope(MeetingScopes.Manage)
             .WithName("listWaitingMeetings")
@@ -83,8 +97,61 @@ internal static class MeetingEndpoints
         [AsParameters] ListQuery query,
         bool? running,
         bool? upcoming,
+        string? outcome,
+        DateOnly? from,
+        DateOnly? to,
         CancellationToken cancellationToken
-    ) => staff.ListAsync(caller, query, new(running ?? false, upcoming ?? false), cancellationToken);
+    )
+    {
+        var filter = CreateFilter(outcome, from, to) with { Running = running ?? false, Upcoming = upcoming ?? false };
+        return staff.ListAsync(caller, query, filter, cancellationToken);
+    }
+
+    private static async Task<IResult> ExportAsync(
+        HttpContext http,
+        Caller caller,
+        MeetingStaffService staff,
+        OrganisationProvider organisation,
+        string? outcome,
+        DateOnly? from,
+        DateOnly? to,
+        string? language
+    )
+    {
+        var filter = CreateFilter(outcome, from, to);
+        var book = new OutcomeWorkbook(
+            await staff.ExportOutcomesAsync(caller, filter, http.RequestAborted),
+            filter,
+            Languages.Find(language, "console") ?? organisation.Current.DefaultLanguage,
+            http.GetTimeZone()
+        );
+        return Results.Stream(
+            output => book.WriteAsync(output, http.RequestAborted),
+            Workbook.ContentType,
+            "meetings.xlsx"
+        );
+    }
+
+    private static MeetingFilter CreateFilter(string? outcome, DateOnly? from, DateOnly? to)
+    {
+        var filter = new MeetingFilter { From = from, To = to };
+        if (string.IsNullOrEmpty(outcome))
+        {
+            return filter;
+        }
+
+        var known = Enum.GetValues<MeetingOutcome>()
+            .ToDictionary(value => value.GetCode(), StringComparer.OrdinalIgnoreCase);
+        return known.TryGetValue(outcome, out var wanted)
+            ? filter with
+            {
+                Outcome = wanted,
+            }
+            : throw ProblemException.ForField(
+                "outcome",
+                Translatable("'outcome' must be one of: {values}.", string.Join(", ", known.Keys))
+            );
+    }
 
     private static Task<ListPage<WaitingMeeting>> ListWaitingAsync(
         Caller caller,

@@ -50,6 +50,9 @@ internal sealed record MeetingResponse(
     /// </summary>
     public DateTimeOffset? UnavailableSince { get; init; }
 
+    /// <summary>What became of the meeting, or null while it is not over.</summary>
+    public MeetingOutcome? Outcome { get; init; }
+
     public static MeetingResponse From(MeetingInfo meeting, string baseUrl, TimeZoneInfo zone, bool includeAgentUrl)
     {
         var content = meeting.Content;
@@ -82,6 +85,7 @@ internal sealed record MeetingResponse(
         )
         {
             UnavailableSince = meeting.UnavailableSince,
+            Outcome = meeting.Outcome,
         };
     }
 }

@@ -19,6 +19,8 @@ internal sealed class MeetingStaffService(
     TimeProvider time
 )
 {
+    private const int MaxExportedMeetings = 50_000;
+
     /// <summary>Returns a page of meetings with their current participant counts.</summary>
     public async Task<ListPage<ListedMeeting>> ListAsync(
         Caller caller,
@@ -48,6 +50,7 @@ internal sealed class MeetingStaffService(
             filter.Running ? participants.Keys : null,
             filter.Upcoming ? today : null,
             filter.Mine ? GetHostKeys(caller) : null,
+            filter.ToOutcomeFilter(zone),
             cancellationToken
         );
         return page.Select(meeting => meeting with { Participants = participants.GetValueOrDefault(meeting.Id) });
@@ -65,6 +68,40 @@ internal sealed class MeetingStaffService(
         var described = await appointments.DescribeAsync(page.Items, cancellationToken);
         var clashing = await FindClashingAsync(described, cancellationToken);
         return new([.. described.Select(row => row with { HasClash = clashing.Contains(row.Meeting.Id) })], page.Total);
+    }
+
+    /// <summary>Returns all meetings of a period that are over, earliest first.</summary>
+    public async Task<IReadOnlyList<Appointment>> ExportOutcomesAsync(
+        Caller caller,
+        MeetingFilter filter,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.Authorize(caller, MeetingScopes.Manage).RecordReadAsync(MeetingAudit.ExportOutcomes);
+        var outcomes = filter.ToOutcomeFilter(organisation.Zone) with { IsOver = true };
+        List<Appointment> rows = [];
+        for (var offset = 0; ; offset += AppointmentStore.MaxResults)
+        {
+            var query = new ListQuery(Sort: "start", Offset: offset, Limit: AppointmentStore.MaxResults);
+            var page = await list.ListAsync(query, only: null, from: null, hostKeys: null, outcomes, cancellationToken);
+            if (page.Total > MaxExportedMeetings)
+            {
+                throw ProblemException.ForField(
+                    "to",
+                    Translatable(
+                        "This period has more than {count} meetings. Choose a shorter one.",
+                        MaxExportedMeetings
+                    )
+                );
+            }
+
+            rows.AddRange(await appointments.DescribeAsync(page.Items, cancellationToken));
+            if (page.Items.Count < AppointmentStore.MaxResults)
+            {
+                // A meeting that ends during the export moves the later ones by a row.
+                return [.. rows.DistinctBy(row => row.Meeting.Number)];
+            }
+        }
     }
 
     /// <summary>Returns the waiting guests about whom the caller is alerted. A host is alerted first.</summary>
@@ -154,7 +191,8 @@ internal sealed class MeetingStaffService(
             (await server.GetStatusAsync()).Answers,
             await server.GetAttendeesAsync(meeting.Id),
             await list.ListInvitationStatusesAsync(meeting.Id, cancellationToken),
-            await grains.GetMeetingGrain(meeting.Id).GetAttendanceAsync()
+            await grains.GetMeetingGrain(meeting.Id).GetAttendanceAsync(),
+            await grains.GetMeetingGrain(meeting.Id).GetWaitsAsync()
         );
     }
 

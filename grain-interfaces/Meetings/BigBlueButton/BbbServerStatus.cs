@@ -11,6 +11,9 @@ namespace Actors.Meetings;
 /// <param name="Participants">The total number of participants in all conferences.</param>
 /// <param name="Placed">The number of conferences that Actors created on the server in the last 15 minutes.</param>
 /// <param name="AskedAt">The time of the last successful poll, or null if no poll has succeeded.</param>
+/// <param name="ReachableSince">
+/// Since when both this server and an API process have been seen working without a break, or null if one is not.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.server-status")]
 public sealed record BbbServerStatus(
     bool Answers,
@@ -20,5 +23,6 @@ public sealed record BbbServerStatus(
     int Meetings,
     int Participants,
     int Placed,
-    DateTimeOffset? AskedAt
+    DateTimeOffset? AskedAt,
+    DateTimeOffset? ReachableSince = null
 );

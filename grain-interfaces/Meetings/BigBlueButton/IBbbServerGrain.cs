@@ -11,6 +11,10 @@ public interface IBbbServerGrain : IGrainWithStringKey
     [Alias("status"), Idempotent, AlwaysInterleave]
     Task<BbbServerStatus> GetStatusAsync();
 
+    /// <summary>Notes that an API process is running, and keeps the grain polling. Call it every 30 seconds.</summary>
+    [Alias("keep-watching"), Idempotent, AlwaysInterleave]
+    Task KeepWatchingAsync();
+
     /// <summary>
     /// Returns a meeting's participant counts from the last successful poll, or null if no poll has covered it yet.
     /// </summary>

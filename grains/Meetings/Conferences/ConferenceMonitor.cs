@@ -47,6 +47,10 @@ internal sealed class ConferenceMonitor(
         return statuses.Any(status => status is { Answers: true }) ? null : since;
     }
 
+    /// <inheritdoc cref="BbbServerStatus.ReachableSince"/>
+    public async Task<DateTimeOffset?> FindReachableSinceAsync(StoredMeeting meeting) =>
+        (await TryGetStatusAsync(meeting.Server))?.ReachableSince;
+
     public async Task PublishAsync(Guid meetingId, StoredMeeting meeting, MeetingPresence presence)
     {
         await events.RecordStatusAsync(meetingId, meeting.Server, meeting.Content, presence);

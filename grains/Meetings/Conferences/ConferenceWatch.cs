@@ -2,7 +2,12 @@ namespace Actors.Meetings;
 
 /// <summary>What one activation of a meeting knows about its conference, and the lobby pages that follow it.</summary>
 /// <remarks>It is kept in memory and never writes the meeting's state, so interleaved grain calls may use it.</remarks>
-internal sealed class ConferenceWatch(ConferenceMonitor monitor, TimeProvider time, ILogger<MeetingGrain> logger)
+internal sealed class ConferenceWatch(
+    ConferenceMonitor monitor,
+    IOptions<PublicOptions> organisation,
+    TimeProvider time,
+    ILogger<MeetingGrain> logger
+)
 {
     /// <summary>How old the participant counts can be before they are reloaded.</summary>
     private static readonly TimeSpan s_presenceMaxAge = TimeSpan.FromMinutes(1);
@@ -11,6 +16,12 @@ internal sealed class ConferenceWatch(ConferenceMonitor monitor, TimeProvider ti
     private static readonly TimeSpan s_outageCheckInterval = TimeSpan.FromSeconds(1);
 
     private readonly Watchers _pages = new(time, logger);
+
+    /// <summary>The waits and joins that have not been stored yet, oldest first.</summary>
+    private readonly List<Visit> _sightings = [];
+
+    /// <summary>Whether <see cref="Presence"/> has yet to be applied to the attendance.</summary>
+    private bool _isPresenceNew;
 
     /// <summary>The value of <see cref="OutageStart"/> that the open lobby pages last received.</summary>
     private DateTimeOffset? _pushedOutageStart;
@@ -53,6 +64,7 @@ internal sealed class ConferenceWatch(ConferenceMonitor monitor, TimeProvider ti
     public void SetPresence(MeetingPresence presence)
     {
         Presence = presence;
+        _isPresenceNew = true;
         if (presence.Running)
         {
             LastSeenRunning = presence.At;
@@ -69,23 +81,41 @@ internal sealed class ConferenceWatch(ConferenceMonitor monitor, TimeProvider ti
         }
     }
 
-    /// <summary>Returns the state with what the latest poll has shown, or the same instance if that is not new.</summary>
+    /// <summary>Notes what a person is doing now. Waiting during an outage is also a failure to connect.</summary>
+    public void AddSighting(StoredLink? link, MeetingRole role, VisitKind kind)
+    {
+        var now = time.GetUtcNow();
+        var sighting = new Visit(link?.Number ?? MeetingRecord.NoLink, role, kind, now, now);
+        List<Visit> added = [sighting];
+        if (kind is VisitKind.Waited && OutageStart is not null)
+        {
+            added.Add(sighting with { Kind = VisitKind.FailedJoin });
+        }
+
+        // Keep only each person's latest, so that the list stays short while the grain is too busy to store it.
+        _sightings.RemoveAll(known =>
+            known.IsBySamePerson(sighting) && added.Exists(visit => visit.Kind == known.Kind)
+        );
+        _sightings.AddRange(added);
+    }
+
+    /// <summary>Returns the state with the latest poll and sightings, or the same instance if nothing is new.</summary>
     public async Task<MeetingState> ApplyToAsync(Guid meetingId, MeetingState state)
     {
-        if (state.Meeting is not { } meeting || Presence is not { } presence)
+        if (state.Meeting is not { } meeting)
         {
             return state;
         }
 
-        var attendance = await monitor.ObserveAttendanceAsync(meetingId, state, presence);
+        var presence = _isPresenceNew ? Presence : null;
+        _isPresenceNew = false;
+        var evidence = TakeSightings(state, presence);
+        var attendance = presence is null
+            ? state.GetAttendance()
+            : await monitor.ObserveAttendanceAsync(meetingId, state, presence);
         var seen = meeting with { LastTimeRunning = LastSeenRunning ?? meeting.LastTimeRunning };
-        return seen == meeting && attendance.SequenceEqual(state.GetAttendance())
-            ? state
-            : state with
-            {
-                Meeting = seen,
-                Attendance = [.. attendance],
-            };
+        var isKnown = seen == meeting && evidence == state.Evidence && attendance.SequenceEqual(state.GetAttendance());
+        return isKnown ? state : state with { Meeting = seen, Attendance = [.. attendance], Evidence = evidence };
     }
 
     /// <summary>Returns the stored attendance, without claiming presence during a gap in the polls.</summary>
@@ -127,5 +157,28 @@ internal sealed class ConferenceWatch(ConferenceMonitor monitor, TimeProvider ti
     {
         Presence = null;
         LastSeenRunning = null;
+        _sightings.Clear();
+    }
+
+    private MeetingEvidence? TakeSightings(MeetingState state, MeetingPresence? presence)
+    {
+        List<Visit> sightings = [.. _sightings];
+        _sightings.Clear();
+        var rules = new OutcomeRules(state, organisation.Value.Zone);
+        if (rules.GetEvidence(time.GetUtcNow()) is not { } evidence)
+        {
+            return null;
+        }
+
+        if (presence is { Moderators: > 0 } && presence.Participants > presence.Moderators)
+        {
+            evidence = evidence with { LastMet = presence.At };
+        }
+
+        // A link can have been erased since its holder was seen.
+        return sightings
+            .Where(visit => visit.Link == MeetingRecord.NoLink || state.Links.Exists(link => link.Number == visit.Link))
+            .Where(visit => rules.Hours.IsNear(visit.From))
+            .Aggregate(evidence, (known, visit) => known.Add(visit));
     }
 }

@@ -19,6 +19,9 @@ public sealed record Appointment(
     /// <summary>Whether a host has another meeting at the same time.</summary>
     public bool HasClash { get; init; }
 
+    /// <summary>From the first to the last moment at which a guest waited, or null if none did.</summary>
+    public TimeWindow? GuestWait { get; init; }
+
     public string HostNames => string.Join(", ", Hosts.Select(host => host.Name));
 
     public IEnumerable<MeetingHost> PersonalHosts => Hosts.Where(host => host.HasPersonalLink);

@@ -39,7 +39,7 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
             now = time.GetUtcNow(),
         };
         var details = await tables.ListAsync<DetailsRow>(
-            $"SELECT number, ends, guest_names, guest_links FROM meeting WHERE id IN {tables.JsonValuesSql("@ids")}",
+            $"SELECT number, ends, guest_names, guest_links, waited_from, waited_until FROM meeting WHERE id IN {tables.JsonValuesSql("@ids")}",
             parameters,
             cancellationToken
         );
@@ -62,7 +62,10 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
         var appointments =
             from meeting in meetings
             join row in details on meeting.Number equals row.Number
-            select new Appointment(meeting, row.Ends, [.. hosts[meeting.Id]], row.GuestNames ?? "", row.GuestLinks);
+            select new Appointment(meeting, row.Ends, [.. hosts[meeting.Id]], row.GuestNames ?? "", row.GuestLinks)
+            {
+                GuestWait = row is { WaitedFrom: { } first, WaitedUntil: { } last } ? new(first, last) : null,
+            };
         return [.. appointments];
     }
 
@@ -113,13 +116,15 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Replaces the end and the people of a meeting that is already in the list.</summary>
+    /// <summary>Replaces the end, the people and the outcome of a meeting that is already in the list.</summary>
     internal async Task SaveAsync(
         Guid id,
         DateTimeOffset? end,
         IEnumerable<MeetingHost> hosts,
         string guestNames,
         int guestLinks,
+        MeetingOutcome? outcome,
+        TimeWindow? guestWait,
         CancellationToken cancellationToken
     )
     {
@@ -134,7 +139,9 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
         var columns = Tables.GetColumnNames(HostColumns);
         await tables.WriteAsync(
             $"""
-            UPDATE meeting SET ends = @ends, guest_names = @guestNames, guest_links = @guestLinks WHERE id = @id;
+            UPDATE meeting SET ends = @ends, guest_names = @guestNames, guest_links = @guestLinks, outcome = @outcome,
+                waited_from = @waitedFrom, waited_until = @waitedUntil
+            WHERE id = @id;
             DELETE FROM meeting_host WHERE meeting = @id;
             INSERT INTO meeting_host (meeting, {columns})
             SELECT @id, {columns} FROM {tables.JsonRowsSql("@rows", HostColumns)}
@@ -145,6 +152,9 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
                 ends = ColumnTypes.ToTicks(end),
                 guestNames = ColumnText.Truncate(guestNames),
                 guestLinks,
+                outcome = (int?)outcome,
+                waitedFrom = ColumnTypes.ToTicks(guestWait?.From),
+                waitedUntil = ColumnTypes.ToTicks(guestWait?.Until),
                 rows = ColumnTypes.ToJson(rows),
             },
             cancellationToken
@@ -167,7 +177,14 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    private sealed record DetailsRow(long Number, DateTimeOffset? Ends, string? GuestNames, int GuestLinks);
+    private sealed record DetailsRow(
+        long Number,
+        DateTimeOffset? Ends,
+        string? GuestNames,
+        int GuestLinks,
+        DateTimeOffset? WaitedFrom,
+        DateTimeOffset? WaitedUntil
+    );
 
     private sealed record HostRow(
         string Meeting,

@@ -17,6 +17,16 @@ internal static class JoinRules
         return isInvitationOnly && role is MeetingRole.User ? new(MeetingStatus.InvitationOnly) : null;
     }
 
+    /// <summary>Returns what the answer to a person's join shows of the meeting, or null if it shows nothing.</summary>
+    public static VisitKind? GetVisitKind(JoinOutcome outcome) =>
+        outcome.Status switch
+        {
+            MeetingStatus.Done => VisitKind.Joined,
+            MeetingStatus.WaitingForAgent => VisitKind.Waited,
+            MeetingStatus.Unavailable or MeetingStatus.Refused or MeetingStatus.NoServer => VisitKind.FailedJoin,
+            _ => null,
+        };
+
     /// <summary>Returns a NeedsConfirmation outcome if the request must not use the link yet, otherwise null.</summary>
     public static JoinOutcome? RejectIfUnconfirmed(StoredLink link, JoinByLink command) =>
         command.IsPreview || (link.Content.IsSingle && !command.Confirms) ? new(MeetingStatus.NeedsConfirmation) : null;

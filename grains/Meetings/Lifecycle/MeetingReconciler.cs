@@ -9,6 +9,7 @@ internal sealed class MeetingReconciler(
     MeetingIndexer indexer,
     InvitationOutbox outbox,
     PushReminders pushReminders,
+    OutcomeAnnouncer outcomes,
     TimeProvider time
 )
 {
@@ -24,7 +25,9 @@ internal sealed class MeetingReconciler(
             return state;
         }
 
+        state = await outcomes.CompleteEvidenceAsync(state);
         await indexer.UpdateAsync(meetingId, state);
+        state = await outcomes.AnnounceAsync(meetingId, state);
         state = await pushReminders.ReconcileAsync(meetingId, state);
         return await outbox.QueuePendingAsync(meetingId, state);
     }
@@ -38,11 +41,14 @@ internal sealed class MeetingReconciler(
             return state.ErasedAt is null ? null : latest;
         }
 
-        DateTimeOffset?[] dueTimes = [latest, pushReminders.GetNextDueTime(state)];
+        DateTimeOffset?[] dueTimes = [latest, pushReminders.GetNextDueTime(state), outcomes.GetNextDueTime(state)];
         return dueTimes.Min();
     }
 
-    /// <summary>Makes the new attendees findable. It is all that an observation needs, and precedes its write.</summary>
+    /// <summary>Returns whether an observation has to be reconciled, which is only so if it settles the outcome.</summary>
+    public bool HasNews(MeetingState state) => state.Meeting is not null && outcomes.FindNews(state) is not null;
+
+    /// <summary>Makes the new attendees findable. Call it before storing an observation.</summary>
     public Task IndexArrivalsAsync(Guid meetingId, MeetingState before, MeetingState after) =>
         indexer.AddAttendeesAsync(meetingId, after.GetAttendance().Skip(before.GetAttendance().Length));
 }

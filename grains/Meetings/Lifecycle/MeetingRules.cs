@@ -45,6 +45,7 @@ internal static class MeetingRules
         MeetingState state,
         MeetingMove move,
         MeetingPresence? presence,
+        TimeZoneInfo zone,
         DateTimeOffset now
     )
     {
@@ -58,7 +59,8 @@ internal static class MeetingRules
             IsAdjourned = move.ChangesStart ? HasGuestAttended(state, presence) : meeting.IsAdjourned,
             Updated = now,
         };
-        return state.WithEachLink(link => move.Apply(link, now)) with { Meeting = moved };
+        var evidence = state.Evidence?.Move(MeetingHours.Of(meeting, zone), MeetingHours.Of(moved, zone));
+        return state.WithEachLink(link => move.Apply(link, now)) with { Meeting = moved, Evidence = evidence };
     }
 
     /// <summary>Closes the meeting, and revokes the links whose invitees must get a cancellation.</summary>
@@ -81,19 +83,21 @@ internal static class MeetingRules
         var next = state.WithEachLink(link =>
             link.Revoked is null && (cancel || IsStillAhead(link)) ? link.Revoke(now) : link
         );
-        return next with { Meeting = meeting with { Closed = now, IsCancelled = cancel } };
+        var evidence = new OutcomeRules(state, zone).GetEvidence(now);
+        return next with { Meeting = meeting with { Closed = now, IsCancelled = cancel }, Evidence = evidence };
 
         // An attended meeting has taken place, unless it is adjourned or the link opens later.
         bool IsStillAhead(StoredLink link) =>
             (isHeld ? link.Content.NotBefore : meeting.GetStartTime(zone, link)) > now;
     }
 
-    /// <summary>Removes the attendance until the cutoff, and notes that the recordings are being deleted.</summary>
+    /// <summary>Removes the attendance and visits until the cutoff, and notes that the recordings are being deleted.</summary>
     public static MeetingState ExpireRecordingsAndAttendance(MeetingState state, DateTimeOffset cutoff) =>
         state with
         {
             Meeting = state.GetMeeting() with { RecordingsExpiredUntil = cutoff },
             Attendance = [.. state.GetAttendance().Where(entry => entry.LastSeen > cutoff)],
+            Evidence = state.Evidence?.Without(visit => visit.Until <= cutoff),
         };
 
     private static bool HasGuestAttended(MeetingState state, MeetingPresence? presence) =>

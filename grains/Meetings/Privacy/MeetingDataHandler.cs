@@ -60,9 +60,19 @@ internal sealed class MeetingDataHandler(
             new("createdAt", Translatable("Created"), meeting.Created),
             new("lastRunningAt", Translatable("Last used"), meeting.LastTimeRunning),
             new("closedAt", Translatable("Closed on"), meeting.Closed),
+            new(
+                "outcome",
+                TranslatableIn("meeting", "Outcome"),
+                meeting.Outcome?.GetCode(),
+                meeting.Outcome?.GetLabel()
+            ),
             new("metadata", Translatable("Details from the portal"), content.Metadata),
         ];
         var parameters = content.CreateParameters.Concat(content.UserParameters).Concat(content.AgentParameters);
+        var waits = await grains.GetMeetingGrain(meeting.Id).GetWaitsAsync();
+        var sharedWaits = waits.Where(wait => wait.LinkNumber == MeetingRecord.NoLink).ToList();
+        PersonalDataSection[] waitSections =
+            sharedWaits.Count == 0 ? [] : [ParticipantDataHandler.DescribeWaits(sharedWaits)];
         return
         [
             new PersonalDataSection("meeting", Translatable("Meeting"), [fields]),
@@ -71,6 +81,7 @@ internal sealed class MeetingDataHandler(
                 Translatable("Parameters for BigBlueButton"),
                 [.. parameters.Select(DescribeParameter)]
             ),
+            .. waitSections,
             .. await ExportRecordingsAsync(meeting, cancellationToken),
         ];
     }
@@ -86,7 +97,7 @@ internal sealed class MeetingDataHandler(
         return new RecordTraces
         {
             MailIdPrefixes = [InvitationSender.GetMailIdPrefix(meeting.Id)],
-            Webhooks = [new WebhookTrace(MeetingEndedWebhooks.EventType, "idempotentId", meeting.Content.IdempotentId)],
+            Webhooks = [new WebhookTrace("meeting.", "idempotentId", meeting.Content.IdempotentId)],
             Audit =
             [
                 .. MeetingAuditSubjects.ListNames(meeting).Select(name => new AuditTrace(name)),

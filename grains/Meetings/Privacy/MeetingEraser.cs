@@ -10,6 +10,7 @@ internal sealed class MeetingEraser(
     RecordingRemover recordings,
     PushReminders pushReminders,
     WaitingInvitations waiting,
+    IOptions<PublicOptions> organisation,
     TimeProvider time
 )
 {
@@ -76,10 +77,11 @@ internal sealed class MeetingEraser(
             return null;
         }
 
-        if (await expiry.FindRecordingCutoffAsync(meeting, state.GetAttendance()) is { } cutoff)
+        if (await expiry.FindRecordingCutoffAsync(state) is { } cutoff)
         {
             await recordings.QueueDeletionAsync(meetingId, meeting, cutoff, isErasure: false);
-            return MeetingRules.ExpireRecordingsAndAttendance(state, cutoff);
+            var rest = MeetingRules.ExpireRecordingsAndAttendance(state, cutoff);
+            return new OutcomeRules(state, organisation.Value.Zone).KeepOutcome(rest, time.GetUtcNow());
         }
 
         return state;

@@ -34,24 +34,21 @@ internal sealed class MeetingExpiry(RetentionPeriods retention, IOptions<PublicO
     public async Task<bool> KeepsErasureTimeAsync(MeetingState state) =>
         state.ErasedAt > await retention.GetCutoffAsync(MeetingRetention.Meetings, CancellationToken.None);
 
-    /// <summary>Returns the cutoff of recordings and attendance, or null if none are left to delete.</summary>
-    public async Task<DateTimeOffset?> FindRecordingCutoffAsync(
-        StoredMeeting meeting,
-        ImmutableArray<AttendanceEntry> attendance
-    )
+    /// <summary>Returns the cutoff of recordings, attendance and visits, or null if none are left to delete.</summary>
+    public async Task<DateTimeOffset?> FindRecordingCutoffAsync(MeetingState state)
     {
-        if (meeting.LastTimeRunning is not { } lastRunning)
-        {
-            return null;
-        }
-
+        var meeting = state.GetMeeting();
         var until = await retention.GetCutoffAsync(MeetingRetention.Recordings, CancellationToken.None);
         if (until <= meeting.Created)
         {
             return null;
         }
 
-        var hasRecordingsLeft = meeting.RecordingsExpiredUntil is not { } done || done <= lastRunning;
-        return hasRecordingsLeft || attendance.Any(entry => entry.LastSeen <= until) ? until : null;
+        var hasRecordingsLeft =
+            meeting.LastTimeRunning is { } lastRunning && !(meeting.RecordingsExpiredUntil > lastRunning);
+        var hasTimesLeft =
+            state.GetAttendance().Any(entry => entry.LastSeen <= until)
+            || state.Evidence?.Visits.Any(visit => visit.Until <= until) is true;
+        return hasRecordingsLeft || hasTimesLeft ? until : null;
     }
 }

@@ -38,8 +38,8 @@ public static class MeetingRetention
             "meeting-recordings",
             Translatable("Meeting recordings and attendance"),
             Translatable(
-                "Recordings on BigBlueButton and attendance times are deleted this long after the conference, or "
-                    + "with their meeting if that is earlier."
+                "Recordings on BigBlueButton, attendance times and waits are deleted this long after the conference, "
+                    + "or with their meeting if that is earlier."
             ),
             TimeSpan.FromDays(365)
         );

@@ -57,6 +57,11 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
             sections.Add(new("attendance", title, [DescribeAttendance(participant.Meeting, entry)]));
         }
 
+        if (participant.Waits.Count > 0)
+        {
+            sections.Add(DescribeWaits(participant.Waits));
+        }
+
         return sections;
     }
 
@@ -86,6 +91,16 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
 
         return true;
     }
+
+    public static PersonalDataSection DescribeWaits(IEnumerable<MeetingWait> waits) =>
+        new("waits", TranslatableIn("meeting", "Waits"), [.. waits.Select(DescribeWait)]);
+
+    private static PersonalDataField[] DescribeWait(MeetingWait wait) =>
+        [
+            new("from", Translatable("Start"), wait.From),
+            new("until", Translatable("End"), wait.Until),
+            new("couldNotConnect", TranslatableIn("meeting outcome", "Could not connect"), wait.CouldNotConnect),
+        ];
 
     private static PersonalDataField[] DescribeLink(MeetingDefinition meeting, LinkInfo link) =>
         [
@@ -135,14 +150,18 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
         );
         var attendance = await grains.GetMeetingGrain(record.Meeting).GetAttendanceAsync();
         var entry = attendance.FirstOrDefault(candidate => candidate.Id == record.Id);
-        return link is null && entry is null ? null : new Participant(meeting.Content, meeting.Closed, link, entry);
+        var waits = (await grain.GetWaitsAsync()).Where(wait => wait.LinkNumber == link?.GetNumber()).ToList();
+        return link is null && entry is null
+            ? null
+            : new Participant(meeting.Content, meeting.Closed, link, entry, waits);
     }
 
     private sealed record Participant(
         MeetingDefinition Meeting,
         DateTimeOffset? Closed,
         LinkInfo? Link,
-        AttendanceEntry? Attendance
+        AttendanceEntry? Attendance,
+        List<MeetingWait> Waits
     )
     {
         public bool HasUsableLink(DateTimeOffset now)

@@ -37,6 +37,7 @@ internal sealed record ParticipantErasure(Guid RecordId, StoredLink? Link, bool 
         return next with
         {
             Links = state.Links.FindAll(link => link.Number != Link.Number),
+            Evidence = state.Evidence?.Without(visit => visit.Link == Link.Number),
             ErasedLinks = [.. hashes.TakeLast(maxLinks)],
         };
     }

@@ -37,7 +37,7 @@ internal static class MeetingsRestoreKinds
                 var closed = meeting with { Closed = closedAt, IsCancelled = isCancelled };
                 await comparison.WriteStateAsync(s_meetings, pair.Key, state with { Meeting = closed });
                 await comparison.ExecuteAsync(
-                    "UPDATE meeting SET closed = @closed, cancelled = @isCancelled WHERE id = @Id",
+                    "UPDATE meeting SET closed = @closed, cancelled = @isCancelled, guest_names = NULL WHERE id = @Id",
                     new
                     {
                         pair.Id,

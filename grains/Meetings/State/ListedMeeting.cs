@@ -10,6 +10,7 @@ namespace Actors.Meetings;
 /// <param name="Closed">When the meeting was permanently closed, or null if it is open.</param>
 /// <param name="Cancelled">Whether the meeting was closed by cancelling it.</param>
 /// <param name="Participants">The current number of participants.</param>
+/// <param name="Outcome">What became of the meeting, or null while it is not over.</param>
 public sealed record ListedMeeting(
     long Number,
     Guid Id,
@@ -19,5 +20,6 @@ public sealed record ListedMeeting(
     DateTimeOffset? Start,
     DateTimeOffset? Closed,
     bool Cancelled,
-    int Participants = 0
+    int Participants = 0,
+    MeetingOutcome? Outcome = null
 );

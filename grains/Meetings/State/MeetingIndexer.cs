@@ -7,7 +7,8 @@ internal sealed class MeetingIndexer(
     HostAccounts hosts,
     MeetingRecordIndex records,
     MeetingEndedWebhooks events,
-    IOptions<PublicOptions> organisation
+    IOptions<PublicOptions> organisation,
+    TimeProvider time
 )
 {
     /// <summary>Writes the meeting's row in <see cref="MeetingList"/>, its hosts, and the records of its people.</summary>
@@ -51,12 +52,15 @@ internal sealed class MeetingIndexer(
         var end = meeting.GetEndTime(organisation.Value.Zone);
         var overAt = new[] { end, meeting.Closed }.Min();
         var pastHostLinks = state.Links.Where(link => link.HolderLeft > overAt);
+        var outcomes = new OutcomeRules(state, organisation.Value.Zone);
         await appointments.SaveAsync(
             meetingId,
             end,
             await hosts.ListAsync(meeting, [.. links.Union(pastHostLinks)]),
             ParticipantNames.ListGuests(meeting.Content, links),
             links.Count(link => link.Content.Role is MeetingRole.User),
+            outcomes.Find(time.GetUtcNow()),
+            outcomes.FindGuestWait(),
             CancellationToken.None
         );
     }

@@ -3,7 +3,7 @@ namespace Actors.Meetings;
 /// <summary>The searchable table of all meetings. Each meeting's grain keeps its own row up to date.</summary>
 public sealed class MeetingList(Tables tables)
 {
-    internal const string Columns = "number, id, slug, name, created, starts, closed, cancelled";
+    internal const string Columns = "number, id, slug, name, created, starts, closed, cancelled, outcome";
 
     private string UuidSql => tables.IsPostgres ? "CAST(meeting.id AS uuid)" : "unhex(meeting.id, '-')";
 
@@ -123,7 +123,7 @@ public sealed class MeetingList(Tables tables)
         IEnumerable<Guid>? only,
         DateTimeOffset? from,
         CancellationToken cancellationToken
-    ) => ListAsync(query, only, from, hostKeys: null, cancellationToken);
+    ) => ListAsync(query, only, from, hostKeys: null, OutcomeFilter.None, cancellationToken);
 
     /// <summary>Returns a page of the meetings of some hosts, or of all meetings for null.</summary>
     public Task<ListPage<ListedMeeting>> ListAsync(
@@ -131,6 +131,7 @@ public sealed class MeetingList(Tables tables)
         IEnumerable<Guid>? only,
         DateTimeOffset? from,
         IEnumerable<string>? hostKeys,
+        OutcomeFilter outcomes,
         CancellationToken cancellationToken
     )
     {
@@ -143,7 +144,11 @@ public sealed class MeetingList(Tables tables)
             Where =
                 (only is null ? "true" : $"id IN {tables.JsonValuesSql("@only")}")
                 + (hostKeys is null ? "" : $" AND {hasHostSql}")
-                + (from is null ? "" : " AND starts >= @from AND closed IS NULL"),
+                + (from is null ? "" : " AND starts >= @from AND closed IS NULL")
+                + (outcomes.IsOver ? " AND outcome IS NOT NULL" : "")
+                + (outcomes.Outcome is null ? "" : " AND outcome = @outcome")
+                + (outcomes.From is null ? "" : " AND coalesce(starts, created) >= @periodStart")
+                + (outcomes.Until is null ? "" : " AND coalesce(starts, created) < @periodEnd"),
             NameSearchSql = "search_key",
             RelatedNameSearchSql = hasWord =>
                 HasParticipantSql(hasWord, isFiltered: only is not null || from is not null),
@@ -162,6 +167,9 @@ public sealed class MeetingList(Tables tables)
                 only = ColumnTypes.ToJson(only),
                 from = from ?? default,
                 hostKeys = ColumnTypes.ToJson(hostKeys),
+                outcome = (int)outcomes.Outcome.GetValueOrDefault(),
+                periodStart = outcomes.From ?? default,
+                periodEnd = outcomes.Until ?? default,
             },
             (MeetingRow row) => row.ToMeeting(),
             cancellationToken
@@ -215,10 +223,22 @@ public sealed class MeetingList(Tables tables)
         DateTimeOffset Created,
         DateTimeOffset? Starts,
         DateTimeOffset? Closed,
-        bool Cancelled
+        bool Cancelled,
+        int? Outcome
     )
     {
-        public ListedMeeting ToMeeting() => new(Number, Guid.Parse(Id), Slug, Name, Created, Starts, Closed, Cancelled);
+        public ListedMeeting ToMeeting() =>
+            new(
+                Number,
+                Guid.Parse(Id),
+                Slug,
+                Name,
+                Created,
+                Starts,
+                Closed,
+                Cancelled,
+                Outcome: (MeetingOutcome?)Outcome
+            );
     }
 
     private sealed record MailRow(string Id, MailState State, string? LastError);

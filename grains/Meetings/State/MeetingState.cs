@@ -40,6 +40,10 @@ internal sealed record MeetingState
     [Id(7)]
     public bool IsInvitationOnly { get; init; }
 
+    /// <summary>What was observed for the outcome. Null if the meeting was over before version 2.3 saw it.</summary>
+    [Id(8)]
+    public MeetingEvidence? Evidence { get; init; }
+
     /// <summary>Returns the meeting, for rules that apply only to one that exists.</summary>
     public StoredMeeting GetMeeting() => Meeting ?? throw new InvalidOperationException("The meeting does not exist.");
 

@@ -54,11 +54,31 @@ internal sealed record Booking(Topic Topic, string Id, DateTimeOffset FirstStart
     /// <summary>What staff saw after the last step.</summary>
     public List<JsonNode> Recordings { get; set; } = [];
 
+    /// <summary>The start that the meeting had when a guest last came in its hours.</summary>
+    public DateTimeOffset? GuestCameTo { get; private set; }
+
+    public DateTimeOffset? HostCameTo { get; private set; }
+
+    /// <summary>The start that the meeting had when Actors was last down or suspended in its hours.</summary>
+    public DateTimeOffset? UnwatchedStart { get; set; }
+
+    /// <summary>The outcome that staff saw after the last step, or an empty string.</summary>
+    public string Outcome { get; set; } = "";
+
     public DateTimeOffset End => Start.AddMinutes(Minutes);
 
     public bool IsOpen => State is BookingState.Open;
 
     public bool Exists => State is not (BookingState.Erased or BookingState.Expired);
+
+    public void RecordArrival(bool isGuest, DateTimeOffset now)
+    {
+        if (now > Start.AddMinutes(-10) && now < End)
+        {
+            GuestCameTo = isGuest ? Start : GuestCameTo;
+            HostCameTo = isGuest ? HostCameTo : Start;
+        }
+    }
 
     public string GetPath(bool viaPasserelle = false) =>
         viaPasserelle ? $"/bbb/visio/meeting/{Id}" : $"/api/meetings/{Id}";

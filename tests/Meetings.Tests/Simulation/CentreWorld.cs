@@ -108,6 +108,7 @@ internal sealed class CentreWorld(AdviceCentre setup) : World(setup.FirstStart.A
         await new MeetingInvariants(this, facts).CheckAsync();
         await new AdmissionInvariants(this, facts).CheckAsync();
         await new ConferenceInvariants(this, facts).CheckAsync();
+        await new OutcomeInvariants(this).CheckAsync(step);
         await new MessageInvariants(this, facts).CheckAsync(wereDelayed: step is StartMailServer);
         if (step is ErasePerson erasure)
         {

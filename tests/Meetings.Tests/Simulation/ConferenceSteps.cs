@@ -61,6 +61,7 @@ internal abstract record JoinStep(Topic Topic) : MeetingStep(Topic)
         );
         booking.Attendees = booking.Attendees.SetItem(name, isGuest);
         booking.MayBeHeld |= isGuest;
+        booking.RecordArrival(isGuest, world.Now);
         booking.UsedAt = world.Now;
         return Outcome.Done;
     }
@@ -143,6 +144,7 @@ internal sealed record VisitLobby(Topic Topic, Person Person) : LinkStep(Topic, 
         var page = world.NewVisitor().With("X-Meeting-Link", HeldLink.GetKey(link.Url));
         var path = $"{booking.GetPath()}/lobby/{Guid.NewGuid()}";
         (await page.PutAsync(path)).Required();
+        booking.RecordArrival(isGuest: true, world.Now);
         await CheckAsync(isWaiting: !world.Servers.HasHost(booking));
         (await page.DeleteAsync(path)).Required();
         await CheckAsync(isWaiting: false);

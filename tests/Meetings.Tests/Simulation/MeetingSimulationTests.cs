@@ -45,6 +45,25 @@ public sealed class MeetingSimulationTests : SimulationTests
             """
         );
 
+    [Theory]
+    [InlineData(nameof(Story.BothCome))]
+    [InlineData(nameof(Story.BothComeDespiteARestart))]
+    [InlineData(nameof(Story.GuestWaitsDuringAnOutage))]
+    [InlineData(nameof(Story.GuestLeavesBeforeTheHostComes))]
+    [InlineData(nameof(Story.GuestWaitsAlone))]
+    [InlineData(nameof(Story.GuestWaitsAloneDuringARestart))]
+    [InlineData(nameof(Story.HostWaitsAlone))]
+    [InlineData(nameof(Story.NoOneComes))]
+    [InlineData(nameof(Story.NoOneComesDuringAnOutage))]
+    public Task Appointment_RunsItsCourse_HasItsOutcomeUntilAnErasure(string story) =>
+        ReplayAsync(
+            $"""
+            AdviceCentre(KeepsAll, waitsForHost)
+            KeepAppointment(Housing, {story})
+            ErasePerson(Ada)
+            """
+        );
+
     [Fact]
     public Task Calendars_MovedAfterARestore_AreUpdated() =>
         ReplayAsync(

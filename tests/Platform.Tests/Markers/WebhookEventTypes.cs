@@ -15,6 +15,9 @@ public static class WebhookEventTypes
     /// <summary>A meeting's conference ended.</summary>
     public const string MeetingEnded = "meeting.ended";
 
+    /// <summary>A meeting is over and has an outcome.</summary>
+    public const string MeetingOutcome = "meeting.outcome";
+
     /// <summary>The delivery of a notification to a device failed permanently.</summary>
     public const string MessageFailed = "message.failed";
 

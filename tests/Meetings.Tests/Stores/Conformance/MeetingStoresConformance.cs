@@ -97,15 +97,37 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         Assert.Single(await store.ListMissingAsync(long.MaxValue, Cancellation));
         var host = new MeetingHost(1, account.Id, "Mrs A.", now, StandsInFor: "staff:1");
 
-        await store.SaveAsync(id, period.Until, [host, new(2, "staff:deleted", "Bo", now)], "Zoé", 1, Cancellation);
+        await store.SaveAsync(
+            id,
+            period.Until,
+            [host, new(2, "staff:deleted", "Bo", now)],
+            "Zoé",
+            1,
+            MeetingOutcome.HostDidNotCome,
+            period,
+            Cancellation
+        );
 
         Assert.Empty(await store.ListMissingAsync(long.MaxValue, Cancellation));
         var found = Assert.Single(await store.ListOpenAsync([account.Id], period, Cancellation));
         Assert.Equal(host with { Name = "Anna" }, Assert.Single(found.Hosts));
-        Assert.Equal("Zoé", found.GuestNames);
+        Assert.Equal(
+            ("Zoé", MeetingOutcome.HostDidNotCome, period),
+            (found.GuestNames, found.Meeting.Outcome, found.GuestWait)
+        );
+        var missed = new OutcomeFilter(IsOver: true, MeetingOutcome.HostDidNotCome, now, period.Until);
+        OutcomeFilter[] filters = [missed, missed with { Outcome = MeetingOutcome.Held }, missed with { Until = now }];
+        var pages = await Task.WhenAll(
+            filters.Select(filter => list.ListAsync(new(), [id], from: null, hostKeys: null, filter, Cancellation))
+        );
+        Assert.Equal([1, 0, 0], pages.Select(page => page.Items.Count));
         Assert.Equal(new(account.Id, "Anna"), Assert.Single(await store.ListHostsAsync(now, Cancellation)));
-        Assert.Single((await list.ListAsync(new(), only: null, now, [account.Id], Cancellation)).Items);
-        Assert.Empty((await list.ListAsync(new(), only: null, now, ["staff:1"], Cancellation)).Items);
+        Assert.Single(
+            (await list.ListAsync(new(), only: null, now, [account.Id], OutcomeFilter.None, Cancellation)).Items
+        );
+        Assert.Empty(
+            (await list.ListAsync(new(), only: null, now, ["staff:1"], OutcomeFilter.None, Cancellation)).Items
+        );
         Assert.Empty(await store.ListOpenAsync([account.Id], new(period.Until, DateTimeOffset.MaxValue), Cancellation));
         Assert.Empty(await store.ListOpenAsync(hostKeys: null, period, Cancellation));
 

@@ -4,11 +4,15 @@ namespace Actors.ApiKit;
 
 internal sealed class MeetingsPersonalData : ModulePersonalData
 {
-    public override string[] WebhookEvents => [WebhookEventTypes.MeetingEnded];
+    public override string[] WebhookEvents => [WebhookEventTypes.MeetingEnded, WebhookEventTypes.MeetingOutcome];
 
     public override StorageDeclaration[] Tables =>
         [
-            new("meeting", Deleted, "A meeting's name and the names of its first guests"),
+            new(
+                "meeting",
+                Deleted,
+                "A meeting's name, its outcome, and the names and waiting time of its first guests"
+            ),
             new("meeting_host", Deleted, "A host's name and staff account ID"),
             new("meeting_record", Deleted, "Search words, email address and user ID"),
             new("meeting_recording_deletion", Pseudonymous, "The GUID of a meeting whose recordings are being deleted"),
@@ -18,7 +22,7 @@ internal sealed class MeetingsPersonalData : ModulePersonalData
 
     public override StorageDeclaration[] GrainStates =>
         [
-            new("meeting", Blanked, "Names, parameters, metadata, personal links and attendance"),
+            new("meeting", Blanked, "Names, parameters, metadata, personal links, attendance and waits"),
             new("hand-over", Pseudonymous, "The IDs of meetings and of their new host, until they are handed over"),
         ];
 

@@ -1,0 +1,96 @@
+using Actors.Webhooks;
+
+namespace Actors.Meetings;
+
+/// <summary>Completes a meeting's evidence at its end, and queues the <c>meeting.outcome</c> webhook event.</summary>
+internal sealed class OutcomeAnnouncer(
+    Tables tables,
+    ConferenceMonitor monitor,
+    IOptions<PublicOptions> organisation,
+    TimeProvider time
+)
+{
+    /// <summary>A meeting is over and has an outcome, or a late arrival has changed that outcome.</summary>
+    public const string EventType = "meeting.outcome";
+
+    /// <summary>The first poll of a server can follow the creation of its first meeting.</summary>
+    private static readonly TimeSpan s_firstPollAllowance = TimeSpan.FromSeconds(5);
+
+    /// <summary>Once the meeting has ended, adds whether it could be observed throughout.</summary>
+    public async Task<MeetingState> CompleteEvidenceAsync(MeetingState state)
+    {
+        var rules = GetRules(state);
+        var evidence = rules.GetEvidence(time.GetUtcNow());
+        if (evidence is { WasReachable: null } && rules.Hours.End <= time.GetUtcNow())
+        {
+            var meeting = state.GetMeeting();
+            var from = new[] { rules.Hours.Start, meeting.Created + s_firstPollAllowance }.Max();
+            evidence = evidence with { WasReachable = await monitor.FindReachableSinceAsync(meeting) <= from };
+        }
+
+        return ReferenceEquals(evidence, state.Evidence) ? state : state with { Evidence = evidence };
+    }
+
+    /// <summary>Returns the outcome if webhooks have yet to get it, and otherwise null.</summary>
+    /// <remarks>An erasure and the end of a retention period are no news about the meeting.</remarks>
+    public MeetingOutcome? FindNews(MeetingState state)
+    {
+        if (state.Evidence is null or { IsIncomplete: true, Announced: not null })
+        {
+            return null;
+        }
+
+        var outcome = GetRules(state).Find(time.GetUtcNow());
+        return outcome == state.Evidence.Announced ? null : outcome;
+    }
+
+    /// <summary>Queues the event for a new outcome, and marks that in the state.</summary>
+    public async Task<MeetingState> AnnounceAsync(Guid meetingId, MeetingState state)
+    {
+        if (FindNews(state) is not { } outcome)
+        {
+            return state;
+        }
+
+        var meeting = state.GetMeeting();
+        var content = meeting.Content;
+        var payload = new MeetingOutcomePayload(
+            content.Slug,
+            content.IdempotentId,
+            content.Name,
+            meeting.GetStartTime(organisation.Value.Zone),
+            outcome.GetCode()
+        );
+        var key = $"{meetingId} {meeting.Created.UtcTicks} {meeting.Revision} {outcome}";
+        await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
+            [WebhookOutbox.Queue(tables, [WebhookEvent.Create(EventType, key, time.GetUtcNow(), payload)])],
+            CancellationToken.None
+        );
+        return state with { Evidence = state.Evidence! with { Announced = outcome } };
+    }
+
+    /// <summary>Returns when to look for the outcome again, or null if there is none to wait for.</summary>
+    public DateTimeOffset? GetNextDueTime(MeetingState state)
+    {
+        if (state.Evidence is not { Announced: null } evidence)
+        {
+            return null;
+        }
+
+        return evidence.WasReachable is null
+            ? GetRules(state).Hours.End
+            : time.GetUtcNow() + ReminderExtensions.RetryInterval;
+    }
+
+    private OutcomeRules GetRules(MeetingState state) => new(state, organisation.Value.Zone);
+
+    /// <summary>It omits the meeting's GUID, which would let any recipient join, and the people who waited.</summary>
+    private sealed record MeetingOutcomePayload(
+        string Slug,
+        string IdempotentId,
+        string Name,
+        DateTimeOffset? Start,
+        string Outcome
+    );
+}
