@@ -14,7 +14,7 @@ public sealed class PermitOptions : ISettings
     /// The URL of the Kinto collections that dossiers are fetched from, such as
     /// <c>…/v1/buckets/ds_collector/collections</c>. Default: none, so the source from the console applies.
     /// </summary>
-    [ConfigurationKeyName("DS_API"), NotSecret]
+    [ConfigurationKeyName("DS_API"), NotSecret, HttpsByDefault]
     public Uri? Source { get; set; }
 
     /// <summary>The Kinto user name. Default: none.</summary>

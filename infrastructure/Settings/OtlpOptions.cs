@@ -1,3 +1,5 @@
+using Actors.Http;
+
 namespace Actors.Settings;
 
 /// <summary>The OTLP export of traces and metrics. The standard OTEL_EXPORTER_OTLP_ variables also work.</summary>
@@ -17,4 +19,8 @@ public sealed class OtlpOptions : ISettings
     /// <summary>The fraction of requests that are traced, from 0 to 1. Default: 1.</summary>
     [Range(0.0, 1.0, ErrorMessage = "{0} must be from {1} to {2}")]
     public double TraceRatio { get; set; } = 1;
+
+    /// <summary>Returns the collector's URL without the path of one signal, which vendors often include.</summary>
+    public string GetHttpBaseUrl() =>
+        TypedAddress.RemoveSuffix(new(TypedAddress.RemoveSuffix(Endpoint!, "/v1/traces")), "/v1/metrics");
 }

@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Reflection;
+using Actors.Http;
 using Microsoft.Extensions.Configuration;
 
 namespace Actors.Settings;
@@ -74,6 +75,8 @@ internal sealed class SettingBinder(IConfiguration configuration, EffectiveSetti
         {
             var type when IsList(type) => ReadList(section),
             { GenericTypeArguments: [_, var itemType] } => ReadDictionary(itemType, section),
+            var type when property.IsDefined(typeof(HttpsByDefaultAttribute)) => TypedAddress.Parse(section.Value)
+                ?? ReadValue(type, section),
             var type => ReadValue(type, section),
         };
         if (value is null)

@@ -1,3 +1,5 @@
+using Actors.Http;
+
 namespace Actors.Api.Permits;
 
 /// <summary>Validates what was entered as the dossier source and the mapping of its fields.</summary>
@@ -11,7 +13,7 @@ internal static class DossierSourceRules
     {
         if (
             text.Length > MaxAddressLength
-            || !Uri.TryCreate(text.Trim(), UriKind.Absolute, out var address)
+            || TypedAddress.Parse(text) is not { } address
             || address is not ({ Scheme: "https" } or { Scheme: "http", IsLoopback: true })
             || address.UserInfo.Length > 0
         )

@@ -126,7 +126,7 @@ public static class OpenTelemetryExport
             exporter.Protocol =
                 otlp.Protocol is OtlpProtocol.Grpc ? OtlpExportProtocol.Grpc : OtlpExportProtocol.HttpProtobuf;
             exporter.Endpoint =
-                otlp.Protocol is OtlpProtocol.Grpc ? endpoint : new Uri($"{endpoint.AbsoluteUri.TrimEnd('/')}/{path}");
+                otlp.Protocol is OtlpProtocol.Grpc ? endpoint : new Uri($"{otlp.GetHttpBaseUrl()}/{path}");
             exporter.Headers = otlp.Headers ?? exporter.Headers;
         }
     }

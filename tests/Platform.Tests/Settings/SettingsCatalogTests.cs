@@ -42,6 +42,10 @@ public sealed class SettingsCatalogTests
     }
 
     [Fact]
+    public void Read_PartnerAddressWithoutAScheme_UsesHttps() =>
+        Assert.Equal(new("https://a.example/path"), Read("--Sample:Partner= A.example/path ").Options.Partner);
+
+    [Fact]
     public void Read_ListGivenAsOneString_IsSplitIntoItems() =>
         Assert.Equal(["a", "b"], Read("--Sample:Items=a, b").Options.Items);
 
@@ -198,6 +202,9 @@ public sealed class SettingsCatalogTests
         public TimeSpan Span { get; set; }
 
         public Uri? Address { get; set; }
+
+        [HttpsByDefault]
+        public Uri? Partner { get; set; }
 
         public Color Color { get; set; }
 

@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Actors.Http;
 
 namespace Actors.Api.Auth;
 
@@ -14,7 +15,7 @@ public sealed class OidcOptions : ISettings
     /// The provider's issuer URL, such as https://login.example.org/realms/staff. Default: none, so staff sign in with
     /// accounts or tokens.
     /// </summary>
-    [NotSecret]
+    [NotSecret, HttpsByDefault]
     public Uri? Authority { get; set; }
 
     /// <summary>The client id at the provider. Register the client with redirect URI /console/oidc/callback.</summary>
@@ -47,6 +48,9 @@ public sealed class OidcOptions : ISettings
     public bool ReturnAfterSignOut { get; set; }
 
     public bool IsActive => Enabled && Authority is not null;
+
+    /// <summary>Returns the issuer's URL. Many providers show the URL of their discovery document instead.</summary>
+    public string GetIssuerUrl() => TypedAddress.RemoveSuffix(Authority!, "/.well-known/openid-configuration");
 
     public ImmutableArray<string> GetGrantedScopes(ClaimsPrincipal user, AccessCatalog access) =>
         [

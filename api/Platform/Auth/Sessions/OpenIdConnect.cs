@@ -21,7 +21,7 @@ internal static class OpenIdConnect
             .AddAuthentication()
             .AddOpenIdConnect(Scheme, oidc =>
             {
-                oidc.Authority = provider.Authority!.AbsoluteUri;
+                oidc.Authority = provider.GetIssuerUrl();
                 oidc.ClientId = provider.ClientId;
                 oidc.ClientSecret = provider.ClientSecret;
                 oidc.ResponseType = "code";
@@ -29,7 +29,7 @@ internal static class OpenIdConnect
                 oidc.CallbackPath = "/console/oidc/callback";
                 oidc.RemoteSignOutPath = PathString.Empty;
                 oidc.SignedOutCallbackPath = PathString.Empty;
-                oidc.RequireHttpsMetadata = !provider.Authority.IsLoopback;
+                oidc.RequireHttpsMetadata = !provider.Authority!.IsLoopback;
                 oidc.BackchannelHttpHandler = OutboundConnections
                     .Create(services.GetSettings<OutboundOptions>())
                     .CreateHandler(handler => handler.AllowAutoRedirect = true);

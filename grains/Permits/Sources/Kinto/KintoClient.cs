@@ -13,7 +13,7 @@ internal sealed class KintoClient(SourceHttpClient http, IOptions<PermitOptions>
     /// <summary>1 January 2200 in Unix milliseconds. Later timestamps are invalid.</summary>
     private const long MaxTimestamp = 7_258_118_400_000;
 
-    public string RecordsUrl => $"{options.Value.Source?.AbsoluteUri.TrimEnd('/')}/dossiers/records";
+    public string RecordsUrl => KintoAddress.GetRecordsUrl(options.Value.Source!);
 
     /// <summary>Parses a Kinto timestamp, which is in Unix milliseconds. Returns null if it is invalid.</summary>
     public static DateTimeOffset? ParseTimestamp(string? text) =>

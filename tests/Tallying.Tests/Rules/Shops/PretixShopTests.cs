@@ -60,6 +60,8 @@ public sealed class PretixShopTests : IAsyncLifetime
     [InlineData("https://shop.example/control", "https://shop.example")]
     [InlineData("https://shop.example:8443/control/organizer/a/devices?page=2#top", "https://shop.example:8443")]
     [InlineData("https://control/controller/control/", "https://control/controller")]
+    [InlineData("Shop.example", "https://shop.example")]
+    [InlineData("https://shop.example/api/v1/organizers/a/", "https://shop.example")]
     public void SetUpCode_CopiedFromTheAddressBar_KeepsOnlyTheSystemUrl(string copied, string expected) =>
         Assert.Equal(expected, PretixSetUpCode.Parse($"{copied} abc")?.Url);
 

@@ -1,3 +1,5 @@
+using Actors.Http;
+
 namespace Actors.Tallying.Sources;
 
 /// <summary>What pretix shows for a new device: its own URL, and a token that works once.</summary>
@@ -8,13 +10,13 @@ internal sealed record PretixSetUpCode(string Url, string Token)
     {
         var json = PretixJson.Parse(text);
         var code = json.IsObject ? FromQrCode(json) : FromWords(text);
-        if (code is null || !IsToken(code.Token) || !Uri.TryCreate(code.Url, UriKind.Absolute, out var address))
+        if (code is null || !IsToken(code.Token) || TypedAddress.Parse(code.Url) is not { } address)
         {
             return null;
         }
 
-        address = RemoveControlPage(address);
-        return address is { Scheme: "https" or "http", UserInfo: "", Query: "", Fragment: "" }
+        address = RemovePage(address);
+        return address is { UserInfo: "", Query: "", Fragment: "" }
             ? code with
             {
                 Url = address.AbsoluteUri.TrimEnd('/'),
@@ -38,12 +40,12 @@ internal sealed record PretixSetUpCode(string Url, string Token)
             ? new(url, token)
             : null;
 
-    /// <summary>Staff often copy the URL from the address bar, which shows a page below <c>/control/</c>.</summary>
-    private static Uri RemoveControlPage(Uri address)
+    /// <summary>Staff often copy the URL from the address bar (<c>/control/</c>), or from an API client.</summary>
+    private static Uri RemovePage(Uri address)
     {
-        var start = $"{address.AbsolutePath}/".IndexOf("/control/", StringComparison.Ordinal);
-        return start >= 0 && address.Scheme is "https" or "http"
-            ? new(address.GetLeftPart(UriPartial.Authority) + address.AbsolutePath[..start])
-            : address;
+        var path = $"{address.AbsolutePath}/";
+        var control = path.IndexOf("/control/", StringComparison.OrdinalIgnoreCase);
+        var start = control >= 0 ? control : path.IndexOf("/api/v1/", StringComparison.OrdinalIgnoreCase);
+        return start >= 0 ? new(address.GetLeftPart(UriPartial.Authority) + path[..start]) : address;
     }
 }
