@@ -4,7 +4,7 @@ namespace Actors.Api.Meetings;
 /// The values to set on a BigBlueButton server. Omitted properties keep their values, but a new <c>url</c> requires
 /// <c>secret</c>.
 /// </summary>
-/// <param name="Url">The HTTP or HTTPS URL, usually ending with /bigbluebutton/.</param>
+/// <param name="Url">The URL, usually ending with /bigbluebutton/ or /bigbluebutton/api, or only the host.</param>
 /// <param name="Secret">The shared secret, as printed by bbb-conf --secret.</param>
 /// <param name="Pool">The slug of the pool that the server belongs to, or an empty string for no pool.</param>
 /// <param name="Weight">
@@ -31,9 +31,5 @@ public sealed record BbbServerRequest(
     /// <summary>
     /// The parsed <c>Url</c>, or null unless it is an HTTP or HTTPS URL without credentials or a query.
     /// </summary>
-    internal Uri? ParsedUrl =>
-        Uri.TryCreate(Url, UriKind.Absolute, out var url)
-        && url is { Scheme: "http" or "https", UserInfo: "", Query: "" }
-            ? url
-            : null;
+    internal Uri? ParsedUrl => BbbAddress.Parse(Url);
 }

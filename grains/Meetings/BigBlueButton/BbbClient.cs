@@ -110,13 +110,15 @@ public sealed class BbbClient(BbbHttp http, BbbServerProvider servers) : IBbbApi
         }
     }
 
-    public Uri GetJoinUrl(string server, ImmutableArray<MeetingParameter> parameters) =>
-        BuildUrl(GetServer(server), "join", BbbQuery.Encode(parameters), GetSecrets(server)[0]);
+    public Uri GetJoinUrl(string server, ImmutableArray<MeetingParameter> parameters)
+    {
+        var settings = GetServer(server);
+        var call = Sign(settings, "join", BbbQuery.Encode(parameters), GetSecrets(server)[0]);
+        return new(http.GetApiUrl(settings.Url!) + call);
+    }
 
-    private static Uri BuildUrl(BbbServerOptions server, string call, string query, string secret) =>
-        new(
-            BbbQuery.BuildUrl(server.Url!, call, query, BbbQuery.ComputeChecksum(server.Algorithm, call, query, secret))
-        );
+    private static string Sign(BbbServerOptions server, string call, string query, string secret) =>
+        BbbQuery.BuildCall(call, query, BbbQuery.ComputeChecksum(server.Algorithm, call, query, secret));
 
     private async Task<ImmutableArray<BbbRecording>> QueryRecordingsAsync(
         string server,
@@ -173,7 +175,7 @@ public sealed class BbbClient(BbbHttp http, BbbServerProvider servers) : IBbbApi
         BbbResponse? response = null;
         foreach (var secret in GetSecrets(name))
         {
-            (response, _) = await http.GetAsync(BuildUrl(server, call, query, secret), cancellationToken);
+            (response, _) = await http.CallAsync(server.Url!, Sign(server, call, query, secret), cancellationToken);
             if (response.IsSuccess || response.MessageKey != BbbResponse.ChecksumErrorKey)
             {
                 _acceptedSecrets[name] = secret;

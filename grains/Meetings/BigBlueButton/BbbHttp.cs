@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using Actors.Http;
 
@@ -20,7 +21,44 @@ public sealed class BbbHttp(OutboundConnections outbound, IOptions<MeetingOption
         MaxResponseContentBufferSize = 16 << 20,
     };
 
+    /// <summary>The URL at which the API has answered, by the server's address.</summary>
+    private readonly ConcurrentDictionary<Uri, string> _apiUrls = new();
+
     public void Dispose() => _http.Dispose();
+
+    /// <summary>Returns the URL of a server's API. It is only the usual one until the server has answered.</summary>
+    internal string GetApiUrl(Uri server) => _apiUrls.GetValueOrDefault(server) ?? BbbAddress.ListApiUrls(server)[0];
+
+    /// <summary>Calls a server's API. Until a call succeeds, tries each URL that the address can mean.</summary>
+    /// <param name="call">The part of the URL that follows <c>/api</c>.</param>
+    /// <exception cref="IOException">The request failed or timed out, or the response is invalid.</exception>
+    internal async Task<(BbbResponse Answer, DateTimeOffset? Date)> CallAsync(
+        Uri server,
+        string call,
+        CancellationToken cancellationToken
+    )
+    {
+        var apiUrls = _apiUrls.TryGetValue(server, out var known) ? [known] : BbbAddress.ListApiUrls(server);
+        Task<(BbbResponse Answer, DateTimeOffset? Date)>? firstRequest = null;
+        foreach (var apiUrl in apiUrls)
+        {
+            var request = GetAsync(new(apiUrl + call), cancellationToken);
+            firstRequest ??= request;
+            if (await IsFromApiAsync(request))
+            {
+                var response = await request;
+                if (response.Answer.IsSuccess)
+                {
+                    _apiUrls.TryAdd(server, apiUrl);
+                }
+
+                return response;
+            }
+        }
+
+        // The failure at the usual URL is the most telling.
+        return await firstRequest!;
+    }
 
     /// <summary>Sends a GET request and returns the parsed response and its <c>Date</c> header.</summary>
     /// <exception cref="IOException">The request failed or timed out, or the response is invalid.</exception>
@@ -65,6 +103,26 @@ public sealed class BbbHttp(OutboundConnections outbound, IOptions<MeetingOption
                     : $"The BigBlueButton server cannot be reached ({cause}).",
                 exception
             );
+        }
+    }
+
+    /// <summary>Returns whether the API answered. Throws if the host did not, because no other path would.</summary>
+    private static async Task<bool> IsFromApiAsync(Task<(BbbResponse Answer, DateTimeOffset? Date)> request)
+    {
+        try
+        {
+            var (answer, _) = await request;
+            return answer.MessageKey
+                is not (
+                    BbbResponse.RedirectedKey
+                    or BbbResponse.RequestTooLongKey
+                    or BbbRefusals.UnsupportedRequestKey
+                );
+        }
+        catch (IOException exception)
+            when (exception.InnerException is not (HttpRequestException or OperationCanceledException))
+        {
+            return false;
         }
     }
 

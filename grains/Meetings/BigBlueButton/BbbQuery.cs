@@ -30,9 +30,7 @@ public static class BbbQuery
 #pragma warning restore CA5350
     }
 
-    internal static string BuildUrl(Uri server, string call, string query, string checksum)
-    {
-        var signed = query.Length == 0 ? $"checksum={checksum}" : $"{query}&checksum={checksum}";
-        return $"{server.GetLeftPart(UriPartial.Path).TrimEnd('/')}/api/{call}?{signed}";
-    }
+    /// <summary>Returns the part of a call's URL that follows <c>/api</c>.</summary>
+    internal static string BuildCall(string call, string query, string checksum) =>
+        query.Length == 0 ? $"/{call}?checksum={checksum}" : $"/{call}?{query}&checksum={checksum}";
 }

@@ -35,7 +35,7 @@ public sealed class BbbServerChecker(BbbHttp http, IOptions<MeetingOptions> opti
         var started = time.GetTimestamp();
         try
         {
-            var (root, date) = await http.GetAsync(new Uri(address.TrimEnd('/') + "/api"), cancellationToken);
+            var (root, date) = await http.CallAsync(server.Url, call: "", cancellationToken);
             var skew = date - time.GetUtcNow();
             check = check with
             {
@@ -223,8 +223,8 @@ public sealed class BbbServerChecker(BbbHttp http, IOptions<MeetingOptions> opti
     {
         var query = BbbQuery.Encode(parameters);
         var checksum = BbbQuery.ComputeChecksum(algorithm, call, query, secret);
-        var url = new Uri(BbbQuery.BuildUrl(server.Url!, call, query, checksum));
-        var (response, _) = await http.GetAsync(url, cancellationToken);
+        var signed = BbbQuery.BuildCall(call, query, checksum);
+        var (response, _) = await http.CallAsync(server.Url!, signed, cancellationToken);
         return response;
     }
 

@@ -4,7 +4,7 @@ namespace Actors.Meetings;
 public sealed class BbbServerOptions
 {
     /// <summary>The BigBlueButton server's URL, usually ending with /bigbluebutton/.</summary>
-    [Required, NotSecret]
+    [Required, NotSecret, HttpsByDefault]
     public Uri? Url { get; set; }
 
     /// <summary>The shared secret, as printed by bbb-conf --secret.</summary>

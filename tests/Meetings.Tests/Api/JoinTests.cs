@@ -67,11 +67,7 @@ public sealed class JoinTests(MeetingApi api)
 
         Assert.NotEqual(GetCreateTime(first), GetCreateTime(second));
         using var old = await api.AnonymousClient.GetAsync(first, Cancellation);
-        Assert.Contains(
-            "mismatchCreateTimeParam",
-            await old.Content.ReadAsStringAsync(Cancellation),
-            StringComparison.Ordinal
-        );
+        Assert.Contains("mismatchCreateTimeParam", old.Headers.Location!.Query, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -156,7 +156,7 @@ public sealed class MeetingApi : IAsyncLifetime
         yield return "--Bbb:Pools:pool=p0,p1";
         yield return $"--Bbb:Servers:wrong:Url={StandaloneBbb.Address}";
         yield return "--Bbb:Servers:wrong:Secret=another";
-        yield return $"--Bbb:Servers:rolling:Url={StandaloneBbb.Address}";
+        yield return $"--Bbb:Servers:rolling:Url={StandaloneBbb.Address}api/";
         yield return "--Bbb:Servers:rolling:Secret=the-next-one";
         yield return $"--Bbb:Servers:rolling:PreviousSecret={StandaloneBbb.Secret}";
         yield return $"--Bbb:MaxLinks={MaxLinks}";

@@ -32,17 +32,8 @@ public sealed class BbbQueryTests
     }
 
     [Theory]
-    [InlineData("https://bbb.example.org/bigbluebutton/")]
-    [InlineData("https://bbb.example.org/bigbluebutton")]
-    public void ServerUrl_WithOrWithoutATrailingSlash_GivesTheSameRequestUrl(string server)
-    {
-        Assert.Equal(
-            "https://bbb.example.org/bigbluebutton/api/create?a=b&checksum=c",
-            BbbQuery.BuildUrl(new Uri(server), "create", "a=b", "c")
-        );
-        Assert.Equal(
-            "https://bbb.example.org/bigbluebutton/api/getMeetings?checksum=c",
-            BbbQuery.BuildUrl(new Uri(server), "getMeetings", "", "c")
-        );
-    }
+    [InlineData("a=b", "/create?a=b&checksum=c")]
+    [InlineData("", "/create?checksum=c")]
+    public void BuildCall_EndsWithTheChecksum(string query, string expected) =>
+        Assert.Equal(expected, BbbQuery.BuildCall("create", query, "c"));
 }

@@ -18,10 +18,11 @@ public sealed class BbbDouble : IAsyncDisposable
     private readonly ConcurrentDictionary<string, int> _callCounts = new(StringComparer.Ordinal);
     private readonly int _port = LoopbackPorts.Allocate();
     private WebApplication? _app;
+    private string _prefix = "";
     private long _lastCreateTime;
 
     /// <summary>The base URL, as an operator would configure it.</summary>
-    public Uri Address => new($"http://127.0.0.1:{_port}/bigbluebutton/");
+    public Uri Address => new($"http://127.0.0.1:{_port}{_prefix}/");
 
     /// <summary>The shared secret. The default is the example from BigBlueButton's documentation.</summary>
     public string Secret { get; set; } = "639259d4-9dd8-4b25-bf01-95f9567eaf4b";
@@ -50,9 +51,10 @@ public sealed class BbbDouble : IAsyncDisposable
     public int GetCallCount(string call) => _callCounts.GetValueOrDefault(call);
 
     /// <summary>Creates and starts a server.</summary>
-    public static async Task<BbbDouble> StartAsync()
+    /// <param name="prefix">The path before <c>/api</c>, which a proxy or a hosting provider can change.</param>
+    public static async Task<BbbDouble> StartAsync(string prefix = "/bigbluebutton")
     {
-        var server = new BbbDouble();
+        var server = new BbbDouble { _prefix = prefix };
         await server.StartAgainAsync();
         return server;
     }
@@ -62,8 +64,8 @@ public sealed class BbbDouble : IAsyncDisposable
     {
         _conferences.Clear();
         _app = LoopbackServer.Create(_port);
-        _app.Map("/bigbluebutton/api/{call}", HandleCallAsync);
-        _app.Map("/bigbluebutton/api", HandleVersionAsync);
+        _app.Map(_prefix + "/api/{call}", HandleCallAsync);
+        _app.Map(_prefix + "/api", HandleVersionAsync);
         await _app.StartAsync();
     }
 
@@ -177,6 +179,12 @@ public sealed class BbbDouble : IAsyncDisposable
                     _ => CreateErrorXml("unsupportedRequest", "This request is not supported."),
                 }
                 : CreateErrorXml("checksumError", "You did not pass the checksum security check");
+        if (call is "join" && response is not null)
+        {
+            RedirectRefusedJoin(http, response);
+            return;
+        }
+
         if (response is not null)
         {
             http.Response.ContentType = "text/xml;charset=utf-8";
@@ -191,6 +199,19 @@ public sealed class BbbDouble : IAsyncDisposable
                 + $"<h1 id=\"person\">{WebUtility.HtmlEncode(person)}</h1><p id=\"server\">{_port}</p>"
         );
 #pragma warning restore RS0030
+    }
+
+    /// <summary>
+    /// Sends the browser to <c>errorRedirectUrl</c>, else to the join's <c>logoutURL</c>, else to the server's start
+    /// page, as BigBlueButton 3.0 does. With a wrong checksum, neither parameter is trusted.
+    /// </summary>
+    private static void RedirectRefusedJoin(HttpContext http, XElement error)
+    {
+        var key = (string?)error.Element("messageKey");
+        var requested = (string?)http.Request.Query["errorRedirectUrl"] ?? http.Request.Query["logoutURL"];
+        var target = key is "checksumError" ? null : requested;
+        var errors = JsonSerializer.Serialize(new[] { new { message = (string?)error.Element("message"), key } });
+        http.Response.Redirect(QueryHelpers.AddQueryString(target ?? "/", "errors", errors));
     }
 
     private async Task<bool> TrySimulateFaultAsync(HttpContext http)
