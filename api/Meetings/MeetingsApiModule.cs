@@ -62,6 +62,7 @@ public sealed class MeetingsApiModule : IApiModule
         routes.MapMeetings();
         routes.MapBbbServers();
         routes.MapLobby();
+        routes.MapJoinRefusals();
         routes.MapSampleRoom();
 
         var protocol = routes

@@ -86,7 +86,7 @@ internal static class JoinEndpoints
     )
     {
         var command = new JoinMeeting(role, key, CleanFullName(fullName), JoinIntent.IsInDoubt(http, isEmailed: false));
-        return HandleJoinAsync(http, grains, guid, key, command.IsPreview, async meeting =>
+        return HandleJoinAsync(http, grains, guid, role, key, command.IsPreview, async meeting =>
             new(await meeting.JoinAsync(command), Link: null)
         );
     }
@@ -103,9 +103,9 @@ internal static class JoinEndpoints
         // new cookie, which would give a different hash.
         string? visitor = null;
         var isPreview = JoinIntent.IsInDoubt(http, isEmailed: true);
-        return HandleJoinAsync(http, grains, guid, key, isPreview, meeting =>
+        return HandleJoinAsync(http, grains, guid, sharedRole: null, key, isPreview, meeting =>
         {
-            visitor ??= VisitorCookie.GetHash(http);
+            visitor ??= VisitorCookie.GetHash(http, key);
             return meeting.JoinByLinkAsync(new JoinByLink(key, visitor, isConfirmed, isPreview));
         });
     }
@@ -118,6 +118,7 @@ internal static class JoinEndpoints
         HttpContext http,
         IGrainFactory grains,
         string guid,
+        MeetingRole? sharedRole,
         string key,
         bool isPreview,
         Func<IMeetingGrain, Task<LinkJoinOutcome>> join
@@ -149,6 +150,11 @@ internal static class JoinEndpoints
         switch (outcome.Status)
         {
             case MeetingStatus.Done:
+                if (page is not null)
+                {
+                    RememberAttempt(http, guid, sharedRole, key, language);
+                }
+
                 return HttpMethods.IsPost(http.Request.Method) && page is not null
                     ? page.RenderForwarding(outcome.Url!)
                     : Results.Redirect(outcome.Url!);
@@ -202,6 +208,20 @@ internal static class JoinEndpoints
 
                 return page?.RenderUnknownLink() ?? MeetingProblems.UnknownMeeting.ToResult();
         }
+    }
+
+    private static void RememberAttempt(
+        HttpContext http,
+        string guid,
+        MeetingRole? sharedRole,
+        string key,
+        Language? language
+    )
+    {
+        var slug = (string)http.GetRouteValue("slug")!;
+        var fullName = CleanFullName(http.Request.Query["fullName"]);
+        var attempt = new JoinAttempt(slug, sharedRole, key, fullName, language?.Code);
+        attempt.Remember(http, MeetingReference.ParseGuid(guid)!.Value);
     }
 
     private static Language? FindGuestLanguage(HttpContext http, LinkDefinition? link) =>

@@ -62,6 +62,9 @@ internal sealed class JoinPageRenderer
             StatusCodes.Status502BadGateway
         );
 
+    public IResult RenderRefusal(JoinRefusal refusal, string? joinUrl) =>
+        JoinRefusalPage.Create(_language, refusal, joinUrl);
+
     public IResult RenderConfirmation(LinkDefinition? link, MeetingDefinition? meeting) =>
         JoinConfirmationPage.Create(_language, link, meeting, _http.GetTimeZone());
 

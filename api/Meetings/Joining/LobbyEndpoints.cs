@@ -126,7 +126,7 @@ internal static class LobbyEndpoints
             return s_revokedLink.ToResult();
         }
 
-        if (link.IsSpent && meeting.Closed is null)
+        if (link.IsSpent && meeting.Closed is null && !await CanRejoinAsync(http, grains.GetMeetingGrain(id), key))
         {
             return s_usedLink.ToResult();
         }
@@ -136,5 +136,17 @@ internal static class LobbyEndpoints
         var lobby = LobbyResponse.Create(meeting, presence, baseUrl, now, http.GetTimeZone(), link);
         var hasEnded = meeting.Closed is not null || now > lobby.Closes;
         return Results.Ok(hasEnded ? lobby.WithoutDetails() : lobby);
+    }
+
+    /// <summary>A browser that BigBlueButton refused may have to wait for the host again with its used link.</summary>
+    private static async Task<bool> CanRejoinAsync(HttpContext http, IMeetingGrain meeting, string key)
+    {
+        if (VisitorCookie.FindHash(http, key) is not { } visitor)
+        {
+            return false;
+        }
+
+        var preview = await meeting.JoinByLinkAsync(new(key, visitor, Confirms: false, IsPreview: true));
+        return preview.Outcome.Status is not MeetingStatus.Used;
     }
 }

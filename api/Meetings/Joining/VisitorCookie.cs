@@ -3,8 +3,8 @@ using System.Buffers.Text;
 namespace Actors.Api.Meetings;
 
 /// <summary>
-/// Identifies a browser by a short-lived cookie. If a response is lost after a single-use link was used, the same
-/// browser can open the link again.
+/// Identifies a browser by a short-lived cookie. If a response is lost or BigBlueButton refuses the join after a
+/// single-use link was used, the same browser can open the link again.
 /// </summary>
 internal static class VisitorCookie
 {
@@ -16,28 +16,32 @@ internal static class VisitorCookie
     /// </summary>
     private const string SecureCookieName = "__Host-" + CookieName;
 
-    /// <summary>Returns a hash of the cookie and the request path. Sets the cookie if it is missing.</summary>
-    public static string GetHash(HttpContext http)
+    /// <summary>Returns a hash of the cookie and a link's key. Sets or renews the cookie.</summary>
+    public static string GetHash(HttpContext http, string key)
     {
-        var name = http.Request.IsHttps ? SecureCookieName : CookieName;
-        var value = http.Request.Cookies[name];
-        if (value is not { Length: > 0 and <= 64 })
-        {
-            value = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
-            http.Response.Cookies.Append(
-                name,
-                value,
-                new CookieOptions
-                {
-                    HttpOnly = true,
-                    Secure = http.Request.IsHttps,
-                    SameSite = SameSiteMode.Lax,
-                    MaxAge = TimeSpan.FromMinutes(10),
-                    Path = "/",
-                }
-            );
-        }
-
-        return TextHash.ToHex($"{value} {http.Request.Path}", bytes: 8);
+        var value = Find(http) ?? Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
+        http.Response.Cookies.Append(GetName(http), value, CreateOptions(http, path: "/"));
+        return Hash(value, key);
     }
+
+    /// <summary>Returns a hash of the cookie and a link's key, or null if the browser has no cookie.</summary>
+    public static string? FindHash(HttpContext http, string key) => Find(http) is { } value ? Hash(value, key) : null;
+
+    /// <summary>Returns the options of a cookie that lasts as long as a single-use link can be reused.</summary>
+    public static CookieOptions CreateOptions(HttpContext http, string path) =>
+        new()
+        {
+            HttpOnly = true,
+            Secure = http.Request.IsHttps,
+            SameSite = SameSiteMode.Lax,
+            MaxAge = TimeSpan.FromMinutes(10),
+            Path = path,
+        };
+
+    private static string GetName(HttpContext http) => http.Request.IsHttps ? SecureCookieName : CookieName;
+
+    private static string? Find(HttpContext http) =>
+        http.Request.Cookies[GetName(http)] is { Length: > 0 and <= 64 } value ? value : null;
+
+    private static string Hash(string value, string key) => TextHash.ToHex($"{value} {key}", bytes: 8);
 }

@@ -33,7 +33,8 @@ internal static class BbbParameterBuilder
         MeetingDefinition content,
         string password,
         string? createTime,
-        string? userId
+        string? userId,
+        string refusalUrl
     )
     {
         var isAgent = join.Role is MeetingRole.Agent;
@@ -52,7 +53,11 @@ internal static class BbbParameterBuilder
             .. createTime is null ? [] : new MeetingParameter[] { new("createTime", createTime) },
             .. userId is null ? [] : new MeetingParameter[] { new("userID", userId) },
         ];
-        return MergeParameters(reserved, isAgent ? content.AgentParameters : content.UserParameters);
+        var parameters = MergeParameters(reserved, isAgent ? content.AgentParameters : content.UserParameters);
+
+        // A client's own page for refusals takes precedence. BigBlueButton before 2.7 would need logoutURL instead, but
+        // later versions also send everyone there who leaves the conference.
+        return MergeParameters(parameters, [new("errorRedirectUrl", refusalUrl)]);
     }
 
     private static ImmutableArray<MeetingParameter> MergeParameters(

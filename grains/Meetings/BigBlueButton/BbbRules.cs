@@ -21,7 +21,7 @@ public static class BbbRules
         };
 
     /// <summary>Trims the name of a meeting or person, and truncates it without splitting a surrogate pair.</summary>
-    internal static string ToSentName(string name)
+    public static string ToSentName(string name)
     {
         var trimmed = name.Trim();
         if (trimmed.Length <= MaxNameLength)

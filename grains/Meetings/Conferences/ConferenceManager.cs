@@ -10,6 +10,7 @@ internal sealed partial class ConferenceManager(
     MeetingSecrets secrets,
     BbbApiProvider bbb,
     BbbServerProvider servers,
+    OrganisationProvider organisations,
     MeetingInstruments instruments,
     IGrainFactory grains,
     IOptions<MeetingOptions> options,
@@ -152,13 +153,16 @@ internal sealed partial class ConferenceManager(
     )
     {
         var keys = new MeetingKeys(meetingId, secrets);
+        var organisation = organisations.Current;
+        var site = link?.GetSite(meeting, organisation) ?? organisation.PublicUrl ?? meeting.Address;
         var parameters = BbbParameterBuilder.BuildJoinParameters(
             meetingId,
             command,
             meeting.Content,
             await keys.DerivePasswordAsync(command.Role),
             conference.CreateTime,
-            link is null ? null : await keys.DeriveUserIdAsync(link)
+            link is null ? null : await keys.DeriveUserIdAsync(link),
+            site + JoinRefusals.GetPath(meetingId)
         );
         var url = bbb.For(conference.Server).GetJoinUrl(conference.Server, parameters);
         return url.IsAbsoluteUri ? url.AbsoluteUri : url.OriginalString;

@@ -3,8 +3,11 @@ namespace Actors.Meetings;
 /// <summary>Decides whether a link can be used at a given time.</summary>
 internal static class JoinRules
 {
-    /// <summary>How long the same browser can reuse a single-use link, in case the first response was lost.</summary>
-    private static readonly TimeSpan s_rejoinGracePeriod = TimeSpan.FromMinutes(2);
+    /// <summary>
+    /// How long the same browser can reuse a single-use link, in case the first response was lost or BigBlueButton
+    /// refused the join.
+    /// </summary>
+    private static readonly TimeSpan s_rejoinGracePeriod = TimeSpan.FromMinutes(10);
 
     /// <summary>Returns a Cancelled or InvitationOnly outcome if a shared link does not work, otherwise null.</summary>
     public static JoinOutcome? RejectSharedLink(StoredMeeting meeting, MeetingRole role, bool isInvitationOnly)

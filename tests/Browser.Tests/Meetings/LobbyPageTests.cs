@@ -180,7 +180,8 @@ public sealed class LobbyPageTests
         await marie.Page.Clock.InstallAsync();
 
         await marie.Page.GotoAsync(link);
-        await Expect(marie.Page.Locator("#countdown")).ToBeVisibleAsync();
+        await Expect(marie.Page.Locator("#countdown")).ToContainTextAsync("La salle ouvre dans");
+        await marie.Page.SetViewportSizeAsync(360, 740);
         await marie.SaveScreenshotAsync("link-early");
         await Expect(marie.Page.Locator("#enter-button")).ToBeHiddenAsync();
 
@@ -190,6 +191,40 @@ public sealed class LobbyPageTests
         await Expect(marie.Page.Locator("#enter-button")).ToBeVisibleAsync();
         await Expect(marie.Page.Locator("#enter-button")).ToHaveTextAsync("Rejoindre sous le nom Marie Dupont");
         await marie.Page.Locator("#enter-button").ClickAsync();
+        await Expect(marie.Page.Locator("#person")).ToHaveTextAsync("Marie Dupont");
+    }
+
+    [Fact]
+    public async Task SingleUseLink_RefusedByBigBlueButton_SaysWhyAndWorksAgain()
+    {
+        await using var bbb = await BbbDouble.StartAsync();
+        await using var api = await TestApi.StartAsync(
+            $"--Bbb:Servers:visio:Url={bbb.Address.GetLeftPart(UriPartial.Authority)}",
+            $"--Bbb:Servers:visio:Secret={bbb.Secret}"
+        );
+        var meeting = await CreateMeetingAsync(api, startsInHours: 0);
+        var link = await AddLinkAsync(
+            api,
+            meeting,
+            new
+            {
+                id = "marie",
+                name = "Marie Dupont",
+                use = "single",
+            }
+        );
+        await using var marie = await Phone.CreateAsync();
+        await marie.OpenAsync("fr-FR", cameras: 0);
+        await marie.Page.SetViewportSizeAsync(360, 740);
+        bbb.Refuse = (call, _) => call is "join" ? "maxParticipantsReached" : null;
+
+        await marie.Page.GotoAsync(link);
+        await marie.Page.Locator("main button").ClickAsync();
+        await Expect(marie.Page.Locator("h1")).ToHaveTextAsync("La visioconférence est complète");
+        await marie.SaveScreenshotAsync("join-refused");
+
+        bbb.Refuse = (_, _) => null;
+        await marie.Page.Locator("main button").PressAsync("Enter");
         await Expect(marie.Page.Locator("#person")).ToHaveTextAsync("Marie Dupont");
     }
 

@@ -10,9 +10,9 @@ public sealed class VisitorCookieTests
     [InlineData("http", "actors-visitor=")]
     public void Cookie_OverHttps_CannotBeSetByASiblingDomain(string scheme, string name)
     {
-        var http = new DefaultHttpContext { Request = { Scheme = scheme, Path = "/bbb/x/meeting/1/join/link/a" } };
+        var http = new DefaultHttpContext { Request = { Scheme = scheme } };
 
-        var visitor = VisitorCookie.GetHash(http);
+        var visitor = VisitorCookie.GetHash(http, "a");
 
         var cookie = http.Response.Headers.SetCookie.ToString();
         Assert.StartsWith(name, cookie, StringComparison.Ordinal);
@@ -21,18 +21,10 @@ public sealed class VisitorCookieTests
         Assert.Equal(scheme == "https", cookie.Contains("secure", StringComparison.Ordinal));
 
         // The cookie yields the same visitor ID for the same link, and a different ID for another link.
-        Assert.Equal(visitor, VisitorCookie.GetHash(CreateRequestWithCookie("/bbb/x/meeting/1/join/link/a")));
-        Assert.NotEqual(visitor, VisitorCookie.GetHash(CreateRequestWithCookie("/bbb/x/meeting/1/join/link/b")));
+        Assert.Equal(visitor, VisitorCookie.GetHash(CreateRequestWithCookie(), "a"));
+        Assert.NotEqual(visitor, VisitorCookie.GetHash(CreateRequestWithCookie(), "b"));
 
-        DefaultHttpContext CreateRequestWithCookie(string path) =>
-            new()
-            {
-                Request =
-                {
-                    Scheme = scheme,
-                    Path = path,
-                    Headers = { Cookie = cookie.Split(';')[0] },
-                },
-            };
+        DefaultHttpContext CreateRequestWithCookie() =>
+            new() { Request = { Scheme = scheme, Headers = { Cookie = cookie.Split(';')[0] } } };
     }
 }

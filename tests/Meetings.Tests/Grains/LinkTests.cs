@@ -29,7 +29,7 @@ public sealed class LinkTests(SharedCluster cluster)
     }
 
     [Fact]
-    public async Task Join_SingleUseLink_CanBeRetriedByTheSameBrowserForTwoMinutes()
+    public async Task Join_SingleUseLink_CanBeRetriedByTheSameBrowserForTenMinutes()
     {
         await using var world = await cluster.CreateWorldAsync();
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(single: true));
@@ -37,7 +37,7 @@ public sealed class LinkTests(SharedCluster cluster)
         Assert.Equal(MeetingStatus.NeedsConfirmation, (await world.JoinAsync(link, "a", confirms: false)).Status);
         world.AdvanceDays(1);
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link, "a")).Status);
-        world.Advance(TimeSpan.FromMinutes(2));
+        world.Advance(TimeSpan.FromMinutes(10));
         Assert.Equal(MeetingStatus.Used, (await world.JoinAsync(link, "b")).Status);
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link, "a")).Status);
         world.AdvanceSeconds(1);

@@ -110,6 +110,7 @@ internal sealed class PublicPageSamples(string text, Language language)
             [nameof(TrustPage)] = TrustPage.Create(language, "0A:1B:2C"),
             [nameof(JoinConfirmationPage)] = JoinConfirmationPage.Create(language, link, meeting, TimeZoneInfo.Utc),
             [nameof(JoinForwardingPage)] = JoinForwardingPage.Create(language, $"/join?name={text}"),
+            [nameof(JoinRefusalPage)] = JoinRefusalPage.Create(language, JoinRefusal.Full, $"/join?name={text}"),
             [nameof(SampleRoomPage)] = SampleRoomPage.Create(language, new(text, [person], person, false), $"/{text}"),
             [nameof(SampleDevicePage)] = SampleDevicePage.Create(language, [new("n1", news, Now, default)], $"/{text}"),
             [nameof(TicketPage)] = TicketPage.Create(language, Ticket, offersWallet: true, Now),

@@ -84,15 +84,6 @@ export const canJoin = (state: LobbyState): boolean => state === 'waiting' || st
 export const dependsOnConference = (state: LobbyState): boolean =>
   canJoin(state) || state === 'no-host' || state === 'host-left';
 
-/** Formats the remaining time as `1:05:09` or `5:09`, stopping at `0:00`. */
-export function formatCountdown(ms: number): string {
-  const seconds = Math.max(0, Math.ceil(ms / 1_000));
-  const parts = [Math.floor(seconds / 3_600), Math.floor(seconds / 60) % 60, seconds % 60];
-  const [hours, minutes, rest] = parts as [number, number, number];
-  const pad = (part: number) => String(part).padStart(2, '0');
-  return hours > 0 ? `${hours}:${pad(minutes)}:${pad(rest)}` : `${minutes}:${pad(rest)}`;
-}
-
 /**
  * Applies a live update to the lobby. A personal join link has its own `opens` and `closes`, so the update
  * does not change them. The revision stays too, until the page has loaded the new times.

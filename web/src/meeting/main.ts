@@ -9,7 +9,6 @@ import { pollWhileVisible } from '../ui/polling';
 import { localData } from '../ui/site-data';
 import {
   applyLobbyChange,
-  formatCountdown,
   canJoin,
   dependsOnConference,
   parseLinkKey,
@@ -19,6 +18,7 @@ import {
   type LobbyChange,
 } from './lobby';
 import {
+  describeOpening,
   describeState,
   describeVideoOutage,
   formatMeetingTime,
@@ -70,7 +70,7 @@ function show(): void {
   byId('simulated').hidden = !lobby.simulated;
   showState(outageStart ? 'unavailable' : state, texts);
   byId('countdown').hidden = state !== 'early';
-  setText(byId('countdown'), state === 'early' ? formatCountdown(Date.parse(lobby.opens!) - now) : '');
+  setText(byId('countdown'), state === 'early' ? describeOpening(Date.parse(lobby.opens!), now) : '');
   // The button stays during an outage, because a server that is too busy to answer a poll may still admit people.
   byId('enter').hidden = !canJoin(state);
   setText(

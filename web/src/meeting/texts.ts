@@ -78,6 +78,14 @@ export function describeState(state: PageState): StateTexts {
   }
 }
 
+/** Says in words when the room opens, because a countdown such as "9:59" reads as a time of day. */
+export function describeOpening(opens: number, now: number): string {
+  const minutes = Math.ceil((opens - now) / 60_000);
+  return minutes < 60
+    ? N('The room opens in {count} minute', 'The room opens in {count} minutes', minutes)
+    : L('The room opens at {time}', { time: getDateFormat({ timeStyle: 'short' }).format(new Date(opens)) });
+}
+
 /** Formats the meeting time in the visitor's time zone, including the zone name. */
 export function formatMeetingTime(start: string, minutes: number | null): string {
   const date = new Date(start);

@@ -1,14 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import {
   applyLobbyChange,
-  formatCountdown,
   canJoin,
   parseLinkKey,
   buildJoinUrl,
   getLobbyState,
   type Lobby,
 } from '../../src/meeting/lobby';
-import { formatMeetingTime } from '../../src/meeting/texts';
+import { describeOpening, formatMeetingTime } from '../../src/meeting/texts';
 import { useLanguage } from '../kit/language';
 
 const start = new Date(2026, 10, 23, 10, 0, 0);
@@ -99,12 +98,12 @@ describe('a meeting', () => {
 
 describe('the countdown', () => {
   it.each([
-    [3_909_000, '1:05:09'],
-    [309_000, '5:09'],
-    [8_001, '0:09'],
-    [-1, '0:00'],
-  ])('of %i ms is %s', (ms, text) => {
-    expect(formatCountdown(ms)).toBe(text);
+    [599_000, /^The room opens in 10 minutes$/],
+    [1, /^The room opens in 1 minute$/],
+    [3_540_000, /^The room opens in 59 minutes$/],
+    [3_540_001, /^The room opens at \W?10:00/],
+  ])('of %i ms cannot be mistaken for a time of day', (ms, text) => {
+    expect(describeOpening(start.getTime(), start.getTime() - ms)).toMatch(text);
   });
 });
 

@@ -62,6 +62,7 @@ internal sealed class MeetingsFacts : ModuleFacts
             anyone                    POST   /sample/room/{person}/end
             anyone                    POST   /sample/room/{person}/leave
             anyone                    GET    /meeting/{guid}
+            anyone                    GET    /meeting/{guid}/refused
             """;
 
     public override (string Route, string Body)[] LastingChanges =>
