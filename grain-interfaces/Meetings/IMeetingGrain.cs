@@ -93,7 +93,7 @@ public interface IMeetingGrain : IWatchedGrain
 
     /// <summary>Validates a personal link, creates the conference if necessary and returns its join URL.</summary>
     /// <remarks>
-    /// A single-use link still works for two minutes after its first use, but only in the same browser, and only
+    /// A single-use link still works for ten minutes after its first use, but only in the same browser, and only
     /// until its holder is seen in the conference or the conference is ended.
     /// </remarks>
     [Alias("join-by-link"), Idempotent]
@@ -123,6 +123,12 @@ public interface IMeetingGrain : IWatchedGrain
     /// <remarks>The note is stored just after the call, and only around the meeting's hours.</remarks>
     [Alias("report-wait"), Idempotent, AlwaysInterleave]
     Task ReportWaitAsync(string key);
+
+    /// <summary>Notes that BigBlueButton refused a person whom Actors had sent to it.</summary>
+    /// <param name="key">The key of the personal or shared link that the person used.</param>
+    /// <remarks>An unknown key is ignored.</remarks>
+    [Alias("report-refusal"), Idempotent, AlwaysInterleave]
+    Task ReportRefusalAsync(string key);
 
     /// <summary>Returns who waited or could not connect, earliest first.</summary>
     [Alias("waits"), Idempotent, AlwaysInterleave]

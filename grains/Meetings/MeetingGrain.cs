@@ -343,6 +343,15 @@ internal sealed partial class MeetingGrain(
         Observe(link, link?.Content.Role ?? MeetingRole.User, VisitKind.Waited);
     }
 
+    public async Task ReportRefusalAsync(string key)
+    {
+        var link = await Keys.FindLinkAsync(_saved.Links, key);
+        if (link?.Revoked is null && (link?.Content.Role ?? await Keys.FindSharedRoleAsync(key)) is { } role)
+        {
+            Observe(link, role, VisitKind.FailedJoin);
+        }
+    }
+
     public Task<ImmutableArray<MeetingWait>> GetWaitsAsync() =>
         Task.FromResult(_saved.Evidence?.ListWaits(_saved) ?? []);
 
@@ -632,7 +641,7 @@ internal sealed partial class MeetingGrain(
 
     private void Observe(StoredLink? link, MeetingRole role, VisitKind? kind)
     {
-        if (kind is not null)
+        if (kind is not null && _saved.Meeting is not null)
         {
             watch.AddSighting(link, role, kind.Value);
             StoreObservationsSoon();

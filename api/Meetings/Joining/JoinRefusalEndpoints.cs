@@ -4,10 +4,15 @@ namespace Actors.Api.Meetings;
 internal static class JoinRefusalEndpoints
 {
     public static void MapJoinRefusals(this IEndpointRouteBuilder app) =>
-        app.MapGet("/meeting/{guid}/refused", HandleRefusal).ExcludeFromDescription();
+        app.MapGet("/meeting/{guid}/refused", HandleRefusalAsync).ExcludeFromDescription();
 
-    /// <summary>Explains the refusal. It never redirects, so a lasting refusal cannot cause a loop.</summary>
-    private static IResult HandleRefusal(HttpContext http, OrganisationProvider organisations, string guid)
+    /// <summary>Records and explains the refusal. It never redirects, so a lasting refusal cannot cause a loop.</summary>
+    private static async Task<IResult> HandleRefusalAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        OrganisationProvider organisations,
+        string guid
+    )
     {
         var attempt = JoinAttempt.Find(http);
         var language = http.HasSelectedLanguage() ? null : organisations.Current.FindLanguage(attempt?.Language);
@@ -18,6 +23,12 @@ internal static class JoinRefusalEndpoints
         )
         {
             return page.RenderUnknownLink();
+        }
+
+        // The answer is the same for a wrong key, so that it cannot be used to guess one.
+        if (attempt is not null)
+        {
+            await grains.GetMeetingGrain(meeting).ReportRefusalAsync(attempt.Key);
         }
 
         return page.RenderRefusal(refusal, attempt?.GetJoinUrl(meeting));

@@ -13,8 +13,8 @@ internal sealed class OutcomeAnnouncer(
     /// <summary>A meeting is over and has an outcome, or a late arrival has changed that outcome.</summary>
     public const string EventType = "meeting.outcome";
 
-    /// <summary>The first poll of a server can follow the creation of its first meeting.</summary>
-    private static readonly TimeSpan s_firstPollAllowance = TimeSpan.FromSeconds(5);
+    /// <summary>A server's first poll can follow the creation of its first meeting by a moment.</summary>
+    private static readonly TimeSpan s_firstPollAllowance = TimeSpan.FromSeconds(2);
 
     /// <summary>Once the meeting has ended, adds whether it could be observed throughout.</summary>
     public async Task<MeetingState> CompleteEvidenceAsync(MeetingState state)

@@ -13,6 +13,17 @@ internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
     public async Task<bool> IsJoinKeyAsync(MeetingRole role, string key) =>
         SecretText.AreEqual(await DeriveJoinKeyAsync(role), key);
 
+    /// <summary>Returns the role of the shared link that has this key, or null.</summary>
+    public async Task<MeetingRole?> FindSharedRoleAsync(string key)
+    {
+        if (await IsJoinKeyAsync(MeetingRole.Agent, key))
+        {
+            return MeetingRole.Agent;
+        }
+
+        return await IsJoinKeyAsync(MeetingRole.User, key) ? MeetingRole.User : null;
+    }
+
     public ValueTask<string> DerivePasswordAsync(MeetingRole role) =>
         DeriveAsync(role is MeetingRole.Agent ? "password-moderator" : "password-attendee");
 

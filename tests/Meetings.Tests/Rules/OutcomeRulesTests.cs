@@ -106,6 +106,15 @@ public sealed class OutcomeRulesTests
         Assert.Equal(expected, Find(Build(observed) with { Evidence = null }, s_evening));
 
     [Fact]
+    public void GetEvidence_MeetingOfVersion22_StartsOnlyBeforeItsEnd()
+    {
+        var rules = new OutcomeRules(Build("") with { Evidence = null }, TimeZoneInfo.Utc);
+
+        Assert.NotNull(rules.GetEvidence(s_start));
+        Assert.Null(rules.GetEvidence(s_evening));
+    }
+
+    [Fact]
     public void Add_ReportsOfAnOpenPage_BecomeOneWaitUntilAPause()
     {
         int[] seconds = [0, 15, 30, 45, 60, 120, 600, 615];

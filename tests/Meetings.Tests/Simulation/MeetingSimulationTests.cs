@@ -58,7 +58,7 @@ public sealed class MeetingSimulationTests : SimulationTests
     public Task Appointment_RunsItsCourse_HasItsOutcomeUntilAnErasure(string story) =>
         ReplayAsync(
             $"""
-            AdviceCentre(KeepsAll, waitsForHost)
+            AdviceCentre(KeepsAll, WaitsForHost: true)
             KeepAppointment(Housing, {story})
             ErasePerson(Ada)
             """

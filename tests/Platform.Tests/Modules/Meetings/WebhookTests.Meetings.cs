@@ -8,20 +8,7 @@ public sealed partial class WebhookTests
     public async Task MeetingEndedEvent_IsSentEvenIfTheConferenceEndedWhileTheSilosWereDown()
     {
         var (id, events) = (Guid.NewGuid(), Services.GetRequiredService<MeetingEndedWebhooks>());
-        var content = new MeetingDefinition(
-            "visio",
-            "form-1",
-            "RDV",
-            [],
-            [],
-            [],
-            UserFullName: null,
-            AgentFullName: null,
-            "{}",
-            NotBefore: null,
-            NotAfter: null
-        );
-        await Grains.GetMeetingGrain(id).CreateAsync(new(content, "https://example.org"));
+        await CreateMeetingAsync(id);
         foreach (var isKilled in (bool[])[true, false])
         {
             _bbb.SetParticipantCount(id, 2);
@@ -36,7 +23,7 @@ public sealed partial class WebhookTests
             }
             else
             {
-                await Grains.GetMeetingGrain(id).EndConferenceAsync(close: true);
+                await Grains.GetMeetingGrain(id).EndConferenceAsync(close: false);
             }
 
             await WaitForRunningConferencesAsync(0);
@@ -51,6 +38,42 @@ public sealed partial class WebhookTests
                 async () => (await events.ListStartedConferencesAsync(Cancellation)).Length == count,
                 stepSeconds: 5
             );
+    }
+
+    [Fact]
+    public async Task MeetingOutcomeEvent_CancelledTwice_IsSentOnceWithoutTheGuid()
+    {
+        var id = Guid.NewGuid();
+        var other = Guid.NewGuid();
+        await CreateMeetingAsync(id);
+        await CreateMeetingAsync(other);
+
+        await Grains.GetMeetingGrain(id).CancelAsync();
+        await Grains.GetMeetingGrain(id).CancelAsync();
+        await Grains.GetMeetingGrain(other).EndConferenceAsync(close: true);
+
+        var first = await WaitForWebhookEventAsync("meeting.outcome");
+        Assert.Equal("visio form-1 cancelled", $"{first["slug"]} {first["idempotentId"]} {first["outcome"]}");
+        Assert.DoesNotMatch($"{id}", $"{first}");
+        Assert.Equal("unknown", $"{(await WaitForWebhookEventAsync("meeting.outcome"))["outcome"]}");
+    }
+
+    private async Task CreateMeetingAsync(Guid id)
+    {
+        var content = new MeetingDefinition(
+            "visio",
+            "form-1",
+            "RDV",
+            [],
+            [],
+            [],
+            UserFullName: null,
+            AgentFullName: null,
+            "{}",
+            NotBefore: null,
+            NotAfter: null
+        );
+        await Grains.GetMeetingGrain(id).CreateAsync(new(content, "https://example.org"));
     }
 
     partial void AddConferenceServer(IServiceCollection services)
