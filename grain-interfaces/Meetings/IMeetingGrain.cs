@@ -32,12 +32,13 @@ public interface IMeetingGrain : IWatchedGrain
     Task<MeetingStatus> EndConferenceAsync(bool close);
 
     /// <summary>Closes the meeting and emails a cancellation to each invitee, even if its start has passed.</summary>
+    /// <param name="reason">Shown to the participants, or null. A repeated call keeps the first reason.</param>
     /// <returns>
     /// <c>TooLate</c> if the meeting was already closed without being cancelled. <c>Unavailable</c> if it is now
     /// cancelled, but its running conference could not be ended.
     /// </returns>
     [Alias("cancel"), Idempotent]
-    Task<MeetingStatus> CancelAsync();
+    Task<MeetingStatus> CancelAsync(string? reason = null);
 
     /// <summary>Creates a personal link. If it already exists with the same content, returns that link.</summary>
     /// <remarks>Reusing the ID of a revoked link creates a new link with a different key.</remarks>
@@ -64,9 +65,15 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("invite"), Idempotent]
     Task<LinkOutcome> SendInvitationAsync(string id, string? address);
 
-    /// <summary>Returns whether a queued invitation is its link's latest email, and the link is not revoked.</summary>
-    [Alias("is-invitation-current"), Idempotent, AlwaysInterleave]
-    Task<bool> IsInvitationCurrentAsync(string mailId);
+    /// <summary>Records that the holder of a personal link cannot come, or takes that back. Cancels nothing.</summary>
+    /// <param name="key">The secret in the link's URL.</param>
+    /// <returns><c>Closed</c> if the holder cannot answer now. See <see cref="LinkInfo.DeclinableUntil"/>.</returns>
+    [Alias("set-declined"), Idempotent]
+    Task<LinkStatus> SetDeclinedAsync(string key, bool isDeclined);
+
+    /// <summary>Returns whether a queued email is still true, and its recipient's link is not revoked.</summary>
+    [Alias("is-email-current"), Idempotent, AlwaysInterleave]
+    Task<bool> IsEmailCurrentAsync(string mailId);
 
     /// <summary>Disables or enables the shared link for users. Returns false if the meeting does not exist.</summary>
     [Alias("set-invitation-only"), Idempotent]

@@ -25,6 +25,8 @@ namespace Actors.Meetings;
 /// </param>
 /// <param name="NotAfter">After this time, all joins are rejected. Null for no limit.</param>
 /// <param name="WaitsForAgent">Whether users can join only while an agent is in the conference.</param>
+/// <param name="EmailsReminder">Whether users who were invited by email get a reminder the day before.</param>
+/// <param name="AllowsDeclining">Whether users with a personal link can say that they cannot come.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.content")]
 public sealed record MeetingDefinition(
     string Slug,
@@ -38,7 +40,9 @@ public sealed record MeetingDefinition(
     string Metadata,
     DateTimeOffset? NotBefore,
     DateTimeOffset? NotAfter,
-    bool WaitsForAgent = false
+    bool WaitsForAgent = false,
+    bool EmailsReminder = false,
+    bool AllowsDeclining = false
 )
 {
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>

@@ -22,6 +22,7 @@ namespace Actors.Meetings;
 /// <param name="FormerNames">Its earlier subjects, which an erasure must remove from the audit log.</param>
 /// <param name="UnavailableSince">Since when no BigBlueButton server has responded for it, or null.</param>
 /// <param name="Outcome">What became of the meeting, or null while it is not over.</param>
+/// <param name="CancellationReason">The reason that was given for cancelling it, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.info")]
 public sealed record MeetingInfo(
     Guid Id,
@@ -44,7 +45,8 @@ public sealed record MeetingInfo(
     bool IsAdjourned = false,
     ImmutableArray<string>? FormerNames = null,
     DateTimeOffset? UnavailableSince = null,
-    MeetingOutcome? Outcome = null
+    MeetingOutcome? Outcome = null,
+    string? CancellationReason = null
 )
 {
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>

@@ -136,7 +136,7 @@ internal sealed partial class MeetingGrain(
         return await conferences.EndAsync(Id, meeting);
     }
 
-    public async Task<MeetingStatus> CancelAsync()
+    public async Task<MeetingStatus> CancelAsync(string? reason = null)
     {
         if (await BeginChangeAsync() is not { } meeting)
         {
@@ -148,7 +148,7 @@ internal sealed partial class MeetingGrain(
             return MeetingStatus.TooLate;
         }
 
-        await CommitAsync(MeetingRules.Close(_saved, cancel: true, watch.Presence, Zone, time.GetUtcNow()));
+        await CommitAsync(MeetingRules.Cancel(_saved, reason, Zone, time.GetUtcNow()));
         var status = await conferences.EndAsync(Id, meeting);
 
         // An unreachable BigBlueButton server matters only if it has people to disconnect.
@@ -262,8 +262,26 @@ internal sealed partial class MeetingGrain(
         return isQueued ? new(LinkStatus.Done, await ToInfoAsync(invited)) : new(LinkStatus.NotInvitable);
     }
 
-    public async Task<bool> IsInvitationCurrentAsync(string mailId) =>
-        _saved.Links.FirstOrDefault(known => InvitationSender.IsLatest(mailId, Id, known)) is { } link
+    public async Task<LinkStatus> SetDeclinedAsync(string key, bool isDeclined)
+    {
+        if (await Keys.FindLinkAsync(_saved.Links, key) is not { } link || await BeginChangeAsync() is not { } meeting)
+        {
+            return LinkStatus.UnknownLink;
+        }
+
+        if (!DeclineRules.CanAnswer(meeting, link, Zone, time.GetUtcNow()))
+        {
+            return LinkStatus.Closed;
+        }
+
+        // Finish an interrupted report first. Otherwise, the opposite answer would look as if nothing had changed.
+        await ReconcileAsync();
+        await CommitAsync(DeclineRules.Answer(_saved, link.Number, isDeclined, time.GetUtcNow()));
+        return LinkStatus.Done;
+    }
+
+    public async Task<bool> IsEmailCurrentAsync(string mailId) =>
+        EmailRules.FindRecipientIfCurrent(mailId, Id, _saved, Zone, time.GetUtcNow()) is { } link
         && await hosts.RevokeIfLeftAsync(link) is { Revoked: null };
 
     public async Task<bool> SetInvitationOnlyAsync(bool isInvitationOnly)
@@ -603,7 +621,12 @@ internal sealed partial class MeetingGrain(
 
         // Store the chosen server before returning the join URL, so that later participants go to the same server.
         var joined = MeetingRules.RecordJoin(meeting, conference.Server, command.Role, Zone, time.GetUtcNow());
-        if (usedLink is not null)
+        if (usedLink is not null && _saved.FindActiveLink(usedLink.Content.Id) is { Declined: not null })
+        {
+            // The guest has come after all. This is the only join that has effects to reconcile.
+            await CommitAsync(_saved.WithLink(usedLink) with { Meeting = joined });
+        }
+        else if (usedLink is not null)
         {
             await StoreAsync(_saved.WithLink(usedLink) with { Meeting = joined });
         }
@@ -680,7 +703,12 @@ internal sealed partial class MeetingGrain(
         watch.Forget();
     }
 
-    private async Task<LinkInfo> ToInfoAsync(StoredLink link) => link.ToInfo(await Keys.DeriveLinkKeyAsync(link));
+    private async Task<LinkInfo> ToInfoAsync(StoredLink link)
+    {
+        // Read the meeting before awaiting, because an interleaved call can outlast its erasure.
+        var meeting = _saved.Meeting;
+        return link.ToInfo(await Keys.DeriveLinkKeyAsync(link), meeting, Zone);
+    }
 
     private async Task<MeetingInfo> ToInfoAsync(StoredMeeting meeting) =>
         new(
@@ -704,7 +732,8 @@ internal sealed partial class MeetingGrain(
             meeting.IsAdjourned,
             meeting.FormerNames,
             watch.OutageStart,
-            _saved.Meeting is null ? null : new OutcomeRules(_saved, Zone).Find(time.GetUtcNow())
+            _saved.Meeting is null ? null : new OutcomeRules(_saved, Zone).Find(time.GetUtcNow()),
+            meeting.CancellationReason
         );
 
     [LoggerMessage(

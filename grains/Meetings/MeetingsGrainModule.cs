@@ -47,6 +47,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddSingleton<WaitingInvitations>()
             .AddSingleton<IMailReviewer, InvitationReviewer>()
             .AddSingleton<PushReminders>()
+            .AddSingleton<DeclineReporter>()
             .AddSingleton<MeetingReconciler>()
             .AddSingleton<MeetingEraser>()
             .AddSingleton<OutcomeAnnouncer>()
@@ -73,6 +74,10 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddSingleton(new MaskedPrefixes("/links/"))
             .AddSingleton(new WebhookEventType(MeetingEndedWebhooks.EventType, Translatable("Meeting ended")))
             .AddSingleton(new WebhookEventType(OutcomeAnnouncer.EventType, Translatable("Outcome of a meeting")))
+            .AddSingleton(new WebhookEventType(DeclineReporter.DeclinedEventType, Translatable("Guest cannot come")))
+            .AddSingleton(
+                new WebhookEventType(DeclineReporter.WithdrawnEventType, Translatable("Guest can come after all"))
+            )
             .AddSingleton(MeetingSecrets.KeySetting)
             .AddSingleton(BbbServerStore.SettingsColumn)
             // BigBlueButton's response, which the state keeps, contains the conference's passwords.

@@ -159,7 +159,11 @@ internal static class JoinEndpoints
                     ? page.RenderForwarding(outcome.Url!)
                     : Results.Redirect(outcome.Url!);
             case MeetingStatus.NeedsConfirmation:
-                return page?.RenderConfirmation(result.Link?.Content, result.Meeting)
+                return page?.RenderConfirmation(
+                    result.Link?.Content,
+                    result.Meeting,
+                    FindDeclinePath(http, guid, result.Link, language)
+                )
                     ?? MeetingProblems.NeedsConfirmation.ToResult();
             case MeetingStatus.Used:
                 return page?.RenderLinkUsed() ?? MeetingProblems.LinkAlreadyUsed.ToResult();
@@ -168,7 +172,7 @@ internal static class JoinEndpoints
             case MeetingStatus.InvitationOnly:
                 return page?.RenderInvitationOnly() ?? MeetingProblems.InvitationOnly.ToResult();
             case MeetingStatus.Cancelled:
-                return page?.RenderCancelled() ?? MeetingProblems.MeetingCancelled.ToResult();
+                return page?.RenderCancelled(outcome.CancellationReason) ?? MeetingProblems.MeetingCancelled.ToResult();
             case MeetingStatus.WaitingForAgent or MeetingStatus.TooEarly when page is not null:
                 return Results.Redirect(
                     $"/meeting/{guid}{GuestLanguage.ToQuery(language)}{GetLobbyFragment(http, key)}"
@@ -223,6 +227,11 @@ internal static class JoinEndpoints
         var attempt = new JoinAttempt(slug, sharedRole, key, fullName, language?.Code);
         attempt.Remember(http, MeetingReference.ParseGuid(guid)!.Value);
     }
+
+    private static string? FindDeclinePath(HttpContext http, string guid, LinkInfo? link, Language? language) =>
+        link?.DeclinableUntil > http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow()
+            ? GuestLanguage.GetDeclinePath(MeetingReference.ParseGuid(guid)!.Value, link.Key, language)
+            : null;
 
     private static Language? FindGuestLanguage(HttpContext http, LinkDefinition? link) =>
         http.HasSelectedLanguage()

@@ -34,12 +34,7 @@ internal sealed class JoinPageRenderer
         );
     }
 
-    public IResult RenderCancelled() =>
-        CreatePage(
-            _language.L("The meeting has been cancelled"),
-            _language.L("To arrange another one, contact the person who invited you."),
-            StatusCodes.Status410Gone
-        );
+    public IResult RenderCancelled(string? reason) => CancelledMeetingPage.Create(_language, reason);
 
     public IResult RenderTooLate() =>
         CreatePage(
@@ -65,8 +60,8 @@ internal sealed class JoinPageRenderer
     public IResult RenderRefusal(JoinRefusal refusal, string? joinUrl) =>
         JoinRefusalPage.Create(_language, refusal, joinUrl);
 
-    public IResult RenderConfirmation(LinkDefinition? link, MeetingDefinition? meeting) =>
-        JoinConfirmationPage.Create(_language, link, meeting, _http.GetTimeZone());
+    public IResult RenderConfirmation(LinkDefinition? link, MeetingDefinition? meeting, string? declinePath) =>
+        JoinConfirmationPage.Create(_language, link, meeting, _http.GetTimeZone(), declinePath);
 
     /// <summary>
     /// Renders a page that forwards to the conference with a <c>Refresh</c> header. It is the response to the

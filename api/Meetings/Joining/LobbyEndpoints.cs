@@ -12,9 +12,10 @@ internal static class LobbyEndpoints
         Translatable("There is no such meeting.")
     );
 
-    private const string LinkHeader = "X-Meeting-Link";
-    private const int MaxKeyLength = 64;
-    private static readonly Problem s_unknownLink = new(
+    public const string LinkHeader = "X-Meeting-Link";
+    public const int MaxKeyLength = 64;
+
+    public static readonly Problem UnknownLink = new(
         "link_unknown",
         404,
         Translatable("This meeting link is not valid.")
@@ -35,6 +36,7 @@ internal static class LobbyEndpoints
         app.MapGet("/api/meetings/{guid}/lobby", GetAsync).ExcludeFromDescription();
         app.MapPut("/api/meetings/{guid}/lobby/{id}", ReportVisitAsync).ExcludeFromDescription();
         app.MapDelete("/api/meetings/{guid}/lobby/{id}", EndVisitAsync).ExcludeFromDescription();
+        app.MapDeclines();
         app.MapPage("/meeting/{guid}", "meeting.html");
     }
 
@@ -117,7 +119,7 @@ internal static class LobbyEndpoints
         {
             return await http.CountFailedAttemptAsync(MeetingGuesses.Meetings) is { } wait
                 ? http.CreateTooManyAttemptsResult(wait)
-                : s_unknownLink.ToResult();
+                : UnknownLink.ToResult();
         }
 
         // The page of a cancelled meeting says so, whatever the state of the link.

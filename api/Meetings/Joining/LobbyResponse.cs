@@ -63,11 +63,22 @@ public sealed record LobbyResponse(
     /// <summary>Since when BigBlueButton has not responded, or null. The counts are then unknown.</summary>
     public DateTimeOffset? UnavailableSince { get; init; }
 
+    /// <summary>Whether the visitor has said "I cannot come".</summary>
+    public bool Declined { get; init; }
+
+    /// <summary>Until when the visitor can decline or take that back, or null if not at all.</summary>
+    public DateTimeOffset? DeclinableUntil { get; init; }
+
+    /// <summary>Why the meeting was cancelled, or null.</summary>
+    public string? CancellationReason { get; init; }
+
     /// <summary>The name under which staff see the visitor, or null.</summary>
     internal string? GuestName { get; private init; }
 
     /// <summary>Whether the visitor has yet to meet the other side, as opposed to looking back after the call.</summary>
-    internal bool IsWaiting => !Over && !(Now > Closes) && !(AgentHasLeft && HasAttended);
+    /// <remarks>After the start, a decline cannot be taken back, so a guest who comes after all is waiting.</remarks>
+    internal bool IsWaiting =>
+        !Over && !(Now > Closes) && !(AgentHasLeft && HasAttended) && !(Declined && Now < DeclinableUntil);
 
     /// <summary>Whether staff are alerted about the visitor.</summary>
     internal bool IsWaitingGuest => IsWaiting && !IsAgent && !AgentPresent && !(Now + s_earliestArrival < Opens);
@@ -124,6 +135,9 @@ public sealed record LobbyResponse(
             AgentHasLeft = content.WaitsForAgent && presence.Moderators == 0 && meeting.LastTimeRunning >= earliestCall,
             Simulated = SampleIds.IsSample(content.Slug),
             UnavailableSince = presence.UnavailableSince,
+            Declined = link?.Declined is not null,
+            DeclinableUntil = link?.DeclinableUntil,
+            CancellationReason = link is null ? meeting.CancellationReason : link.CancellationReason,
             HasAttended = link?.FirstUsed >= earliestCall,
             GuestName = link?.Content.Name ?? content.UserFullName,
             IsAgent = link?.Content.Role is MeetingRole.Agent,
@@ -156,7 +170,10 @@ public sealed record LobbyResponse(
             WaitsForAgent: false,
             AgentPresent: false,
             Revision: 0
-        );
+        )
+        {
+            CancellationReason = CancellationReason,
+        };
 
     /// <summary>Returns when the join button appears, or null if it is always shown.</summary>
     private static DateTimeOffset? GetOpeningTime(

@@ -7,6 +7,7 @@ namespace Actors.Api.Meetings;
 /// <param name="Joined">The number of successful joins through the link.</param>
 /// <param name="Revoked">When the link was revoked, or null if it is active.</param>
 /// <param name="Invited">When an invitation was last requested, or null if none was.</param>
+/// <param name="Declined">When the user said "I cannot come", or null. A new start or a join resets it.</param>
 /// <param name="Url">The URL with which the holder joins, or null if the link is revoked.</param>
 internal sealed record MeetingLinkResponse(
     string Id,
@@ -23,6 +24,7 @@ internal sealed record MeetingLinkResponse(
     int Joined,
     DateTimeOffset? Revoked,
     DateTimeOffset? Invited,
+    DateTimeOffset? Declined,
     string? Url
 )
 {
@@ -42,6 +44,7 @@ internal sealed record MeetingLinkResponse(
             link.Joined,
             link.Revoked,
             link.Invited,
+            link.Declined,
             link.Revoked is null ? meeting.GetLinkUrl(baseUrl, link) : null
         );
 }

@@ -21,6 +21,8 @@ namespace Actors.Api.Meetings;
 /// <param name="Metadata">
 /// Your own data, up to 16 KiB. <c>start</c>, <c>duration</c>, <c>place</c> and <c>prepare</c> are stored in it too.
 /// </param>
+/// <param name="EmailReminder">Whether users who are invited by email get a reminder the day before the start.</param>
+/// <param name="AllowDecline">Whether users with a personal link are offered "I cannot come" until the start.</param>
 public sealed record CreateMeetingRequest(
     string Slug,
     string IdempotentId,
@@ -54,7 +56,9 @@ public sealed record CreateMeetingRequest(
     Dictionary<string, string?>? CreateParameters = null,
     Dictionary<string, string?>? JoinUserParameters = null,
     Dictionary<string, string?>? JoinAgentParameters = null,
-    Dictionary<string, JsonElement>? Metadata = null
+    Dictionary<string, JsonElement>? Metadata = null,
+    bool? EmailReminder = null,
+    bool? AllowDecline = null
 ) : IValidatableObject
 {
     public const int MaxBytes = 64 << 10;
@@ -101,7 +105,9 @@ public sealed record CreateMeetingRequest(
             MeetingValues.FormatMetadata(BuildMetadata()),
             NotBefore,
             NotAfter,
-            WaitForAgent is true
+            WaitForAgent is true,
+            EmailReminder is true,
+            AllowDecline is true
         );
     }
 

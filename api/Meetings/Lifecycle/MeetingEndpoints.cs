@@ -1,5 +1,6 @@
 using Actors.Spreadsheets;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Meetings;
@@ -68,6 +69,9 @@ internal static class MeetingEndpoints
         meeting
             .MapPost("cancel", CancelAsync)
             .RequireScope(MeetingScopes.Write)
+            .WithMetadata(new RequestSizeLimitAttribute(CancelMeetingRequest.MaxBytes))
+            // Many clients label an empty POST as a form, which routing would reject if the route named JSON.
+            .WithMetadata(new AcceptsMetadata([], typeof(CancelMeetingRequest), isOptional: true))
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("cancelMeeting")
             .WithAuditAction(MeetingAudit.CancelMeeting)
@@ -211,9 +215,14 @@ internal static class MeetingEndpoints
         return MeetingResponse.From(meeting, caller.BaseUrl, http.GetTimeZone(), caller.HasScope(MeetingScopes.Read));
     }
 
-    private static async Task<NoContent> CancelAsync(Caller caller, MeetingService meetings, Guid id)
+    private static async Task<NoContent> CancelAsync(
+        Caller caller,
+        MeetingService meetings,
+        Guid id,
+        CancelMeetingRequest? body
+    )
     {
-        await meetings.CancelMeetingAsync(caller, new(id));
+        await meetings.CancelMeetingAsync(caller, new(id), reason: body?.Reason);
         return TypedResults.NoContent();
     }
 

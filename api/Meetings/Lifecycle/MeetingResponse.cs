@@ -53,6 +53,15 @@ internal sealed record MeetingResponse(
     /// <summary>What became of the meeting, or null while it is not over.</summary>
     public MeetingOutcome? Outcome { get; init; }
 
+    /// <summary>Whether users who are invited by email get a reminder the day before the start.</summary>
+    public bool EmailReminder { get; init; }
+
+    /// <summary>Whether users with a personal link are offered "I cannot come".</summary>
+    public bool AllowDecline { get; init; }
+
+    /// <summary>The reason that was given for cancelling the meeting, or null.</summary>
+    public string? CancellationReason { get; init; }
+
     public static MeetingResponse From(MeetingInfo meeting, string baseUrl, TimeZoneInfo zone, bool includeAgentUrl)
     {
         var content = meeting.Content;
@@ -86,6 +95,9 @@ internal sealed record MeetingResponse(
         {
             UnavailableSince = meeting.UnavailableSince,
             Outcome = meeting.Outcome,
+            EmailReminder = content.EmailsReminder,
+            AllowDecline = content.AllowsDeclining,
+            CancellationReason = meeting.CancellationReason,
         };
     }
 }

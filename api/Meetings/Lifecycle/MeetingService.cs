@@ -123,7 +123,13 @@ internal sealed class MeetingService(
 
     /// <summary>Disables all links permanently and emails a cancellation to each invitee.</summary>
     /// <param name="name">Names the meeting in the audit log, if the request's path does not.</param>
-    public Task CancelMeetingAsync(Caller caller, MeetingReference reference, string name = "") =>
+    /// <param name="reason">Shown to the participants. It can be personal, so the audit log does not have it.</param>
+    public Task CancelMeetingAsync(
+        Caller caller,
+        MeetingReference reference,
+        string name = "",
+        string? reason = null
+    ) =>
         actions.RunAsync(
             caller,
             MeetingAudit.CancelMeeting,
@@ -131,8 +137,10 @@ internal sealed class MeetingService(
             MeetingAuditSubjects.Name(name),
             async () =>
             {
+                var request = new CancelMeetingRequest(MeetingValues.NullIfBlank(reason)?.Trim());
+                ProblemException.ThrowIfInvalid(request);
                 var meeting = await GetAsync(reference);
-                var status = await grains.GetMeetingGrain(meeting.Id).CancelAsync();
+                var status = await grains.GetMeetingGrain(meeting.Id).CancelAsync(request.Reason);
                 return status switch
                 {
                     MeetingStatus.Done => true,

@@ -12,4 +12,9 @@ public sealed record JoinOutcome(
     string? Url = null,
     BbbProblem? Problem = null,
     DateTimeOffset? At = null
-);
+)
+{
+    /// <summary>Why the meeting was cancelled, if a reason was given and the visitor may know it.</summary>
+    [Id(0)]
+    public string? CancellationReason { get; init; }
+}

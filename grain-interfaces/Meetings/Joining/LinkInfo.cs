@@ -6,6 +6,9 @@ namespace Actors.Meetings;
 /// <param name="Invited">When an invitation was last requested, or null if none was.</param>
 /// <param name="Joined">The number of successful joins through the link.</param>
 /// <param name="IsSpent">Whether this is a single-use link whose key has been used.</param>
+/// <param name="Declined">When the guest declined the current start, or null.</param>
+/// <param name="DeclinableUntil">Until when the guest can decline or take that back, or null if not at all.</param>
+/// <param name="CancellationReason">Why the meeting was cancelled, if the holder of this key may know.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.link")]
 public sealed record LinkInfo(
     LinkDefinition Content,
@@ -15,7 +18,10 @@ public sealed record LinkInfo(
     DateTimeOffset? Revoked,
     DateTimeOffset? Invited,
     int Joined,
-    bool IsSpent
+    bool IsSpent,
+    DateTimeOffset? Declined = null,
+    DateTimeOffset? DeclinableUntil = null,
+    string? CancellationReason = null
 )
 {
     /// <summary>Returns the link's number within its meeting, with which its key starts.</summary>

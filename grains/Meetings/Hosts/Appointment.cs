@@ -22,6 +22,9 @@ public sealed record Appointment(
     /// <summary>From the first to the last moment at which a guest waited, or null if none did.</summary>
     public TimeWindow? GuestWait { get; init; }
 
+    /// <summary>The number of guests who have said that they cannot come.</summary>
+    public int DeclinedGuests { get; init; }
+
     public string HostNames => string.Join(", ", Hosts.Select(host => host.Name));
 
     public IEnumerable<MeetingHost> PersonalHosts => Hosts.Where(host => host.HasPersonalLink);

@@ -39,7 +39,10 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
             now = time.GetUtcNow(),
         };
         var details = await tables.ListAsync<DetailsRow>(
-            $"SELECT number, ends, guest_names, guest_links, waited_from, waited_until FROM meeting WHERE id IN {tables.JsonValuesSql("@ids")}",
+            $"""
+            SELECT number, ends, guest_names, guest_links, declined_guests, waited_from, waited_until FROM meeting
+            WHERE id IN {tables.JsonValuesSql("@ids")}
+            """,
             parameters,
             cancellationToken
         );
@@ -65,6 +68,7 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
             select new Appointment(meeting, row.Ends, [.. hosts[meeting.Id]], row.GuestNames ?? "", row.GuestLinks)
             {
                 GuestWait = row is { WaitedFrom: { } first, WaitedUntil: { } last } ? new(first, last) : null,
+                DeclinedGuests = row.DeclinedGuests,
             };
         return [.. appointments];
     }
@@ -117,18 +121,9 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Replaces the end, the people and the outcome of a meeting that is already in the list.</summary>
-    internal async Task SaveAsync(
-        Guid id,
-        DateTimeOffset? end,
-        IEnumerable<MeetingHost> hosts,
-        string guestNames,
-        int guestLinks,
-        MeetingOutcome? outcome,
-        TimeWindow? guestWait,
-        CancellationToken cancellationToken
-    )
+    internal async Task SaveAsync(Guid id, AppointmentDetails details, CancellationToken cancellationToken)
     {
-        var rows = hosts.Select(host => new
+        var rows = details.Hosts.Select(host => new
         {
             host.Link,
             HostKey = host.Key,
@@ -140,7 +135,7 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
         await tables.WriteAsync(
             $"""
             UPDATE meeting SET ends = @ends, guest_names = @guestNames, guest_links = @guestLinks, outcome = @outcome,
-                waited_from = @waitedFrom, waited_until = @waitedUntil
+                waited_from = @waitedFrom, waited_until = @waitedUntil, declined_guests = @declinedGuests
             WHERE id = @id;
             DELETE FROM meeting_host WHERE meeting = @id;
             INSERT INTO meeting_host (meeting, {columns})
@@ -149,12 +144,13 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
             new
             {
                 id = $"{id:D}",
-                ends = ColumnTypes.ToTicks(end),
-                guestNames = ColumnText.Truncate(guestNames),
-                guestLinks,
-                outcome = (int?)outcome,
-                waitedFrom = ColumnTypes.ToTicks(guestWait?.From),
-                waitedUntil = ColumnTypes.ToTicks(guestWait?.Until),
+                ends = ColumnTypes.ToTicks(details.End),
+                guestNames = ColumnText.Truncate(details.GuestNames),
+                guestLinks = details.GuestLinks,
+                declinedGuests = details.DeclinedGuests,
+                outcome = (int?)details.Outcome,
+                waitedFrom = ColumnTypes.ToTicks(details.GuestWait?.From),
+                waitedUntil = ColumnTypes.ToTicks(details.GuestWait?.Until),
                 rows = ColumnTypes.ToJson(rows),
             },
             cancellationToken
@@ -183,7 +179,8 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
         string? GuestNames,
         int GuestLinks,
         DateTimeOffset? WaitedFrom,
-        DateTimeOffset? WaitedUntil
+        DateTimeOffset? WaitedUntil,
+        int DeclinedGuests
     );
 
     private sealed record HostRow(
@@ -198,3 +195,14 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
         public MeetingHost ToHost() => new(Link, HostKey, Name, Created, StandsInFor);
     }
 }
+
+/// <summary>What a meeting's grain adds to its row in the list. <see cref="Appointment"/> describes the values.</summary>
+internal sealed record AppointmentDetails(
+    DateTimeOffset? End,
+    IReadOnlyList<MeetingHost> Hosts,
+    string GuestNames,
+    int GuestLinks,
+    int DeclinedGuests,
+    MeetingOutcome? Outcome,
+    TimeWindow? GuestWait
+);

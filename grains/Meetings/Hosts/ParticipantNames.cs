@@ -40,6 +40,6 @@ internal static class ParticipantNames
     }
 
     /// <summary>A person invited without a name is named after their address, which others must not see.</summary>
-    private static bool HasOwnName(StoredLink link) =>
+    public static bool HasOwnName(StoredLink link) =>
         link.Content.Name != link.Content.Email && link.Content.Name != link.Content.Email?.Split('@')[0];
 }

@@ -11,6 +11,14 @@ public static class GuestLanguage
         return language == organisation.DefaultLanguage ? null : language;
     }
 
+    /// <summary>Returns the path of a personal link's lobby page. The fragment keeps the key out of logs.</summary>
+    public static string GetLobbyPath(Guid meeting, string key, Language? language) =>
+        $"/meeting/{meeting:D}{ToQuery(language)}#link={key}";
+
+    /// <summary>Returns the path that opens the lobby at its button for declining. It changes nothing.</summary>
+    public static string GetDeclinePath(Guid meeting, string key, Language? language) =>
+        $"{GetLobbyPath(meeting, key, language)}&decline";
+
     /// <summary>Returns the query string that opens the lobby in a language, or an empty string for none.</summary>
     public static string ToQuery(Language? language) => language is null ? "" : $"?language={language.Code}";
 }

@@ -1,6 +1,6 @@
 namespace Actors.Meetings;
 
-/// <summary>The data for one invitation or cancellation email.</summary>
+/// <summary>The data for one invitation, reminder or cancellation email.</summary>
 /// <param name="LinkNumber">The link's number within the meeting.</param>
 /// <param name="CalendarId">Identifies the calendar event within the meeting.</param>
 /// <param name="Sequence">The revision number of the calendar event (RFC 5545, section 3.8.7.4).</param>
@@ -27,6 +27,14 @@ internal sealed record Invitation(
     string GuestNames = ""
 )
 {
+    /// <summary>Whether the email repeats the invitation the day before the start.</summary>
+    public bool IsReminder { get; init; }
+
+    /// <summary>The page on which the guest can decline, or null if that is not possible.</summary>
+    public string? DeclineUrl { get; init; }
+
+    public string? CancellationReason { get; init; }
+
     /// <summary>The subject with the guests, so that a host can tell appointments apart.</summary>
     public string Title => GuestNames.Length == 0 ? Content.Name : $"{Content.Name} – {GuestNames}";
 

@@ -10,7 +10,9 @@ internal sealed class InvitationOutbox(
     InvitationSender invitations,
     WaitingInvitations waiting,
     OrganisationProvider organisations,
-    SkippedItemTracker skipped
+    SkippedItemTracker skipped,
+    IOptions<PublicOptions> options,
+    TimeProvider time
 )
 {
     /// <summary>Queues all pending emails, and marks them in the state. A bad one is skipped.</summary>
@@ -22,7 +24,7 @@ internal sealed class InvitationOutbox(
             var item = $"the invitation of link {link.Number} of meeting {new MaskedUuid(meetingId)}";
             await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, async () =>
             {
-                await QueueAsync(meetingId, state, link);
+                await invitations.EnqueueAsync(await DescribeAsync(meetingId, state, link), CancellationToken.None);
                 queued.Add(link.Number);
             });
         }
@@ -32,8 +34,39 @@ internal sealed class InvitationOutbox(
             : state.WithEachLink(link => queued.Contains(link.Number) ? link.MarkMailed() : link);
     }
 
-    /// <summary>Queues a link's pending invitation or cancellation.</summary>
-    private async Task QueueAsync(Guid meetingId, MeetingState state, StoredLink link)
+    /// <summary>Queues the reminders that are due, and marks them in the state. A bad one is skipped.</summary>
+    public async Task<MeetingState> QueueDueRemindersAsync(Guid meetingId, MeetingState state)
+    {
+        var meeting = state.GetMeeting();
+        var now = time.GetUtcNow();
+        foreach (var link in state.Links.Where(link => GetReminderTime(meeting, link, now) <= now))
+        {
+            if (EmailRules.WantsReminder(link))
+            {
+                var item = $"the reminder email of link {link.Number} of meeting {new MaskedUuid(meetingId)}";
+                var reminder = await DescribeAsync(meetingId, state, link) with { IsReminder = true, IsUpdate = false };
+                await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, async () =>
+                    await invitations.EnqueueAsync(reminder, CancellationToken.None)
+                );
+            }
+
+            state = state.WithLink(link with { RemindedSequence = link.Sequence });
+        }
+
+        return state;
+    }
+
+    /// <summary>Returns when the next reminder is due, or null if there is none to send.</summary>
+    public DateTimeOffset? GetNextReminderTime(MeetingState state) =>
+        state.Links.Min(link => GetReminderTime(state.GetMeeting(), link, time.GetUtcNow()));
+
+    private DateTimeOffset? GetReminderTime(StoredMeeting meeting, StoredLink link, DateTimeOffset now) =>
+        link.RemindedSequence == link.Sequence
+            ? null
+            : EmailRules.FindReminderTime(meeting, link, options.Value.Zone, now);
+
+    /// <summary>Returns the data of a link's latest invitation or cancellation.</summary>
+    private async Task<Invitation> DescribeAsync(Guid meetingId, MeetingState state, StoredLink link)
     {
         // The earlier emails that are still waiting will be recalled, so this one may be the first to arrive.
         var earlier = await waiting.FindAsync(meetingId, link, link.Sequence);
@@ -45,7 +78,9 @@ internal sealed class InvitationOutbox(
 
         // A cancellation names no guest to a host whom the invitation has never reached.
         var namesGuests = link.Content.Role is MeetingRole.Agent && !(isCancelled && earlier.IncludesFirst);
-        var invitation = new Invitation(
+        var canDecline = DeclineRules.CanAnswer(meeting, link, options.Value.Zone, time.GetUtcNow());
+        var language = GuestLanguage.Find(link.Content, organisations.Current);
+        return new Invitation(
             meetingId,
             link.Number,
             link.GetCalendarId(),
@@ -63,7 +98,10 @@ internal sealed class InvitationOutbox(
             GuestNames: namesGuests
                 ? ParticipantNames.ListGuestsForHost(meeting.Content, state.Links, link.Revoked)
                 : ""
-        );
-        await invitations.EnqueueAsync(invitation, CancellationToken.None);
+        )
+        {
+            DeclineUrl = canDecline ? site + GuestLanguage.GetDeclinePath(meetingId, key, language) : null,
+            CancellationReason = link.Revoked == meeting.Closed ? meeting.CancellationReason : null,
+        };
     }
 }

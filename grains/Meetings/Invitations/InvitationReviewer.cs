@@ -1,6 +1,6 @@
 namespace Actors.Meetings;
 
-/// <summary>Recalls a waiting invitation whose link has ended, or that a later email replaces.</summary>
+/// <summary>Recalls a waiting email about a meeting that is no longer true. See <see cref="EmailRules"/>.</summary>
 internal sealed class InvitationReviewer(IGrainFactory grains) : IMailReviewer
 {
     public bool CanReview(string mailId) => InvitationSender.FindMeeting(mailId) is not null;
@@ -15,6 +15,6 @@ internal sealed class InvitationReviewer(IGrainFactory grains) : IMailReviewer
         }
 
         var meeting = grains.GetMeetingGrain(InvitationSender.FindMeeting(mail.Id)!.Value);
-        return await meeting.IsInvitationCurrentAsync(mail.Id).WaitAsync(cancellationToken) ? mail : null;
+        return await meeting.IsEmailCurrentAsync(mail.Id).WaitAsync(cancellationToken) ? mail : null;
     }
 }

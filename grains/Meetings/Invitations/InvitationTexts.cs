@@ -30,9 +30,15 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
         {
             { IsCancelled: true } => language.L("Cancelled: {meeting}", invitation.Title),
             { IsUpdate: true } => language.L("Changed: {meeting}", invitation.Title),
+            { IsReminder: true } => language.L("Reminder: {meeting}", invitation.Title),
             _ => language.L("Meeting: {meeting}", invitation.Title),
         };
-        if (FindStart(invitation) is not { } start)
+        return AppendStart(subject, FindStart(invitation));
+    }
+
+    internal string AppendStart(string subject, DateTimeOffset? time)
+    {
+        if (time is not { } start)
         {
             return subject;
         }
@@ -66,7 +72,9 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
 
         if (invitation.IsCancelled)
         {
-            return body;
+            return invitation.CancellationReason is { } reason
+                ? body.AddText(language.L("Reason: {reason}", reason))
+                : body;
         }
 
         body.AddText(language.L("This is a video call. Join from a computer or phone with a camera and a microphone."));
@@ -79,6 +87,11 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
         if (invitation.Content.AllowsRecording())
         {
             body.AddText(language.L("The host may record this meeting."));
+        }
+
+        if (invitation.DeclineUrl is { } declineUrl)
+        {
+            body.AddActions([new(language.L("I cannot come"), declineUrl)], isPrimary: false);
         }
 
         return body.AddRemark(GetDoNotShareWarning(invitation));
@@ -112,6 +125,7 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
         {
             { IsCancelled: true } => language.P("title of a meeting email", "Cancelled"),
             { IsUpdate: true } => language.P("title of a meeting email", "Changed"),
+            { IsReminder: true } => language.P("title of an email", "Reminder"),
             _ => language.P("title of a meeting email", "Invitation"),
         };
 
@@ -125,6 +139,7 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
                 "Your invitation to “{meeting}” has been cancelled. Your link no longer works.",
                 name
             ),
+            { IsReminder: true } => language.L("This is a reminder of your meeting “{meeting}”.", name),
             { IsUpdate: false } => null,
             { IsRenewed: true } => language.L("The meeting “{meeting}” has changed. Use the link below.", name),
             _ => language.L("The meeting “{meeting}” has changed. Your link stays the same.", name),

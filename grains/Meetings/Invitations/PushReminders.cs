@@ -19,10 +19,16 @@ internal sealed class PushReminders(
     /// <summary>How many earlier starts of a meeting are checked for a reminder that still has to be deleted.</summary>
     private const int MaxEarlierStarts = 10;
 
-    /// <summary>Deletes the reminders that are no longer true, sends the due ones, and marks those in the state.</summary>
+    /// <summary>How long a withdrawn reminder is stored. The pushes that remove it cannot be sent without it.</summary>
+    private static readonly TimeSpan s_removalPeriod = TimeSpan.FromDays(1);
+
+    /// <summary>Withdraws the reminders that are no longer true, and sends and marks the due ones.</summary>
     public async Task<MeetingState> ReconcileAsync(Guid meetingId, MeetingState state)
     {
-        await DeleteAsync(meetingId, state.Links, includesCurrent: link => link.Revoked is not null);
+        foreach (var (user, id) in await ListAsync(meetingId, state.Links, link => link.Revoked is not null))
+        {
+            await WithdrawAsync(user, id);
+        }
 
         var meeting = state.GetMeeting();
         var now = time.GetUtcNow();
@@ -42,36 +48,60 @@ internal sealed class PushReminders(
         state.Links.Min(link => GetDueTime(state.GetMeeting(), link, time.GetUtcNow()));
 
     /// <summary>Deletes all reminders of these links. They contain the meeting's name and the link.</summary>
-    public Task DeleteAsync(Guid meetingId, IEnumerable<StoredLink> links) =>
-        DeleteAsync(meetingId, links, includesCurrent: _ => true);
+    public async Task DeleteAsync(Guid meetingId, IEnumerable<StoredLink> links)
+    {
+        var reminders = await ListAsync(meetingId, links, includesCurrent: _ => true);
+        if (reminders.Count > 0)
+        {
+            await messages.DeleteAsync([.. reminders.Select(reminder => reminder.Id)], CancellationToken.None);
+        }
+    }
 
-    /// <summary>Deletes the reminders that name an earlier start, and for some links also the current one.</summary>
-    private async Task DeleteAsync(
+    /// <summary>Removes a reminder from the user's list, and from the devices whose browser allows that.</summary>
+    private async Task WithdrawAsync(string user, string id)
+    {
+        if (await messages.ReadAsync(id, CancellationToken.None) is not { } message)
+        {
+            return;
+        }
+
+        var isBeingRemoved =
+            time.GetUtcNow() - message.Created < s_removalPeriod
+            && await grains.GetUserGrain(user).MarkNotificationAsync(id, NotificationMark.Forgotten, device: null)
+                is NotificationStatus.Done;
+        if (!isBeingRemoved)
+        {
+            // This also stops a reminder that has not reached the user's list yet.
+            await messages.DeleteAsync([id], CancellationToken.None);
+        }
+    }
+
+    /// <summary>Lists the possible reminders of earlier starts, and for some links also of the current one.</summary>
+    private async Task<List<(string User, string Id)>> ListAsync(
         Guid meetingId,
         IEnumerable<StoredLink> links,
         Func<StoredLink, bool> includesCurrent
     )
     {
         var keys = new MeetingKeys(meetingId, secrets);
-        List<string> ids = [];
+        List<(string User, string Id)> reminders = [];
         foreach (var link in links.Where(link => link.Content.User is not null))
         {
             var lastMove = includesCurrent(link) ? link.Moves : link.Moves - 1;
             for (var move = Math.Max(0, link.Moves - MaxEarlierStarts); move <= lastMove; move++)
             {
-                ids.Add(await keys.DerivePushReminderIdAsync(link with { Moves = move }));
+                reminders.Add((link.Content.User!, await keys.DerivePushReminderIdAsync(link with { Moves = move })));
             }
         }
 
-        if (ids.Count > 0)
-        {
-            await messages.DeleteAsync([.. ids], CancellationToken.None);
-        }
+        return reminders;
     }
 
     private DateTimeOffset? GetDueTime(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
-        var isPending = link is { IsReminded: false, Revoked: null, Content.User: not null } && !link.HasExpired(now);
+        var isPending =
+            link is { IsReminded: false, Revoked: null, Declined: null, Content.User: not null }
+            && !link.HasExpired(now);
         if (!isPending || meeting.Closed is not null || options.Value.RemindBefore <= TimeSpan.Zero)
         {
             return null;
@@ -110,9 +140,9 @@ internal sealed class PushReminders(
         );
         var (summary, body) = texts.GetPushReminder(meeting.Content.Name, start);
         var site = link.GetSite(meeting, organisations.Current);
-        var query = GuestLanguage.ToQuery(GuestLanguage.Find(link.Content, organisations.Current));
+        var language = GuestLanguage.Find(link.Content, organisations.Current);
         var key = await new MeetingKeys(meetingId, secrets).DeriveLinkKeyAsync(link);
-        var url = $"{site}/meeting/{meetingId:D}{query}#link={key}";
+        var url = site + GuestLanguage.GetLobbyPath(meetingId, key, language);
         return new NotificationContent(
             "meetings",
             summary,

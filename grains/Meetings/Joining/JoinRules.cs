@@ -12,12 +12,13 @@ internal static class JoinRules
     /// <summary>Returns a Cancelled or InvitationOnly outcome if a shared link does not work, otherwise null.</summary>
     public static JoinOutcome? RejectSharedLink(StoredMeeting meeting, MeetingRole role, bool isInvitationOnly)
     {
+        var isDisabled = isInvitationOnly && role is MeetingRole.User;
         if (meeting.IsCancelled)
         {
-            return new(MeetingStatus.Cancelled);
+            return new(MeetingStatus.Cancelled) { CancellationReason = isDisabled ? null : meeting.CancellationReason };
         }
 
-        return isInvitationOnly && role is MeetingRole.User ? new(MeetingStatus.InvitationOnly) : null;
+        return isDisabled ? new(MeetingStatus.InvitationOnly) : null;
     }
 
     /// <summary>Returns what the answer to a person's join shows of the meeting, or null if it shows nothing.</summary>
@@ -45,7 +46,7 @@ internal static class JoinRules
     {
         if (meeting.IsCancelled)
         {
-            return new(MeetingStatus.Cancelled);
+            return new(MeetingStatus.Cancelled) { CancellationReason = link.FindCancellationReason(meeting) };
         }
 
         if (link.Revoked is not null)

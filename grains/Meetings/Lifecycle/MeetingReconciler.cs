@@ -10,6 +10,7 @@ internal sealed class MeetingReconciler(
     InvitationOutbox outbox,
     PushReminders pushReminders,
     OutcomeAnnouncer outcomes,
+    DeclineReporter declines,
     TimeProvider time
 )
 {
@@ -29,7 +30,9 @@ internal sealed class MeetingReconciler(
         await indexer.UpdateAsync(meetingId, state);
         state = await outcomes.AnnounceAsync(meetingId, state);
         state = await pushReminders.ReconcileAsync(meetingId, state);
-        return await outbox.QueuePendingAsync(meetingId, state);
+        state = await outbox.QueuePendingAsync(meetingId, state);
+        state = await outbox.QueueDueRemindersAsync(meetingId, state);
+        return await declines.ReconcileAsync(meetingId, state);
     }
 
     /// <summary>Returns when to reconcile again, or null if nothing is stored.</summary>
@@ -41,7 +44,14 @@ internal sealed class MeetingReconciler(
             return state.ErasedAt is null ? null : latest;
         }
 
-        DateTimeOffset?[] dueTimes = [latest, pushReminders.GetNextDueTime(state), outcomes.GetNextDueTime(state)];
+        DateTimeOffset?[] dueTimes =
+        [
+            latest,
+            pushReminders.GetNextDueTime(state),
+            outbox.GetNextReminderTime(state),
+            declines.GetNextDueTime(state),
+            outcomes.GetNextDueTime(state),
+        ];
         return dueTimes.Min();
     }
 

@@ -91,6 +91,18 @@ internal static class MeetingRules
             (isHeld ? link.Content.NotBefore : meeting.GetStartTime(zone, link)) > now;
     }
 
+    /// <summary>Cancels the meeting. One that is already closed stays as it is, with its first reason.</summary>
+    public static MeetingState Cancel(MeetingState state, string? reason, TimeZoneInfo zone, DateTimeOffset now)
+    {
+        if (state.GetMeeting().Closed is not null)
+        {
+            return state;
+        }
+
+        var cancelled = Close(state, cancel: true, presence: null, zone, now);
+        return cancelled with { Meeting = cancelled.GetMeeting() with { CancellationReason = reason } };
+    }
+
     /// <summary>Removes the attendance and visits until the cutoff, and notes that the recordings are being deleted.</summary>
     public static MeetingState ExpireRecordingsAndAttendance(MeetingState state, DateTimeOffset cutoff) =>
         state with

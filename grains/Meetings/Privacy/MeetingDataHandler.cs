@@ -66,6 +66,7 @@ internal sealed class MeetingDataHandler(
                 meeting.Outcome?.GetCode(),
                 meeting.Outcome?.GetLabel()
             ),
+            new("cancellationReason", Translatable("Reason for the cancellation"), meeting.CancellationReason),
             new("metadata", Translatable("Details from the portal"), content.Metadata),
         ];
         var parameters = content.CreateParameters.Concat(content.UserParameters).Concat(content.AgentParameters);

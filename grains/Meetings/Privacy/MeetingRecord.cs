@@ -56,6 +56,7 @@ internal sealed record MeetingRecord(
             content.IdempotentId,
             content.UserFullName,
             content.AgentFullName,
+            meeting.CancellationReason,
             .. parameters.Select(parameter => parameter.Value),
             .. GetValues(metadata.RootElement),
             .. GetValues(originalMetadata.RootElement),

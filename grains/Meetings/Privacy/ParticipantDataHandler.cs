@@ -73,11 +73,13 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
             return RecordTraces.None;
         }
 
-        // The grain replaces the hosts' waiting invitations, which name the guests.
+        // The grain replaces the hosts' waiting invitations, which name the guests. The hosts' emails about a
+        // decline have the prefix of the guest's link.
         return new RecordTraces
         {
             MailIdPrefixes = [InvitationSender.GetMailIdPrefix(record.Meeting, link.GetNumber(), link.Created)],
             MailRecipients = link.Content.Email is { } address ? [address] : [],
+            Webhooks = [new WebhookTrace("meeting.", "participant", DeclineReporter.GetParticipantId(record.Id))],
             Audit = [new AuditTrace(MeetingAuditSubjects.Link(link.Content.Id))],
         };
     }
@@ -118,6 +120,8 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
             new("firstUsedAt", Translatable("First joined"), link.FirstUsed),
             new("joinCount", Translatable("Times joined"), link.Joined),
             new("revokedAt", Translatable("Revoked on"), link.Revoked),
+            new("declinedAt", Translatable("Declined on"), link.Declined),
+            new("cancellationReason", Translatable("Reason for the cancellation"), link.CancellationReason),
         ];
 
     private static PersonalDataField[] DescribeAttendance(MeetingDefinition meeting, AttendanceEntry entry) =>

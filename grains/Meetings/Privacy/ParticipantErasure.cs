@@ -34,9 +34,15 @@ internal sealed record ParticipantErasure(Guid RecordId, StoredLink? Link, bool 
         }
 
         var hashes = (state.ErasedLinks ?? []).Append(await keys.HashLinkAsync(Link.Content));
+        var links = state.Links.FindAll(link => link.Number != Link.Number);
+
+        // The reason for cancelling a meeting with one guest is likely to be about that guest.
+        var wasOnlyGuest =
+            Link.Content.Role is MeetingRole.User && !links.Exists(link => link.Content.Role is MeetingRole.User);
         return next with
         {
-            Links = state.Links.FindAll(link => link.Number != Link.Number),
+            Meeting = wasOnlyGuest ? state.GetMeeting() with { CancellationReason = null } : state.Meeting,
+            Links = links,
             Evidence = state.Evidence?.Without(visit => visit.Link == Link.Number),
             ErasedLinks = [.. hashes.TakeLast(maxLinks)],
         };

@@ -34,7 +34,12 @@ internal static class MeetingsRestoreKinds
             if (pair.Restored is { Meeting: { Closed: null } meeting } state && closedAt is not null)
             {
                 var isCancelled = pair.Replaced?.Meeting is { IsCancelled: true };
-                var closed = meeting with { Closed = closedAt, IsCancelled = isCancelled };
+                var closed = meeting with
+                {
+                    Closed = closedAt,
+                    IsCancelled = isCancelled,
+                    CancellationReason = pair.Replaced?.Meeting?.CancellationReason,
+                };
                 await comparison.WriteStateAsync(s_meetings, pair.Key, state with { Meeting = closed });
                 await comparison.ExecuteAsync(
                     "UPDATE meeting SET closed = @closed, cancelled = @isCancelled, guest_names = NULL WHERE id = @Id",
@@ -62,7 +67,9 @@ internal static class MeetingsRestoreKinds
                 continue;
             }
 
-            var announced = state.Links.ConvertAll(link => KeepSequence(link, later));
+            var announced = state.Links.ConvertAll(link =>
+                KeepAnswer(KeepSequence(link, later), later, state.LastLink)
+            );
             var links = announced.ConvertAll(link => Withdraw(link, later, comparison.Now));
             var isInvitationOnly = state.IsInvitationOnly || later.IsInvitationOnly;
             var hasWithdrawals = !links.SequenceEqual(announced) || isInvitationOnly != state.IsInvitationOnly;
@@ -70,12 +77,13 @@ internal static class MeetingsRestoreKinds
             {
                 var next = state with { Links = links, IsInvitationOnly = isInvitationOnly };
                 await comparison.WriteStateAsync(s_meetings, pair.Key, next);
+
+                // AppointmentBackfill then brings the hosts and guests in the list up to date.
+                await comparison.ExecuteAsync("UPDATE meeting SET guest_names = NULL WHERE id = @Id", new { pair.Id });
             }
 
             if (hasWithdrawals)
             {
-                // AppointmentBackfill then removes the revoked hosts and guests from the list.
-                await comparison.ExecuteAsync("UPDATE meeting SET guest_names = NULL WHERE id = @Id", new { pair.Id });
                 count++;
             }
         }
@@ -98,6 +106,35 @@ internal static class MeetingsRestoreKinds
                 Mailed = current.Sequence + 1,
             }
             : link;
+
+    /// <summary>
+    /// Keeps a guest's latest answer, so that a guest who declined does not count as missing, and repeats no report or
+    /// reminder. If the meeting was moved after the backup, the answer was about a start that is now lost.
+    /// </summary>
+    private static StoredLink KeepAnswer(StoredLink link, MeetingState later, int lastLink)
+    {
+        if (FindLater(link, later) is not { } current)
+        {
+            return link;
+        }
+
+        var isSameStart = current.Moves == link.Moves;
+        var report = current.DeclineReport is { } latest
+            ? latest with
+            {
+                IsDeclined = isSameStart ? latest.IsDeclined : link.DeclineReport is { IsDeclined: true },
+
+                // The restore frees the numbers of later links for new hosts.
+                LastHost = Math.Min(latest.LastHost, lastLink),
+            }
+            : null;
+        return link with
+        {
+            Declined = isSameStart ? current.Declined : link.Declined,
+            DeclineReport = report,
+            RemindedSequence = current.RemindedSequence,
+        };
+    }
 
     private static StoredLink? FindLater(StoredLink link, MeetingState later) =>
         later.Links.Find(other => other.Number == link.Number && other.Created == link.Created);

@@ -53,16 +53,16 @@ internal sealed class MeetingIndexer(
         var overAt = new[] { end, meeting.Closed }.Min();
         var pastHostLinks = state.Links.Where(link => link.HolderLeft > overAt);
         var outcomes = new OutcomeRules(state, organisation.Value.Zone);
-        await appointments.SaveAsync(
-            meetingId,
+        var details = new AppointmentDetails(
             end,
             await hosts.ListAsync(meeting, [.. links.Union(pastHostLinks)]),
             ParticipantNames.ListGuests(meeting.Content, links),
             links.Count(link => link.Content.Role is MeetingRole.User),
+            links.Count(link => link.Declined is not null),
             outcomes.Find(time.GetUtcNow()),
-            outcomes.FindGuestWait(),
-            CancellationToken.None
+            outcomes.FindGuestWait()
         );
+        await appointments.SaveAsync(meetingId, details, CancellationToken.None);
     }
 
     private Task UpdateRecordsAsync(Guid meetingId, MeetingState state)

@@ -177,8 +177,8 @@ public sealed class MeetingList(Tables tables)
     }
 
     /// <summary>
-    /// Returns the delivery status of the latest email for each personal link of a meeting. Emails that the mail queue
-    /// has already deleted are omitted.
+    /// Returns the delivery status of the latest invitation or cancellation of each personal link of a meeting. Emails
+    /// that the mail queue has already deleted are omitted.
     /// </summary>
     public async Task<IReadOnlyList<InvitationMailStatus>> ListInvitationStatusesAsync(
         Guid meeting,
@@ -193,11 +193,15 @@ public sealed class MeetingList(Tables tables)
             ORDER BY length(id) DESC, id DESC LIMIT 10000
             """,
             new { first = $"meeting-{meeting:N}-", last = $"meeting-{meeting:N}." },
-            (MailRow row) =>
-                new InvitationMailStatus(row.Id.Split('-')[2], row.Id.Split('>')[1], row.State, row.LastError),
+            (MailRow row) => row,
             cancellationToken
         );
-        return [.. mails.DistinctBy(mail => mail.LinkNumber)];
+        var invitations =
+            from row in mails
+            let parts = row.Id.Split('>')
+            where InvitationSender.FindSequence(parts[0]) is not null
+            select new InvitationMailStatus(parts[0].Split('-')[2], parts[1], row.State, row.LastError);
+        return [.. invitations.DistinctBy(mail => mail.LinkNumber)];
     }
 
     /// <remarks>

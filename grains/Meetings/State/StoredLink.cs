@@ -29,6 +29,8 @@ namespace Actors.Meetings;
 /// </param>
 /// <param name="InheritedCalendarId">The ID of an earlier link's calendar event that this one updates, or null.</param>
 /// <param name="Declined">When the guest said that she cannot come to the current start, or null.</param>
+/// <param name="DeclineReport">What hosts and webhooks last learned about <c>Declined</c>, or null for nothing.</param>
+/// <param name="RemindedSequence">The <c>Sequence</c> of the last invitation whose reminder email came due.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored-link")]
 internal sealed record StoredLink(
     int Number,
@@ -52,7 +54,9 @@ internal sealed record StoredLink(
     string? StandsInFor = null,
     DateTimeOffset? HolderLeft = null,
     string? InheritedCalendarId = null,
-    DateTimeOffset? Declined = null
+    DateTimeOffset? Declined = null,
+    DeclineReport? DeclineReport = null,
+    int? RemindedSequence = null
 )
 {
     /// <summary>Whether the latest invitation or cancellation still has to be queued.</summary>
@@ -79,6 +83,7 @@ internal sealed record StoredLink(
             RenewalUsed = Renewals == 0 ? null : RenewalUsed ?? now,
             UsedBy = Content.IsSingle ? visitor : null,
             Joined = Joined + 1,
+            Declined = null,
         };
 
     /// <summary>Gives a spent link a new key. The used key never works again, because it may be stolen.</summary>
@@ -113,6 +118,7 @@ internal sealed record StoredLink(
     public StoredLink RevokeSilently(DateTimeOffset at) => this with { Revoked = at, Mailed = Sequence + 1 };
 
     /// <summary>Returns a copy for a new start. The reminder is sent again, and a spent link is renewed.</summary>
+    /// <remarks>A decline was about the old start. It ends without a report, because the guest has not acted.</remarks>
     public StoredLink Move(LinkDefinition content) =>
         RenewIfSpent() with
         {
@@ -120,6 +126,8 @@ internal sealed record StoredLink(
             Original = Original ?? Content,
             Moves = Moves + 1,
             IsReminded = false,
+            Declined = null,
+            DeclineReport = DeclineReport is null ? null : DeclineReport with { IsDeclined = false },
         };
 
     /// <summary>Returns the link with a later expiry. Unlike after a move, a used link stays used.</summary>
@@ -159,5 +167,26 @@ internal sealed record StoredLink(
     /// <summary>Returns a copy whose latest email has been queued.</summary>
     public StoredLink MarkMailed() => this with { Mailed = Sequence + 1 };
 
-    public LinkInfo ToInfo(string key) => new(Content, key, Created, FirstUsed, Revoked, Invited, Joined, IsSpent());
+    /// <summary>Returns why the meeting was cancelled, unless this key had stopped working before.</summary>
+    public string? FindCancellationReason(StoredMeeting meeting)
+    {
+        var hadEnded = Revoked < meeting.Closed || Content.NotAfter < meeting.Closed || IsSpent();
+        return hadEnded ? null : meeting.CancellationReason;
+    }
+
+    /// <param name="meeting">Null if it has just been erased.</param>
+    public LinkInfo ToInfo(string key, StoredMeeting? meeting, TimeZoneInfo zone) =>
+        new(
+            Content,
+            key,
+            Created,
+            FirstUsed,
+            Revoked,
+            Invited,
+            Joined,
+            IsSpent(),
+            Declined,
+            meeting is null ? null : DeclineRules.FindDeadline(meeting, this, zone),
+            meeting is null ? null : FindCancellationReason(meeting)
+        );
 }

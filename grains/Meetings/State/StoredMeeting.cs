@@ -23,7 +23,8 @@ internal sealed record StoredMeeting(
     MeetingDefinition? Original = null,
     DateTimeOffset? RecordingsExpiredUntil = null,
     bool IsAdjourned = false,
-    ImmutableArray<string>? FormerNames = null
+    ImmutableArray<string>? FormerNames = null,
+    string? CancellationReason = null
 )
 {
     private const int MaxFormerNames = 50;

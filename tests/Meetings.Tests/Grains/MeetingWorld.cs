@@ -72,6 +72,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
                     )
                 );
                 services.AddSingleton<IBbbApi>(bbb);
+                services.AddSingleton<IPushSender>(new AcceptingPushSender());
                 services.AddSingleton(new MailOptions { From = "counter@example.org" });
                 services.AddMail(sendsMail: false);
                 mails.Install(services);

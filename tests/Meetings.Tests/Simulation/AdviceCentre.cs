@@ -46,13 +46,15 @@ internal enum Retention
 /// <param name="LimitsJoining">Whether the links work only around the time of their meeting.</param>
 /// <param name="HasPool">Whether there are two BigBlueButton servers.</param>
 /// <param name="HidesConferences">Whether the servers list no conferences, as a load balancer may do.</param>
+/// <param name="FollowsUp">Whether the portal asks for reminder emails and the button "I cannot come".</param>
 internal sealed record AdviceCentre(
     Retention Retention,
     bool ClockChanges,
     bool LimitsJoining,
     bool WaitsForHost,
     bool HasPool,
-    bool HidesConferences
+    bool HidesConferences,
+    bool FollowsUp
 ) : Setup
 {
     /// <summary>The start of the first meeting.</summary>

@@ -22,6 +22,12 @@ internal sealed record Booking(Topic Topic, string Id, DateTimeOffset FirstStart
 
     public DateTimeOffset Start { get; set; } = FirstStart;
 
+    /// <summary>How many times its start has changed.</summary>
+    public int Moves { get; set; }
+
+    /// <summary>When an organiser last edited it.</summary>
+    public DateTimeOffset? EditedAt { get; set; }
+
     public int Minutes { get; set; } = FirstMinutes;
 
     public string Place { get; set; } = "";

@@ -13,6 +13,7 @@ internal enum Edit
     OtherSubject,
     OtherRecording,
     Yesterday,
+    InThreeDays,
 }
 
 /// <summary>A step about a meeting that exists.</summary>
@@ -76,6 +77,8 @@ internal sealed record Create(Topic Topic, bool ViaPasserelle) : Step<CentreWorl
                 notBefore = period?.From,
                 notAfter = period?.Until,
                 waitForAgent = world.Setup.WaitsForHost,
+                emailReminder = world.Setup.FollowsUp,
+                allowDecline = world.Setup.FollowsUp,
             }
         );
     }
@@ -95,11 +98,13 @@ internal sealed record Create(Topic Topic, bool ViaPasserelle) : Step<CentreWorl
             start = start.AddHours(1);
         }
 
-        var reply = await SendAsync(world, Topic, $"{Topic}", start, ViaPasserelle);
+        // Passerelle's protocol cannot ask for reminders.
+        var viaPasserelle = ViaPasserelle && !world.Setup.FollowsUp;
+        var reply = await SendAsync(world, Topic, $"{Topic}", start, viaPasserelle);
         var outcome = CentreWorld.Require(reply, isAllowed: known is not { Exists: false });
         Invariant.Holds(
             "meetings: a future meeting can be booked during an outage",
-            outcome is not Outcome.Failed || (ViaPasserelle && known is null),
+            outcome is not Outcome.Failed || (viaPasserelle && known is null),
             $"{reply}"
         );
         if (outcome is not Outcome.Done)
@@ -108,7 +113,7 @@ internal sealed record Create(Topic Topic, bool ViaPasserelle) : Step<CentreWorl
         }
 
         var meeting = reply.Json["data"] ?? reply.Json;
-        var id = meeting.Text(ViaPasserelle ? "guid" : "id");
+        var id = meeting.Text(viaPasserelle ? "guid" : "id");
         if (known is not null)
         {
             Invariant.Agree(
@@ -120,8 +125,8 @@ internal sealed record Create(Topic Topic, bool ViaPasserelle) : Step<CentreWorl
             return Outcome.NoEffect;
         }
 
-        var guestUrl = meeting.Text(ViaPasserelle ? "join_user_url" : "joinUserUrl");
-        var hostUrl = meeting.Text(ViaPasserelle ? "join_agent_url" : "joinAgentUrl");
+        var guestUrl = meeting.Text(viaPasserelle ? "join_user_url" : "joinUserUrl");
+        var hostUrl = meeting.Text(viaPasserelle ? "join_agent_url" : "joinAgentUrl");
         world.AddBooking(new(Topic, id, start, guestUrl, hostUrl) { UsedAt = world.Now });
         return outcome;
     }
@@ -182,7 +187,13 @@ internal sealed record Move(Topic Topic, Edit Edit, bool ViaPasserelle) : Meetin
         }
 
         var isMoved = next.Start != booking.Start;
-        world.Bookings[Topic] = next with { UsedAt = world.Now, MayBeHeld = booking.MayBeHeld && !isMoved };
+        world.Bookings[Topic] = next with
+        {
+            UsedAt = world.Now,
+            EditedAt = world.Now,
+            Moves = booking.Moves + (isMoved ? 1 : 0),
+            MayBeHeld = booking.MayBeHeld && !isMoved,
+        };
         world.Announced.Add(Topic);
         foreach (var link in world.GetActiveLinks(Topic))
         {
@@ -190,6 +201,7 @@ internal sealed record Move(Topic Topic, Edit Edit, bool ViaPasserelle) : Meetin
             if (isMoved)
             {
                 link.RenewIfSpent();
+                link.Answer.Reset();
             }
         }
 
@@ -204,6 +216,7 @@ internal sealed record Move(Topic Topic, Edit Edit, bool ViaPasserelle) : Meetin
             Edit.AnHourLater => booking with { Start = booking.Start.AddHours(1) },
             Edit.InTenMinutes => booking with { Start = minute.AddMinutes(10) },
             Edit.Tomorrow => booking with { Start = minute.AddDays(1) },
+            Edit.InThreeDays => booking with { Start = minute.AddDays(3) },
             Edit.Longer => booking with { Minutes = 90 },
             Edit.OtherPlace => booking with { Place = booking.Place.Length == 0 ? "Room 4" : "" },
             Edit.OtherSubject => booking with { Subject = $"{Topic} again" },

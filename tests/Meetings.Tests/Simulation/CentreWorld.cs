@@ -109,6 +109,7 @@ internal sealed class CentreWorld(AdviceCentre setup) : World(setup.FirstStart.A
         await new AdmissionInvariants(this, facts).CheckAsync();
         await new ConferenceInvariants(this, facts).CheckAsync();
         await new OutcomeInvariants(this).CheckAsync(step);
+        await new FollowUpInvariants(this, facts).CheckAsync();
         await new MessageInvariants(this, facts).CheckAsync(wereDelayed: step is StartMailServer);
         if (step is ErasePerson erasure)
         {
@@ -138,6 +139,7 @@ internal sealed class CentreWorld(AdviceCentre setup) : World(setup.FirstStart.A
             [.. Bookings.Values.Select(booking => booking with { })],
             Links.ToDictionary(link => link, link => link.Url),
             new(Team),
+            [.. Links.Where(link => link.Answer.IsDeclined)],
             HasQueuedEmails: Mail.IsDown
         );
 
@@ -152,6 +154,15 @@ internal sealed class CentreWorld(AdviceCentre setup) : World(setup.FirstStart.A
 
         RestoredAt = Now;
         HasRestoredQueue = _backup!.HasQueuedEmails;
+        foreach (var then in _backup.Bookings.Where(then => then.Moves != Bookings[then.Topic].Moves))
+        {
+            // An answer is kept only if it is about the start that the backup has.
+            foreach (var link in GetActiveLinks(then.Topic))
+            {
+                link.Answer.IsDeclined = _backup.Declined.Contains(link);
+            }
+        }
+
         Bookings = _backup.Bookings.ToDictionary(booking => booking.Topic, Restore);
         foreach (var link in Links)
         {
@@ -230,6 +241,11 @@ internal sealed class CentreWorld(AdviceCentre setup) : World(setup.FirstStart.A
     {
         if (booking.IsOpen)
         {
+            if (setup.FollowsUp)
+            {
+                yield return booking.Start.AddDays(-1);
+            }
+
             yield return booking.Start - ReminderLead;
             yield return booking.Start;
             yield return booking.End;
@@ -287,6 +303,7 @@ internal sealed class CentreWorld(AdviceCentre setup) : World(setup.FirstStart.A
         List<Booking> Bookings,
         Dictionary<HeldLink, string> Urls,
         Dictionary<Person, Colleague> Team,
+        List<HeldLink> Declined,
         bool HasQueuedEmails
     );
 }

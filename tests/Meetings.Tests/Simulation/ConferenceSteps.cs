@@ -79,6 +79,11 @@ internal sealed record Join(Topic Topic, Person Person) : JoinStep(Topic)
         var link = FindLink(world)!;
         var outcome = await JoinAsync(world, booking, link.Url, Person.GetName(), Person.IsGuest(), Admission.Admits);
         link.IsSpent = outcome is Outcome.Done && Person is Person.Bob;
+        if (outcome is Outcome.Done)
+        {
+            link.Answer.Give(world, Topic, isDeclined: false);
+        }
+
         return outcome;
     }
 

@@ -64,6 +64,9 @@ internal sealed class HeldLink(Topic topic, Person person, string id)
     /// <summary>The UID in its emails, or null if none has arrived.</summary>
     public string? CalendarUid { get; set; }
 
+    /// <summary>What its holder has answered to "I cannot come".</summary>
+    public GuestAnswer Answer { get; } = new();
+
     public static string GetKey(string url) => url.TrimEnd('/').Split('/')[^1];
 
     public void Announce() => IsAnnounced = InvitedAt is not null;

@@ -65,6 +65,122 @@ public sealed class MeetingSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Reminder_InvitedDaysBefore_IsSentOnceForEachStart() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll, FollowsUp: true)
+            Move(Housing, InThreeDays)
+            WaitUntil(JustAfter, NextBoundary)
+            Restart()
+            Move(Housing, InThreeDays)
+            Invite(Housing, Bob, ByEmail)
+            WaitUntil(JustAfter, NextBoundary)
+            """
+        );
+
+    [Fact]
+    public Task Reminder_DeclinedOrCancelledWhileQueued_IsRecalled() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll, FollowsUp: true)
+            Move(Housing, InThreeDays)
+            Invite(Housing, Bob, ByEmail)
+            StopMailServer()
+            WaitUntil(JustAfter, NextBoundary)
+            Decline(Housing, Ada)
+            Revoke(Housing, Bob, WithNotice)
+            StartMailServer()
+            """
+        );
+
+    [Fact]
+    public Task Reminder_MovedWhileQueued_IsRecalled() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll, FollowsUp: true)
+            Move(Housing, InThreeDays)
+            StopMailServer()
+            WaitUntil(JustAfter, NextBoundary)
+            Move(Housing, AnHourLater)
+            StartMailServer()
+            """
+        );
+
+    [Fact]
+    public Task Reminder_MailServerDownUntilTheStart_IsRecalled() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll, FollowsUp: true)
+            Move(Housing, InThreeDays)
+            StopMailServer()
+            WaitUntil(JustAfter, SecondBoundary)
+            WaitUntil(JustAfter, NextBoundary)
+            StartMailServer()
+            """
+        );
+
+    [Fact]
+    public Task Decline_TakenBackMovedAndHandedOver_IsKnownToEachHost() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll, FollowsUp: true)
+            Decline(Housing, Ada)
+            TakeBack(Housing, Ada)
+            Decline(Housing, Ada)
+            Invite(Housing, Otto, ByEmail)
+            Move(Housing, AnHourLater)
+            Decline(Housing, Ada)
+            CancelWithReason(Housing)
+            """
+        );
+
+    [Fact]
+    public Task Decline_ToggledOften_EndsWithTheLastAnswer() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll, FollowsUp: true)
+            Move(Housing, InThreeDays)
+            Waver(Housing, Ada)
+            WaitUntil(JustAfter, NextBoundary)
+            """
+        );
+
+    [Fact]
+    public Task Decline_GuestJoinsAfterAll_IsCleared() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll, FollowsUp: true)
+            Decline(Housing, Ada)
+            WaitUntil(JustAfter, SecondBoundary)
+            TakeBack(Housing, Ada)
+            Join(Housing, Ada)
+            """
+        );
+
+    [Fact]
+    public Task Decline_GuestErasedWhileQueued_IsNotSent() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll, FollowsUp: true)
+            StopMailServer()
+            Decline(Housing, Ada)
+            ErasePerson(Ada)
+            StartMailServer()
+            """
+        );
+
+    [Fact]
+    public Task Decline_AfterTheBackup_SurvivesARestore() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll, FollowsUp: true)
+            BackUp()
+            Decline(Housing, Ada)
+            Restore()
+            """
+        );
+
+    [Fact]
     public Task Calendars_MovedAfterARestore_AreUpdated() =>
         ReplayAsync(
             """

@@ -12,7 +12,7 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
     {
         var emails = world.Mail.All.Skip(world.ReadEmails).ToList();
         world.ReadEmails += emails.Count;
-        foreach (var email in emails)
+        foreach (var email in emails.Where(email => !FollowUpInvariants.IsFollowUp(email)))
         {
             CheckEmail(email, wereDelayed);
         }
@@ -30,7 +30,7 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
         }
     }
 
-    private static string FormatClock(DateTimeOffset time) =>
+    public static string FormatClock(DateTimeOffset time) =>
         Language.English.FormatTime(TimeOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, World.Zone).DateTime));
 
     private static bool Says(Email email, string text) => email.Text.Contains(text, StringComparison.Ordinal);
@@ -162,7 +162,7 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
 
     private void CheckGuestsOfHost(HeldLink host)
     {
-        var latest = world.Mail.All.Last(email => email.CalendarEntries[0].Uid == host.CalendarUid);
+        var latest = world.Mail.All.Last(email => email.CalendarEntries.Any(entry => entry.Uid == host.CalendarUid));
         foreach (var guest in Enum.GetValues<Person>().Where(People.IsGuest))
         {
             // An erasure sends nothing, and cannot reach a delivered email (docs/reference/personal-data.md).
@@ -206,6 +206,7 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
             var booking = world.Bookings[link.Topic];
             var isDue =
                 booking.IsOpen
+                && !link.Answer.IsDeclined
                 && world.Now > booking.Start - CentreWorld.ReminderLead + TimeSpan.FromMinutes(1)
                 && world.Now < booking.Start;
             var count = reminders.Count(reminder => Leads(reminder, link));

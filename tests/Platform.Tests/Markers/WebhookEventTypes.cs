@@ -18,6 +18,12 @@ public static class WebhookEventTypes
     /// <summary>A meeting is over and has an outcome.</summary>
     public const string MeetingOutcome = "meeting.outcome";
 
+    /// <summary>A guest cannot come to a meeting.</summary>
+    public const string MeetingDeclined = "meeting.declined";
+
+    /// <summary>A guest who had declined can come after all.</summary>
+    public const string MeetingDeclineWithdrawn = "meeting.decline_withdrawn";
+
     /// <summary>The delivery of a notification to a device failed permanently.</summary>
     public const string MessageFailed = "message.failed";
 

@@ -108,6 +108,7 @@ internal sealed class PublicPageSamples(string text, Language language)
             [nameof(ErrorPage)] = ErrorPage.Create(language, 404, Verbatim(text)),
             [nameof(PrivacyNoticePage)] = PrivacyNoticePage.Create(language),
             [nameof(TrustPage)] = TrustPage.Create(language, "0A:1B:2C"),
+            [nameof(CancelledMeetingPage)] = CancelledMeetingPage.Create(language, meeting.Name),
             [nameof(JoinConfirmationPage)] = JoinConfirmationPage.Create(language, link, meeting, TimeZoneInfo.Utc),
             [nameof(JoinForwardingPage)] = JoinForwardingPage.Create(language, $"/join?name={text}"),
             [nameof(JoinRefusalPage)] = JoinRefusalPage.Create(language, JoinRefusal.Full, $"/join?name={text}"),

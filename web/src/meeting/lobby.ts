@@ -33,6 +33,11 @@ export interface Lobby {
   readonly simulated: boolean;
   /** Since when BigBlueButton has not responded, or null. Who is in the conference is then unknown. */
   readonly unavailableSince: string | null;
+  /** Whether the visitor has said "I cannot come". */
+  readonly declined: boolean;
+  /** Until when the visitor can decline or take that back, or null if not at all. */
+  readonly declinableUntil: string | null;
+  readonly cancellationReason: string | null;
 }
 
 /** The live update that an open lobby page receives. */

@@ -7,6 +7,7 @@ import { byId, create, markAsOrganiserText, setPageTitle, setText } from '../ui/
 import { OutageNotice } from '../ui/outage-notice';
 import { pollWhileVisible } from '../ui/polling';
 import { localData } from '../ui/site-data';
+import { DeclineButton } from './decline';
 import {
   applyLobbyChange,
   canJoin,
@@ -36,6 +37,11 @@ const linkKey = parseLinkKey(location.hash);
 const meetingId = decodeURIComponent(location.pathname.split('/')[2] ?? '');
 const lobbyUrl = `/api/meetings/${encodeURIComponent(meetingId)}/lobby`;
 const visitUrl = `${lobbyUrl}/${createVisitId()}`;
+const declineButton = new DeclineButton(
+  `/api/meetings/${encodeURIComponent(meetingId)}/decline`,
+  linkKey,
+  refresh,
+);
 const notice = new OutageNotice(show);
 let lobby: Lobby | null = null;
 let linkError: LinkError | null = null;
@@ -45,6 +51,7 @@ let clockOffsetMs = 0;
 
 function show(): void {
   setText(byId('outage'), notice.describe());
+  declineButton.show(linkError ? null : lobby, Date.now() + clockOffsetMs);
   if (linkError || !lobby) {
     byId('enter').hidden = byId('countdown').hidden = true;
     setPageTitle(L('Your meeting'));
@@ -67,6 +74,9 @@ function show(): void {
   setText(byId('when'), start === null ? '' : formatMeetingTime(start, lobby.duration));
   byId('place-row').hidden = place === null;
   setText(byId('place'), place === null ? '' : L('Location: {place}', { place }));
+  const reason = lobby.cancellationReason;
+  byId('reason').hidden = !reason;
+  setText(byId('reason'), reason ? L('Reason: {reason}', { reason }) : '');
   byId('simulated').hidden = !lobby.simulated;
   showState(outageStart ? 'unavailable' : state, texts);
   byId('countdown').hidden = state !== 'early';

@@ -17,6 +17,9 @@ const iso = (minutes: number) => new Date(at(minutes)).toISOString();
 const lobby: Lobby = {
   simulated: false,
   unavailableSince: null,
+  declined: false,
+  declinableUntil: null,
+  cancellationReason: null,
   name: 'Rendez-vous',
   start: iso(0),
   duration: 30,

@@ -66,6 +66,9 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
             .EnqueueAsync($"meeting-{id:N}-3-1-10>a@example.org", [1], now, Cancellation);
         await Storage
             .GetService<MailStore>()
+            .EnqueueAsync($"meeting-{id:N}-3-1-answer-0-1-2>host@example.org", [1], now, Cancellation);
+        await Storage
+            .GetService<MailStore>()
             .MarkFailedAsync($"meeting-{id:N}-3-1-10>a@example.org", "550", retryAt: null, Cancellation);
         Assert.Equal(
             [new InvitationMailStatus("3", "a@example.org", MailState.Failed, "550")],
@@ -97,20 +100,17 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         Assert.Single(await store.ListMissingAsync(long.MaxValue, Cancellation));
         var host = new MeetingHost(1, account.Id, "Mrs A.", now, StandsInFor: "staff:1");
 
+        MeetingHost[] hosts = [host, new(2, "staff:deleted", "Bo", now)];
         await store.SaveAsync(
             id,
-            period.Until,
-            [host, new(2, "staff:deleted", "Bo", now)],
-            "Zoé",
-            1,
-            MeetingOutcome.HostDidNotCome,
-            period,
+            new(period.Until, hosts, "Zoé", 2, 1, MeetingOutcome.HostDidNotCome, period),
             Cancellation
         );
 
         Assert.Empty(await store.ListMissingAsync(long.MaxValue, Cancellation));
         var found = Assert.Single(await store.ListOpenAsync([account.Id], period, Cancellation));
         Assert.Equal(host with { Name = "Anna" }, Assert.Single(found.Hosts));
+        Assert.Equal(("Zoé", 2, 1), (found.GuestNames, found.GuestLinks, found.DeclinedGuests));
         Assert.Equal(
             ("Zoé", MeetingOutcome.HostDidNotCome, period),
             (found.GuestNames, found.Meeting.Outcome, found.GuestWait)

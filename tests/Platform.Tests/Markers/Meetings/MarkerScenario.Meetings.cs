@@ -6,7 +6,7 @@ internal sealed partial class MarkerScenario
 
     private readonly List<string> _runningMeetings = [];
 
-    /// <summary>Gives each user two links to a shared meeting, a past appointment and a running one.</summary>
+    /// <summary>Gives each user links to a shared meeting, and a past, a running and a cancelled appointment.</summary>
     public async Task PlantMeetingsAsync(Func<Task<StoredData>> readAsync)
     {
         var council = await PostAsync(MeetingsPath, new { name = "Council", idempotent_id = "council" });
@@ -30,6 +30,7 @@ internal sealed partial class MarkerScenario
                 role = "agent",
             };
             await PostAsync($"{MeetingsPath}{council["data"]!["guid"]}/links/", host);
+            await DeclineAppointmentAsync(person);
             toEnd.Add(await StartAppointmentAsync(person, "past"));
             _runningMeetings.Add(await StartAppointmentAsync(person, "running"));
         }
@@ -49,6 +50,32 @@ internal sealed partial class MarkerScenario
         {
             await PostAsync($"{meeting}/end");
         }
+    }
+
+    /// <summary>The guest declines and takes that back. Staff cancel with a reason that names the guest.</summary>
+    private async Task DeclineAppointmentAsync(MarkedPerson person)
+    {
+        var appointment = new
+        {
+            slug = "visio",
+            name = "Advice",
+            idempotentId = $"advice-{Array.IndexOf(Users, person)}",
+            start = "2099-01-01T09:00:00Z",
+            allowDecline = true,
+        };
+        var path = $"/api/meetings/{(await PostAsync("/api/meetings", appointment))["id"]}";
+        var link = new
+        {
+            id = person.Mark("linkid"),
+            name = person.Mark("linkname"),
+            user = person.Mark("user"),
+        };
+        var url = (string)(await PostAsync($"{path}/links", link))["url"]!;
+        using var browser = new HttpClient(new ContractHandler()) { BaseAddress = _visitor.BaseAddress };
+        browser.DefaultRequestHeaders.Add("X-Meeting-Link", url.Split('/')[^2]);
+        await SendAsync(browser, HttpMethod.Post, $"{path}/decline", body: null);
+        await SendAsync(browser, HttpMethod.Delete, $"{path}/decline", body: null);
+        await PostAsync($"{path}/cancel", new { reason = $"{person.Mark("reason")} is ill." });
     }
 
     /// <returns>The meeting's path.</returns>

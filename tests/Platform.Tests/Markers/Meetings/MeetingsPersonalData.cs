@@ -4,7 +4,13 @@ namespace Actors.ApiKit;
 
 internal sealed class MeetingsPersonalData : ModulePersonalData
 {
-    public override string[] WebhookEvents => [WebhookEventTypes.MeetingEnded, WebhookEventTypes.MeetingOutcome];
+    public override string[] WebhookEvents =>
+        [
+            WebhookEventTypes.MeetingEnded,
+            WebhookEventTypes.MeetingOutcome,
+            WebhookEventTypes.MeetingDeclined,
+            WebhookEventTypes.MeetingDeclineWithdrawn,
+        ];
 
     public override StorageDeclaration[] Tables =>
         [

@@ -16,6 +16,8 @@ internal sealed class MeetingsFacts : ModuleFacts
             admin                     PATCH  /api/meetings/servers/{name}
             meetings.manage           POST   /api/meetings/servers/{name}/test
             meetings.manage           GET    /api/meetings/waiting
+            anyone                    DELETE /api/meetings/{guid}/decline
+            anyone                    POST   /api/meetings/{guid}/decline
             anyone                    GET    /api/meetings/{guid}/lobby
             anyone                    DELETE /api/meetings/{guid}/lobby/{id}
             anyone                    PUT    /api/meetings/{guid}/lobby/{id}
