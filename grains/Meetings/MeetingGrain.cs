@@ -24,6 +24,11 @@ internal sealed partial class MeetingGrain(
     /// <summary>The meeting's only Orleans reminder. It repeats every minute until its work has succeeded.</summary>
     internal const string ReminderName = "reconcile";
 
+    // Version 2.2 registered these instead.
+    private const string FormerExpiryReminder = "expiry";
+    private const string FormerPushReminder = "remind";
+    private const string FormerMoveReminder = "reschedule";
+
     /// <summary>The state as last stored. Interleaved calls read it, so they never see a write in progress.</summary>
     private MeetingState _saved = new();
 
@@ -491,9 +496,8 @@ internal sealed partial class MeetingGrain(
     {
         // Applying the retention periods ends by reconciling, as every command does.
         await DeleteIfExpiredAsync();
-        if (reminderName != ReminderName)
+        if (reminderName is FormerExpiryReminder or FormerPushReminder or FormerMoveReminder)
         {
-            // Version 2.2 registered up to three reminders, which the one above now replaces.
             await this.UnregisterReminderIfExistsAsync(reminderName);
         }
     }

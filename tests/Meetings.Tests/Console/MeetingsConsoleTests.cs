@@ -117,7 +117,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.ClickAsync("All meetings");
         await page.ClickAsync("All");
         await page.RefreshUntilAsync(() => !page.ShowsText("1 participant"));
-        page.ShouldHaveRow("Permit interview", "6 May 2099 10:00", "Closed");
+        page.ShouldHaveRow("Permit interview", "6 May 2099 10:00", "Cancelled");
         var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=interview"));
         Assert.Equal(new DateTimeOffset(2099, 5, 6, 8, 0, 0, TimeSpan.Zero), (DateTimeOffset?)meeting["start"]);
         Assert.NotNull(meeting["closed"]);
@@ -235,7 +235,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         Assert.False(page.FindField("Also close the meeting").HasAttribute("checked"));
         await page.SubmitAsync();
 
-        await page.RefreshUntilAsync(() => page.GetDefinitionValue("Status") == "No one connected");
+        await page.RefreshUntilAsync(() => page.GetDefinitionValue("Status") == "Outcome unknown");
         Assert.Null(Assert.Single(await host.ListItemsAsync("/api/meetings?search=restarted"))["closed"]);
     }
 
@@ -272,7 +272,8 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
 
         Assert.False(page.ShowsText("Cancel meeting"));
         await page.ClickAndConfirmAsync("Close meeting", "Close this meeting?");
-        Assert.Equal("Closed", page.GetDefinitionValue("Status"));
+        Assert.False(page.ShowsText("Close meeting"));
+        Assert.True(page.ShowsText("Open until"));
     }
 
     [Fact]
