@@ -190,9 +190,15 @@ Scenario[] scenarios =
     ),
     new(
         "push-deliveries",
-        "a notification to 100,000 users: time to the 202 and to complete delivery, also after a one-minute "
-            + "push service outage (arguments: number of users; kill, to kill the API process during delivery)",
+        "a notification to 100,000 users: CPU time and bytes written per push, beside the Web Push library alone "
+            + "(arguments: number of users; outage; kill; limit)",
         PushDeliveries.RunAsync
+    ),
+    new(
+        PushLibrary.ScenarioName,
+        "CPU time per push of the Web Push library alone, as push-deliveries starts it (arguments: number of "
+            + "pushes; URL of a push service)",
+        PushLibrary.RunAsync
     ),
     new(
         "permits",

@@ -15,7 +15,7 @@ internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposab
     private const int ConcurrentRequests = 64;
 
     private readonly HttpClient _http = server.CreateClient();
-    private readonly object _keys = CreateSubscriptionKeys();
+    private readonly SubscriptionKeys _keys = CreateSubscriptionKeys();
 
     /// <summary>Returns the ID of the user with this number.</summary>
     public static string GetUserId(int number) => string.Create(CultureInfo.InvariantCulture, $"user-{number}");
@@ -57,14 +57,16 @@ internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposab
     /// Creates one set of subscription keys for all browsers. Sharing them does not affect the results, because
     /// encryption costs the same for any key.
     /// </summary>
-    private static object CreateSubscriptionKeys()
+    public static SubscriptionKeys CreateSubscriptionKeys()
     {
         using var device = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
         var point = EcPoints.Encode(device.ExportParameters(includePrivateParameters: false).Q);
-        return new
-        {
-            p256dh = Base64Url.EncodeToString(point),
-            auth = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(AuthSecretBytes)),
-        };
+        return new(
+            Base64Url.EncodeToString(point),
+            Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(AuthSecretBytes))
+        );
     }
+
+    /// <summary>The keys of a subscription, in base64url.</summary>
+    internal sealed record SubscriptionKeys(string P256dh, string Auth);
 }

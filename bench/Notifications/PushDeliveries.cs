@@ -1,22 +1,19 @@
-using System.Net;
-
 namespace Actors.Bench.Notifications;
 
 /// <summary>
-/// Sends a notification to 100,000 users, and measures how long it takes to store it and to complete every delivery. It
-/// runs once normally, and once after a one-minute outage of the push service. Meanwhile, it measures the latency of
-/// notifications to a single user.
+/// Sends two notifications to 100,000 users after a restart, and measures the CPU time and the bytes written per push.
+/// Meanwhile, it measures the latency of notifications to a single user. The Web Push library alone, and the commit in
+/// <c>ACTORS_BASELINE</c>, send as many pushes in the same run.
 /// </summary>
 /// <remarks>
-/// With the argument <c>kill</c>, it instead kills the API process midway and counts lost and duplicate deliveries.
+/// The argument <c>outage</c> adds a notification during a one-minute outage of the push service. <c>kill</c> adds one
+/// during which the API process is killed. <c>limit</c> runs the API process with 512 MB of memory.
 /// </remarks>
 internal static class PushDeliveries
 {
     private const int DefaultUserCount = 100_000;
     private const int AcceptanceRounds = 5;
-    private const int BaselineRequests = 30_000;
-    private const int BaselineConcurrentRequests = 256;
-    private const int BaselineRequestBytes = 512;
+    private const int LimitMegabytes = 512;
     private static readonly TimeSpan s_outageDuration = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_deliveryTimeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(5);
@@ -26,13 +23,40 @@ internal static class PushDeliveries
 
     public static async Task RunAsync(string[] arguments)
     {
-        var users = arguments is [var number, ..] ? int.Parse(number, CultureInfo.InvariantCulture) : DefaultUserCount;
+        var users =
+            arguments is [var number, ..] && char.IsAsciiDigit(number[0])
+                ? int.Parse(number, CultureInfo.InvariantCulture)
+                : DefaultUserCount;
         await using var sink = new PushSink();
         await sink.StartAsync();
-        await using var server = await ApiProcess.StartAsync(CancellationToken.None, s_settings);
+        await PushLibrary.MeasureInNewProcessAsync(sink, users);
+        if (Environment.GetEnvironmentVariable("ACTORS_BASELINE") is { } baseline)
+        {
+            await MeasureVersionAsync("baseline", baseline, sink, users, arguments);
+        }
+
+        await MeasureVersionAsync("this commit", publishFolder: null, sink, users, arguments);
+    }
+
+    private static async Task MeasureVersionAsync(
+        string version,
+        string? publishFolder,
+        PushSink sink,
+        int users,
+        string[] arguments
+    )
+    {
+        using var limit = arguments.Contains("limit", StringComparer.Ordinal) ? new MemoryLimit(LimitMegabytes) : null;
+        Console.WriteLine($"{version}, {limit?.Description ?? "without a memory limit"}");
+        await using var server = await ApiProcess.StartWithLauncherAsync(
+            limit?.Launcher ?? [],
+            publishFolder,
+            CancellationToken.None,
+            s_settings
+        );
         try
         {
-            await MeasureAsync(server, sink, users, kills: arguments.Contains("kill", StringComparer.Ordinal));
+            await MeasureAsync(server, sink, users, arguments);
         }
         catch
         {
@@ -41,47 +65,33 @@ internal static class PushDeliveries
         }
     }
 
-    private static async Task MeasureAsync(ApiProcess server, PushSink sink, int users, bool kills)
+    private static async Task MeasureAsync(ApiProcess server, PushSink sink, int users, string[] arguments)
     {
         using var audience = new PushAudience(server, sink);
-        var began = Stopwatch.GetTimestamp();
         await audience.SubscribeAsync(users);
-        Console.WriteLine(
-            $"{users} users subscribed a browser each in {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s; "
-                + $"the API process uses {GetResidentMegabytes(server)} MB"
-        );
-        if (kills)
-        {
-            await MeasureKillAsync(
-                server,
-                sink,
-                audience,
-                [.. Enumerable.Range(0, users).Select(PushAudience.GetUserId)]
-            );
-            return;
-        }
 
-        Console.WriteLine(
-            $"baseline: {BaselineRequests} requests of {BaselineRequestBytes} bytes by a bare client, "
-                + $"{await MeasureBaselineAsync(sink):0} a second"
-        );
+        // A warning is usually the first large message after a start: no user is in memory, and no code is optimised.
+        await server.StopAsync();
+        await server.RestartAsync(CancellationToken.None, s_settings);
 
         var everybody = Enumerable.Range(0, users).Select(PushAudience.GetUserId).ToList();
+        await MeasureDeliveryAsync("first message after a start", server, sink, audience, everybody, down: null);
+        await MeasureDeliveryAsync("second message", server, sink, audience, everybody, down: null);
+        if (arguments.Contains("outage", StringComparer.Ordinal))
+        {
+            var what = $"after {s_outageDuration.TotalSeconds:0} s without the push service";
+            await MeasureDeliveryAsync(what, server, sink, audience, everybody, s_outageDuration);
+        }
+
         var accepted = LatencySamples.From(await MeasureAcceptanceAsync(audience, everybody));
         Console.WriteLine(
-            $"from POST /api/notifications for {users} users to its 202: {accepted.Percentile(0.5):0} ms at "
+            $"  from POST /api/notifications for {users} users to its 202: {accepted.Percentile(0.5):0} ms at "
                 + $"the median of {AcceptanceRounds}, {accepted.Percentile(1):0} at most"
         );
-
-        await MeasureDeliveryAsync("all at once", server, sink, audience, everybody, down: null);
-        await MeasureDeliveryAsync(
-            $"after {s_outageDuration.TotalSeconds:0} s without the push service",
-            server,
-            sink,
-            audience,
-            everybody,
-            s_outageDuration
-        );
+        if (arguments.Contains("kill", StringComparer.Ordinal))
+        {
+            await MeasureKillAsync(server, sink, audience, everybody);
+        }
     }
 
     /// <summary>
@@ -112,7 +122,7 @@ internal static class PushDeliveries
         await server.RestartAsync(deadline.Token, s_settings);
         await UntilAsync(users.Count);
         Console.WriteLine(
-            $"killed after {before} deliveries: {sink.ReachedDeviceCount} of {users.Count} delivered "
+            $"  killed after {before} deliveries: {sink.ReachedDeviceCount} of {users.Count} delivered "
                 + $"{Stopwatch.GetElapsedTime(began, sink.LastArrivalAt).TotalSeconds:0.0} s later, {sink.DuplicateCount} of them "
                 + "twice"
         );
@@ -198,18 +208,16 @@ internal static class PushDeliveries
         var took = Stopwatch.GetElapsedTime(began, sink.LastArrivalAt);
         var used = ProcessUsage.Read(server.ProcessId).Since(before);
         var single = LatencySamples.From(await singles);
-        Console.WriteLine(what);
         Console.WriteLine(
-            $"  202 after {accepted.TotalMilliseconds:0} ms; {sink.ReachedDeviceCount} of {users.Count} delivered in "
-                + $"{took.TotalSeconds:0.0} s, {sink.ReachedDeviceCount / took.TotalSeconds:0} a second, {sink.DuplicateCount} of them "
-                + "twice"
+            $"  {what}: {used.CpuTime.TotalMilliseconds / users.Count:0.00} ms of CPU and "
+                + $"{used.BytesWritten / 1000.0 / users.Count:0.0} kB written per push, {peakBytes >> 20} MB at most"
         );
         Console.WriteLine(
-            $"  API process: {peakBytes >> 20} MB at most, {used.CpuTime.TotalSeconds:0} s of processor, "
-                + $"{used.BytesWritten >> 20} MB written"
+            $"    202 after {accepted.TotalMilliseconds:0} ms; {sink.ReachedDeviceCount} of {users.Count} delivered in "
+                + $"{took.TotalSeconds:0.0} s, {sink.DuplicateCount} of them twice"
         );
         Console.WriteLine(
-            $"  {single.Count} messages to one user meanwhile: {single}, {single.Percentile(1):0} ms at most"
+            $"    {single.Count} messages to one user meanwhile: {single}, {single.Percentile(1):0} ms at most"
         );
     }
 
@@ -249,33 +257,4 @@ internal static class PushDeliveries
 
         return times;
     }
-
-    /// <summary>
-    /// Measures the baseline: HTTP/2 requests per second to the push service, without encryption, signing or storage.
-    /// </summary>
-    private static async Task<double> MeasureBaselineAsync(PushSink sink)
-    {
-        using var http = new HttpClient(new SocketsHttpHandler { EnableMultipleHttp2Connections = true });
-        var body = new byte[BaselineRequestBytes];
-        var began = Stopwatch.GetTimestamp();
-        await Parallel.ForAsync(
-            0,
-            BaselineRequests,
-            new ParallelOptions { MaxDegreeOfParallelism = BaselineConcurrentRequests },
-            async (_, cancellationToken) =>
-            {
-                using var request = new HttpRequestMessage(HttpMethod.Post, sink.GetEndpoint("bare"))
-                {
-                    Version = HttpVersion.Version20,
-                    VersionPolicy = HttpVersionPolicy.RequestVersionExact,
-                    Content = new ByteArrayContent(body),
-                };
-                using var response = await http.SendAsync(request, cancellationToken);
-                response.EnsureSuccessStatusCode();
-            }
-        );
-        return BaselineRequests / Stopwatch.GetElapsedTime(began).TotalSeconds;
-    }
-
-    private static long GetResidentMegabytes(ApiProcess server) => server.ResidentBytes >> 20;
 }

@@ -24,7 +24,11 @@ internal sealed class TallyMemory(ApiProcess api)
         var ticketsPerEvent = requestsPerEvent * ScansPerRequest;
         using var limit = new MemoryLimit(GetOption(arguments, "--limit", defaultValue: 512));
         Console.WriteLine($"{eventCount} events of {ticketsPerEvent:N0} tickets, {limit.Description}");
-        await using var api = await ApiProcess.StartWithLauncherAsync(limit.Launcher, CancellationToken.None);
+        await using var api = await ApiProcess.StartWithLauncherAsync(
+            limit.Launcher,
+            publishFolder: null,
+            CancellationToken.None
+        );
         try
         {
             var bench = new TallyMemory(api);

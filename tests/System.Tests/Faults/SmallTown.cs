@@ -34,7 +34,7 @@ internal sealed class SmallTown(ApiProcess api, MailServer mail, string[] settin
             "--Public:Url=http://counter.example.org",
             .. dataPath is null ? (string[])[] : ["--Data:Path", dataPath],
         ];
-        var api = await ApiProcess.StartWithLauncherAsync(launcher, Cancellation, settings);
+        var api = await ApiProcess.StartWithLauncherAsync(launcher, publishFolder: null, Cancellation, settings);
         var town = new SmallTown(api, mail, settings, dataPath ?? api.DataPath);
         await town.SetUpAsync();
         return town;

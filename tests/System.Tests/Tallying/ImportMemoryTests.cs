@@ -14,6 +14,7 @@ public sealed class ImportMemoryTests
     {
         await using var api = await ApiProcess.StartWithLauncherAsync(
             ["env", $"DOTNET_GCHeapHardLimit=0x{HeapBytes:X}"],
+            publishFolder: null,
             Cancellation
         );
         using var admin = api.CreateClient();

@@ -107,11 +107,12 @@ public sealed class ApiProcess : IAsyncDisposable
     /// <summary>Starts the API through a command that replaces itself with its arguments, such as <c>env</c>.</summary>
     public static async Task<ApiProcess> StartWithLauncherAsync(
         string[] launcher,
+        string? publishFolder,
         CancellationToken cancellationToken,
         params string[] arguments
     )
     {
-        var api = new ApiProcess { _launcher = launcher };
+        var api = new ApiProcess { _launcher = launcher, _publishFolder = publishFolder };
         await api.RestartAsync(cancellationToken, arguments);
         return api;
     }
