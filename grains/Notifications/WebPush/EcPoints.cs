@@ -16,9 +16,13 @@ public static class EcPoints
             Y = bytes.Slice(1 + CoordinateBytes, CoordinateBytes).ToArray(),
         };
 
+    /// <summary>Checks only the length and the prefix, and not whether the point is on the curve.</summary>
+    internal static bool IsUncompressed(ReadOnlySpan<byte> bytes) =>
+        bytes.Length == EncodedLength && bytes[0] == UncompressedPrefix;
+
     public static bool IsValidPoint(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length != EncodedLength || bytes[0] != UncompressedPrefix)
+        if (!IsUncompressed(bytes))
         {
             return false;
         }

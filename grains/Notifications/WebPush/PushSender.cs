@@ -21,6 +21,10 @@ public sealed class PushSender : IPushSender, IDisposable
     private static readonly TimeSpan s_maxRetryAfter = TimeSpan.FromHours(24);
 
     private static readonly PushResponse s_acceptedResponse = new(PushAnswerKind.Accepted, (int)HttpStatusCode.Created);
+    private static readonly PushResponse s_invalidKeysResponse = CreateFailure(
+        PushAnswerKind.Wrong,
+        "the device's keys are invalid"
+    );
 
     private readonly PushEndpointRules _endpointRules;
     private readonly PushOptions _settings;
@@ -87,9 +91,9 @@ public sealed class PushSender : IPushSender, IDisposable
             return CreateFailure(PushAnswerKind.Wrong, "the message is too long");
         }
 
-        if (message.Auth.Length != 16 || !EcPoints.IsValidPoint(message.P256dh))
+        if (message.Auth.Length != 16 || !EcPoints.IsUncompressed(message.P256dh))
         {
-            return CreateFailure(PushAnswerKind.Wrong, "the device's keys are invalid");
+            return s_invalidKeysResponse;
         }
 
         var authentication = await _signer.PrepareAsync(GetOrigin(endpoint), cancellationToken);
@@ -117,6 +121,11 @@ public sealed class PushSender : IPushSender, IDisposable
                 GetOrigin(endpoint)
             );
             return string.IsNullOrEmpty(exception.Body) ? refusal : refusal with { Reason = exception.Body };
+        }
+        catch (CryptographicException) when (!EcPoints.IsValidPoint(message.P256dh))
+        {
+            // The library checks the point when it imports it. Checking it before each push would import it twice.
+            return s_invalidKeysResponse;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

@@ -369,6 +369,21 @@ public sealed class PushSenderTests(ReferencePushDecryptor reader) : IClassFixtu
     }
 
     [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(255)]
+    public async Task Send_WellFormedKeyThatIsNotOnTheCurve_FailsWithoutARequest(byte coordinateByte)
+    {
+        await using var harness = await PushSenderHarness.StartAsync();
+        byte[] key = [EcPoints.UncompressedPrefix, .. Enumerable.Repeat(coordinateByte, EcPoints.EncodedLength - 1)];
+
+        var result = await harness.SendAsync(harness.CreateMessageForNewDevice() with { P256dh = key });
+
+        Assert.Equal((PushAnswerKind.Wrong, 0), GetKindAndStatus(result));
+        Assert.Equal(0, harness.Service.RequestCount);
+    }
+
+    [Theory]
     [InlineData("ftp://127.0.0.1/x")]
     [InlineData("http://user@127.0.0.1/x")]
     [InlineData("/x")]
