@@ -194,7 +194,7 @@ internal sealed partial class MessageGrain(
             var queues = new HashSet<string>(StringComparer.Ordinal);
             await FanOut.RunAndCountAsync(
                 users.RemoveAll(user => user == UserDataStore.ErasedRecipient || (isBulk && SampleIds.IsSample(user))),
-                FanOut.DefaultLimit,
+                NotificationStore.BulkBatchSize,
                 async user =>
                 {
                     var id = isBulk ? NotificationIds.ForRecipient(Id, user) : Id;

@@ -5,12 +5,19 @@ namespace Actors.Notifications;
 /// </summary>
 internal sealed class NotificationStore : IDisposable
 {
+    /// <summary>How many recipients of a message can share a transaction. A single message may wait for one.</summary>
+    public const int BulkBatchSize = 128;
+
     private const string SelectByUserSql = """
         SELECT n.user_id, n.id, n.message, n.created, n.valid_to, m.content, n.mark, n.marked_at
         FROM notification n JOIN push_message m ON m.id = n.message WHERE n.user_id = @user
         """;
     private const string SelectMarkSql = "SELECT mark FROM notification WHERE user_id = @user AND id = @id";
     private const string IsNotExpiredSql = "(n.valid_to IS NULL OR n.valid_to > @now)";
+
+    /// <summary>Written as in the partial index, which SQLite otherwise does not use.</summary>
+    private const string IsListedSql = "n.mark < 2";
+    private const string IsUnreadSql = $"{IsListedSql} AND n.mark = 0";
 
     /// <summary>Expires a replaced notification and its unsent deliveries. Staff still see it in the history.</summary>
     private static readonly string s_withdrawReplacedSql = $"""
@@ -21,13 +28,25 @@ internal sealed class NotificationStore : IDisposable
           WHERE user_id = @user AND replacement_key = @ReplacementKey AND id <> @id;
         """;
 
+    /// <summary>
+    /// How long a transaction waits for more recipients (ADR 184). It is real time, because it paces the disk and is no
+    /// rule of the domain.
+    /// </summary>
+    private static readonly TimeSpan s_bulkBatchDelay = TimeSpan.FromMilliseconds(30);
+
     private readonly Tables _tables;
     private readonly Batcher<Addition, bool> _additions;
+    private readonly Batcher<Addition, bool> _bulkAdditions;
 
     public NotificationStore(Tables tables)
     {
         _tables = tables;
         _additions = new Batcher<Addition, bool>(batch => InsertAsync(batch, replacing: null), FanOut.DefaultLimit);
+        _bulkAdditions = new Batcher<Addition, bool>(
+            batch => InsertAsync(batch, replacing: null),
+            BulkBatchSize,
+            beforeBatch: () => Task.Delay(s_bulkBatchDelay, TimeProvider.System)
+        );
     }
 
     /// <summary>
@@ -36,7 +55,8 @@ internal sealed class NotificationStore : IDisposable
     /// </summary>
     /// <remarks>
     /// Concurrent calls share a transaction. Otherwise a message to many users would fill the database's queue of
-    /// writes, and every other write would wait behind it.
+    /// writes, and every other write would wait behind it. Such a message has batches of its own, so that a message to
+    /// one user does not wait while they fill.
     /// </remarks>
     /// <returns>False if the notification already exists, in which case nothing changes.</returns>
     public async ValueTask<bool> AddAsync(
@@ -47,9 +67,13 @@ internal sealed class NotificationStore : IDisposable
     {
         cancellationToken.ThrowIfCancellationRequested();
         var addition = new Addition(notification, deliveries);
-        return notification.ReplacementKey is null
-            ? await _additions.AddAsync(addition)
-            : (await InsertAsync([addition], replacing: notification))[0];
+        if (notification.ReplacementKey is not null)
+        {
+            return (await InsertAsync([addition], replacing: notification))[0];
+        }
+
+        var isBulk = notification.Id != notification.Message;
+        return await (isBulk ? _bulkAdditions : _additions).AddAsync(addition);
     }
 
     /// <summary>
@@ -67,9 +91,8 @@ internal sealed class NotificationStore : IDisposable
     ) =>
         _tables.ListAsync(
             $"""
-            {SelectByUserSql} AND n.mark {(
-                unreadOnly ? "= 0" : "< 2"
-            )} AND (n.created, n.id) < (@created, @id) AND {IsNotExpiredSql}
+            {SelectByUserSql} AND {(unreadOnly ? IsUnreadSql : IsListedSql)}
+              AND (n.created, n.id) < (@created, @id) AND {IsNotExpiredSql}
             ORDER BY n.created DESC, n.id DESC LIMIT @limit
             """,
             new
@@ -115,7 +138,8 @@ internal sealed class NotificationStore : IDisposable
         _tables.FindAsync<int>(
             $"""
             SELECT count(*) FROM (
-              SELECT 1 FROM notification n WHERE user_id = @user AND mark = 0 AND {IsNotExpiredSql} LIMIT @limit) AS new
+              SELECT 1 FROM notification n
+              WHERE user_id = @user AND {IsUnreadSql} AND {IsNotExpiredSql} LIMIT @limit) AS new
             """,
             new
             {
@@ -187,7 +211,11 @@ internal sealed class NotificationStore : IDisposable
             cancellationToken
         );
 
-    public void Dispose() => _additions.Dispose();
+    public void Dispose()
+    {
+        _additions.Dispose();
+        _bulkAdditions.Dispose();
+    }
 
     /// <returns>Whether each notification was added. Of those with the same key, only the first can be.</returns>
     private async Task<bool[]> InsertAsync(List<Addition> batch, StoredNotification? replacing)
@@ -198,6 +226,9 @@ internal sealed class NotificationStore : IDisposable
             "NOT EXISTS (SELECT 1 FROM notification n WHERE n.user_id = item.user_id AND n.id = item.notification)";
         var withdrawReplaced = replacing is null ? "" : s_withdrawReplacedSql;
         var distinct = batch.DistinctBy(addition => addition.Key).ToList();
+
+        // A queue's rows then share pages, so storing their results rewrites fewer of them.
+        var deliveries = distinct.SelectMany(addition => addition.Deliveries).OrderBy(row => row.Target.Queue.Part);
         var inserted = await _tables.WriteAndSignalAsync<KeyRow>(
             [DeliveryStore.SignalName],
             $"""
@@ -213,7 +244,7 @@ internal sealed class NotificationStore : IDisposable
                 id = replacing?.Id,
                 replacing?.ReplacementKey,
                 notifications = ToJson(distinct.Select(addition => addition.Notification)),
-                deliveries = DeliveryInsertSql.ToJson([.. distinct.SelectMany(addition => addition.Deliveries)]),
+                deliveries = DeliveryInsertSql.ToJson([.. deliveries]),
             },
             CancellationToken.None
         );
