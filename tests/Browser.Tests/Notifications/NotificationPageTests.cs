@@ -29,6 +29,10 @@ public sealed class NotificationPageTests
         await page.GetByRole(AriaRole.Button, new() { Name = "Activer les notifications" }).ClickAsync();
         await Expect(page.Locator("#push-words")).ToHaveTextAsync("Les notifications sont activées sur cet appareil.");
         await Expect(page.Locator("#device-items h3")).ToContainTextAsync(["(cet appareil)"]);
+        var details = page.Locator("#device-items .meta");
+        await Expect(details).ToContainTextAsync("aucune notification reçue");
+        var rename = page.Locator("#device-items").GetByRole(AriaRole.Button, new() { Name = "Renommer" });
+        await rename.FocusAsync();
 
         var id = await portal.SendNotificationAsync(
             new
@@ -51,6 +55,8 @@ public sealed class NotificationPageTests
         await Expect(page.Locator("#list-title")).ToHaveTextAsync("1 nouvelle notification");
         await Expect(page.Locator("#items h3")).ToHaveTextAsync(["Votre permis est prêt"]);
         Assert.Equal("(1) Notifications · Actors", await page.TitleAsync());
+        await Expect(details).ToContainTextAsync("dernière réception");
+        await Expect(rename).ToBeFocusedAsync();
         await page.Locator("#device-items").GetByRole(AriaRole.Button, new() { Name = "Envoyer un test" }).ClickAsync();
         await DeliverAsync(phone, push, await portal.PushService.WaitForNextMessageAsync(Cancellation), shown =>
             shown.Length == 2

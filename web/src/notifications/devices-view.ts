@@ -9,6 +9,8 @@ const testPollIntervalMs = 500;
 const maxTestPolls = 40;
 /** After this many polls, which take about three seconds, the push service counts as silent. */
 const maxPendingPolls = 6;
+/** A notification is listed before its pushes are sent. These pauses cover a push service's usual response time. */
+const deliveryPausesMs = [300, 1_000, 3_000];
 
 const getDevicePath = (device: string): string => `subscriptions/${encodeURIComponent(device)}`;
 
@@ -22,6 +24,9 @@ export class DevicesView {
   private devices: readonly Device[] = [];
   private ownDeviceId: string | null = null;
   private latestRequestId = 0;
+  private latestArrivalId = 0;
+  /** What the rows show, apart from their details. */
+  private shownRows = '';
   private readonly statusTexts = new Map<string, string>();
 
   constructor(
@@ -44,14 +49,50 @@ export class DevicesView {
       if (requestId !== this.latestRequestId) return;
       this.devices = items;
       byId('devices').hidden = false;
-      this.show();
+      // Rebuilding the rows would take the focus away at every poll.
+      if (this.describeRows() === this.shownRows) this.showDetails();
+      else this.show();
     });
   }
 
+  /** Reloads the devices, so that they show what they have received since. */
+  reload(): Promise<void> {
+    return this.refresh(this.ownDeviceId);
+  }
+
+  /** Reloads the devices while the pushes of a new notification are being sent. */
+  async followDeliveries(): Promise<void> {
+    const arrivalId = ++this.latestArrivalId;
+    for (const pauseMs of deliveryPausesMs) {
+      await sleep(pauseMs);
+      if (arrivalId !== this.latestArrivalId || byId('devices').hidden) return;
+      await this.reload();
+    }
+  }
+
   show(): void {
+    this.shownRows = this.describeRows();
     byId('device-items').replaceChildren(...this.devices.map((device) => this.createRow(device)));
     byId('no-devices').hidden = this.devices.length > 0;
     byId('remove-all').hidden = this.devices.length < 2;
+  }
+
+  private describeRows(): string {
+    return JSON.stringify([
+      this.ownDeviceId,
+      this.devices.map(({ id, name, label, on }) => [id, name, label, on]),
+    ]);
+  }
+
+  private showDetails(): void {
+    for (const device of this.devices) {
+      const details = this.findInRow(device, '.meta');
+      if (details) setText(details, this.formatDeviceDetails(device));
+    }
+  }
+
+  private findInRow(device: Device, selector: string): HTMLElement | null {
+    return byId('device-items').querySelector(`[data-device="${CSS.escape(device.id)}"] ${selector}`);
   }
 
   private createRow(device: Device): HTMLElement {
@@ -105,7 +146,7 @@ export class DevicesView {
   private updateDevice(device: Device, change: { name?: string; on?: boolean }): Promise<void> {
     return this.service.runAndShowErrors(async () => {
       await this.service.request('PATCH', getDevicePath(device.id), change);
-      await this.refresh(this.ownDeviceId);
+      await this.reload();
     });
   }
 
@@ -135,7 +176,7 @@ export class DevicesView {
           if (['shown', 'failed', 'expired', 'gone'].includes(outcome)) break;
           await sleep(testPollIntervalMs);
         }
-        await this.refresh(this.ownDeviceId);
+        await this.reload();
       } catch (error) {
         const isLimited = error instanceof ApiError && error.code === 'too_often';
         this.showStatus(device, isLimited ? 'rate-limited' : null, null);
@@ -147,8 +188,7 @@ export class DevicesView {
   private showStatus(device: Device, outcome: TestOutcome | null, status: number | null): void {
     const message = outcome === null ? '' : describeTestOutcome(outcome, status ?? 0);
     this.statusTexts.set(device.id, message);
-    const row = byId('device-items').querySelector(`[data-device="${CSS.escape(device.id)}"]`);
-    const statusLine = row?.querySelector<HTMLElement>('.help');
+    const statusLine = this.findInRow(device, '.help');
     if (statusLine) setText(statusLine, message);
   }
 }

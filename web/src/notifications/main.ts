@@ -145,13 +145,19 @@ async function refreshList(): Promise<void> {
   if (!describeFatalError) await list.refresh();
 }
 
-/** Reloads the list, and loads the parts of the page that are still missing. */
+/** Reloads the list and the devices, and loads the parts of the page that are still missing. */
 async function poll(): Promise<void> {
   if (describeFatalError) return;
   const loads = [list.refresh()];
   if (byId('preferences').hidden) loads.push(preferences.refresh());
   if (byId('devices').hidden || !isSubscriptionRenewed) loads.push(runSubscriptionAction(renewSubscription));
+  else loads.push(devices.reload());
   await Promise.all(loads);
+}
+
+async function onNotificationAdded(): Promise<void> {
+  void devices.followDeliveries();
+  await refreshList();
 }
 
 /**
@@ -178,7 +184,7 @@ async function run(): Promise<void> {
   await poll();
   // Every hub event reloads the list.
   const methods = {
-    Notification: refreshList,
+    Notification: onNotificationAdded,
     Unread: refreshList,
     Removed: onNotificationRemoved,
     Missed: refreshList,
