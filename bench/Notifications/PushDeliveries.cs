@@ -198,10 +198,10 @@ internal static class PushDeliveries
 
         using var deadline = new CancellationTokenSource(s_deliveryTimeout);
         var singles = MeasureSingleSendsAsync(what, sink, audience, users.Count, deadline.Token);
-        var peakBytes = 0L;
+        var peakMegabytes = 0L;
         while (sink.ReachedDeviceCount < users.Count && !deadline.IsCancellationRequested)
         {
-            peakBytes = Math.Max(peakBytes, server.ResidentBytes);
+            peakMegabytes = Math.Max(peakMegabytes, ProcessMemory.Read(server.ProcessId).Anonymous);
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System);
         }
 
@@ -210,7 +210,7 @@ internal static class PushDeliveries
         var single = LatencySamples.From(await singles);
         Console.WriteLine(
             $"  {what}: {used.CpuTime.TotalMilliseconds / users.Count:0.00} ms of CPU and "
-                + $"{used.BytesWritten / 1000.0 / users.Count:0.0} kB written per push, {peakBytes >> 20} MB at most"
+                + $"{used.BytesWritten / 1000.0 / users.Count:0.0} kB written per push, {peakMegabytes} MB anonymous"
         );
         Console.WriteLine(
             $"    202 after {accepted.TotalMilliseconds:0} ms; {sink.ReachedDeviceCount} of {users.Count} delivered in "

@@ -76,8 +76,8 @@ internal sealed partial class MessageGrain(
         );
     }
 
-    public async Task<ImmutableArray<DeliveryInfo>> GetDeliveriesAsync(string notification) =>
-        await deliveries.ListAsync(notification, MaxListedDeliveries, CancellationToken.None);
+    public async Task<ImmutableArray<DeliveryInfo>> GetDeliveriesAsync(string notification, string? user) =>
+        await deliveries.ListAsync(notification, MaxListedDeliveries, CancellationToken.None, user);
 
     public async Task WakeAsync()
     {

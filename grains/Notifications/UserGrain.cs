@@ -215,7 +215,13 @@ internal sealed class UserGrain(
     public async Task<NotificationStatus> MarkShownAsync(string notification, string device)
     {
         await RecordActivityIfStoredAsync();
-        var isKnown = await deliveries.MarkShownAsync(notification, device, time.GetUtcNow(), CancellationToken.None);
+        var isKnown = await deliveries.MarkShownAsync(
+            UserId,
+            notification,
+            device,
+            time.GetUtcNow(),
+            CancellationToken.None
+        );
         return isKnown ? NotificationStatus.Done : NotificationStatus.Unknown;
     }
 

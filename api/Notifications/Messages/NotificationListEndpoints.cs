@@ -89,13 +89,12 @@ internal static class NotificationListEndpoints
             throw new ProblemException(PushProblems.NotificationUnknown);
         }
 
-        var deliveries = await grains.GetMessageGrain(NotificationIds.GetMessageId(id)).GetDeliveriesAsync(id);
+        var deliveries = await grains
+            .GetMessageGrain(NotificationIds.GetMessageId(id))
+            .GetDeliveriesAsync(id, http.GetUserCaller().User);
 
         // Users choose their endpoints, so the reason would let them read other servers' responses through Actors.
-        return deliveries
-            .Where(delivery => delivery.User == http.GetUserCaller().User)
-            .Select(delivery => PushDeliveryResponse.Create(delivery with { Reason = null }))
-            .Page(query);
+        return deliveries.Select(delivery => PushDeliveryResponse.Create(delivery with { Reason = null })).Page(query);
     }
 
     private static async Task<IResult> MarkAsync(

@@ -19,8 +19,9 @@ public interface IMessageGrain : IGrainWithStringKey
     Task<MessageInfo?> GetAsync();
 
     /// <summary>Returns up to 200 deliveries of one notification, ordered by device id.</summary>
+    /// <param name="user">Returns only this user's deliveries, which is faster for a message to many users.</param>
     [Alias("deliveries"), Idempotent, AlwaysInterleave]
-    Task<ImmutableArray<DeliveryInfo>> GetDeliveriesAsync(string notification);
+    Task<ImmutableArray<DeliveryInfo>> GetDeliveriesAsync(string notification, string? user = null);
 
     /// <summary>
     /// Starts or resumes notifying the recipients. Does nothing if the message is finished or not due yet.

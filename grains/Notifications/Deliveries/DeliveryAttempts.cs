@@ -63,9 +63,7 @@ internal sealed partial class DeliveryAttempts(
         _unsavedResults = [];
         try
         {
-            var events = DeliveryWebhookEvents.FromDeliveries(
-                results.Select(result => (result.Due.Delivery.User, result.Result))
-            );
+            var events = DeliveryWebhookEvents.FromDeliveries(results.Select(result => result.Result));
             await deliveries.StoreResultsAsync(
                 [.. results.Select(result => result.Result)],
                 CancellationToken.None,

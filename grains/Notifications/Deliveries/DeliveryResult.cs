@@ -9,6 +9,7 @@ namespace Actors.Notifications;
 /// <param name="Reason">The push service's reason for a refusal, or null.</param>
 internal sealed record DeliveryResult(
     string Notification,
+    string User,
     string Device,
     DeliveryKind Kind,
     DeliveryState State,

@@ -89,6 +89,7 @@ internal static class DeliveryRules
         DeliveryResult CreateResult(DeliveryState state, DateTimeOffset next) =>
             new(
                 delivery.Notification,
+                delivery.User,
                 delivery.Device,
                 delivery.Kind,
                 state,
@@ -130,6 +131,7 @@ internal static class DeliveryRules
         DeliveryResult CreateResult(DeliveryState state, DateTimeOffset next) =>
             new(
                 delivery.Notification,
+                delivery.User,
                 delivery.Device,
                 delivery.Kind,
                 state,

@@ -6,6 +6,9 @@ namespace Actors.Notifications;
 /// <summary>
 /// The outbox of push deliveries and their results. A delivery is identified by notification, device and kind.
 /// </summary>
+/// <remarks>
+/// No index starts with the notification (ADR 184). A query for one must also name its message or its user.
+/// </remarks>
 public sealed class DeliveryStore(Tables tables, TimeProvider time)
 {
     /// <summary>Published when messages or deliveries are added or finished.</summary>
@@ -132,7 +135,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     )
     {
         const string ResultColumns =
-            "id text, to_device text, what smallint, new_state smallint, "
+            "id text, of_message text, to_user text, to_device text, what smallint, new_state smallint, "
             + "attempt integer, status integer, at bigint, next bigint, reason text";
         var rows = tables.JsonRowsSql("@results", ResultColumns);
         var updatePublicDevices = hasPublicDevices ? PublicDeviceStore.BuildResultsSql(rows) : "";
@@ -143,7 +146,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
               last_reason = CASE WHEN item.attempt = 1 THEN item.reason ELSE last_reason END,
               last_attempt = CASE WHEN item.attempt = 1 THEN item.at ELSE last_attempt END
             FROM {rows}
-            WHERE notification = item.id AND device = item.to_device AND kind = item.what AND {IsWaitingSql};
+            WHERE message = item.of_message AND user_id = item.to_user AND device = item.to_device AND kind = item.what
+              AND notification = item.id AND {IsWaitingSql};
             {updatePublicDevices}
             """,
             new
@@ -152,6 +156,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                     results.Select(result => new
                     {
                         id = result.Notification,
+                        of_message = NotificationIds.GetMessageId(result.Notification),
+                        to_user = result.User,
                         to_device = result.Device,
                         what = result.Kind,
                         new_state = result.State,
@@ -174,17 +180,27 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     /// <summary>
     /// Returns a notification's deliveries of kind <see cref="DeliveryKind.Show"/>, ordered by device ID.
     /// </summary>
+    /// <param name="user">Its recipient, if known. Otherwise the query reads the index of the whole message.</param>
     public ValueTask<ImmutableArray<DeliveryInfo>> ListAsync(
         string notification,
         int limit,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        string? user = null
     ) =>
         tables.ListAsync(
             $"""
             SELECT {InfoColumns} FROM push_delivery
-            WHERE notification = @notification AND kind = {(int)DeliveryKind.Show} ORDER BY device LIMIT @limit
+            WHERE message = @message {(user is null ? "" : "AND user_id = @user")} AND notification = @notification
+              AND kind = {(int)DeliveryKind.Show}
+            ORDER BY user_id, device LIMIT @limit
             """,
-            new { notification, limit },
+            new
+            {
+                message = NotificationIds.GetMessageId(notification),
+                user,
+                notification,
+                limit,
+            },
             (DeliveryInfoRow row) => row.ToInfo(),
             cancellationToken
         );
@@ -377,6 +393,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     /// <summary>Records when a device first displayed a notification.</summary>
     /// <returns>False if the delivery does not exist.</returns>
     internal async ValueTask<bool> MarkShownAsync(
+        string user,
         string notification,
         string device,
         DateTimeOffset at,
@@ -385,10 +402,12 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         await tables.WriteAsync(
             $"""
             UPDATE push_delivery SET shown_at = coalesce(shown_at, @at)
-            WHERE notification = @notification AND device = @device AND kind = {(int)DeliveryKind.Show}
+            WHERE user_id = @user AND device = @device AND notification = @notification
+              AND kind = {(int)DeliveryKind.Show}
             """,
             new
             {
+                user,
                 notification,
                 device,
                 at,

@@ -12,14 +12,13 @@ internal static class DeliveryWebhookEvents
     /// Creates an event for each delivery that failed, expired, or whose subscription has ended. Ignores deliveries of
     /// kind <see cref="DeliveryKind.Remove"/>, and those to public devices.
     /// </summary>
-    public static WebhookEvent[] FromDeliveries(IEnumerable<(string User, DeliveryResult Result)> deliveries) =>
+    public static WebhookEvent[] FromDeliveries(IEnumerable<DeliveryResult> results) =>
         [
-            .. from delivery in deliveries
-            let result = delivery.Result
-            where result.Kind is DeliveryKind.Show && !SampleIds.IsSample(delivery.User)
-            where delivery.User is not PublicDeviceStore.NoUser
+            .. from result in results
+            where result.Kind is DeliveryKind.Show && !SampleIds.IsSample(result.User)
+            where result.User is not PublicDeviceStore.NoUser
             where result.State is DeliveryState.Failed or DeliveryState.Expired or DeliveryState.Gone
-            select FromDelivery(result.Notification, delivery.User, result.Device, result.State, result.At),
+            select FromDelivery(result.Notification, result.User, result.Device, result.State, result.At),
         ];
 
     public static WebhookEvent FromDelivery(

@@ -87,7 +87,8 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
     {
         var sent = $"""
             SELECT 1 FROM push_delivery d
-            WHERE d.notification = n.id AND d.kind = {(int)DeliveryKind.Show} AND d.state = {(int)DeliveryState.Sent}
+            WHERE d.message = n.message AND d.user_id = n.user_id AND d.notification = n.id
+              AND d.kind = {(int)DeliveryKind.Show} AND d.state = {(int)DeliveryState.Sent}
             """;
         var list = CreateRecipientOutcomeQuery("n.user_id") with
         {
@@ -246,9 +247,14 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         var deliveries = await tables.ListAsync(
             $"""
             SELECT {DeliveryStore.InfoColumns}, due, expires FROM push_delivery
-            WHERE notification IN {tables.JsonValuesSql("@ids")} AND kind = {(int)DeliveryKind.Show}
+            WHERE user_id IN {tables.JsonValuesSql("@users")} AND notification IN {tables.JsonValuesSql("@ids")}
+              AND kind = {(int)DeliveryKind.Show}
             """,
-            new { ids = ColumnTypes.ToJson(page.Items.Select(row => row.Notification)) },
+            new
+            {
+                users = ColumnTypes.ToJson(page.Items.Select(row => row.Recipient)),
+                ids = ColumnTypes.ToJson(page.Items.Select(row => row.Notification)),
+            },
             (DeliveryRow row) => new DeliveryDetails(row.ToInfo(), row.Due, row.Expires),
             cancellationToken
         );

@@ -63,7 +63,8 @@ public sealed class BroadcastStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        const string Cursor = "(SELECT coalesce(max(device), '') FROM push_delivery WHERE notification = @Id)";
+        const string Cursor =
+            "(SELECT coalesce(max(device), '') FROM push_delivery WHERE message = @Id AND user_id = '')";
         var next =
             message.Audience is SendMessage.Everyone
                 ? $"SELECT p.id {FromOtherDevicesSql} AND p.id > {Cursor}"

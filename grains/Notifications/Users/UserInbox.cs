@@ -130,13 +130,12 @@ internal sealed class UserInbox(
     )
     {
         var now = time.GetUtcNow();
-        var sent = await deliveries.ListAsync(notification, UserState.MaxDevices * 2, CancellationToken.None);
-        var mine = sent.Where(delivery => delivery.User == userId).ToList();
+        var sent = await deliveries.ListAsync(notification, UserState.MaxDevices * 2, CancellationToken.None, userId);
         var removals = DeliveryPlan.CreateRemovalDeliveries(
             userId,
             user,
             notification,
-            mine,
+            sent,
             device,
             DeliveryRules.GiveUpAfter,
             now

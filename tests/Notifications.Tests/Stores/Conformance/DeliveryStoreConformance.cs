@@ -237,9 +237,9 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     {
         await AddAsync(Sample.CreateDelivery("n1", "d1"));
 
-        Assert.True(await Deliveries.MarkShownAsync("n1", "d1", Sample.Noon, Cancellation));
-        Assert.True(await Deliveries.MarkShownAsync("n1", "d1", Sample.Noon.AddMinutes(1), Cancellation));
-        Assert.False(await Deliveries.MarkShownAsync("n1", "d2", Sample.Noon, Cancellation));
+        Assert.True(await Deliveries.MarkShownAsync("ada", "n1", "d1", Sample.Noon, Cancellation));
+        Assert.True(await Deliveries.MarkShownAsync("ada", "n1", "d1", Sample.Noon.AddMinutes(1), Cancellation));
+        Assert.False(await Deliveries.MarkShownAsync("ada", "n1", "d2", Sample.Noon, Cancellation));
 
         Assert.Equal(Sample.Noon, Assert.Single(await Deliveries.ListAsync("n1", 10, Cancellation)).Shown);
     }
@@ -281,6 +281,25 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         await Deliveries.RemoveEndpointOwnerAsync("bob", "borrowed", Cancellation);
         Assert.Empty(await Deliveries.ListSharedDevicesAsync(Cancellation));
         Assert.Empty(await Deliveries.ListFormerOwnersAsync(endpoint, Cancellation));
+    }
+
+    [Fact]
+    public async Task Deliveries_OfAMessageToSeveralUsers_AreReadAndChangedForOneRecipient()
+    {
+        var ada = Sample.CreateDelivery("flood.a", "phone");
+        var lin = Sample.CreateDelivery("flood.l", "phone", user: "lin");
+        await AddAsync(ada, lin);
+
+        await Deliveries.StoreResultsAsync([Sample.CreateResult(lin, DeliveryState.Sent, 201, 0)], Cancellation);
+
+        Assert.Equal(
+            DeliveryState.Pending,
+            Assert.Single(await Deliveries.ListAsync("flood.a", 10, Cancellation)).State
+        );
+        var own = await Deliveries.ListAsync("flood.l", 10, Cancellation, user: "lin");
+        Assert.Equal(DeliveryState.Sent, Assert.Single(own).State);
+        Assert.Empty(await Deliveries.ListAsync("flood.l", 10, Cancellation, user: "ada"));
+        Assert.False(await Deliveries.MarkShownAsync("ada", "flood.l", "phone", Sample.Noon, Cancellation));
     }
 
     private async Task AddAsync(params QueuedDelivery[] deliveries)

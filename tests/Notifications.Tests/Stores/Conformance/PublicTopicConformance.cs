@@ -133,8 +133,18 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
         await Messages.SaveProgressAsync("m", new(0, Last: null, IsDone: true), Cancellation);
         await Deliveries.StoreResultsAsync(
             [
-                Sample.CreateResult(Sample.CreateDelivery("m", reached), DeliveryState.Sent, 201, minutes: 9),
-                Sample.CreateResult(Sample.CreateDelivery("m", gone), DeliveryState.Gone, 410, minutes: 9),
+                Sample.CreateResult(
+                    Sample.CreateDelivery("m", reached, PublicDeviceStore.NoUser),
+                    DeliveryState.Sent,
+                    201,
+                    minutes: 9
+                ),
+                Sample.CreateResult(
+                    Sample.CreateDelivery("m", gone, PublicDeviceStore.NoUser),
+                    DeliveryState.Gone,
+                    410,
+                    minutes: 9
+                ),
             ],
             Cancellation,
             hasPublicDevices: true

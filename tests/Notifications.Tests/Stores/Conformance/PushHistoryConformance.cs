@@ -57,7 +57,7 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
             ],
             Cancellation
         );
-        await deliveries.MarkShownAsync("m", "Shown", Sample.Noon, Cancellation);
+        await deliveries.MarkShownAsync("ada", "m", "Shown", Sample.Noon, Cancellation);
         await deliveries.SetEndpointOwnerAsync("ada", "Sent", "https://push.example.org/1", Cancellation);
 
         var message = Assert.Single(

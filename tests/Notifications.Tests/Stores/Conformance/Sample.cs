@@ -43,7 +43,7 @@ internal static class Sample
             user,
             device,
             kind,
-            notification,
+            NotificationIds.GetMessageId(notification),
             priority,
             CreateTarget(device, queue ?? DefaultQueueKey),
             Noon,
@@ -68,6 +68,7 @@ internal static class Sample
     ) =>
         new(
             delivery.Notification,
+            delivery.User,
             delivery.Device,
             delivery.Kind,
             state,
