@@ -85,9 +85,10 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
+        // If this named the message, SQLite would read all of its sent deliveries for each recipient.
         var sent = $"""
             SELECT 1 FROM push_delivery d
-            WHERE d.message = n.message AND d.user_id = n.user_id AND d.notification = n.id
+            WHERE d.user_id = n.user_id AND d.notification = n.id
               AND d.kind = {(int)DeliveryKind.Show} AND d.state = {(int)DeliveryState.Sent}
             """;
         var list = CreateRecipientOutcomeQuery("n.user_id") with
