@@ -13,6 +13,7 @@ internal static class PushDeliveries
 {
     private const int DefaultUserCount = 100_000;
     private const int AcceptanceRounds = 5;
+    private const int Rounds = 3;
     private const int LimitMegabytes = 512;
     private static readonly TimeSpan s_outageDuration = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_deliveryTimeout = TimeSpan.FromMinutes(10);
@@ -27,70 +28,91 @@ internal static class PushDeliveries
             arguments is [var number, ..] && char.IsAsciiDigit(number[0])
                 ? int.Parse(number, CultureInfo.InvariantCulture)
                 : DefaultUserCount;
-        await using var sink = new PushSink();
-        await sink.StartAsync();
-        await PushLibrary.MeasureInNewProcessAsync(sink, users);
-        if (Environment.GetEnvironmentVariable("ACTORS_BASELINE") is { } baseline)
-        {
-            await MeasureVersionAsync("baseline", baseline, sink, users, arguments);
-        }
-
-        await MeasureVersionAsync("this commit", publishFolder: null, sink, users, arguments);
-    }
-
-    private static async Task MeasureVersionAsync(
-        string version,
-        string? publishFolder,
-        PushSink sink,
-        int users,
-        string[] arguments
-    )
-    {
-        using var limit = arguments.Contains("limit", StringComparer.Ordinal) ? new MemoryLimit(LimitMegabytes) : null;
-        Console.WriteLine($"{version}, {limit?.Description ?? "without a memory limit"}");
-        await using var server = await ApiProcess.StartWithLauncherAsync(
-            limit?.Launcher ?? [],
-            publishFolder,
-            CancellationToken.None,
-            s_settings
-        );
+        var isLimited = arguments.Contains("limit", StringComparer.Ordinal);
+        using var limit = isLimited ? new MemoryLimit(LimitMegabytes) : null;
+        Console.WriteLine($"{users} users, {limit?.Description ?? "without a memory limit"}");
+        var folder = Environment.GetEnvironmentVariable("ACTORS_BASELINE");
+        await using var baseline = folder is null ? null : await InstallAsync(folder, limit);
+        await using var current = await InstallAsync(publishFolder: null, limit);
+        (string Name, ApiProcess Server)[] versions = baseline is null
+            ? [("this commit", current)]
+            : [("baseline", baseline), ("this commit", current)];
         try
         {
-            await MeasureAsync(server, sink, users, arguments);
+            await MeasureAsync(versions, users, arguments);
         }
         catch
         {
-            await Console.Error.WriteLineAsync($"The API process printed:\n{server.Output}");
+            await Console.Error.WriteLineAsync($"The API processes printed:\n{baseline?.Output}\n{current.Output}");
             throw;
         }
     }
 
-    private static async Task MeasureAsync(ApiProcess server, PushSink sink, int users, string[] arguments)
+    /// <summary>Returns a stopped process. Only one version runs at a time, so they can share the memory limit.</summary>
+    private static async Task<ApiProcess> InstallAsync(string? publishFolder, MemoryLimit? limit)
     {
-        using var audience = new PushAudience(server, sink);
-        await audience.SubscribeAsync(users);
-
-        // A warning is usually the first large message after a start: no user is in memory, and no code is optimised.
+        var server = await ApiProcess.StartWithLauncherAsync(limit?.Launcher ?? [], publishFolder, CancellationToken.None, s_settings);
         await server.StopAsync();
-        await server.RestartAsync(CancellationToken.None, s_settings);
+        return server;
+    }
 
+    private static async Task MeasureAsync((string Name, ApiProcess Server)[] versions, int users, string[] arguments)
+    {
+        await using var sink = new PushSink();
+        await sink.StartAsync();
+        foreach (var (_, server) in versions)
+        {
+            await server.RestartAsync(CancellationToken.None, s_settings);
+            using var audience = new PushAudience(server, sink);
+            await audience.SubscribeAsync(users);
+            await server.StopAsync();
+        }
+
+        // The versions take turns, because the speed of a shared machine changes from minute to minute.
         var everybody = Enumerable.Range(0, users).Select(PushAudience.GetUserId).ToList();
-        await MeasureDeliveryAsync("first message after a start", server, sink, audience, everybody, down: null);
-        await MeasureDeliveryAsync("second message", server, sink, audience, everybody, down: null);
+        for (var round = 1; round <= Rounds; round++)
+        {
+            await PushLibrary.MeasureInNewProcessAsync(sink, users);
+            foreach (var (name, server) in versions)
+            {
+                // A warning is usually the first large message after a start, when no user is in memory.
+                Console.WriteLine($"{name}, round {round}");
+                await server.RestartAsync(CancellationToken.None, s_settings);
+                using var audience = new PushAudience(server, sink);
+                await MeasureDeliveryAsync("first message after a start", server, sink, audience, everybody, down: null);
+                await MeasureDeliveryAsync("second message", server, sink, audience, everybody, down: null);
+                if (round == Rounds)
+                {
+                    await MeasureAcceptanceAndFaultsAsync(server, sink, audience, everybody, arguments);
+                }
+
+                await server.StopAsync();
+            }
+        }
+    }
+
+    private static async Task MeasureAcceptanceAndFaultsAsync(
+        ApiProcess server,
+        PushSink sink,
+        PushAudience audience,
+        List<string> users,
+        string[] arguments
+    )
+    {
+        var accepted = LatencySamples.From(await MeasureAcceptanceAsync(audience, users));
+        Console.WriteLine(
+            $"  from POST /api/notifications to its 202: {accepted.Percentile(0.5):0} ms at the median of "
+                + $"{AcceptanceRounds}, {accepted.Percentile(1):0} at most"
+        );
         if (arguments.Contains("outage", StringComparer.Ordinal))
         {
             var what = $"after {s_outageDuration.TotalSeconds:0} s without the push service";
-            await MeasureDeliveryAsync(what, server, sink, audience, everybody, s_outageDuration);
+            await MeasureDeliveryAsync(what, server, sink, audience, users, s_outageDuration);
         }
 
-        var accepted = LatencySamples.From(await MeasureAcceptanceAsync(audience, everybody));
-        Console.WriteLine(
-            $"  from POST /api/notifications for {users} users to its 202: {accepted.Percentile(0.5):0} ms at "
-                + $"the median of {AcceptanceRounds}, {accepted.Percentile(1):0} at most"
-        );
         if (arguments.Contains("kill", StringComparer.Ordinal))
         {
-            await MeasureKillAsync(server, sink, audience, everybody);
+            await MeasureKillAsync(server, sink, audience, users);
         }
     }
 
@@ -197,7 +219,7 @@ internal static class PushDeliveries
         }
 
         using var deadline = new CancellationTokenSource(s_deliveryTimeout);
-        var singles = MeasureSingleSendsAsync(what, sink, audience, users.Count, deadline.Token);
+        var singles = MeasureSingleSendsAsync(sink, audience, users.Count, deadline.Token);
         var peakMegabytes = 0L;
         while (sink.ReachedDeviceCount < users.Count && !deadline.IsCancellationRequested)
         {
@@ -223,7 +245,6 @@ internal static class PushDeliveries
 
     /// <summary>Sends one notification per second, each to a new user, until the bulk delivery is complete.</summary>
     private static async Task<List<double>> MeasureSingleSendsAsync(
-        string what,
         PushSink sink,
         PushAudience audience,
         int others,
@@ -231,9 +252,9 @@ internal static class PushDeliveries
     )
     {
         var times = new List<double>();
-        for (var i = 0; sink.ReachedDeviceCount < others && !deadline.IsCancellationRequested; i++)
+        while (sink.ReachedDeviceCount < others && !deadline.IsCancellationRequested)
         {
-            var user = string.Create(CultureInfo.InvariantCulture, $"single-{what.Length}-{i}");
+            var user = $"single-{Guid.NewGuid():n}";
             await audience.SubscribeAsync(user, sink.GetEndpoint(user));
             var began = Stopwatch.GetTimestamp();
             await audience.SendNotificationAsync(
