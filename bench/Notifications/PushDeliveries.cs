@@ -51,7 +51,12 @@ internal static class PushDeliveries
     /// <summary>Returns a stopped process. Only one version runs at a time, so they can share the memory limit.</summary>
     private static async Task<ApiProcess> InstallAsync(string? publishFolder, MemoryLimit? limit)
     {
-        var server = await ApiProcess.StartWithLauncherAsync(limit?.Launcher ?? [], publishFolder, CancellationToken.None, s_settings);
+        var server = await ApiProcess.StartWithLauncherAsync(
+            limit?.Launcher ?? [],
+            publishFolder,
+            CancellationToken.None,
+            s_settings
+        );
         await server.StopAsync();
         return server;
     }
@@ -79,7 +84,14 @@ internal static class PushDeliveries
                 Console.WriteLine($"{name}, round {round}");
                 await server.RestartAsync(CancellationToken.None, s_settings);
                 using var audience = new PushAudience(server, sink);
-                await MeasureDeliveryAsync("first message after a start", server, sink, audience, everybody, down: null);
+                await MeasureDeliveryAsync(
+                    "first message after a start",
+                    server,
+                    sink,
+                    audience,
+                    everybody,
+                    down: null
+                );
                 await MeasureDeliveryAsync("second message", server, sink, audience, everybody, down: null);
                 if (round == Rounds)
                 {
