@@ -161,5 +161,5 @@ public interface IMeetingGrain : IWatchedGrain
 
     /// <summary>Deletes what has passed its retention period. Returns whether the meeting no longer exists.</summary>
     [Alias("delete-if-expired"), Idempotent]
-    Task<bool> DeleteIfExpiredAsync();
+    Task<bool> ApplyRetentionAsync();
 }

@@ -455,7 +455,7 @@ internal sealed partial class MeetingGrain(
         ForgetConference();
     }
 
-    public async Task<bool> DeleteIfExpiredAsync()
+    public async Task<bool> ApplyRetentionAsync()
     {
         await StoreObservationsAsync();
         if (await eraser.ExpireAsync(Id, _saved) is { } kept)
@@ -495,7 +495,7 @@ internal sealed partial class MeetingGrain(
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
         // Applying the retention periods ends by reconciling, as every command does.
-        await DeleteIfExpiredAsync();
+        await ApplyRetentionAsync();
         if (reminderName is FormerExpiryReminder or FormerPushReminder or FormerMoveReminder)
         {
             await this.UnregisterReminderIfExistsAsync(reminderName);

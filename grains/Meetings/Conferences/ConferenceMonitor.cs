@@ -47,10 +47,6 @@ internal sealed class ConferenceMonitor(
         return statuses.Any(status => status is { Answers: true }) ? null : since;
     }
 
-    /// <inheritdoc cref="BbbServerStatus.ReachableSince"/>
-    public async Task<DateTimeOffset?> FindReachableSinceAsync(StoredMeeting meeting) =>
-        (await TryGetStatusAsync(meeting.Server))?.ReachableSince;
-
     public async Task PublishAsync(Guid meetingId, StoredMeeting meeting, MeetingPresence presence)
     {
         await events.RecordStatusAsync(meetingId, meeting.Server, meeting.Content, presence);
@@ -74,7 +70,8 @@ internal sealed class ConferenceMonitor(
         return AttendanceLog.Update(state.GetAttendance(), present, presence.At, MaxObservationGap);
     }
 
-    private async Task<BbbServerStatus?> TryGetStatusAsync(string server)
+    /// <summary>Returns null if the server's grain does not respond.</summary>
+    public async Task<BbbServerStatus?> TryGetStatusAsync(string server)
     {
         try
         {

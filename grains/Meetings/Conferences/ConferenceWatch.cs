@@ -170,7 +170,11 @@ internal sealed class ConferenceWatch(
             return null;
         }
 
-        if (presence is { Moderators: > 0 } && presence.Participants > presence.Moderators)
+        if (
+            presence is { Moderators: > 0 }
+            && presence.Participants > presence.Moderators
+            && !(presence.At > rules.Hours.LatestCall)
+        )
         {
             evidence = evidence with { LastMet = presence.At };
         }

@@ -8,13 +8,15 @@ namespace Actors.Meetings;
 /// </param>
 /// <param name="IsIncomplete">Whether observations that mattered were erased, have expired or did not fit.</param>
 /// <param name="Announced">The outcome that the latest webhook event gave, or null.</param>
+/// <param name="Announcements">How many such events there were for the current hours.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.evidence")]
 internal sealed record MeetingEvidence(
     ImmutableArray<Visit> Visits,
     DateTimeOffset? LastMet = null,
     bool? WasReachable = null,
     bool IsIncomplete = false,
-    MeetingOutcome? Announced = null
+    MeetingOutcome? Announced = null,
+    int Announcements = 0
 )
 {
     public const int MaxVisits = 1_000;

@@ -11,6 +11,9 @@ internal sealed record MeetingHours(DateTimeOffset Start, DateTimeOffset? End)
     /// <summary>How long before the start and after the end a visit is still recorded.</summary>
     private static readonly TimeSpan s_margin = TimeSpan.FromHours(1);
 
+    /// <summary>A call further from the meeting's hours than this is a trial, or another use of the same links.</summary>
+    private static readonly TimeSpan s_sameDay = TimeSpan.FromHours(12);
+
     public DateTimeOffset Opening => Start - s_openingLead;
 
     /// <summary>The last moment at which a late visit is recorded, or null if the meeting has no end.</summary>
@@ -28,6 +31,10 @@ internal sealed record MeetingHours(DateTimeOffset Start, DateTimeOffset? End)
             meeting.GetStartTime(zone) is { } planned && planned > DateTimeOffset.UnixEpoch ? planned : meeting.Created;
         return new(start, end?.Year <= MeetingPlan.MaxYear ? end : null);
     }
+
+    public DateTimeOffset EarliestCall => Start - s_sameDay;
+
+    public DateTimeOffset? LatestCall => End + s_sameDay;
 
     public bool IsNear(DateTimeOffset time) => time >= Start - s_margin && !(time > LastVisit);
 }

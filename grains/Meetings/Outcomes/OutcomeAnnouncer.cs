@@ -21,11 +21,17 @@ internal sealed class OutcomeAnnouncer(
     {
         var rules = GetRules(state);
         var evidence = rules.GetEvidence(time.GetUtcNow());
-        if (evidence is { WasReachable: null } && rules.Hours.End <= time.GetUtcNow())
+        var meeting = state.GetMeeting();
+
+        // If the server's grain does not answer, the reminder asks again.
+        if (
+            evidence is { WasReachable: null }
+            && rules.Hours.End <= time.GetUtcNow()
+            && await monitor.TryGetStatusAsync(meeting.Server) is { } server
+        )
         {
-            var meeting = state.GetMeeting();
             var from = new[] { rules.Hours.Start, meeting.Created + s_firstPollAllowance }.Max();
-            evidence = evidence with { WasReachable = await monitor.FindReachableSinceAsync(meeting) <= from };
+            evidence = evidence with { WasReachable = server.ReachableSince <= from };
         }
 
         return ReferenceEquals(evidence, state.Evidence) ? state : state with { Evidence = evidence };
@@ -61,26 +67,26 @@ internal sealed class OutcomeAnnouncer(
             meeting.GetStartTime(organisation.Value.Zone),
             outcome.GetCode()
         );
-        var key = $"{meetingId} {meeting.Created.UtcTicks} {meeting.Revision} {outcome}";
+        var number = state.Evidence!.Announcements + 1;
+        var key = $"{meetingId} {meeting.Created.UtcTicks} {meeting.Revision} {number} {outcome}";
         await tables.WriteAndSignalAsync(
             [WebhookOutbox.SignalName],
             [WebhookOutbox.Queue(tables, [WebhookEvent.Create(EventType, key, time.GetUtcNow(), payload)])],
             CancellationToken.None
         );
-        return state with { Evidence = state.Evidence! with { Announced = outcome } };
+        return state with { Evidence = state.Evidence with { Announced = outcome, Announcements = number } };
     }
 
     /// <summary>Returns when to look for the outcome again, or null if there is none to wait for.</summary>
     public DateTimeOffset? GetNextDueTime(MeetingState state)
     {
-        if (state.Evidence is not { Announced: null } evidence)
+        if (state.Evidence is not { Announced: null } || GetRules(state).Hours.End is not { } end)
         {
             return null;
         }
 
-        return evidence.WasReachable is null
-            ? GetRules(state).Hours.End
-            : time.GetUtcNow() + ReminderExtensions.RetryInterval;
+        var now = time.GetUtcNow();
+        return end > now ? end : now + ReminderExtensions.RetryInterval;
     }
 
     private OutcomeRules GetRules(MeetingState state) => new(state, organisation.Value.Zone);

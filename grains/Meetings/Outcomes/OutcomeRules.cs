@@ -68,9 +68,7 @@ internal sealed class OutcomeRules(MeetingState state, TimeZoneInfo zone)
             return MeetingOutcome.Unknown;
         }
 
-        // A call before the meeting's hours was only a trial if anyone came again, or if staff then cancelled.
-        var wasHeldEarly = _evidence.LastMet is not null && CountSightings() == 0 && !_meeting.IsCancelled;
-        if (wasHeldEarly || WereLetInTogether())
+        if (WasHeldEarly() || WereLetInTogether())
         {
             return MeetingOutcome.Held;
         }
@@ -103,6 +101,13 @@ internal sealed class OutcomeRules(MeetingState state, TimeZoneInfo zone)
             _ => MeetingOutcome.Unknown,
         };
     }
+
+    /// <summary>An early call was the meeting if it was the same day or staff then closed it, and no one came again.</summary>
+    private bool WasHeldEarly() =>
+        _evidence.LastMet is { } met
+        && (met >= Hours.EarliestCall || _meeting.Closed < Hours.Start)
+        && !_meeting.IsCancelled
+        && CountSightings() == 0;
 
     /// <summary>Decides for people whom no poll has seen together, from what else is known of their times.</summary>
     private bool WereLetInTogether()

@@ -28,7 +28,7 @@ internal sealed class MeetingCleanUp(
         {
             await calls.RunAsync(
                 page,
-                meeting => grains.GetMeetingGrain(meeting.Id).DeleteIfExpiredAsync(),
+                meeting => grains.GetMeetingGrain(meeting.Id).ApplyRetentionAsync(),
                 cancellationToken
             );
             page = await list.ListOldAsync(cutoff, unusedCutoff, page[^1].Number, cancellationToken);

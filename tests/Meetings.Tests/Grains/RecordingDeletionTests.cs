@@ -40,7 +40,7 @@ public sealed class RecordingDeletionTests
         world.Bbb.SetRecording(world.MeetingId, world.Now);
 
         world.AdvanceDays(5);
-        Assert.True(await world.Cluster.Grains.GetMeetingGrain(world.MeetingId).DeleteIfExpiredAsync());
+        Assert.True(await world.Cluster.Grains.GetMeetingGrain(world.MeetingId).ApplyRetentionAsync());
 
         await AdvanceUntilAsync(world, () => world.Bbb.RecordingCount == 0);
     }

@@ -181,6 +181,18 @@ public sealed class MeetingSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Outcome_LinksUsedAgainDaysLater_Stays() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll)
+            KeepAppointment(Housing, GuestWaitsAlone)
+            Wait(ADay)
+            Join(Housing, Hugo)
+            Join(Housing, Ada)
+            """
+        );
+
+    [Fact]
     public Task Calendars_MovedAfterARestore_AreUpdated() =>
         ReplayAsync(
             """

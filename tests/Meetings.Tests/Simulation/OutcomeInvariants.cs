@@ -45,9 +45,11 @@ internal sealed class OutcomeInvariants(CentreWorld world)
             }
 
             CheckAbsence(booking, outcome, evidence);
-            var changesNothing = step is ErasePerson or Wait or WaitUntil or Restart or Deactivate;
+            var changesNothing =
+                step is ErasePerson or Wait or WaitUntil or Restart or Deactivate
+                || (step is JoinStep && world.StepBeganAt > booking.End.AddHours(13));
             Invariant.Holds(
-                "outcomes: erasure, retention and time leave it as it is, or make it unknown",
+                "outcomes: erasure, retention, time and later calls leave it as it is, or make it unknown",
                 !changesNothing || booking.Outcome is "" || outcome == booking.Outcome || outcome is "unknown",
                 $"It was '{booking.Outcome}'. {evidence}"
             );
