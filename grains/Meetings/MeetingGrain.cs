@@ -356,7 +356,7 @@ internal sealed partial class MeetingGrain(
             ?? JoinRules.RejectIfUnconfirmed(link, command);
         var join = new JoinMeeting(link.Content.Role, command.Key, link.Content.Name);
         var outcome = rejection ?? await AdmitAsync(meeting, join, link.Use(command.Visitor, now));
-        Observe(link, link.Content.Role, command.IsPreview ? null : JoinRules.GetVisitKind(outcome));
+        Observe(link, link.Content.Role, JoinRules.GetVisitKind(outcome, link, command));
         return new(outcome, info, meeting.Content);
     }
 

@@ -27,6 +27,11 @@ const scripts: readonly StandaloneScript[] = [
   { folder: '.', file: 'news-worker.js', lib: { entry: 'src/sw/news.ts', formats: ['iife'], name: 'sw' } },
   { folder: '.', file: 'print-worker.js', lib: { entry: 'src/sw/print.ts', formats: ['iife'], name: 'sw' } },
   {
+    folder: '.',
+    file: 'join.js',
+    lib: { entry: 'src/meeting/confirmation.ts', formats: ['iife'], name: 'join' },
+  },
+  {
     folder: '_ticket',
     file: 'ticket.js',
     lib: { entry: 'src/ticket/main.ts', formats: ['iife'], name: 'ticket', cssFileName: 'ticket' },

@@ -31,6 +31,17 @@ internal static class JoinRules
             _ => null,
         };
 
+    /// <summary>The same for a personal link, which a mail scanner may have opened.</summary>
+    /// <remarks>
+    /// A scanner can look like any program. The holder of an emailed link uses a browser, whose page reports the wait.
+    /// </remarks>
+    public static VisitKind? GetVisitKind(JoinOutcome outcome, StoredLink link, JoinByLink command)
+    {
+        var kind = GetVisitKind(outcome);
+        var mayBeScanner = link.Invited is not null && !command.Confirms && kind is VisitKind.Waited;
+        return command.IsPreview || mayBeScanner ? null : kind;
+    }
+
     /// <summary>Returns a NeedsConfirmation outcome if the request must not use the link yet, otherwise null.</summary>
     public static JoinOutcome? RejectIfUnconfirmed(StoredLink link, JoinByLink command) =>
         command.IsPreview || (link.Content.IsSingle && !command.Confirms) ? new(MeetingStatus.NeedsConfirmation) : null;

@@ -60,7 +60,7 @@ public sealed class LobbyPageTests
         );
 
         await Expect(user.Page.Locator("#name")).ToHaveTextAsync("Rendez-vous <b>état civil</b>");
-        await Expect(user.Page.Locator("#words")).ToHaveTextAsync("Le rendez-vous n’a pas lieu aujourd’hui");
+        await Expect(user.Page.Locator("#words")).ToHaveTextAsync("Le rendez-vous est prévu un autre jour");
         await Expect(user.Page.Locator("#prepare-list > li"))
             .ToHaveTextAsync(["Une pièce d'identité", "Un justificatif"]);
         await Expect(user.Page.Locator("#enter")).ToBeHiddenAsync();

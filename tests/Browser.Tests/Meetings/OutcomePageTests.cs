@@ -38,9 +38,11 @@ public sealed class OutcomePageTests
         await RunAsync("Passport", booking => PostAsync(admin, $"{booking.Path}/cancel", new { }));
         await RunAsync("Training", async booking =>
         {
-            await WaitAsync(booking);
-            await guest.Page.GotoAsync(api.BaseAddress.AbsoluteUri);
+            // With a host in the conference, the link opens a page with only the button, which she does not press.
             await JoinAsHostAsync(booking);
+            await guest.Page.GotoAsync(booking.GuestLink);
+            await Expect(guest.Page.Locator("h1")).ToHaveTextAsync("Your personal link");
+            await TouchUntilSeenAsync(booking, "h1");
         });
         await RunAsync("Health", async booking =>
         {
@@ -89,9 +91,14 @@ public sealed class OutcomePageTests
         {
             await guest.Page.GotoAsync(booking.GuestUrl);
             await Expect(guest.Page.Locator("#when")).ToContainTextAsync("30 minutes");
+            await TouchUntilSeenAsync(booking, "#name");
+        }
+
+        async Task TouchUntilSeenAsync(Booking booking, string selector)
+        {
             await Eventually.TrueAsync(async () =>
             {
-                await guest.Page.Locator("#name").ClickAsync();
+                await guest.Page.Locator(selector).ClickAsync();
                 var attendance = await admin.GetFromJsonAsync<JsonNode>($"{booking.Path}/attendance", Cancellation);
                 return attendance!["waits"]!.AsArray().Count > 0;
             });
@@ -115,7 +122,7 @@ public sealed class OutcomePageTests
         var link = await PostAsync(admin, $"{path}/links", new { id = "marie", name = "Marie Dupont" });
         var key = new Uri((string)link!["url"]!).Segments[^1].TrimEnd('/');
         var lobby = new Uri(admin.BaseAddress!, $"/meeting/{meeting["id"]}#link={key}");
-        return new(path, lobby.AbsoluteUri, (string)meeting["joinAgentUrl"]!);
+        return new(path, lobby.AbsoluteUri, (string)link["url"]!, (string)meeting["joinAgentUrl"]!);
     }
 
     private static async Task<JsonNode?> PostAsync(HttpClient admin, string path, object body)
@@ -125,5 +132,5 @@ public sealed class OutcomePageTests
         return response.StatusCode is HttpStatusCode.NoContent ? null : await response.ReadJsonAsync();
     }
 
-    private sealed record Booking(string Path, string GuestUrl, string HostUrl);
+    private sealed record Booking(string Path, string GuestUrl, string GuestLink, string HostUrl);
 }

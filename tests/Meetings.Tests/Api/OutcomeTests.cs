@@ -9,15 +9,17 @@ public sealed class OutcomeTests(MeetingApi api)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("portal/1.0", "hostDidNotCome", 1)]
-    [InlineData("Mozilla/5.0 (compatible; Proofpoint)", "noOneCame", 0)]
+    [InlineData("portal/1.0", false, "hostDidNotCome", 1)]
+    [InlineData("curl/8.0", true, "noOneCame", 0)]
+    [InlineData("Mozilla/5.0 (compatible; Proofpoint)", false, "noOneCame", 0)]
     public async Task Link_TurnsARequestAwayForLackOfAHost_CountsUnlessItIsAScanner(
         string agent,
+        bool isEmailed,
         string outcome,
         int waits
     )
     {
-        var (path, link) = await CreateMeetingAsync(waitsForHost: true);
+        var (path, link) = await CreateMeetingAsync(waitsForHost: true, isEmailed: isEmailed);
         using var request = new HttpRequestMessage(HttpMethod.Get, link);
         request.Headers.TryAddWithoutValidation("User-Agent", agent);
         using var response = await api.AnonymousClient.SendAsync(request, Cancellation);
@@ -93,7 +95,11 @@ public sealed class OutcomeTests(MeetingApi api)
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
     }
 
-    private async Task<(string Path, string Link)> CreateMeetingAsync(bool waitsForHost, string guest = "Marie")
+    private async Task<(string Path, string Link)> CreateMeetingAsync(
+        bool waitsForHost,
+        string guest = "Marie",
+        bool isEmailed = false
+    )
     {
         // An earlier test may have left the server unreachable, and the first poll may be yet to come.
         await api.Server.Services.GetRequiredService<IGrainFactory>().GetBbbServerGrain("sha256").ForcePollAsync();
@@ -104,7 +110,16 @@ public sealed class OutcomeTests(MeetingApi api)
             wait_for_agent = waitsForHost,
         };
         var meeting = await api.CreateMeetingAsync(body);
-        var link = await api.PostAsync($"{meeting["url"]}links", new { id = "m", name = guest });
+        var link = await api.PostAsync(
+            $"{meeting["url"]}links",
+            new
+            {
+                id = "m",
+                name = guest,
+                email = "marie@example.org",
+                invite = isEmailed,
+            }
+        );
         return ($"/api/meetings/{meeting["guid"]}", (string)link!["url"]!);
     }
 
