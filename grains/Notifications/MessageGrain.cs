@@ -76,7 +76,7 @@ internal sealed partial class MessageGrain(
         );
     }
 
-    public async Task<ImmutableArray<DeliveryInfo>> GetDeliveriesAsync(string notification, string? user) =>
+    public async Task<ImmutableArray<DeliveryInfo>> GetDeliveriesAsync(string notification, string? user = null) =>
         await deliveries.ListAsync(notification, MaxListedDeliveries, CancellationToken.None, user);
 
     public async Task WakeAsync()

@@ -1,5 +1,3 @@
-using Actors.Jobs;
-
 namespace Actors.Api.Meetings;
 
 /// <summary>

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Meetings;

@@ -111,7 +111,9 @@ public sealed class JoinRefusalTests(MeetingApi api) : IDisposable
     }
 
     private static string FindRetryUrl(string html) =>
-        WebUtility.HtmlDecode(Regex.Match(html, "action=\"([^\"]*)\"", RegexOptions.NonBacktracking).Groups[1].Value);
+        WebUtility.HtmlDecode(
+            Regex.Match(html, "action=\"(?<url>[^\"]*)\"", RegexOptions.NonBacktracking).Groups["url"].Value
+        );
 
     private void RefuseJoins(string key) => api.StandaloneBbb.Refuse = (call, _) => call is "join" ? key : null;
 }

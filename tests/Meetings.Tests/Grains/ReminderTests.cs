@@ -124,7 +124,7 @@ public sealed class ReminderTests(SharedCluster cluster)
             cancellation
         );
 
-        await world.Meeting.AsReference<IRemindable>().ReceiveReminder(name, default);
+        await world.Meeting.AsReference<IRemindable>().ReceiveReminder(name, default, cancellation);
 
         Assert.Equal(["PUBLISH 0"], await world.DequeueInvitationMailsAsync());
         var left = await reminders.ReadRows(grainId, cancellation);

@@ -53,7 +53,9 @@ public sealed class PublicPageTests
         Assert.StartsWith("<!DOCTYPE html>", html, StringComparison.Ordinal);
         Assert.Subset(allowed, headers.Keys.ToHashSet());
         Assert.DoesNotContain("<!--", html, StringComparison.Ordinal);
-        Assert.DoesNotContain(Parse(html).Scripts, script => script.GetAttribute("src") != "/_ticket/ticket.js");
+        Assert.DoesNotContain(Parse(html).Scripts, script =>
+            script.GetAttribute("src") is not ("/_ticket/ticket.js" or "/join.js")
+        );
     }
 
     [Fact]
