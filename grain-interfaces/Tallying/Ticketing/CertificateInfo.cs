@@ -21,6 +21,10 @@ namespace Actors.Tallying;
 /// <param name="SessionId">The session that the ticket is for, or null.</param>
 /// <param name="Lineage">The ticket that the certificate continues, or null if it is the ticket's first.</param>
 /// <param name="IsAsImported">Whether an import made the latest decision about it, so that an undo applies.</param>
+/// <param name="Scope">Without a session, whether the ticket is for every session or for any.</param>
+/// <param name="FirstVersion">
+/// The version of this holder's first QR code, or null if that is the current one or version 2.2 replaced it.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(
     Guid Id,
@@ -44,7 +48,9 @@ public sealed record CertificateInfo(
     bool Deleted = false,
     [property: KeptOnErasure] Guid? SessionId = null,
     TicketLineage? Lineage = null,
-    bool IsAsImported = false
+    bool IsAsImported = false,
+    [property: KeptOnErasure] SessionScope Scope = SessionScope.NotChosen,
+    long? FirstVersion = null
 )
 {
     /// <summary>The ID that the ticket keeps through all replacements and transfers.</summary>
@@ -58,6 +64,15 @@ public sealed record CertificateInfo(
     /// <summary>The number of the ticket's certificates before this one.</summary>
     [JsonIgnore]
     public int Ordinal => Lineage?.Ordinal ?? 0;
+
+    /// <summary>Returns when the holder got the ticket.</summary>
+    public DateTimeOffset GetIssueTime() => DateTimeOffset.FromUnixTimeSeconds(FirstVersion ?? Version);
+
+    /// <summary>Returns when the ticket was revoked or blocked, or null if it is valid or never was.</summary>
+    public DateTimeOffset? GetWithdrawalTime() =>
+        Revoked || Blocked
+            ? PastTerms?.LastOrDefault(past => past.Terms is { Revoked: false, Blocked: false })?.Until
+            : null;
 
     public TicketTerms GetCurrentTerms() =>
         new(Type, ValidityStart, ValidityEnd, Revoked, Blocked, Pass?.ExtraEntries ?? 0, SessionId);
@@ -92,7 +107,8 @@ public sealed record CertificateInfo(
             Erased: Erased,
             ExtraEntries: Pass?.ExtraEntries ?? 0,
             BookingId: Booking?.Id,
-            SessionId: SessionId
+            SessionId: SessionId,
+            IsForAnySession: Scope is SessionScope.Any
         );
 
     /// <summary>Returns a copy in which every field that can describe a person is empty.</summary>

@@ -14,6 +14,7 @@ namespace Actors.Tallying;
 /// In the feed and in snapshots, when the last of a session ticket's QR codes expires. Null stands for never.
 /// </param>
 /// <param name="FirstSignedUntil">What that time was at first, if it has risen since. Otherwise null.</param>
+/// <param name="IsForAnySession">Whether its scope is <see cref="SessionScope.Any"/>, so that no roll expects it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record ReaderCertificate(
     Guid Id,
@@ -33,5 +34,6 @@ public sealed record ReaderCertificate(
     TextPair[]? Details = null,
     Guid? SessionId = null,
     DateTimeOffset? SignedUntil = null,
-    DateTimeOffset? FirstSignedUntil = null
+    DateTimeOffset? FirstSignedUntil = null,
+    bool IsForAnySession = false
 );

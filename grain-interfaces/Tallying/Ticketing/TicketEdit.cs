@@ -17,6 +17,7 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="Pass">The exact state of the pass. The end of validity is then saved as stated.</param>
 /// <param name="Origin">Whether the edit is a decision, which the undo of an earlier import keeps.</param>
+/// <param name="Scope">What a ticket without a session is for. A ticket with a session has no scope.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-edit")]
 public sealed record TicketEdit(
     string? Type = null,
@@ -32,7 +33,8 @@ public sealed record TicketEdit(
     OwnValidity? ExpectedValidity = null,
     Guid? SessionId = null,
     Pass? Pass = null,
-    EditOrigin Origin = EditOrigin.Decision
+    EditOrigin Origin = EditOrigin.Decision,
+    SessionScope? Scope = null
 )
 {
     public const int MaxNoteLength = 200;
@@ -48,7 +50,8 @@ public sealed record TicketEdit(
             Fields: new(ticket.Data, ticket.Metadata),
             Validity: new(ticket.ValidityStart, ticket.ValidityEnd),
             SessionId: ticket.SessionId ?? Guid.Empty,
-            Pass: ticket.Pass ?? Pass.Empty
+            Pass: ticket.Pass ?? Pass.Empty,
+            Scope: ticket.Scope
         );
 
     /// <summary>Applies all but the name and the address, which the rules for holders write into the pairs.</summary>
@@ -65,6 +68,7 @@ public sealed record TicketEdit(
             ValidityStart = Validity is null ? ticket.ValidityStart : Validity.Start,
             ValidityEnd = Validity is null ? ticket.ValidityEnd : Validity.End,
             SessionId = MergeSession(ticket.SessionId),
+            Scope = MergeSession(ticket.SessionId) is null ? Scope ?? ticket.Scope : SessionScope.NotChosen,
             Pass = Pass ?? ticket.Pass,
             IsAsImported = Origin is EditOrigin.Derived ? ticket.IsAsImported : Origin is EditOrigin.Import,
         };

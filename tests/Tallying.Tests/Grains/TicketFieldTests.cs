@@ -15,6 +15,7 @@ public sealed class TicketFieldTests(SharedCluster shared) : IClassFixture<Share
         nameof(CertificateInfo.Campaign),
         nameof(CertificateInfo.Lineage),
         nameof(CertificateInfo.Version),
+        nameof(CertificateInfo.FirstVersion),
         nameof(CertificateInfo.Revision),
         nameof(CertificateInfo.QrText),
         nameof(CertificateInfo.PastTerms),

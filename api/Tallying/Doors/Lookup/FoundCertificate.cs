@@ -17,7 +17,8 @@ internal sealed record FoundCertificate(
     long Revision,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int ExtraEntries = 0,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Details = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? SessionId = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? SessionId = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool AnySession = false
 );
 
 /// <summary>The certificates that match a reader's search.</summary>

@@ -36,7 +36,8 @@ internal static class ReaderCertificates
             Details: change.Details is { } details ? CertificateResponses.ToDictionary([.. details]) : null,
             SessionId: change.SessionId,
             SignedUntil: Times.Format(change.SignedUntil),
-            FirstSignedUntil: Times.Format(change.FirstSignedUntil)
+            FirstSignedUntil: Times.Format(change.FirstSignedUntil),
+            AnySession: change.IsForAnySession
         ));
         return new(Cursors.Format(changes.Cursor, GetCursorPrefix(content.HasNames)), changes.More, [.. items]);
     }
@@ -54,7 +55,8 @@ internal static class ReaderCertificates
             certificate.Note,
             certificate.Revision,
             ExtraEntries: certificate.Pass?.ExtraEntries ?? 0,
-            SessionId: certificate.SessionId
+            SessionId: certificate.SessionId,
+            AnySession: certificate.Scope is SessionScope.Any
         );
 
     public static FoundCertificate ForSearch(CertificateInfo certificate, ShownDetails details, ShownAnswers answers) =>
@@ -81,6 +83,7 @@ internal static class ReaderCertificates
         json.WriteNumber("revision", certificate.Revision);
         json.WriteIfSet("extraEntries"u8, certificate.ExtraEntries);
         json.WriteIfSet("sessionId"u8, certificate.SessionId?.ToString());
+        json.WriteIfSet("anySession"u8, certificate.IsForAnySession);
         if (certificate.Erased)
         {
             json.WriteBoolean("erased", true);
@@ -104,6 +107,7 @@ internal static class ReaderCertificates
         json.WriteIfSet("validityStart"u8, certificate.ValidityStart);
         json.WriteIfSet("validityEnd"u8, certificate.ValidityEnd);
         json.WriteIfSet("sessionId"u8, certificate.SessionId?.ToString());
+        json.WriteIfSet("anySession"u8, certificate.IsForAnySession);
         json.WriteIfSet("signedUntil"u8, certificate.SignedUntil);
     }
 

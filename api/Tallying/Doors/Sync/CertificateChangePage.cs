@@ -15,6 +15,7 @@ internal sealed record CertificateChangePage(
 /// <param name="Details">The metadata that the reader shows beside the name, if the certificate has any.</param>
 /// <param name="SignedUntil">When the last of a session ticket's QR codes expires. It is omitted for never.</param>
 /// <param name="FirstSignedUntil">What that time was at first, if it has risen since.</param>
+/// <param name="AnySession">Whether the ticket is for any session, so that its holder is never missing.</param>
 internal sealed record CertificateChangeItem(
     Guid Certificate,
     bool Revoked,
@@ -34,5 +35,6 @@ internal sealed record CertificateChangeItem(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Details = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? SessionId = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? SignedUntil = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? FirstSignedUntil = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? FirstSignedUntil = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool AnySession = false
 );

@@ -90,7 +90,8 @@ internal sealed record SyncTicket(
     long Revision,
     [property: JsonIgnore(Condition = WhenWritingNull)] bool? Erased = null,
     [property: JsonIgnore(Condition = WhenWritingNull)] int? ExtraEntries = null,
-    [property: JsonIgnore(Condition = WhenWritingNull)] Guid? SessionId = null
+    [property: JsonIgnore(Condition = WhenWritingNull)] Guid? SessionId = null,
+    [property: JsonIgnore(Condition = WhenWritingDefault)] bool AnySession = false
 );
 
 /// <summary>The occupancy of the main zone and, with protocol 2, of every zone.</summary>

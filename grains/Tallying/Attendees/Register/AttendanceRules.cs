@@ -6,6 +6,9 @@ namespace Actors.Tallying.Attendees;
 /// </summary>
 public sealed class AttendanceRules
 {
+    /// <summary>An entry outside all sessions counts for the nearest one, if that is at most this far away.</summary>
+    public static readonly TimeSpan MaxEntryDistance = TimeSpan.FromHours(3);
+
     private readonly EntryRules _rules;
     private readonly EventHours _hours;
     private readonly Dictionary<Guid, AttendanceDate> _datesBySession;
@@ -104,7 +107,38 @@ public sealed class AttendanceRules
             return own;
         }
 
-        return FindNearestAdmitting(entry) ?? new(GetDay(entry));
+        return FindNearestAdmitting(entry) ?? FindNearby(entry) ?? new(GetDay(entry));
+    }
+
+    /// <summary>Returns the period in which the entry of a ticket without a session counts for a session.</summary>
+    /// <remarks>For queries. It is exact unless one session lies within another.</remarks>
+    public TimeWindow GetEntryWindow(EventSession session)
+    {
+        var step = TimeSpan.FromSeconds(1);
+        var from = FindLastCounting(session.Start - MaxEntryDistance - step);
+        return session.IsCalledOff
+            ? new(session.Start, session.Start)
+            : new(from, FindLastCounting(session.End + MaxEntryDistance + step) + step);
+
+        // Bisects between the start, which counts for the session, and a time that is too far away.
+        DateTimeOffset FindLastCounting(DateTimeOffset outside)
+        {
+            var inside = session.Start;
+            while ((outside - inside).Duration() > step)
+            {
+                var middle = inside.AddSeconds((long)(outside - inside).TotalSeconds / 2);
+                if (GetDate(middle, ticketSessionId: null).Session?.Id == session.Id)
+                {
+                    inside = middle;
+                }
+                else
+                {
+                    outside = middle;
+                }
+            }
+
+            return inside;
+        }
     }
 
     /// <summary>Returns the date that a tick counts for. It stays on its day if its session leaves that day.</summary>
@@ -157,6 +191,21 @@ public sealed class AttendanceRules
         }
 
         return nearest;
+    }
+
+    /// <summary>Returns the session whose start or end is nearest to a time at which none admits.</summary>
+    private AttendanceDate? FindNearby(DateTimeOffset time)
+    {
+        var first = CountStartingBy(time - MaxEntryDistance - _longestSession - TimeSpan.FromTicks(1));
+        var candidates = new ArraySegment<AttendanceDate>(
+            _held,
+            first,
+            CountStartingBy(time + MaxEntryDistance) - first
+        );
+        return candidates.Where(date => GetDistance(date) <= MaxEntryDistance).MinBy(GetDistance);
+
+        TimeSpan GetDistance(AttendanceDate date) =>
+            date.Session!.Start > time ? date.Session.Start - time : time - date.Session.End;
     }
 
     private int CountStartingBy(DateTimeOffset time)

@@ -158,7 +158,7 @@ internal static class TicketWithdrawals
             $"""
             UPDATE tally_certificate SET change = @change, version = @Version, revision = @Revision, revoked = @Revoked,
               blocked = @Blocked, past_terms = @pastTerms, barcodes = @barcodes, is_as_imported = FALSE,
-              signed_until = {CertificateStore.Forever}
+              signed_until = {CertificateStore.Forever}, first_version = @FirstVersion, withdrawn_at = @withdrawnAt
             WHERE certificate = @Id;
             DELETE FROM tally_barcode
             WHERE certificate = @Id AND hash NOT IN (SELECT value FROM json_each(@hashes))
@@ -171,6 +171,8 @@ internal static class TicketWithdrawals
                 next.Revision,
                 next.Revoked,
                 next.Blocked,
+                next.FirstVersion,
+                withdrawnAt = ColumnTypes.ToTicks(next.GetWithdrawalTime()),
                 pastTerms = next.PastTerms is null ? null : ColumnTypes.ToJson(next.PastTerms),
                 barcodes = BarcodeStore.ToColumnValue(next.Barcodes),
                 hashes = ColumnTypes.ToJson((next.Barcodes ?? []).Select(barcode => barcode.Value)),

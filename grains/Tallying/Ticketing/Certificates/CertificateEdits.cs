@@ -148,8 +148,10 @@ internal static class CertificateEdits
             pastTerms = [.. (pastTerms ?? []).TakeLast(MaxPastTerms - 1), replaced];
         }
 
+        var isSignedAgain = previous.Version > 0 && next.Version != previous.Version;
         return next with
         {
+            FirstVersion = previous.FirstVersion ?? (isSignedAgain ? previous.Version : next.FirstVersion),
             Revision = previous.Revision + 1,
             PastTerms = pastTerms,
         };
@@ -238,6 +240,7 @@ internal static class CertificateEdits
                 certificate with
                 {
                     Version = 0,
+                    FirstVersion = null,
                     QrText = "",
                     Revision = 0,
                     PastTerms = null,

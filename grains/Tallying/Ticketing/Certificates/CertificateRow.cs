@@ -27,6 +27,9 @@ public record CertificateRow : ReaderCertificateRow
         new("validity_end", "bigint", ticket => ColumnTypes.ToTicks(ticket.ValidityEnd)),
         new("ticket_type", "text", ticket => ticket.Type),
         new("session_id", "uuid", ticket => ticket.SessionId),
+        new("scope", "integer", ticket => (int)ticket.Scope, IfMissing: "0"),
+        new("first_version", "bigint", ticket => ticket.FirstVersion),
+        new("withdrawn_at", "bigint", ticket => ColumnTypes.ToTicks(ticket.GetWithdrawalTime())),
         new("blocked", "boolean", ticket => ticket.Blocked, IfMissing: "FALSE"),
         new("pass", "text", ticket => ToJsonOrNull(ticket.Pass)),
         new("extra_entries", "integer", ticket => ticket.Pass?.ExtraEntries ?? 0, IfMissing: "0"),
@@ -66,6 +69,8 @@ public record CertificateRow : ReaderCertificateRow
     public required bool Deleted { get; init; }
 
     public required bool IsAsImported { get; init; }
+
+    public required long? FirstVersion { get; init; }
 
     public required string? PastTerms { get; init; }
 
@@ -108,6 +113,8 @@ public record CertificateRow : ReaderCertificateRow
                 : null,
             Pass: ColumnTypes.FromJsonOrNull<Pass>(Pass),
             SessionId: SessionId,
+            Scope: Scope,
+            FirstVersion: FirstVersion,
             Lineage: TicketId is { } ticket ? new(ticket, HolderId!.Value, Ordinal!.Value) : null
         );
 

@@ -5,7 +5,7 @@ public abstract record ReaderCertificateRow
 {
     public const string ReaderColumns =
         "certificate, version, revoked, validity_start, validity_end, data, revision, ticket_type, blocked, note, "
-        + "extra_entries, booking, barcodes, erased, session_id";
+        + "extra_entries, booking, barcodes, erased, session_id, scope";
 
     public required Guid Certificate { get; init; }
 
@@ -28,6 +28,8 @@ public abstract record ReaderCertificateRow
     public required Guid? Booking { get; init; }
 
     public required Guid? SessionId { get; init; }
+
+    public required SessionScope Scope { get; init; }
 
     public required long Version { get; init; }
 
@@ -53,6 +55,7 @@ public abstract record ReaderCertificateRow
             Erased,
             BookingId: Booking,
             ExtraEntries: ExtraEntries,
-            SessionId: SessionId
+            SessionId: SessionId,
+            IsForAnySession: Scope is SessionScope.Any
         );
 }

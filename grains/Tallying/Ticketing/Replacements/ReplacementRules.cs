@@ -11,6 +11,7 @@ internal static class ReplacementRules
             Id = id,
             Lineage = TicketLineage.After(old, old.HolderId),
             Version = 0,
+            FirstVersion = old.FirstVersion ?? old.Version,
             Revision = 0,
             QrText = "",
             PastTerms = null,
@@ -45,6 +46,7 @@ internal static class ReplacementRules
         var next = CertificateEdits.Apply(Replace(old.WithoutPerson(), id), edit) with
         {
             Lineage = TicketLineage.After(old, transfer.HolderId ?? id),
+            FirstVersion = null,
         };
         return PassPeriods.ApplyTo(next, old, edit, rules, now);
     }

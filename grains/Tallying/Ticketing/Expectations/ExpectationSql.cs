@@ -1,0 +1,62 @@
+namespace Actors.Tallying.Ticketing;
+
+/// <summary><see cref="Expectation"/> in SQL, for the tickets without a session.</summary>
+/// <remarks>A parameter named <c>row</c> is an alias of <c>tally_certificate</c>.</remarks>
+public static class ExpectationSql
+{
+    /// <summary>Returns the condition that a ticket is for every session. It can use a partial index.</summary>
+    public static string IsForEverySession(string row) => $"{row}.scope = {(int)SessionScope.Every}";
+
+    /// <summary>Returns the start of <see cref="Expectation.Period"/>.</summary>
+    public static string From(string row) =>
+        $"coalesce({row}.validity_start, coalesce({row}.first_version, {row}.version) * {TimeSpan.TicksPerSecond})";
+
+    /// <summary>Returns the end of <see cref="Expectation.Period"/>.</summary>
+    public static string Until(string row) =>
+        $"""
+            CASE WHEN {row}.deleted THEN 0
+              WHEN NOT {row}.revoked AND NOT {row}.blocked THEN coalesce({row}.validity_end, {long.MaxValue})
+              WHEN {row}.validity_end < {row}.withdrawn_at THEN {row}.validity_end
+              ELSE coalesce({row}.withdrawn_at, 0) END
+            """;
+
+    /// <summary>Returns <see cref="Expectation.Covers"/> for a session that is not called off.</summary>
+    /// <param name="start">An expression for the session's start.</param>
+    /// <param name="end">An expression for the session's end.</param>
+    public static string Covers(string row, string start, string end) =>
+        $"""
+            ({row}.session_id IS NULL AND {row}.scope <> {(int)SessionScope.Any} AND {From(row)} < {end}
+              AND {start} < {Until(row)} AND {From(row)} < {Until(row)})
+            """;
+
+    /// <summary>Returns <see cref="Expectation.IsExpectedAt"/>, and adds its parameters, which begin with a name.</summary>
+    /// <remarks>A replaced certificate is expected until its replacement, so count only current ones.</remarks>
+    public static string IsExpectedAt(
+        Tables tables,
+        string row,
+        EventSession session,
+        EntryRules rules,
+        Dictionary<string, object> parameters,
+        string name = "expected"
+    )
+    {
+        if (session.IsCalledOff)
+        {
+            return "1 = 0";
+        }
+
+        // Most types share the answer for a ticket without a type, so list only those that differ.
+        var admitsOthers = Expectation.AdmitsType(rules, type: null, session);
+        var named = rules
+            .Types.Select(type => type.Id)
+            .Union(rules.Zones.SelectMany(zone => zone.Types ?? []), StringComparer.Ordinal);
+        parameters[$"{name}Types"] = ColumnTypes.ToJson(
+            named.Where(type => Expectation.AdmitsType(rules, type, session) != admitsOthers)
+        );
+        parameters[$"{name}Start"] = ColumnTypes.ToTicks(session.Start);
+        parameters[$"{name}End"] = ColumnTypes.ToTicks(session.End);
+        var isAdmitted =
+            $"coalesce({row}.ticket_type, '') {(admitsOthers ? "NOT IN" : "IN")} {tables.JsonValuesSql($"@{name}Types")}";
+        return $"({Covers(row, $"@{name}Start", $"@{name}End")} AND {isAdmitted})";
+    }
+}
