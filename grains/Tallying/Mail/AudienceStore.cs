@@ -15,7 +15,7 @@ public sealed class AudienceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var (from, where, parameters) = CreateSql(campaign, filter);
+        var (from, where, parameters) = await CreateSqlAsync(campaign, filter, cancellationToken);
         const string AddressColumns = $"c.certificate, coalesce({CertificateRow.RecipientSql}, '') AS address";
         var list = new ListSql(AddressColumns, from, "a.certificate") { Where = where, NameSearchSql = "a.search_key" };
         var rows = await tables.SearchAsync<AddressRow>(list, search, parameters, cancellationToken);
@@ -33,7 +33,7 @@ public sealed class AudienceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var (from, where, parameters) = CreateSql(campaign, filter);
+        var (from, where, parameters) = await CreateSqlAsync(campaign, filter, cancellationToken);
         var isEveryone = filter == new AttendeeFilter(filter.Rules, filter.Now);
         var selected = isEveryone ? TicketStore.WithRecipientSql : $"FROM {from} WHERE {where}";
         var notSelected = isEveryone ? $"(SELECT count(*) {TicketStore.WithoutRecipientSql})" : "0";
@@ -75,12 +75,13 @@ public sealed class AudienceStore(Tables tables)
                 );
     }
 
-    private (string From, string Where, Dictionary<string, object> Parameters) CreateSql(
+    private async Task<(string From, string Where, Dictionary<string, object> Parameters)> CreateSqlAsync(
         string campaign,
-        AttendeeFilter filter
+        AttendeeFilter filter,
+        CancellationToken cancellationToken
     )
     {
-        var sql = new AttendeeFilterSql(tables, campaign, filter);
+        var sql = await AttendeeFilterSql.CreateAsync(tables, campaign, filter, cancellationToken);
         sql.Parameters["isForBlocked"] = filter.Status == AttendeeStatuses.Blocked;
         sql.Parameters["isForInside"] = filter.Status == AttendeeStatuses.Inside;
         var mayBeWrittenTo = AttendeeMessageStore.MayBeWrittenToSql("@isForBlocked", "@isForInside");

@@ -126,7 +126,9 @@ internal sealed class AttendanceInvariants(FairWorld world)
     {
         var day = DateOnly.FromDateTime(World.Zone.ToLocalTime(entry));
         var dayOfTheEvening = DateOnly.FromDateTime(World.Zone.ToLocalTime(entry).AddHours(-4));
-        return date.Day == day || date.Day == dayOfTheEvening || date.Session?.GetValidity().Contains(entry) is true;
+        return date.Day == day
+            || date.Day == dayOfTheEvening
+            || (entry >= date.Session?.Start.AddHours(-3) && entry <= date.Session.End.AddHours(3));
     }
 
     private async Task<EntryRules> GetRulesAsync() =>
@@ -244,6 +246,33 @@ internal sealed class AttendanceInvariants(FairWorld world)
                 ("the register", (register.CountExpected(date), register.CountArrived(date))),
                 ("the report", (figures.Expected, figures.Came))
             );
+            await CheckWhoIsAwaitedAsync(register, date);
+        }
+    }
+
+    /// <summary>The organiser looks for the same members without a session in the register and in the list.</summary>
+    private async Task CheckWhoIsAwaitedAsync(Register register, AttendanceDate date)
+    {
+        var members = register
+            .People.Where(person => person.Tickets is [{ SessionId: null, IsValid: true, HasFormerHolder: false }])
+            .Where(person => register.GetStatus(person, date) is not RegisterStatus.Ticked)
+            .ToList();
+        if (members.Count == 0)
+        {
+            return;
+        }
+
+        var listed = await world.Staff.ListAsync(
+            $"{FairWorld.Event}/certificates?sessionId={date.Session!.Id}&status=expected"
+        );
+        foreach (var member in members)
+        {
+            Invariant.Agree(
+                "attendance: every view expects the same people at a session",
+                $"{member.Main.Name} is awaited on {date}",
+                ("the register", register.GetStatus(member, date) is RegisterStatus.NotArrived),
+                ("the list", listed.Exists(line => line.Text("id") == $"{member.Main.Certificate}"))
+            );
         }
     }
 
@@ -251,7 +280,10 @@ internal sealed class AttendanceInvariants(FairWorld world)
     {
         foreach (var person in register.People)
         {
-            var finished = AttendanceDate.Sort(person.Dates).Where(date => !(date.Session?.End > world.Now)).ToList();
+            var finished = AttendanceDate
+                .Sort(person.GetCountedDates(register.Rules.EntryRules.Event))
+                .Where(date => !(date.Session?.End > world.Now))
+                .ToList();
             foreach (var ticket in person.Tickets.Where(ticket => !ticket.IsErased))
             {
                 var offer = await world

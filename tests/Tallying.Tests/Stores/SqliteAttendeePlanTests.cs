@@ -37,7 +37,12 @@ public sealed class SqliteAttendeePlanTests : StorageConformance<SqliteHarness>
     {
         var scans = new SampleScans(Storage);
         var rules = scans.Rules with { Event = scans.Rules.Event with { HasSessions = true } };
-        var filter = new AttendeeFilterSql(Tables, "expo", new(rules, scans.Time, Day: new DateOnly(2027, 1, 6)));
+        var filter = await AttendeeFilterSql.CreateAsync(
+            Tables,
+            "expo",
+            new(rules, scans.Time, Day: new DateOnly(2027, 1, 6)),
+            Cancellation
+        );
         var query = new ListQuery(Sort: AttendanceStore.SurnameSort);
         var sql = Lists.BuildSelect(AttendanceStore.CreateListSql(filter, query), query, filter.Where);
 

@@ -640,6 +640,7 @@ export function parseCertificateState(value: JsonObject): Omit<CertificateRecord
     blocked: value.blocked === true,
     ...(typeof value.extraEntries === 'number' && { extraEntries: value.extraEntries }),
     ...(typeof value.sessionId === 'string' && { sessionId: value.sessionId }),
+    ...(value.anySession === true && { anySession: true }),
     note: asString(value.note) || null,
     version,
     revision: asNumber(value.revision),

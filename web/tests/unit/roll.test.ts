@@ -19,6 +19,7 @@ import { createScanner, type Scanner } from '../kit/scanner';
 interface CaseTicket {
   readonly name: string;
   readonly session?: string;
+  readonly scope?: string;
   readonly validFrom?: string;
   readonly validUntil?: string;
   readonly replaced?: boolean;
@@ -75,12 +76,21 @@ async function listLastSeen(now: number) {
 /** Adds a ticket and its scans to the fake API, and returns its UUID. */
 function addTicket(ticket: CaseTicket, extra: object = {}): string {
   const { door } = scanner;
-  const { name, session: sessionId, validFrom, validUntil, replaced, events = [], ...rest } = ticket;
+  const { name, session: sessionId, scope, validFrom, validUntil, replaced, events = [], ...rest } = ticket;
   const certificate = crypto.randomUUID();
   const session = door.rules.sessions?.find(({ id }) => id === sessionId);
   const validityStart = session?.validityStart ?? parseUnixSeconds(validFrom);
   const validityEnd = session?.validityEnd ?? parseUnixSeconds(validUntil);
-  const state = { ...rest, ...extra, sessionId, validityStart, validityEnd, version: 1, revision: 1 };
+  const state = {
+    ...rest,
+    ...extra,
+    ...(scope === 'any' && { anySession: true }),
+    sessionId,
+    validityStart,
+    validityEnd,
+    version: 1,
+    revision: 1,
+  };
   door.tickets.set(certificate, state);
   door.snapshotTickets.push({ ...state, certificate, data: { name } });
   for (const { type, time, zone, undone } of events) {

@@ -7,7 +7,6 @@ internal sealed class AttendeeListReader(
     AttendanceStore store,
     AttendanceIndex index,
     EntryRulesLookup rules,
-    EventSessionStore sessions,
     ReadinessService readiness,
     PollCache cache,
     IOptions<TallyingOptions> options,
@@ -31,14 +30,9 @@ internal sealed class AttendeeListReader(
         return await NarrowAsync(caller, slug, filter, filters.Finding);
     }
 
-    /// <summary>Limits a filter to its session's entries, and to the tickets of a readiness finding, if given.</summary>
+    /// <summary>Limits a filter to the tickets of a readiness finding, if given.</summary>
     public async Task<AttendeeFilter> NarrowAsync(Caller caller, string slug, AttendeeFilter filter, string? findingId)
     {
-        if (await sessions.FindAsync(slug, filter.SessionId, CancellationToken.None) is { } session)
-        {
-            filter = filter with { EntriesFrom = AttendanceRules.GetEarliestEntry(filter.Rules, session) };
-        }
-
         if (string.IsNullOrEmpty(findingId))
         {
             return filter;

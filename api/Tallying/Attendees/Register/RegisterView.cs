@@ -54,7 +54,7 @@ public sealed record RegisterView(
                 person.Main.HasBuyerName,
                 person.Main.Recipient,
                 person.Main.IsErased,
-                person.Dates.Count(),
+                person.GetCountedDates(register.Rules.EntryRules.Event).Count(),
                 columns.ConvertAll(column => new RegisterCell(
                     register.GetStatus(person, column.Date),
                     person.ChooseTicket(column.Date).Certificate

@@ -63,7 +63,7 @@ internal sealed class RegisterWorkbook(Register register, DateTimeOffset now, La
                 Workbook.CreateTextCell(person.Main.Recipient, text),
                 Workbook.CreateTextCell(Join(person.Tickets.Select(ticket => ticket.Reference)), text),
                 Workbook.CreateTextCell(Join(types.Select(type => AdmissionTexts.GetTypeName(Rules, type))), text),
-                new(person.Dates.Count()),
+                new(person.GetCountedDates(Rules.Event).Count()),
                 .. Dates.Select((date, index) => statusCells[index][register.GetStatus(person, date)]),
             ];
             await book.AddRowAsync(row, cancellationToken);
@@ -75,7 +75,7 @@ internal sealed class RegisterWorkbook(Register register, DateTimeOffset now, La
             default,
             default,
             default,
-            new(register.Dates.Sum(register.CountArrived)),
+            new(register.People.Sum(person => person.GetCountedDates(Rules.Event).Count())),
             .. Dates.Select(date => new Cell(register.CountArrived(date))),
         ];
         await book.AddRowAsync(totals, cancellationToken);

@@ -25,17 +25,6 @@ internal sealed class SessionAttendanceService(
             cancellationToken
         );
 
-    /// <inheritdoc cref="SessionAttendanceStore.HasTicketsForAllDatesAsync"/>
-    public Task<bool> HasTicketsForAllDatesAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
-        lists.ReadCachedAsync(
-            caller,
-            slug,
-            nameof(HasTicketsForAllDatesAsync),
-            getLifetime: null,
-            cancel => store.HasTicketsForAllDatesAsync(slug, time.GetUtcNow(), cancel),
-            cancellationToken
-        );
-
     /// <summary>Lists the sessions of a day or, without one, those that have started, latest first.</summary>
     /// <remarks>It derives a register, so no page may poll it.</remarks>
     public async Task<ListPage<SessionAttendance>> ListAsync(

@@ -54,11 +54,13 @@ public sealed class AttestationReader(
             return AttestationOffer.None;
         }
 
-        var dates = AttestationRules.GetDates(rules, person.Dates, now, session);
+        var dates = AttestationRules.GetDates(rules, person.GetCountedDates(rules.Event), now, session);
         if (dates.IsEmpty)
         {
             return new(
-                Obstacle: person.Dates.Any() ? AttestationObstacle.DayNotOver : AttestationObstacle.NotCheckedIn
+                Obstacle: person.GetCountedDates(rules.Event).Any()
+                    ? AttestationObstacle.DayNotOver
+                    : AttestationObstacle.NotCheckedIn
             );
         }
 

@@ -132,7 +132,7 @@ public sealed class AttendanceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var sql = new AttendeeFilterSql(tables, campaign, filter);
+        var sql = await AttendeeFilterSql.CreateAsync(tables, campaign, filter, cancellationToken);
         var where = sql.Where;
         if (certificate is { } id)
         {
@@ -251,20 +251,28 @@ public sealed class AttendanceStore(Tables tables)
     )
     {
         // The LIMIT keeps the subquery from being merged, which would evaluate its conditions several times.
-        var sql = new AttendeeFilterSql(tables, campaign, filter with { Status = AttendeeStatuses.All });
+        var sql = await AttendeeFilterSql.CreateAsync(
+            tables,
+            campaign,
+            filter with
+            {
+                Status = AttendeeStatuses.All,
+            },
+            cancellationToken
+        );
         var rows = await tables.ListAsync<AttendeeStatusCounts>(
             $"""
             SELECT count(*) AS total, count(*) FILTER (WHERE has_entered) AS came,
               count(*) FILTER (WHERE is_inside) AS inside,
               count(*) FILTER (WHERE presence = '{PresenceStates.CheckedOut}' AND NOT is_revoked) AS checked_out,
-              count(*) FILTER (WHERE NOT (has_entered OR is_inside OR is_revoked OR is_blocked)) AS expected,
+              count(*) FILTER (WHERE is_awaited AND NOT (has_entered OR is_inside OR is_revoked OR is_blocked)) AS expected,
               count(*) FILTER (WHERE is_blocked AND NOT (has_entered OR is_inside OR is_revoked)) AS blocked,
               count(*) FILTER (WHERE is_revoked) AS revoked,
               count(*) FILTER (WHERE presence = '{PresenceStates.NotCheckedOut}') AS not_checked_out,
               count(*) FILTER (WHERE presence = '{PresenceStates.NoExitRecorded}' AND NOT is_revoked) AS no_exit_recorded
             FROM (
               SELECT a.revoked AS is_revoked, a.blocked AS is_blocked, {sql.HasEntered} AS has_entered,
-                {sql.IsInside} AS is_inside, {sql.Presence} AS presence
+                {sql.IsAwaited} AS is_awaited, {sql.IsInside} AS is_inside, {sql.Presence} AS presence
               FROM tally_attendee a WHERE {sql.Where} LIMIT {int.MaxValue}) AS attendees
             """,
             sql.Parameters,
@@ -306,7 +314,7 @@ public sealed class AttendanceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var sql = new AttendeeFilterSql(tables, campaign, filter);
+        var sql = await AttendeeFilterSql.CreateAsync(tables, campaign, filter, cancellationToken);
         var rows = await tables.ListAsync<Totals>(
             $"""
             SELECT count(*) AS people, count(*) FILTER (WHERE {sql.HasEntered}) AS came,

@@ -27,12 +27,8 @@ public sealed record AttendeeFilter(
     /// <summary>The tickets of a readiness finding, or null for all.</summary>
     public TicketSelection? Selection { get; init; }
 
-    /// <summary>The session that the tickets are for, or null for all tickets.</summary>
+    /// <summary>The session whose tickets to select, with the others that are expected at it or came. Null for all.</summary>
     public Guid? SessionId { get; init; }
-
-    /// <summary>The time before which entries do not count for the session, or null. A day takes precedence.</summary>
-    /// <seealso cref="AttendanceRules.GetEarliestEntry"/>
-    public DateTimeOffset? EntriesFrom { get; init; }
 
     /// <summary>A session is over if the validity of its tickets ends by this time.</summary>
     internal DateTimeOffset EndedValidity => Now.AddMinutes(EventSession.MinMarginMinutes);

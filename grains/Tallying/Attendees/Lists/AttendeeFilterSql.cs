@@ -18,27 +18,36 @@ internal sealed class AttendeeFilterSql
     public const string SelectTicketsSince =
         "SELECT certificate FROM tally_certificate WHERE campaign = @campaign AND signed_until > @since";
 
+    /// <summary>Selects a campaign's certificates that have no session, without reading the others.</summary>
+    public static readonly string SelectTicketsWithoutSession =
+        "SELECT certificate FROM tally_certificate "
+        + $"WHERE campaign = @campaign AND signed_until = {CertificateStore.Forever} AND session_id IS NULL";
+
     /// <summary>Stands for every ticket type that the rules do not restrict or allow by name, and for none.</summary>
     private const string OtherTypes = "";
 
     private readonly AttendeeFilter _filter;
+    private readonly SessionSelection? _sessions;
     private readonly string _isCandidate;
     private readonly string _isEntitled;
     private readonly string _isSelected;
-    private readonly string _wasEntitled;
+
+    /// <summary>The condition that the attendee should have come by now.</summary>
+    private readonly string _isOverdue;
 
     /// <summary>The condition that a row <c>e</c> of <c>tally_entry</c> is in the zone and on the day.</summary>
     private readonly string _entryCondition;
 
-    /// <summary>The condition that a stay of an earlier day reaches into the day, or null if none can.</summary>
-    private readonly string? _staysOvernight;
-
     /// <summary>The condition that the attendee has left the group of the head counts, or null if it is moot.</summary>
     private readonly string? _hasLeftGroup;
 
-    public AttendeeFilterSql(Tables tables, string campaign, AttendeeFilter filter)
+    /// <param name="sessions">
+    /// Required for a day or a session of an event with sessions. <see cref="CreateAsync"/> reads it.
+    /// </param>
+    public AttendeeFilterSql(Tables tables, string campaign, AttendeeFilter filter, SessionSelection? sessions = null)
     {
         _filter = filter;
+        _sessions = sessions;
         Parameters = new(StringComparer.Ordinal)
         {
             ["campaign"] = campaign,
@@ -47,34 +56,52 @@ internal sealed class AttendeeFilterSql
             ["zone"] = filter.ZoneId ?? "",
             ["type"] = filter.Type ?? "",
         };
-        _isEntitled = CreateEntitlementCondition(tables, "whole", filter.GetPeriod);
-        _wasEntitled = CreateEntitlementCondition(tables, "elapsed", filter.GetElapsedPeriod);
-        if (filter.Rules.Event.HasSessions)
-        {
-            Parameters["endedValidity"] = ColumnTypes.ToTicks(filter.EndedValidity);
-            _wasEntitled += " AND (a.valid_until <= @endedValidity OR a.session_id IS NULL)";
-        }
-
         if (filter.ZoneId is null && filter.Rules.Zones.Any(zone => zone.HeadCount))
         {
             _hasLeftGroup = GroupSql.CreateHasLeftCondition(tables, filter.Rules, Parameters);
         }
 
         _entryCondition = CreateEntryCondition();
-        _staysOvernight = CreateOvernightCondition();
-        if (_staysOvernight is not null)
-        {
-            _wasEntitled += $" AND NOT {_staysOvernight}";
-        }
-
-        _isCandidate = CreateCandidateCondition();
+        _isEntitled = CreateEntitlementCondition(tables, "whole", filter.GetPeriod);
+        IsAwaited = HasZoneOrDay ? $"({IsValid} AND {_isEntitled})" : IsValid;
+        _isOverdue = $"({IsValid} AND {CreateEntitlementCondition(tables, "elapsed", filter.GetElapsedPeriod)})";
+        _isCandidate = "a.campaign = @campaign";
         _isSelected = filter.Selection is { } selection
             ? ReadinessStore.CreateCondition(tables, selection, Parameters)
             : "1 = 1";
+        if (filter.Rules.Event.HasSessions)
+        {
+            var selected = "s.campaign = @campaign";
+            var mayEnter = _isEntitled;
+            if (sessions is not null)
+            {
+                Parameters["sessions"] = ColumnTypes.ToJson(sessions.Sessions.Select(due => new { wanted = due.Id }));
+                var ids = $"SELECT wanted FROM {tables.JsonRowsSql("@sessions", "wanted uuid")}";
+                var isOwn = filter.Day is null ? "1 = 1" : $"a.session_id IN ({ids})";
+                selected = $"s.id IN ({ids})";
+                mayEnter = CreateEntitlementCondition(tables, "held", _ => sessions.Span);
+                IsAwaited = BySession(
+                    $"{IsAwaited} AND {isOwn}",
+                    $"{mayEnter} AND {ExpectationSql.CoversAny("a.certificate", selected)}"
+                );
+                _isEntitled = $"({_isEntitled} AND (a.session_id IS NULL OR {isOwn}))";
+                _isOverdue = $"{_isOverdue} AND {isOwn}";
+                _isCandidate = sessions.HasTicketsWithoutSession ? CreateCandidateCondition(ids) : _isCandidate;
+            }
+
+            Parameters["endedValidity"] = ColumnTypes.ToTicks(filter.EndedValidity);
+            _isOverdue = BySession(
+                $"{_isOverdue} AND a.valid_until <= @endedValidity",
+                $"{mayEnter} AND {ExpectationSql.CoversAny("a.certificate", $"{selected} AND s.ends_at <= @now")}"
+            );
+        }
+
         if (filter.SessionId is { } sessionId)
         {
             Parameters["sessionId"] = sessionId;
-            _isSelected += " AND a.session_id = @sessionId";
+            _isSelected += sessions is { HasTicketsWithoutSession: true }
+                ? $" AND {BySession("a.session_id = @sessionId", IsExpected)}"
+                : " AND a.session_id = @sessionId";
         }
     }
 
@@ -114,25 +141,21 @@ internal sealed class AttendeeFilterSql
 
     public string Gate => NarrowsEntries ? SelectFromFirstEntry("gate") : "a.gate";
 
-    /// <summary>The condition that the attendee may enter the zone on the day.</summary>
-    public string IsEntitled => $"({IsValid} AND {_isEntitled})";
+    /// <summary>The condition that the attendee is expected in the zone, on the day or at the session.</summary>
+    /// <remarks>In an event with sessions, <see cref="Expectation"/> decides for a ticket without one.</remarks>
+    public string IsAwaited { get; }
 
-    /// <summary>The condition that the attendee has arrived, or has a valid ticket for the zone and day.</summary>
-    public string IsExpected => $"({(HasZoneOrDay ? IsEntitled : IsValid)} OR {HasEntered})";
+    /// <summary>The condition that the attendee has arrived, or is awaited.</summary>
+    public string IsExpected => $"({IsAwaited} OR {HasEntered})";
 
-    /// <summary>The condition that the attendee could have entered but has not, and any session is over.</summary>
-    public string IsNoShow => $"({IsValid} AND NOT {HasEntered} AND {_wasEntitled})";
+    /// <summary>The condition that the attendee was expected but has not entered, and any session is over.</summary>
+    public string IsNoShow => $"(NOT {HasEntered} AND {_isOverdue})";
 
-    /// <summary>The condition that the attendee checked in to the zone on the day.</summary>
-    /// <remarks>Today's figures also count those who slept over. In reports, an entry belongs to its own day.</remarks>
+    /// <summary>The condition that the attendee checked in to the zone, on the day or for the session.</summary>
     public string HasEntered =>
-        (NarrowsEntries, _staysOvernight) switch
-        {
-            (false, _) => "(a.first_entry IS NOT NULL)",
-            (true, not null) when _filter.IsToday =>
-                $"(a.first_entry IS NOT NULL AND (EXISTS (SELECT 1 {FromEntries}) OR {_staysOvernight}))",
-            _ => $"(a.first_entry IS NOT NULL AND EXISTS (SELECT 1 {FromEntries}))",
-        };
+        NarrowsEntries
+            ? $"(a.first_entry IS NOT NULL AND EXISTS (SELECT 1 {FromEntries}))"
+            : "(a.first_entry IS NOT NULL)";
 
     /// <summary>
     /// A query for the first entry (<c>arrival</c>) of each attendee who came. It ignores the status.
@@ -154,7 +177,7 @@ internal sealed class AttendeeFilterSql
 
     public bool HasZoneOrDay => _filter.ZoneId is not null || _filter.Day is not null;
 
-    private bool NarrowsEntries => HasZoneOrDay || _filter.EntriesFrom is not null;
+    private bool NarrowsEntries => HasZoneOrDay || _sessions is not null;
 
     private string FromEntries => $"FROM tally_entry e WHERE e.certificate = a.certificate AND ({_entryCondition})";
 
@@ -186,10 +209,20 @@ internal sealed class AttendeeFilterSql
             (AttendeeStatuses.Revoked, false) => "a.revoked",
             (AttendeeStatuses.Revoked, true) => $"a.revoked AND {HasEntered}",
             (AttendeeStatuses.Expected, false) => $"{Status} = '{AttendeeStatuses.Expected}'",
-            (AttendeeStatuses.Expected, true) => $"{IsEntitled} AND NOT {HasEntered}",
+            (AttendeeStatuses.Expected, true) => $"{IsValid} AND {IsAwaited} AND NOT {HasEntered}",
             (AttendeeStatuses.NoShow, _) => IsNoShow,
             _ => throw new InvalidOperationException($"The status filter {_filter.Status} does not exist."),
         };
+
+    public static async Task<AttendeeFilterSql> CreateAsync(
+        Tables tables,
+        string campaign,
+        AttendeeFilter filter,
+        CancellationToken cancellationToken
+    ) => new(tables, campaign, filter, await SessionSelection.ReadAsync(tables, campaign, filter, cancellationToken));
+
+    private static string BySession(string withSession, string withoutSession) =>
+        $"(CASE WHEN a.session_id IS NULL THEN {withoutSession} ELSE {withSession} END)";
 
     /// <summary>Returns the condition that the last passage is an entry whose stay ends after a time.</summary>
     private string HasStayEndingAfter(string time)
@@ -208,60 +241,44 @@ internal sealed class AttendeeFilterSql
             condition += $" AND NOT {_hasLeftGroup}";
         }
 
-        return _filter.Day is null ? $"({condition})" : $"({condition} AND {HasEntered})";
+        return _filter.Day is null && _sessions is not { HasTicketsWithoutSession: true }
+            ? $"({condition})"
+            : $"({condition} AND {HasEntered})";
     }
 
     private string GetTypeCondition(string row) => _filter.Type is null ? "" : $"AND {row}.ticket_type = @type";
 
     /// <summary>
-    /// Creates the condition by which the database finds the campaign's attendees. For one day of a series, it skips
-    /// the tickets of earlier sessions, unless they were let in that day.
+    /// Creates the condition by which the database finds the attendees of some sessions. It skips the tickets of other
+    /// sessions, unless they were let in that day.
     /// </summary>
-    private string CreateCandidateCondition()
+    private string CreateCandidateCondition(string sessionIds)
     {
-        if (_filter is not { Rules.Event.HasSessions: true, Day: not null, SessionId: null })
+        var entered = "";
+        if (_filter.Day is not null)
         {
-            return "a.campaign = @campaign";
-        }
-
-        var periods = _filter.Zones.Select(_filter.GetPeriod).ToList();
-        Parameters["since"] = ColumnTypes.ToTicks(periods.Min(period => period.From));
-        Parameters["dayEnd"] = ColumnTypes.ToTicks(periods.Max(period => period.Until));
-        var zones = string.Join(", ", periods.Select((_, index) => $"@zone{index}"));
-        return $"""
-            a.certificate IN (
-              {SelectTicketsSince} AND coalesce(validity_start, 0) < @dayEnd
-              UNION ALL SELECT certificate FROM tally_entry
-              WHERE campaign = @campaign AND zone IN ({zones}) AND time >= @since AND time < @dayEnd)
-            """;
-    }
-
-    /// <summary>Such a stay is that of a session that goes on into the day, with its own ticket or one for all dates.</summary>
-    private string? CreateOvernightCondition()
-    {
-        if (_filter is not { Rules.Event.HasSessions: true, Day: not null })
-        {
-            return null;
-        }
-
-        var dayStart = _filter.Zones.Max(zone => _filter.GetPeriod(zone).From);
-        Parameters["dayStart"] = ColumnTypes.ToTicks(dayStart);
-        Parameters["overnight"] = ColumnTypes.ToTicks(dayStart.AddMinutes(EventSession.MinMarginMinutes));
-        Parameters["never"] = ColumnTypes.ToTicks(Entitlements.Always.Until);
-        var isInZone = _filter.ZoneId is null ? "" : "AND e.zone = @zone";
-        var goesOn = "(a.session_id IS NOT NULL AND e.time >= a.valid_from AND a.valid_until > @overnight)";
-        if (_filter.IsToday)
-        {
-            goesOn += """
-                 OR EXISTS (SELECT 1 FROM tally_stay s WHERE s.certificate = e.certificate AND s.zone = e.zone
-                  AND s.inside_until > @overnight AND s.inside_until < @never)
+            var periods = _filter.Zones.Select(GetEntryPeriod).ToList();
+            Parameters["since"] = ColumnTypes.ToTicks(periods.Min(period => period.From));
+            Parameters["dayEnd"] = ColumnTypes.ToTicks(periods.Max(period => period.Until));
+            var zones = string.Join(", ", periods.Select((_, index) => $"@zone{index}"));
+            entered = $"""
+                UNION ALL SELECT certificate FROM tally_entry
+                WHERE campaign = @campaign AND zone IN ({zones}) AND time >= @since AND time < @dayEnd
                 """;
         }
 
         return $"""
-            EXISTS (SELECT 1 FROM tally_entry e
-              WHERE e.certificate = a.certificate {isInZone} AND e.time < @dayStart AND ({goesOn}))
+            a.certificate IN (
+              SELECT certificate FROM tally_certificate WHERE session_id IN ({sessionIds})
+              UNION ALL {SelectTicketsWithoutSession} {entered})
             """;
+    }
+
+    /// <summary>Returns when an entry to a zone counts. For a session, that also depends on the ticket.</summary>
+    private TimeWindow GetEntryPeriod(Zone zone)
+    {
+        var period = _filter.GetPeriod(zone);
+        return new(_sessions?.DayFrom ?? period.From, _sessions?.DayUntil ?? period.Until);
     }
 
     private string SelectFromFirstEntry(string column) =>
@@ -273,26 +290,39 @@ internal sealed class AttendeeFilterSql
         var alternatives = new List<string>();
         foreach (var (index, zone) in _filter.Zones.Index())
         {
-            var period = _filter.GetPeriod(zone);
-            if (_filter is { Day: null, EntriesFrom: { } from })
-            {
-                period = period with { From = from };
-            }
-
+            var period = GetEntryPeriod(zone);
             Parameters[$"zone{index}"] = zone.Id;
             Parameters[$"from{index}"] = ColumnTypes.ToTicks(period.From);
             Parameters[$"until{index}"] = ColumnTypes.ToTicks(period.Until);
             alternatives.Add($"(e.zone = @zone{index} AND e.time >= @from{index} AND e.time < @until{index})");
         }
 
-        return string.Join(" OR ", alternatives);
+        var condition = string.Join(" OR ", alternatives);
+        if (_sessions is { Sessions: [var session] } && _filter.Day is null)
+        {
+            Parameters["ownFrom"] = ColumnTypes.ToTicks(AttendanceRules.GetEarliestEntry(_filter.Rules, session));
+            condition = $"({condition}) AND (a.session_id IS NULL OR e.time >= @ownFrom)";
+        }
+
+        if (_sessions?.SessionEntries is { } others)
+        {
+            Parameters["othersFrom"] = ColumnTypes.ToTicks(others.From);
+            Parameters["othersUntil"] = ColumnTypes.ToTicks(others.Until);
+            condition =
+                $"({condition}) AND (a.session_id IS NOT NULL OR (e.time >= @othersFrom AND e.time < @othersUntil))";
+        }
+
+        return condition;
     }
 
     /// <param name="name">The prefix of the condition's parameters.</param>
     private string CreateEntitlementCondition(Tables tables, string name, Func<Zone, TimeWindow> getPeriod)
     {
         var limited = _filter
-            .Zones.Where(zone => _filter.Day is not null && AllowanceSql.IsLimited(_filter.Rules, zone))
+            .Zones.Where(zone =>
+                (_filter.Day is not null || _sessions?.SessionEntries is not null)
+                && AllowanceSql.IsLimited(_filter.Rules, zone)
+            )
             .ToList();
         var others = _filter.Zones.Except(limited).ToList();
         List<string> alternatives =
@@ -310,7 +340,7 @@ internal sealed class AttendeeFilterSql
     private string CreateEntriesLeftCondition(string name, Zone zone)
     {
         Parameters[$"{name}Zone"] = zone.Id;
-        Parameters[$"{name}From"] = ColumnTypes.ToTicks(_filter.GetPeriod(zone).From);
+        Parameters[$"{name}From"] = ColumnTypes.ToTicks(_sessions?.SessionEntries?.From ?? GetEntryPeriod(zone).From);
         return $"""
             (a.first_entry IS NULL OR a.first_entry >= @{name}From OR (
               SELECT count(*) FROM tally_entry used

@@ -117,7 +117,7 @@ public sealed class AttendeeSnapshot : IDisposable
     )
     {
         // Use a single query. Paging by name would omit or repeat an attendee who is renamed between two pages.
-        var sql = new AttendeeFilterSql(tables, campaign, filter);
+        var sql = await AttendeeFilterSql.CreateAsync(tables, campaign, filter, cancellationToken);
         var lines = await tables.ListAsync<Line>(CreateLinesSql(sql), sql.Parameters, cancellationToken);
         var sessionIds = lines.Select(line => line.SessionId);
         var sessions = await new EventSessionStore(tables).FindManyAsync(campaign, sessionIds, cancellationToken);

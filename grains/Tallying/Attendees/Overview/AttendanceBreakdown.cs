@@ -3,7 +3,7 @@ namespace Actors.Tallying.Attendees;
 /// <summary>Counts a campaign's attendance by zone, day and ticket type.</summary>
 /// <remarks>
 /// The database groups the attendees by ticket type and validity. There are usually few such groups, and this class
-/// applies the rules to each of them.
+/// applies the rules to each of them. With sessions, it counts each day as that day's list does instead.
 /// </remarks>
 internal sealed class AttendanceBreakdown(Tables tables, string campaign, AttendeeFilter filter)
 {
@@ -16,24 +16,6 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
 
     private string TypeCondition => filter.Type is null ? "" : "AND ticket_type = @type";
 
-    /// <summary>Selects a zone's entries. Without the campaign, those of a session are found by ticket.</summary>
-    private string EntryCondition =>
-        filter.SessionId is null
-            ? "campaign = @campaign AND zone = @zone"
-            : """
-                zone = @zone AND certificate IN (
-                  SELECT certificate FROM tally_attendee WHERE campaign = @campaign AND session_id = @SessionId)
-                """;
-
-    private string AttendeeCondition =>
-        filter switch
-        {
-            { SessionId: not null } => "campaign = @campaign AND session_id = @SessionId",
-            { Day: not null, Rules.Event.HasSessions: true } =>
-                $"certificate IN ({AttendeeFilterSql.SelectTicketsSince})",
-            _ => "campaign = @campaign",
-        };
-
     /// <summary>Returns the counts that are not zero, ordered by zone, day and ticket type.</summary>
     public async Task<IReadOnlyList<AttendanceCount>> ReadAsync(CancellationToken cancellationToken)
     {
@@ -43,31 +25,34 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
             return [];
         }
 
+        if (filter.Rules.Event.HasSessions || filter.SessionId is not null)
+        {
+            return await CountSessionDaysAsync(days, cancellationToken);
+        }
+
         // Tickets that are valid on none of the days count only by their entries.
         var attendees = await tables.ListAsync<Group>(
             $"""
             SELECT {GroupColumns}, count(*) AS count, min(first_entry) AS first_entry FROM tally_attendee
-            WHERE {AttendeeCondition} {TypeCondition} AND valid_until > @since AND valid_from < @until
+            WHERE campaign = @campaign {TypeCondition} AND valid_until > @since AND valid_from < @until
             GROUP BY {GroupColumns}
             """,
             new
             {
                 campaign,
                 type = filter.Type,
-                filter.SessionId,
                 since = filter.Zones.Min(zone => ZoneDays.GetPeriod(filter.Rules, zone, days[0]).From),
                 until = filter.Zones.Max(zone => ZoneDays.GetPeriod(filter.Rules, zone, days[^1]).Until),
             },
             cancellationToken
         );
         var attendeesByType = attendees.ToLookup(group => group.TicketType, StringComparer.Ordinal);
-        var unended = await ListUnendedValiditiesAsync(cancellationToken);
         var counts = new List<AttendanceCount>();
         foreach (var zone in filter.Zones)
         {
             foreach (var day in days.TakeWhile(_ => counts.Count < MaxCounts))
             {
-                counts.AddRange(await CountAsync(zone, day, attendeesByType, unended, cancellationToken));
+                counts.AddRange(await CountAsync(zone, day, attendeesByType, cancellationToken));
             }
         }
 
@@ -78,7 +63,6 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         Zone zone,
         DateOnly day,
         ILookup<string?, Group> attendeesByType,
-        HashSet<TimeWindow> unended,
         CancellationToken cancellationToken
     )
     {
@@ -87,7 +71,7 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         var came = await tables.ListAsync<Group>(
             $"""
             SELECT {GroupColumns}, count(DISTINCT certificate) AS count, min(time) AS first_entry FROM tally_entry
-            WHERE {EntryCondition} AND time >= @From AND time < @Until {TypeCondition}
+            WHERE campaign = @campaign AND zone = @zone AND time >= @From AND time < @Until {TypeCondition}
             GROUP BY {GroupColumns}
             """,
             new
@@ -97,7 +81,6 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
                 period.From,
                 period.Until,
                 type = filter.Type,
-                filter.SessionId,
             },
             cancellationToken
         );
@@ -114,35 +97,62 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         foreach (var type in types.Order(StringComparer.Ordinal))
         {
             var arrived = cameByType[type].Sum(group => group.Count);
-            var expected = arrived + CountAbsent(type, period, except: []);
+            var expected = arrived + CountAbsent(type, period);
             if (expected > 0)
             {
-                counts.Add(
-                    new AttendanceCount(zone.Id, day, type, expected, arrived, CountAbsent(type, elapsed, unended))
-                );
+                counts.Add(new AttendanceCount(zone.Id, day, type, expected, arrived, CountAbsent(type, elapsed)));
             }
         }
 
         return counts;
 
-        long CountAbsent(string? type, TimeWindow during, HashSet<TimeWindow> except)
+        long CountAbsent(string? type, TimeWindow during)
         {
             var windows = Entitlements.GetWindows(filter.Rules, zone, type, during).ToList();
 
             // The queries do not share a snapshot, so an attendee who was just added can make this negative.
-            var absent =
-                CountEntitled(attendeesByType[type], windows, except)
-                - CountEntitled(notAwaited[type], windows, except);
+            var absent = CountEntitled(attendeesByType[type], windows) - CountEntitled(notAwaited[type], windows);
             return Math.Max(0, absent);
         }
     }
 
-    /// <summary>Returns the validities of the sessions whose doors are open, which have no no-shows yet.</summary>
-    private async Task<HashSet<TimeWindow>> ListUnendedValiditiesAsync(CancellationToken cancellationToken)
+    private async Task<List<AttendanceCount>> CountSessionDaysAsync(
+        List<DateOnly> days,
+        CancellationToken cancellationToken
+    )
     {
-        var soon = new TimeWindow(filter.Now, filter.Now.AddMinutes(EventSession.MaxMarginMinutes));
-        var sessions = await new EventSessionStore(tables).ListAsync(campaign, soon, MaxCounts, cancellationToken);
-        return [.. sessions.Select(session => session.GetValidity())];
+        var counts = new List<AttendanceCount>();
+        foreach (var zone in filter.Zones)
+        {
+            foreach (var day in days.TakeWhile(_ => counts.Count < MaxCounts))
+            {
+                var narrowed = new AttendeeFilter(
+                    filter.Rules,
+                    filter.Now,
+                    ZoneId: zone.Id,
+                    Day: day,
+                    Type: filter.Type
+                )
+                {
+                    SessionId = filter.SessionId,
+                };
+                var sql = await AttendeeFilterSql.CreateAsync(tables, campaign, narrowed, cancellationToken);
+                var rows = await tables.ListAsync(
+                    $"""
+                    SELECT a.ticket_type, count(*) AS expected, count(*) FILTER (WHERE {sql.HasEntered}) AS came,
+                      count(*) FILTER (WHERE {sql.IsNoShow}) AS no_shows
+                    FROM tally_attendee a WHERE {sql.CampaignAndType} AND {sql.IsExpected} GROUP BY a.ticket_type
+                    """,
+                    sql.Parameters,
+                    (TypeRow row) =>
+                        new AttendanceCount(zone.Id, day, row.TicketType, row.Expected, row.Came, row.NoShows),
+                    cancellationToken
+                );
+                counts.AddRange(rows.OrderBy(count => count.Type, StringComparer.Ordinal));
+            }
+        }
+
+        return [.. counts.Take(MaxCounts)];
     }
 
     /// <summary>Returns the attendees who had a ticket for a period but no entries left, and did not come.</summary>
@@ -166,7 +176,6 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
             ["campaign"] = campaign,
             ["zone"] = zone.Id,
             ["type"] = filter.Type ?? "",
-            ["SessionId"] = filter.SessionId ?? Guid.Empty,
             ["since"] = ColumnTypes.ToTicks(since.Value),
             ["from"] = ColumnTypes.ToTicks(period.From),
             ["until"] = ColumnTypes.ToTicks(period.Until),
@@ -176,7 +185,7 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
             $"""
             SELECT {GroupColumns}, count(*) AS count, min(first_entry) AS first_entry FROM (
               SELECT certificate, {GroupColumns}, count(*) AS entries, min(time) AS first_entry FROM tally_entry
-              WHERE {EntryCondition} AND time >= @since AND time < @until {TypeCondition}
+              WHERE campaign = @campaign AND zone = @zone AND time >= @since AND time < @until {TypeCondition}
                 AND valid_until > @from AND valid_from < @until
               GROUP BY {GroupColumns}, certificate HAVING max(time) < @from) AS a
             WHERE entries >= {allowance} GROUP BY {GroupColumns}
@@ -186,14 +195,9 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         );
     }
 
-    private static long CountEntitled(
-        IEnumerable<Group> groups,
-        List<TimeWindow> windows,
-        HashSet<TimeWindow> except
-    ) =>
+    private static long CountEntitled(IEnumerable<Group> groups, List<TimeWindow> windows) =>
         groups
             .Where(group => !group.Revoked && !group.Blocked)
-            .Where(group => !except.Contains(new(group.ValidFrom, group.ValidUntil)))
             .Where(group => windows.Exists(window => window.From < group.ValidUntil && group.ValidFrom < window.Until))
             .Sum(group => group.Count);
 
@@ -247,6 +251,8 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
             },
             cancellationToken
         );
+
+    private sealed record TypeRow(string? TicketType, long Expected, long Came, long NoShows);
 
     private sealed record Group(
         string? TicketType,

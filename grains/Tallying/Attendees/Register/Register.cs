@@ -87,7 +87,11 @@ public sealed class Register
     {
         if (!ticket.IsValid)
         {
-            return false;
+            // A member who has left stays in the register of the sessions before that.
+            return ticket.Expectation.Period.Until > window.From
+                && Rules.HeldSessions.Any(date =>
+                    Period.Contains(date.Day) && ticket.Expectation.Covers(date.Session!)
+                );
         }
 
         return ticket.SessionId is null
@@ -97,14 +101,17 @@ public sealed class Register
 
     private bool IsExpected(RegisterTicket ticket, AttendanceDate date)
     {
-        if (!ticket.IsValid || date.Session is { IsCalledOff: true })
+        var isCovered = date.Session is { } session
+            ? ticket.Expectation.Covers(session)
+            : ticket is { IsValid: true, SessionId: null };
+        if (!isCovered || ticket.SessionId is not null)
         {
-            return false;
+            return isCovered;
         }
 
-        if (ticket.SessionId is not null)
+        if (date.Session is not null && WasUsedUp(ticket, date.Session))
         {
-            return ticket.SessionId == date.Session?.Id;
+            return false;
         }
 
         if (!_entitlements.TryGetValue((date, ticket.Type), out var windows))
@@ -114,6 +121,28 @@ public sealed class Register
         }
 
         return windows.Exists(window => Overlap(window, ticket.Validity));
+    }
+
+    /// <summary>Returns whether a card's entries in the period had run out before a session (ADR 128).</summary>
+    private bool WasUsedUp(RegisterTicket ticket, EventSession session)
+    {
+        var terms = new TicketTerms(ticket.Type, null, null, Revoked: false, Blocked: false, ticket.ExtraEntries);
+        var allowance = EntryRules.GetZoneFor(Zone.MainId, terms) switch
+        {
+            { Policy: EntryPolicy.Once } => 1,
+            { Policy: EntryPolicy.Limited, Max: var max } => max,
+            _ => null,
+        };
+
+        // A mark has the entries to all zones, of which only one is sure to have been to the main zone.
+        return allowance is not null
+            && ticket
+                .Marks.Where(mark =>
+                    mark.Date.Session is { } other
+                        ? other.Start < session.Start
+                        : mark.Date.Day < Rules.GetDay(session.Start)
+                )
+                .Sum(mark => EntryRules.Zones.Length == 1 ? mark.Entries : Math.Min(mark.Entries, 1)) >= allowance;
     }
 
     /// <summary>Returns the parts of a date in which a ticket type may enter any zone.</summary>

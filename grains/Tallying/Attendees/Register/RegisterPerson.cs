@@ -16,6 +16,13 @@ public sealed class RegisterPerson(IReadOnlyList<RegisterTicket> tickets)
     /// <summary>The dates attended, in no particular order.</summary>
     public IEnumerable<AttendanceDate> Dates => Marks.Select(mark => mark.Date).Distinct();
 
+    /// <summary>Returns the dates that count towards the person's total. An entry far from every session does not.</summary>
+    public IEnumerable<AttendanceDate> GetCountedDates(EventDetails details) =>
+        Marks
+            .Where(mark => !details.HasSessions || mark.Date.Session is not null || mark.Entries == 0)
+            .Select(mark => mark.Date)
+            .Distinct();
+
     /// <summary>Returns the ticket that a tick for a date belongs to, preferably one that admits to it.</summary>
     public RegisterTicket ChooseTicket(AttendanceDate date) =>
         tickets.FirstOrDefault(ticket => ticket.SessionId == date.Session?.Id)

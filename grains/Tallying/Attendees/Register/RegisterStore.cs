@@ -18,11 +18,13 @@ public sealed class RegisterStore(Tables tables)
         c.certificate, {TicketSql.HolderId("c")} AS holder_id, {TicketSql.TicketId("c")} AS ticket_id, c.data,
         c.metadata, c.buyer_name, {CertificateRow.RecipientSql} AS recipient, c.session_id, c.ticket_type,
         c.validity_start, c.validity_end, c.revoked, c.blocked, c.erased, c.signed_until, c.change,
+        c.scope, coalesce(c.first_version, c.version) AS first_version, c.extra_entries,
+        CASE WHEN NOT c.deleted THEN c.withdrawn_at END AS withdrawn_at,
         (c.is_self_named OR EXISTS (SELECT 1 FROM tally_certificate named
           WHERE {TicketSql.PrecedesForHolder("named", "c")} AND named.is_self_named)) AS is_self_named
         """;
 
-    /// <summary>Returns the tickets that are neither revoked nor blocked, and may be valid within a window.</summary>
+    /// <summary>Returns the tickets that may be valid within a window, or were until they were withdrawn.</summary>
     /// <remarks>One that changes meanwhile can be repeated.</remarks>
     internal async IAsyncEnumerable<RegisterTicket> ReadValidAsync(
         string campaign,
@@ -59,7 +61,8 @@ public sealed class RegisterStore(Tables tables)
                 $"""
                 SELECT {s_columns} FROM tally_certificate c
                 WHERE c.campaign = @campaign AND {position} AND coalesce(c.validity_start, 0) < @until
-                  AND NOT c.revoked AND NOT c.blocked
+                  AND ((NOT c.revoked AND NOT c.blocked)
+                    OR (c.session_id IS NULL AND c.withdrawn_at > @from AND NOT {TicketSql.IsReplacedForHolder("c")}))
                 ORDER BY c.signed_until, c.change LIMIT {RowsPerRead}
                 """,
                 new
@@ -67,6 +70,7 @@ public sealed class RegisterStore(Tables tables)
                     campaign,
                     signedUntil,
                     change,
+                    from = ColumnTypes.ToTicks(window.From),
                     until = ColumnTypes.ToTicks(window.Until),
                 },
                 cancellationToken
@@ -203,6 +207,14 @@ public sealed class RegisterStore(Tables tables)
 
         public required bool IsSelfNamed { get; init; }
 
+        public required SessionScope Scope { get; init; }
+
+        public required long FirstVersion { get; init; }
+
+        public required DateTimeOffset? WithdrawnAt { get; init; }
+
+        public required int ExtraEntries { get; init; }
+
         public required long SignedUntil { get; init; }
 
         public required long Change { get; init; }
@@ -229,6 +241,16 @@ public sealed class RegisterStore(Tables tables)
                 Reference = TicketKeys.ReadReference(metadata),
                 Type = TicketType,
                 Validity = new OwnValidity(ValidityStart, ValidityEnd).ToWindow(),
+                Expectation = Expectation.Create(
+                    SessionId,
+                    Scope,
+                    TicketType,
+                    new(ValidityStart, ValidityEnd),
+                    DateTimeOffset.FromUnixTimeSeconds(FirstVersion),
+                    isValid: !Revoked && !Blocked,
+                    WithdrawnAt
+                ),
+                ExtraEntries = ExtraEntries,
                 IsErased = Erased,
                 TicketId = HolderId == TicketId ? null : TicketId,
             };

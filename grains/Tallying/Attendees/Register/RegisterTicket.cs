@@ -35,6 +35,12 @@ public sealed class RegisterTicket
 
     public TimeWindow Validity { get; init; } = Entitlements.Always;
 
+    /// <summary>At which sessions the holder is expected.</summary>
+    public Expectation Expectation { get; init; }
+
+    /// <inheritdoc cref="Pass.ExtraEntries"/>
+    public int ExtraEntries { get; init; }
+
     public bool IsErased { get; init; }
 
     /// <summary>The ID of the ticket's first holder, or null if that is this one.</summary>

@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Attendees;
 
 /// <summary>Selects the roll of one zone: who is present, not checked out or missing (ADR 128).</summary>
-/// <param name="Sessions">The sessions whose tickets are due, in addition to the tickets without a session.</param>
+/// <param name="Sessions">The sessions whose attendees are due. It is empty if the event has no sessions.</param>
 public sealed record RollFilter(EntryRules Rules, Zone Zone, DateTimeOffset Now, IReadOnlyList<EventSession> Sessions)
 {
     /// <summary>As a <see cref="Type"/>, selects the tickets without one. It is not a valid ID.</summary>

@@ -40,7 +40,11 @@ internal sealed class RollSql
             Attendees.Parameters["since"] = ColumnTypes.ToTicks(roll.ChosenPeriod?.From ?? lapsed);
             Attendees.Parameters["recently"] = ColumnTypes.ToTicks(lapsed - s_longestLateStay);
             var dueSessions = $"SELECT wanted FROM {tables.JsonRowsSql("@due", "wanted uuid")}";
-            isDue += $" AND (a.session_id IS NULL OR a.session_id IN ({dueSessions}))";
+            var span = SessionSelection.GetSpan(roll.Sessions);
+            var mayEnter = Attendees.CreateWindowCondition(tables, "held", [alwaysOpen], _ => span);
+            var covers = ExpectationSql.CoversAny("a.certificate", $"s.id IN ({dueSessions})");
+            isDue +=
+                $" AND (a.session_id IN ({dueSessions}) OR (a.session_id IS NULL AND {mayEnter} AND {covers})) IS TRUE";
             IsCandidate = CreateCandidateInSeriesCondition(roll);
         }
 

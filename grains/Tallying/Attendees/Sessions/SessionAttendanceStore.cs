@@ -4,7 +4,7 @@ namespace Actors.Tallying.Attendees;
 public sealed class SessionAttendanceStore(Tables tables, EventSessionStore sessions, RegisterReader registers)
 {
     /// <summary>Returns the figures of the current session, or else of the next one, or else null.</summary>
-    /// <remarks>Pages poll this, so it counts only the session's own tickets, as its list does.</remarks>
+    /// <remarks>Pages poll this, so it counts tickets and not people, as the session's list does.</remarks>
     public async Task<SessionAttendance?> FindCurrentOrNextAsync(
         string campaign,
         EntryRules rules,
@@ -19,12 +19,8 @@ public sealed class SessionAttendanceStore(Tables tables, EventSessionStore sess
             return null;
         }
 
-        var filter = new AttendeeFilter(rules, now)
-        {
-            SessionId = session.Id,
-            EntriesFrom = AttendanceRules.GetEarliestEntry(rules, session),
-        };
-        var sql = new AttendeeFilterSql(tables, campaign, filter);
+        var filter = new AttendeeFilter(rules, now) { SessionId = session.Id };
+        var sql = await AttendeeFilterSql.CreateAsync(tables, campaign, filter, cancellationToken);
         var counts = await tables.ListAsync<CountRow>(
             $"""
             SELECT count(*) AS expected, count(*) FILTER (WHERE {sql.HasEntered}) AS came FROM tally_attendee a
@@ -36,7 +32,7 @@ public sealed class SessionAttendanceStore(Tables tables, EventSessionStore sess
         return Create(session, counts[0].Expected, counts[0].Came, now);
     }
 
-    /// <summary>Returns whether any usable ticket has no session. The figures of one session leave those out.</summary>
+    /// <summary>Returns whether any usable ticket has no session.</summary>
     public async Task<bool> HasTicketsForAllDatesAsync(
         string campaign,
         DateTimeOffset now,

@@ -35,20 +35,21 @@ public sealed class TicketUsageStore(Tables tables)
     }
 
     /// <summary>Returns the attendees who match a search and a filter, as the attendee list would.</summary>
-    public ValueTask<ImmutableArray<Guid>> ListMatchingAsync(
+    /// <remarks>A session selects only its own tickets, so that withdrawing them does not end a whole term's.</remarks>
+    public async ValueTask<ImmutableArray<Guid>> ListMatchingAsync(
         string campaign,
         string? search,
         AttendeeFilter filter,
         CancellationToken cancellationToken
     )
     {
-        var sql = new AttendeeFilterSql(tables, campaign, filter);
+        var sql = await AttendeeFilterSql.CreateAsync(tables, campaign, filter, cancellationToken);
         var list = new ListSql("a.certificate", "tally_attendee a", "a.certificate")
         {
-            Where = sql.Where,
+            Where = filter.SessionId is null ? sql.Where : $"{sql.Where} AND a.session_id IS NOT NULL",
             NameSearchSql = "a.search_key",
         };
-        return tables.SearchAsync<Guid>(list, search, sql.Parameters, cancellationToken);
+        return await tables.SearchAsync<Guid>(list, search, sql.Parameters, cancellationToken);
     }
 
     /// <summary>Returns those of the certificates that have been replaced or transferred.</summary>

@@ -3,11 +3,18 @@ namespace Actors.Tallying.Ticketing;
 /// <summary>The one rule for the sessions at which a ticket's holder is expected (ADR 186).</summary>
 /// <remarks>
 /// <see cref="ExpectationSql"/> has the same rule for queries, and <c>web/src/shared/admission/roll.ts</c> for scanners.
-/// All three run <c>tests/admission/expectation-cases.json</c>.
+/// The rolls of both run <c>tests/admission/roll-cases.json</c>, and <c>AttendanceConformance</c> compares all views.
 /// </remarks>
 /// <param name="Type">The ID of the ticket type, or null.</param>
 /// <param name="Period">When the ticket counts. It is empty for one that does not count at any time.</param>
-public readonly record struct Expectation(Guid? SessionId, SessionScope Scope, string? Type, TimeWindow Period)
+/// <param name="IsWithdrawn">Whether a revocation or block ends the period, which also excuses a running session.</param>
+public readonly record struct Expectation(
+    Guid? SessionId,
+    SessionScope Scope,
+    string? Type,
+    TimeWindow Period,
+    bool IsWithdrawn = false
+)
 {
     private static readonly TimeWindow s_never = new(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch);
 
@@ -41,12 +48,8 @@ public readonly record struct Expectation(Guid? SessionId, SessionScope Scope, s
         // A member who leaves was still expected at the sessions before that.
         var end = isValid ? Entitlements.Always.Until : withdrawnAt ?? s_never.Until;
         var period = new TimeWindow(validity.Start ?? issuedAt, validity.End < end ? validity.End.Value : end);
-        return new(
-            SessionId: null,
-            scope,
-            type,
-            scope is SessionScope.Any || period.From >= period.Until ? s_never : period
-        );
+        var counts = scope is not SessionScope.Any && period.From < period.Until;
+        return new(SessionId: null, scope, type, counts ? period : s_never, IsWithdrawn: period.Until == withdrawnAt);
     }
 
     /// <summary>Returns whether the entry rules admit a ticket type to any zone at some time of a session.</summary>
@@ -66,5 +69,5 @@ public readonly record struct Expectation(Guid? SessionId, SessionScope Scope, s
         !session.IsCalledOff
         && (SessionId is null || SessionId == session.Id)
         && Period.From < session.End
-        && session.Start < Period.Until;
+        && (IsWithdrawn ? session.End <= Period.Until : session.Start < Period.Until);
 }

@@ -26,7 +26,17 @@ public static class ExpectationSql
     public static string Covers(string row, string start, string end) =>
         $"""
             ({row}.session_id IS NULL AND {row}.scope <> {(int)SessionScope.Any} AND {From(row)} < {end}
-              AND {start} < {Until(row)} AND {From(row)} < {Until(row)})
+              AND {start} < {Until(row)} AND {From(row)} < {Until(row)}
+              AND NOT coalesce({row}.withdrawn_at = {Until(row)} AND {row}.withdrawn_at < {end}, FALSE))
+            """;
+
+    /// <summary>Returns the condition that a certificate covers one of the sessions <c>s</c> that a condition selects.</summary>
+    /// <param name="certificate">An expression for the certificate's UUID.</param>
+    public static string CoversAny(string certificate, string sessionCondition) =>
+        $"""
+            EXISTS (SELECT 1 FROM tally_certificate due WHERE due.certificate = {certificate}
+              AND due.scope <> {(int)SessionScope.Any} AND EXISTS (SELECT 1 FROM tally_session s
+                WHERE {sessionCondition} AND NOT s.is_called_off AND {Covers("due", "s.starts_at", "s.ends_at")}))
             """;
 
     /// <summary>Returns <see cref="Expectation.IsExpectedAt"/>, and adds its parameters, which begin with a name.</summary>

@@ -5,7 +5,7 @@ public abstract partial class AttendanceConformance<THarness>
     [Theory]
     [InlineData(-1, null)]
     [InlineData(0, 1L)]
-    public async Task SessionFigures_AroundItsEnd_CoverPassesOnlyInTheReport(int minutesAfterEnd, long? noShows)
+    public async Task SessionFigures_AroundItsEnd_IncludeThePassInEveryView(int minutesAfterEnd, long? noShows)
     {
         Scans.Rules = Scans.Rules with { Event = Scans.Rules.Event with { HasSessions = true } };
         var session = await AddSessionAsync(Scans.Time);
@@ -26,15 +26,15 @@ public abstract partial class AttendanceConformance<THarness>
         var shown = await figures.FindCurrentOrNextAsync("expo", Scans.Rules, now, Cancellation);
         using var export = await Store.TakeSnapshotAsync("expo", filter, Cancellation);
 
-        Assert.Equal([session.Id, session.Id], list.Items.Select(line => line.SessionId));
-        Assert.Equal((2, 1, noShows ?? 0), (totals.People, totals.Came, totals.NoShows));
-        Assert.Equal(1, Assert.Single(totals.FirstEntries).Count);
-        Assert.Equal((2, 1, noShows ?? 0), (day.Expected, day.Came, day.NoShows));
+        Assert.Equal([null, session.Id, session.Id], list.Items.Select(line => line.SessionId).Order());
+        Assert.Equal((3, 2, noShows ?? 0), (totals.People, totals.Came, totals.NoShows));
+        Assert.Equal(2, Assert.Single(totals.FirstEntries).Count);
+        Assert.Equal((3, 2, noShows ?? 0), (day.Expected, day.Came, day.NoShows));
         Assert.Equal([new(session, 3, 2, noShows), new(next, 2, 0, NoShows: null)], page.Items);
-        Assert.Equal(noShows is null ? new(session, 2, 1, null) : new SessionAttendance(next, 1, 0, null), shown);
+        Assert.Equal(noShows is null ? new(session, 3, 2, null) : new SessionAttendance(next, 2, 0, null), shown);
         Assert.True(await figures.HasTicketsForAllDatesAsync("expo", now, Cancellation));
         Assert.False(await figures.HasTicketsForAllDatesAsync("other", now, Cancellation));
-        Assert.Equal([session, session], export.Read(Cancellation).Select(line => line.Session));
+        Assert.Equal([session, session], export.Read(Cancellation).Select(line => line.Session).OfType<EventSession>());
     }
 
     [Fact]

@@ -225,6 +225,7 @@ function createEntry(
     blocked,
     extraEntries: ticket.extraEntries ?? 0,
     sessionId,
+    anySession: ticket.anySession,
     validityStart,
     validityEnd,
   };

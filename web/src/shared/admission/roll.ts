@@ -100,7 +100,14 @@ function createExpectation(
 ): (ticket: Ticket, stay?: Stay) => boolean {
   const { types, dayEnds } = getZone(rules, zone);
   const dayEnd = getDayEndAfter(now, rules.timeZone, dayEnds);
-  const sessionIds = new Set(listDueSessions(rules, now).map(({ id }) => id));
+  const due = listDueSessions(rules, now);
+  const sessionIds = new Set(due.map(({ id }) => id));
+  /** The rule of `Expectation` in C#. A scanner knows a ticket only after its issue, so that plays no part. */
+  const isDue = (ticket: Ticket) =>
+    ticket.sessionId
+      ? sessionIds.has(ticket.sessionId)
+      : !rules.sessions ||
+        (!ticket.anySession && due.some(({ start, end }) => isValidBetween(rules, ticket, start, end)));
   const wasUsedUpBeforeToday = (ticket: Ticket, { entries, enteredAt }: Stay) => {
     const { policy, max } = getZoneFor(rules, zone, ticket);
     const allowance = policy === 'once' ? 1 : policy === 'limited' ? max : null;
@@ -113,14 +120,18 @@ function createExpectation(
   return (ticket, stay) => {
     if (ticket.revoked || ticket.blocked) return false;
     if (stay && !ticket.sessionId && wasUsedUpBeforeToday(ticket, stay)) return false;
-    if (ticket.sessionId && !sessionIds.has(ticket.sessionId)) return false;
     if (types && !types.includes(ticket.type ?? '')) return false;
-    const from = Math.max(now, ticket.validityStart ?? now);
-    const until = Math.min(dayEnd, ticket.validityEnd ?? dayEnd);
-    if (from >= until) return false;
-    const windows = findTicketType(rules, ticket)?.windows;
-    return !windows || windows.some(([opens, closes]) => opens < until && from < closes);
+    return isDue(ticket) && isValidBetween(rules, ticket, now, dayEnd);
   };
+}
+
+/** Returns whether a ticket and its type are valid at some moment of a period. */
+function isValidBetween(rules: Rules, ticket: Ticket, start: number, end: number): boolean {
+  const from = Math.max(start, ticket.validityStart ?? start);
+  const until = Math.min(end, ticket.validityEnd ?? end);
+  if (from >= until) return false;
+  const windows = findTicketType(rules, ticket)?.windows;
+  return !windows || windows.some(([opens, closes]) => opens < until && from < closes);
 }
 
 /** Matches a name with a comma, or one that begins in hiragana, Han characters or hangul. */

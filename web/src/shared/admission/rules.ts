@@ -83,6 +83,8 @@ export interface Ticket {
   /** The entries that top-ups have added to a limited allowance in the main zone, less deductions. */
   readonly extraEntries?: number;
   readonly sessionId?: string | undefined;
+  /** Whether a ticket without a session is for any session, so that its holder is never missing. */
+  readonly anySession?: boolean | undefined;
   readonly validityStart: number | null;
   readonly validityEnd: number | null;
 }

@@ -51,6 +51,10 @@ internal sealed class RollCaseWriter(IStorageHarness storage, string campaign)
         {
             Type = (string?)json["type"],
             SessionId = session?.Id,
+            Scope = Enum.Parse<SessionScope>(
+                (string?)json["scope"] ?? nameof(SessionScope.NotChosen),
+                ignoreCase: true
+            ),
         };
         await SaveAsync(ticket);
         foreach (var scan in GetItems(json["events"]))

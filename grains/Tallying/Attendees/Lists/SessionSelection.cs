@@ -1,0 +1,94 @@
+namespace Actors.Tallying.Attendees;
+
+/// <summary>The sessions that a filter's day or session stands for, and the entries that count for them.</summary>
+/// <param name="HasTicketsWithoutSession">If false, a session's list can be read from the index of its tickets.</param>
+internal sealed record SessionSelection(IReadOnlyList<EventSession> Sessions, bool HasTicketsWithoutSession)
+{
+    /// <summary>A longer session belongs to each of its days. A shorter one belongs to the day of its start.</summary>
+    private static readonly TimeSpan s_longestNight = TimeSpan.FromDays(1);
+
+    /// <summary>When a day's entries begin, if a session of the day before makes that differ from the day's start.</summary>
+    public DateTimeOffset? DayFrom { get; init; }
+
+    /// <summary>When a day's entries end, if one of its sessions goes on into the next day.</summary>
+    public DateTimeOffset? DayUntil { get; init; }
+
+    /// <summary>When the entries of tickets without a session count for the filter's session, or null.</summary>
+    public TimeWindow? SessionEntries { get; init; }
+
+    /// <summary>From the first start to the last end. It is empty without sessions.</summary>
+    public TimeWindow Span => GetSpan(Sessions);
+
+    public static TimeWindow GetSpan(IReadOnlyList<EventSession> sessions) =>
+        sessions.Count == 0
+            ? new(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch)
+            : new(sessions.Min(session => session.Start), sessions.Max(session => session.End));
+
+    /// <summary>Returns null if the filter has neither a day nor a session, or the event has no sessions.</summary>
+    public static async Task<SessionSelection?> ReadAsync(
+        Tables tables,
+        string campaign,
+        AttendeeFilter filter,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!filter.Rules.Event.HasSessions || filter is { Day: null, SessionId: null })
+        {
+            return null;
+        }
+
+        var store = new EventSessionStore(tables);
+        var chosen = await store.FindAsync(campaign, filter.SessionId, cancellationToken);
+        List<EventSession> only = chosen is null ? [] : [chosen];
+        var hasOthers =
+            filter.SessionId is null
+            || await tables.FindAsync<bool>(
+                $"SELECT EXISTS ({AttendeeFilterSql.SelectTicketsWithoutSession})",
+                new { campaign },
+                cancellationToken
+            );
+        if (filter.Day is null && (chosen is null || !hasOthers))
+        {
+            return new(only, HasTicketsWithoutSession: false);
+        }
+
+        // A neighbour decides where a session's entries end, and a night reaches into the next day.
+        var period = filter.Day is null ? GetSpan(only) : filter.GetPeriod(filter.Rules.Zones[0]);
+        var reach = (2 * AttendanceRules.MaxEntryDistance) + (filter.Day is null ? TimeSpan.Zero : s_longestNight);
+        var around = new TimeWindow(period.From - reach, period.Until + reach);
+        var nearby = await store.ListAsync(campaign, around, EventSession.MaxPerCampaign, cancellationToken);
+        var rules = new AttendanceRules(filter.Rules, nearby);
+        var selection = filter.Day is null ? new(only, hasOthers) : SelectDay(rules, period, filter);
+        return filter.SessionId is null
+            ? selection
+            : selection with
+            {
+                Sessions = [.. selection.Sessions.Intersect(only)],
+                HasTicketsWithoutSession = hasOthers && chosen is not null,
+                SessionEntries = chosen is null ? null : rules.GetEntryWindow(chosen),
+            };
+    }
+
+    /// <summary>Last night's session counts for today only for as long as it runs.</summary>
+    private static SessionSelection SelectDay(AttendanceRules rules, TimeWindow day, AttendeeFilter filter)
+    {
+        var overlapping = rules
+            .HeldSessions.Select(date => date.Session!)
+            .Where(session => session.Start < day.Until && day.From < session.End)
+            .ToList();
+        var earlier = overlapping.FindAll(session => session.Start < day.From);
+        var continued = earlier.FindAll(session =>
+            IsLong(session) || (filter.IsToday && filter.Now < session.GetValidity().Until)
+        );
+        var sessions = overlapping.Except(earlier).Concat(continued).ToList();
+        var nights = sessions.Where(session => session.End > day.Until && !IsLong(session));
+        return new(sessions, HasTicketsWithoutSession: true)
+        {
+            DayFrom = continued.Min(session => (DateTimeOffset?)rules.GetEntryWindow(session).From)
+                ?? earlier.Max(session => (DateTimeOffset?)rules.GetEntryWindow(session).Until),
+            DayUntil = nights.Max(session => (DateTimeOffset?)rules.GetEntryWindow(session).Until),
+        };
+    }
+
+    private static bool IsLong(EventSession session) => session.End - session.Start > s_longestNight;
+}
