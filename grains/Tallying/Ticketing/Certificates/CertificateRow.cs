@@ -72,6 +72,9 @@ public record CertificateRow : ReaderCertificateRow
 
     public required long? FirstVersion { get; init; }
 
+    /// <summary>Derived from <see cref="PastTerms"/> for queries.</summary>
+    public required DateTimeOffset? WithdrawnAt { get; init; }
+
     public required string? PastTerms { get; init; }
 
     public required string? BookingReference { get; init; }
