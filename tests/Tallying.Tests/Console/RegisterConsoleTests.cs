@@ -182,7 +182,7 @@ public sealed class RegisterConsoleTests(ConsoleHost host)
                 repeat = $"FREQ=WEEKLY;COUNT={weeks}",
             }
         );
-        await AddTicketAsync(slug, new { data = new { name = "Bob Kahn" } });
+        await AddTicketAsync(slug, new { data = new { name = "Bob Kahn" }, validityStart = "2025-01-01T00:00:00Z" });
         var tickets = new List<string>();
         foreach (var session in sessions["items"]!.AsArray())
         {

@@ -32,9 +32,11 @@ public sealed class AttendanceRulesTests
     [InlineData("clock change", "28 08:14", "27 clock change")]
     [InlineData("called off", "15 17:30", "15 called off")]
     [InlineData(null, "08 17:00", "8 week 2")]
-    [InlineData(null, "08 16:59", "8")]
+    [InlineData(null, "08 15:00", "8 week 2")]
+    [InlineData(null, "08 14:59", "8")]
     [InlineData(null, "08 20:14", "8 week 2")]
-    [InlineData(null, "08 20:15", "8")]
+    [InlineData(null, "08 23:00", "8 week 2")]
+    [InlineData(null, "08 23:01", "8")]
     [InlineData(null, "10 10:15", "10 slot 1")] // Both starts are equally near.
     [InlineData(null, "10 10:16", "10 slot 2")]
     [InlineData(null, "15 18:00", "15")]

@@ -16,12 +16,22 @@ public sealed class RegisterPerson(IReadOnlyList<RegisterTicket> tickets)
     /// <summary>The dates attended, in no particular order.</summary>
     public IEnumerable<AttendanceDate> Dates => Marks.Select(mark => mark.Date).Distinct();
 
-    /// <summary>Returns the dates that count towards the person's total. An entry far from every session does not.</summary>
-    public IEnumerable<AttendanceDate> GetCountedDates(EventDetails details) =>
-        Marks
-            .Where(mark => !details.HasSessions || mark.Date.Session is not null || mark.Entries == 0)
-            .Select(mark => mark.Date)
-            .Distinct();
+    /// <summary>Returns the dates that count towards the person's total.</summary>
+    /// <remarks>
+    /// An entry far from every session counts only with a ticket for one, which may have been moved since.
+    /// </remarks>
+    public IEnumerable<AttendanceDate> GetCountedDates(EventDetails details)
+    {
+        var counted =
+            from ticket in tickets
+            from mark in ticket.Marks
+            let isStray = details.HasSessions
+                && ticket.SessionId is null
+                && mark is { Date.Session: null, Entries: > 0 }
+            where !isStray
+            select mark.Date;
+        return counted.Distinct();
+    }
 
     /// <summary>Returns the ticket that a tick for a date belongs to, preferably one that admits to it.</summary>
     public RegisterTicket ChooseTicket(AttendanceDate date) =>

@@ -24,13 +24,13 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
         Assert.False(page.ShowsText("Renew"));
 
         await using var live = await host.OpenPageAsync("/console/campaigns/staff-by-hand");
-        await live.WaitUntilAsync(() => live.ShowsText("of 1 expected"));
+        await live.WaitUntilAsync(() => live.ShowsText("of 2 expected"));
         var (label, href) = Assert.Single(live.GetLinks("#current-session a"));
         Assert.Equal($"Next session: {First}", label);
         await using var list = await host.OpenPageAsync(href);
         list.ShouldHaveRow("Bob");
         Assert.DoesNotContain("Session", list.GetTexts("th"));
-        list.ShouldHaveNoRow("Ada Lovelace");
+        list.ShouldHaveRow("Ada Lovelace");
     }
 
     [Fact]
@@ -75,8 +75,7 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
 
         await using var live = await host.OpenPageAsync("/console/campaigns/staff-booking");
         await live.WaitUntilAsync(() => live.ShowsText("1 session has more tickets than places."));
-        live.ShouldShow($"Next session: {First} · 0 tickets");
-        Assert.Empty(live.GetTexts("#current-session"));
+        Assert.Equal([$"Next session: {First}"], live.GetTexts("#current-session"));
         await using var reports = await host.OpenPageAsync("/console/campaigns/staff-booking/reports");
         await reports.FillAsync("Day", "2132-01-02");
         await reports.WaitUntilAsync(() => reports.ShowsText(LateInList));

@@ -84,14 +84,13 @@ public abstract partial class AttendanceConformance<THarness>
         var register = await Storage
             .GetService<RegisterReader>()
             .ReadAsync("expo", Scans.Rules, Register.AllDays, Cancellation);
-        var report = await Store.GetBreakdownAsync("expo", all, Cancellation);
         var figures = new List<(long, long)>();
         foreach (var session in sessions)
         {
             var date = register.Rules.FindSession(session.Id)!;
             var ofSession = await Store.GetAttendanceAsync("expo", all with { SessionId = session.Id }, Cancellation);
             var ofDay = await Store.GetAttendanceAsync("expo", all with { Day = date.Day }, Cancellation);
-            var reported = report.Where(count => count.Day == date.Day).ToList();
+            var reported = await Store.GetBreakdownAsync("expo", all with { Day = date.Day }, Cancellation);
             (long, long) registered = (register.CountExpected(date), register.CountArrived(date));
             Assert.Equal(registered, (ofSession.People, ofSession.Came));
             Assert.Equal(registered, (ofDay.People, ofDay.Came));
