@@ -127,6 +127,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<RegisterReader>()
             .AddSingleton<AttestationReader>()
             .AddSingleton<SessionAttendanceStore>()
+            .AddSingleton<SessionPlaceStore>()
             .AddSingleton<RollStore>()
             .AddSingleton<ConflictStore>()
             .AddSingleton<AttendanceBacklog>()

@@ -39,7 +39,8 @@ internal sealed class FairReader(FairWorld world)
             session.Number("tickets"),
             session.Number("held"),
             session.Number("waiting"),
-            session.Flag("calledOff")
+            session.Flag("calledOff"),
+            session.Number("taken") - session.Number("tickets")
         ));
 
     private async Task<SessionView> ReadEventAsync(JsonNode overview)

@@ -129,6 +129,19 @@ public sealed class FairSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task CheckIn_WithATicketWithoutASession_FillsAPlaceUntilItIsUndone() =>
+        ReplayAsync(
+            """
+            Fair(BackToBack, DoorsOpen, OneBooked, DefaultRules)
+            AddAttendee(Bob, First, ForAllDates: true)
+            CheckIn(Bob)
+            Book(Cleo, First, Alone)
+            Replace(Bob)
+            UndoScan(Bob)
+            """
+        );
+
+    [Fact]
     public Task UntickDate_AfterTheBackup_SurvivesTheRestore() =>
         ReplayAsync(
             """

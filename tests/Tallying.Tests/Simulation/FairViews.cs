@@ -35,6 +35,7 @@ internal sealed record TicketView(string Id, int Chain, Person? Owner, JsonNode 
 
 /// <summary>A session or, with an empty ID, an event without sessions.</summary>
 /// <param name="Held">The places that are held or offered.</param>
+/// <param name="WithoutSession">The places that are taken, but not by its own live tickets.</param>
 internal sealed record SessionView(
     string Id,
     TimeWindow Times,
@@ -43,10 +44,11 @@ internal sealed record SessionView(
     int Tickets,
     int Held,
     int Waiting,
-    bool IsCalledOff
+    bool IsCalledOff,
+    int WithoutSession = 0
 )
 {
-    public int Taken => Tickets + Held;
+    public int Taken => Tickets + Held + WithoutSession;
 }
 
 /// <summary>A sign-up, as staff see it.</summary>

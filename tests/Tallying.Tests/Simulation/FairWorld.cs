@@ -140,6 +140,7 @@ internal sealed class FairWorld : World
         var facts = new Dictionary<string, string>();
         await _tickets.CheckAsync(step, facts);
         Places.Check(step, facts);
+        await SessionlessPlaceInvariants.CheckAsync(this);
         await Doors.CheckAsync(facts);
         await Attendance.CheckAsync(step, facts);
         await Inboxes.CheckAsync();

@@ -114,7 +114,9 @@ internal sealed class PlaceInvariants(FairWorld world)
     private void CheckOverbooking(SessionView session, Step? step)
     {
         var before = world.Before.FindSession(session.Id);
-        var isWorse = session.Taken > session.Places && session.Taken > before?.Taken;
+
+        // A ticket without a session may enter although the session is full.
+        var isWorse = session.Taken > session.Places && session.Tickets + session.Held > before?.Tickets + before?.Held;
         world.CheckSeparately(() =>
             Invariant.Holds(
                 "check-in: only warned staff overbook",

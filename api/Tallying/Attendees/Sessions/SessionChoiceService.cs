@@ -5,7 +5,6 @@ internal sealed class SessionChoiceService(
     IGrainFactory grains,
     EventSessionStore sessions,
     SessionAttendanceStore attendance,
-    TicketCountStore ticketCounts,
     EntryRulesLookup rules,
     CampaignActions actions,
     TimeProvider time
@@ -53,11 +52,10 @@ internal sealed class SessionChoiceService(
             return new(details, listed, isPartial, Chosen: null, TakenPlaces: 0);
         }
 
-        var tickets = await ticketCounts.CountBySessionAsync([chosen], cancellationToken);
         var places = await grains.GetSignUpGrain(slug).GetSessionPlacesAsync([chosen.Id]);
-        var promised = places.GetValueOrDefault(chosen.Id)?.Total.CountPromised() ?? 0;
+        var taken = places.GetValueOrDefault(chosen.Id)?.Total.CountTaken() ?? 0;
         var withChosen = listed.Contains(chosen) ? listed : listed.Insert(0, chosen);
-        return new(details, withChosen, isPartial, chosen, tickets.GetValueOrDefault(chosen.Id) + promised);
+        return new(details, withChosen, isPartial, chosen, taken);
     }
 
     /// <summary>Returns the first day from today on that has a session, or null if a list can show all days.</summary>
@@ -98,7 +96,7 @@ internal sealed class SessionChoiceService(
 }
 
 /// <param name="IsPartial">Whether the event has too many sessions to list them all.</param>
-/// <param name="TakenPlaces">The chosen session's tickets that are not revoked, and its held or offered places.</param>
+/// <param name="TakenPlaces">The chosen session's places that are taken, held or offered.</param>
 internal sealed record SessionChoices(
     EventDetails Details,
     ImmutableArray<EventSession> Sessions,

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying.Reports;
 
 /// <summary>Reports coming sessions that have more tickets than places, and a series that is running out.</summary>
-internal sealed class SessionReadiness(EventSessionStore store, TicketCountStore ticketCounts) : IReadinessSource
+internal sealed class SessionReadiness(EventSessionStore store, IGrainFactory grains) : IReadinessSource
 {
     private const string SessionsPage = "sessions";
     private const int MaxChecked = 500;
@@ -63,7 +63,17 @@ internal sealed class SessionReadiness(EventSessionStore store, TicketCountStore
             MaxChecked,
             cancellationToken
         );
-        var tickets = await ticketCounts.CountBySessionAsync(next, cancellationToken);
+        ImmutableArray<Guid> limited =
+        [
+            .. next.Where(session => session.Places is not null).Select(session => session.Id),
+        ];
+        if (limited.IsEmpty)
+        {
+            return null;
+        }
+
+        var places = await grains.GetSignUpGrain(context.Campaign.Slug).GetSessionPlacesAsync(limited);
+        var tickets = places.ToDictionary(pair => pair.Key, pair => pair.Value.Total.Tickets);
         var overbooked = next.Where(session => tickets.GetValueOrDefault(session.Id) > session.Places).ToList();
         if (overbooked is not [var first, ..])
         {

@@ -4,12 +4,15 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="End">The exclusive end.</param>
 /// <param name="Places">The number of places, or null for no limit.</param>
 /// <param name="Free">The places that are neither taken, held nor offered, or null for no limit.</param>
-/// <param name="Tickets">The tickets that are not revoked. Staff can issue more than there are places.</param>
+/// <param name="Tickets">Its own tickets that are not revoked. Staff can issue more than there are places.</param>
 /// <param name="Held">The places that are kept for unconfirmed sign-ups and for offers.</param>
 /// <param name="Waiting">The places that the waiting list asks for.</param>
 /// <param name="SeriesId">The series that it belongs to, or null.</param>
 /// <param name="OriginalStart">The start that its series gave it, or null.</param>
 /// <param name="Edited">Whether its times or places were changed after it was added.</param>
+/// <param name="Taken">
+/// The places that tickets take: its own, those for every session, and others without a session that have entered.
+/// </param>
 public sealed record EventSessionView(
     Guid Id,
     DateTimeOffset Start,
@@ -22,7 +25,8 @@ public sealed record EventSessionView(
     int Waiting,
     Guid? SeriesId = null,
     DateTimeOffset? OriginalStart = null,
-    bool Edited = false
+    bool Edited = false,
+    int Taken = 0
 )
 {
     /// <param name="places">Null if the campaign has been anonymised.</param>
@@ -41,7 +45,8 @@ public sealed record EventSessionView(
             Waiting: places?.Total.Waiting ?? 0,
             session.SeriesId,
             session.OriginalStart,
-            session.IsEdited
+            session.IsEdited,
+            Taken: places?.Total.Tickets ?? tickets
         );
     }
 }

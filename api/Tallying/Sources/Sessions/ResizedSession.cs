@@ -8,7 +8,7 @@ internal sealed record ResizedSession(EventSession Session, int Excess, int NewO
     public static ResizedSession From(EventSession session, PlaceCount before, PlaceCount after) =>
         new(
             session,
-            Excess: Math.Max(0, (after.Tickets + after.CountPromised() - after.Limit) ?? 0),
+            Excess: Math.Max(0, (after.CountTaken() - after.Limit) ?? 0),
             NewOffers: Math.Max(0, after.Offered - before.Offered)
         );
 }

@@ -139,7 +139,7 @@ internal sealed class SignUpChangeTexts(
 
     private string DescribeLimit(PlaceCount places)
     {
-        if (places.Tickets + places.Held + places.Offered - places.Limit is > 0 and { } excess)
+        if (places.CountTaken() - places.Limit is > 0 and { } excess)
         {
             return language.N(
                 "The limit is already exceeded by {count} place. No ticket is cancelled.",

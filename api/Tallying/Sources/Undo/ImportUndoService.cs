@@ -224,7 +224,7 @@ internal sealed class ImportUndoService(
         [
             .. from session in found.Values
             let count = places[session.Id].Total
-            let excess = count.Tickets + count.CountPromised() + gains[session.Id] - count.Limit
+            let excess = count.CountTaken() + gains[session.Id] - count.Limit
             where excess > 0
             orderby session.Start
             select new OverbookedSession(session.Id, SessionTexts.FormatCell(session, timeZone), excess.Value),

@@ -22,8 +22,8 @@ public sealed record EventTickets(
     /// <summary>The certificates with passages. They matter only if tickets are spare or change sessions.</summary>
     public IReadOnlySet<Guid> Used { get; init; } = ImmutableHashSet<Guid>.Empty;
 
-    /// <summary>The places that are held or offered, in the sessions that the file adds tickets to.</summary>
-    public IReadOnlyDictionary<Guid, int> Promised { get; init; } = ImmutableDictionary<Guid, int>.Empty;
+    /// <summary>The places that sign-ups and tickets without a session take, in the sessions that the file adds to.</summary>
+    public IReadOnlyDictionary<Guid, int> OtherPlaces { get; init; } = ImmutableDictionary<Guid, int>.Empty;
 
     public IReadOnlyDictionary<Guid, EventSession> Sessions { get; init; } =
         ImmutableDictionary<Guid, EventSession>.Empty;

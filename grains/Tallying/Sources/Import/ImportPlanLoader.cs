@@ -82,16 +82,16 @@ public sealed class ImportPlanLoader(
             used.UnionWith(found.Keys.Where(id => found[id].Passages > 0));
         }
 
-        var promised = await CountPromisedAsync(slug, plan, known);
+        var others = await CountOtherPlacesAsync(slug, plan, known);
         var bookings = plan.Rows.Select(row => row.Ticket?.Booking?.Id).OfType<Guid>();
         var needsAnswers = known.MayBeShown && !table.MetadataColumns.IsEmpty;
         var answers = needsAnswers ? await signUps.ListAnswersAsync(slug, bookings, cancellationToken) : [];
-        return used.Count + promised.Count + answers.Count == 0
+        return used.Count + others.Count + answers.Count == 0
             ? plan
-            : ImportPlanner.Plan(plan.File, known with { Used = used, Promised = promised, SignUpAnswers = answers });
+            : ImportPlanner.Plan(plan.File, known with { Used = used, OtherPlaces = others, SignUpAnswers = answers });
     }
 
-    private async Task<Dictionary<Guid, int>> CountPromisedAsync(string slug, ImportPlan plan, EventTickets known)
+    private async Task<Dictionary<Guid, int>> CountOtherPlacesAsync(string slug, ImportPlan plan, EventTickets known)
     {
         var limited = plan
             .Rows.Where(row => row.JoinsSession)
@@ -109,7 +109,8 @@ public sealed class ImportPlanLoader(
 
         var places = await grains.GetSignUpGrain(slug).GetSessionPlacesAsync(limited);
         return places
-            .Where(pair => pair.Value.Total.CountPromised() > 0)
-            .ToDictionary(pair => pair.Key, pair => pair.Value.Total.CountPromised());
+            .Select(pair => (pair.Key, Count: pair.Value.Total.CountPromised() + pair.Value.TicketsWithoutSession))
+            .Where(pair => pair.Count > 0)
+            .ToDictionary();
     }
 }

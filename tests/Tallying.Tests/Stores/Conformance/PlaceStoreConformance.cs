@@ -253,6 +253,32 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         Assert.Equal(1, await records.DeleteObsoleteAsync(session.End.AddDays(1), Cancellation));
     }
 
+    [Fact]
+    public async Task Read_TicketForEverySessionThatIsBeingReplaced_KeepsItsPlace()
+    {
+        var session = new EventSession(
+            Guid.NewGuid(),
+            Storage.Clock.GetUtcNow(),
+            Storage.Clock.GetUtcNow().AddHours(1)
+        );
+        await Storage.GetService<EventSessionStore>().AddAsync(Campaign, [session], Cancellation);
+        await SaveTicketAsync(scope: SessionScope.Every);
+        await SaveTicketAsync(scope: SessionScope.Any);
+        await SaveTicketAsync(isRevoked: true, scope: SessionScope.Every);
+        var replaced = await SaveTicketAsync(isRevoked: true, scope: SessionScope.Every);
+        await Storage.GetService<TicketStore>().MarkReplacementStartedAsync(replaced, Cancellation);
+
+        var stored = await ReadAsync(scope: PlaceScope.ForSession(session.Id));
+
+        Assert.Equal(2, stored.TicketsWithoutSession.Get(type: null, session.Id));
+        Assert.Equal(
+            2,
+            await Storage
+                .GetService<SessionPlaceStore>()
+                .CountAwaitedAsync(Campaign, EntryRules.CreateDefault("UTC"), session, [Guid.NewGuid()], Cancellation)
+        );
+    }
+
     private static PlaceLedger CreateLedger(PlaceSnapshot stored) => new(stored, EntryRules.CreateDefault("UTC"), Now);
 
     private async Task<SignUp> FindAsync(Guid id) => (await SignUps.FindAsync(Campaign, id, Cancellation))!;
@@ -267,7 +293,7 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
     }
 
     private Task<PlaceSnapshot> ReadAsync(PlaceSnapshot? known = null, PlaceScope? scope = null) =>
-        Store.ReadAsync(Campaign, scope ?? PlaceScope.None, known, Cancellation);
+        Store.ReadAsync(Campaign, EntryRules.CreateDefault("UTC"), scope ?? PlaceScope.None, known, Cancellation);
 
     private async Task ApplyAsync(Action<PlaceLedger> command, PlaceScope? scope = null) =>
         Assert.True(await TryWriteAsync(await ReadAsync(scope: scope), command));
@@ -283,14 +309,15 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         Booking? booking = null,
         bool isRevoked = false,
         string name = "",
-        Guid? session = null
+        Guid? session = null,
+        SessionScope scope = SessionScope.NotChosen
     )
     {
         var data = TextPairExtensions.SetField([], HolderKeys.Name, name);
         var ticket = new CertificateInfo(Guid.NewGuid(), Campaign, data, [], null, null, 1, isRevoked, "AC1:");
         await Storage
             .GetService<CertificateStore>()
-            .SaveAsync(ticket with { Booking = booking, SessionId = session, Revision = 1 }, "ABCD1234");
+            .SaveAsync(ticket with { Booking = booking, SessionId = session, Scope = scope, Revision = 1 }, "ABCD1234");
         return ticket.Id;
     }
 }

@@ -86,6 +86,17 @@ internal static class SessionImportRules
             .OfType<Guid>()
             .CountBy(id => id)
             .ToDictionary();
+        var freeing = known
+            .Tickets.Where(ticket => ticket.Scope is SessionScope.Every)
+            .IntersectBy(leaving.Select(row => row.CertificateId), ticket => ticket.Id)
+            .Select(Expectation.Of)
+            .ToList();
+        var otherPlaces = known.OtherPlaces.ToDictionary(
+            pair => pair.Key,
+            pair =>
+                pair.Value
+                - freeing.Count(ticket => ticket.HoldsPlaceAt(known.Sessions[pair.Key], known.Rules.GetCurrent()))
+        );
         var hasColumn = draft.Table.Columns.GetValueOrDefault(AttendeeFields.Session) > 0;
         return rows.Select(row =>
             row switch
@@ -105,7 +116,7 @@ internal static class SessionImportRules
                 return s_over;
             }
 
-            var taken = ticketsAfterwards[session.Id] + known.Promised.GetValueOrDefault(session.Id);
+            var taken = ticketsAfterwards[session.Id] + otherPlaces.GetValueOrDefault(session.Id);
             return taken > session.Places
                 ? new(
                     "session_overbooked",

@@ -280,9 +280,13 @@ internal sealed class PlaceLedger
     /// <summary>Counts the places that are taken for good, including those whose tickets are being issued.</summary>
     public int CountTickets(string? type, Guid? session) =>
         _stored.Tickets.Places.Get(type, session)
+        + _stored.TicketsWithoutSession.Get(type, session)
         - _stored.TicketsBeingIssued.Get(type, session)
         + Book.CountPlaces(SignUpState.Issuing, type, session)
         + _completed.Get(type, session);
+
+    /// <inheritdoc cref="SignUpPlaces.TicketsWithoutSession"/>
+    public int CountTicketsWithoutSession(Guid? session) => _stored.TicketsWithoutSession.Get(type: null, session);
 
     public bool CanWait(SessionLedger session) =>
         Settings.HasWaitingList && session.HasOffers && Book.Count(SignUpState.Waiting) < SignUpLimits.MaxWaiting;

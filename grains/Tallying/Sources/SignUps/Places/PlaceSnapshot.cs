@@ -23,6 +23,9 @@ internal sealed record PlaceSnapshot(Guid? Version, SignUpSetup Setup, bool IsAc
 
     public TicketCensus Tickets { get; init; } = new(new PlaceTally());
 
+    /// <summary>The places that tickets without a session hold or fill in the <see cref="Sessions"/>.</summary>
+    public PlaceTally TicketsWithoutSession { get; init; } = new();
+
     /// <summary>The counted tickets of sign-ups that are being issued, whose claims still take the places.</summary>
     public PlaceTally TicketsBeingIssued { get; init; } = new();
 }

@@ -5,6 +5,7 @@ internal sealed class PlaceStore(
     Tables tables,
     SignUpWriter writer,
     PlaceTicketStore tickets,
+    SessionPlaceStore ticketsWithoutSession,
     EventSessionStore sessions
 )
 {
@@ -14,6 +15,7 @@ internal sealed class PlaceStore(
     /// </param>
     public async Task<PlaceSnapshot> ReadAsync(
         string campaign,
+        EntryRules rules,
         PlaceScope scope,
         PlaceSnapshot? known,
         CancellationToken cancellationToken
@@ -43,6 +45,9 @@ internal sealed class PlaceStore(
             page.HasSessions ? found.Keys.Cast<Guid?>() : [null],
             cancellationToken
         );
+        var withoutSession = page.HasTicketsWithoutSession
+            ? await ticketsWithoutSession.CountAsync(campaign, rules, found.Values, cancellationToken)
+            : [];
         var candidates = scope
             .Candidates.Select(claims.Find)
             .OfType<PlaceClaim>()
@@ -60,6 +65,7 @@ internal sealed class PlaceStore(
                 cancellationToken
             ),
             Tickets = census,
+            TicketsWithoutSession = ToTally(withoutSession),
             TicketsBeingIssued = isIssuing
                 ? await tickets.CountBeingIssuedAsync(campaign, census, cancellationToken)
                 : new(),
@@ -92,6 +98,7 @@ internal sealed class PlaceStore(
             SELECT p.version, p.settings, p.site, p.event_start, {SignUpPageStore.IsActiveSql} AS is_active,
               {EpochStore.HasUnconfirmedLossSql} AS is_paused,
               EXISTS (SELECT 1 FROM tally_session s WHERE s.campaign = @campaign) AS has_sessions,
+              {SessionPlaceStore.HasTicketsWithoutSessionSql} AS has_tickets_without_session,
               (SELECT coalesce(max(c.change), 0) FROM tally_certificate c WHERE c.campaign = @campaign) AS change,
               (SELECT coalesce(max(e.id), 0) FROM tally_event e WHERE e.campaign = @campaign) AS last_event
             FROM (SELECT 1) AS one_row LEFT JOIN tally_sign_up_page p ON p.campaign = @campaign
@@ -115,6 +122,13 @@ internal sealed class PlaceStore(
             new { campaign },
             cancellationToken
         );
+
+    private static PlaceTally ToTally(List<PlacesWithoutSession> parts)
+    {
+        var tally = new PlaceTally();
+        parts.ForEach(part => tally.Add(part.Type, part.Taken, part.SessionId));
+        return tally;
+    }
 
     private static AddedSignUpRow ToAddedRow(PlaceClaim claim, SignUpDetails details) =>
         new(
@@ -164,6 +178,7 @@ internal sealed class PlaceStore(
         bool IsActive,
         bool IsPaused,
         bool HasSessions,
+        bool HasTicketsWithoutSession,
         long Change,
         long LastEvent
     )

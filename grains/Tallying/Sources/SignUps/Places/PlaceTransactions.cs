@@ -126,6 +126,7 @@ internal sealed class PlaceTransactions(
                 ? new PlaceSnapshot(Version: null, new(new SignUpSettings()), IsActive: false)
                 : await store.ReadAsync(
                     campaign,
+                    history.GetCurrent(),
                     scope with
                     {
                         Candidates = candidates,

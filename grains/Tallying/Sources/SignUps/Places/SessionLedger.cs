@@ -48,7 +48,11 @@ internal sealed class SessionLedger(PlaceLedger ledger, EventSession? session, E
             var ofEvent => ofEvent,
         };
         var types = SignUpPageRules.GetOfferedTypes(Settings, rules).Select(type => Count(type.Id));
-        return new(phase, Count(type: null), [.. types]) { CanWait = ledger.CanWait(this) };
+        return new(phase, Count(type: null), [.. types])
+        {
+            CanWait = ledger.CanWait(this),
+            TicketsWithoutSession = ledger.CountTicketsWithoutSession(Id),
+        };
     }
 
     public void ExpireOffers()

@@ -1,0 +1,217 @@
+namespace Actors.Tallying.Attendees;
+
+/// <summary>The places of one session that tickets of one type take although they have no session.</summary>
+/// <param name="Awaited">Those of them that are held for people who have not come.</param>
+internal sealed record PlacesWithoutSession(Guid SessionId, string? Type, int Taken, int Awaited);
+
+/// <summary>Counts the places that tickets without a session hold, or fill once they have entered (ADR 186).</summary>
+/// <remarks>Read a session's total from <see cref="ISignUpGrain"/>, which adds its own tickets and sign-ups.</remarks>
+public sealed class SessionPlaceStore(
+    Tables tables,
+    EventSessionStore sessionStore,
+    AttendanceIndex index,
+    TimeProvider time
+)
+{
+    /// <summary>The condition that <c>@campaign</c> has a ticket without a session. An index finds those.</summary>
+    internal static readonly string HasTicketsWithoutSessionSql = $"""
+        EXISTS (SELECT 1 FROM tally_certificate c
+          WHERE c.campaign = @campaign AND c.signed_until = {CertificateStore.Forever} AND c.session_id IS NULL)
+        """;
+
+    /// <summary>A ticket that is being replaced keeps its places between its revocation and the new ticket.</summary>
+    private static readonly string s_periodSql = $"""
+        {ExpectationSql.From("c")} AS held_from,
+        CASE WHEN c.is_replacement_started THEN coalesce(c.validity_end, {long.MaxValue})
+          ELSE {ExpectationSql.Until("c")} END AS held_until
+        """;
+
+    /// <summary>Counts the tickets that take a place in a session, and whose holders have not come.</summary>
+    /// <param name="atDoor">Certificates whose holders have come, although their entries may not be stored yet.</param>
+    public async Task<int> CountAwaitedAsync(
+        string campaign,
+        EntryRules rules,
+        EventSession session,
+        IEnumerable<Guid> atDoor,
+        CancellationToken cancellationToken
+    )
+    {
+        var own = await tables.FindAsync<int>(
+            $"""
+            SELECT count(*) FROM tally_certificate c
+            WHERE c.session_id IS NOT NULL AND c.session_id = @Id AND c.revoked = FALSE
+              AND c.certificate NOT IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
+              AND NOT EXISTS (SELECT 1 FROM tally_event e
+                WHERE e.certificate = c.certificate AND e.passage = {PassageSql.Entry} AND e.time >= @earliest
+                  AND {PassageSql.IsNotUndone("e")})
+            """,
+            new
+            {
+                session.Id,
+                ids = ColumnTypes.ToJson(atDoor.Select(wanted => new { wanted })),
+                earliest = ColumnTypes.ToTicks(AttendanceRules.GetEarliestEntry(rules, session)),
+                staff = Guid.Empty,
+            },
+            cancellationToken
+        );
+        var others = await CountAsync(campaign, rules, [session], cancellationToken);
+        return own + others.Sum(places => places.Awaited);
+    }
+
+    /// <summary>Returns parts, which add up to the numbers of each session and type.</summary>
+    internal async Task<List<PlacesWithoutSession>> CountAsync(
+        string campaign,
+        EntryRules rules,
+        IEnumerable<EventSession> sessions,
+        CancellationToken cancellationToken
+    )
+    {
+        var held = sessions.Where(session => !session.IsCalledOff).ToDictionary(session => session.Id);
+        List<PlacesWithoutSession> parts = [];
+        if (held.Count == 0)
+        {
+            return parts;
+        }
+
+        var holders = await GroupHoldersAsync(campaign, GetSpan(held.Values), cancellationToken);
+        foreach (var type in holders.GroupBy(group => group.TicketType))
+        {
+            foreach (var session in held.Values.Where(session => Expectation.AdmitsType(rules, type.Key, session)))
+            {
+                var count = type.Where(group => group.ToExpectation().Covers(session)).Sum(group => group.Count);
+                parts.Add(new(session.Id, type.Key, Taken: count, Awaited: count));
+            }
+        }
+
+        var latestStart = time.GetUtcNow() + AttendanceRules.MaxEntryDistance;
+        var begun = held.Values.Where(session => session.Start <= latestStart).ToList();
+        foreach (var group in await GroupEntrantsAsync(campaign, rules, begun, cancellationToken))
+        {
+            var session = held[group.SessionId!.Value];
+            parts.Add(
+                group.ToExpectation().HoldsPlaceAt(session, rules)
+                    ? new(session.Id, group.TicketType, Taken: 0, Awaited: -group.Count)
+                    : new(session.Id, group.TicketType, Taken: group.Count, Awaited: 0)
+            );
+        }
+
+        return parts;
+    }
+
+    private static TimeWindow GetSpan(IReadOnlyCollection<EventSession> sessions) =>
+        new(sessions.Min(session => session.Start), sessions.Max(session => session.End));
+
+    /// <summary>Returns a query that groups tickets by all that their <see cref="Expectation"/> depends on.</summary>
+    /// <remarks>Periods are cut to the span that matters, so that tickets issued before it share a group.</remarks>
+    private static string GroupSql(string tickets) =>
+        $"""
+            SELECT session_id, ticket_type, scope, period_from, period_until, count(DISTINCT ticket) AS count FROM (
+              SELECT session_id, ticket_type, scope, ticket,
+                CASE WHEN held_from < starts_at THEN starts_at WHEN held_from > ends_at THEN ends_at
+                  ELSE held_from END AS period_from,
+                CASE WHEN held_until > ends_at THEN ends_at WHEN held_until < starts_at THEN starts_at
+                  ELSE held_until END AS period_until
+              FROM ({tickets}) AS tickets) AS cut
+            GROUP BY session_id, ticket_type, scope, period_from, period_until
+            """;
+
+    /// <summary>Reads the tickets for every session once, however many sessions are counted.</summary>
+    private ValueTask<ImmutableArray<TicketGroup>> GroupHoldersAsync(
+        string campaign,
+        TimeWindow span,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<TicketGroup>(
+            GroupSql(
+                $"""
+                SELECT c.session_id, c.ticket_type, c.scope, c.certificate AS ticket, {s_periodSql},
+                  CAST(@from AS bigint) AS starts_at, CAST(@until AS bigint) AS ends_at
+                FROM tally_certificate c
+                WHERE c.campaign = @campaign AND {ExpectationSql.IsForEverySession("c")}
+                  AND NOT {TicketSql.IsReplaced("c")}
+                """
+            ),
+            new
+            {
+                campaign,
+                from = ColumnTypes.ToTicks(span.From),
+                until = ColumnTypes.ToTicks(span.Until),
+            },
+            cancellationToken
+        );
+
+    /// <summary>Reads the tickets without a session that have entered for each of some sessions.</summary>
+    private async Task<ImmutableArray<TicketGroup>> GroupEntrantsAsync(
+        string campaign,
+        EntryRules rules,
+        List<EventSession> sessions,
+        CancellationToken cancellationToken
+    )
+    {
+        const string Columns = "id uuid, starts_at bigint, ends_at bigint, entries_from bigint, entries_until bigint";
+        if (sessions.Count == 0)
+        {
+            return [];
+        }
+
+        // Behind a large backlog, the latest entries are left out. Sign-up must not stop for them.
+        await index.TryCatchUpAsync(campaign, cancellationToken);
+        var span = GetSpan(sessions);
+        var reach = 2 * AttendanceRules.MaxEntryDistance;
+        var around = new TimeWindow(span.From - reach, span.Until + reach);
+        var neighbours = await sessionStore.ListAsync(campaign, around, EventSession.MaxPerCampaign, cancellationToken);
+        var dates = new AttendanceRules(rules, neighbours);
+        var windows =
+            from session in sessions
+            let entries = dates.GetEntryWindow(session)
+            select new
+            {
+                session.Id,
+                StartsAt = ColumnTypes.ToTicks(session.Start),
+                EndsAt = ColumnTypes.ToTicks(session.End),
+                EntriesFrom = ColumnTypes.ToTicks(entries.From),
+                EntriesUntil = ColumnTypes.ToTicks(entries.Until),
+            };
+        return await tables.ListAsync<TicketGroup>(
+            GroupSql(
+                $"""
+                SELECT item.id AS session_id, c.ticket_type, c.scope, {TicketSql.TicketId("c")} AS ticket,
+                  {s_periodSql}, item.starts_at, item.ends_at
+                FROM {tables.JsonRowsSql("@windows", Columns)} CROSS JOIN tally_entry e CROSS JOIN tally_certificate c
+                WHERE e.campaign = @campaign AND e.zone IN {tables.JsonValuesSql("@zones")}
+                  AND e.time >= item.entries_from AND e.time < item.entries_until
+                  AND c.certificate = e.certificate AND c.session_id IS NULL
+                """
+            ),
+            new
+            {
+                campaign,
+                windows = ColumnTypes.ToJson(windows),
+                zones = ColumnTypes.ToJson(rules.Zones.Select(zone => zone.Id)),
+            },
+            cancellationToken
+        );
+    }
+
+    /// <param name="SessionId">The session that the tickets have entered for, or null.</param>
+    private sealed record TicketGroup(
+        Guid? SessionId,
+        string? TicketType,
+        SessionScope Scope,
+        DateTimeOffset PeriodFrom,
+        DateTimeOffset PeriodUntil,
+        int Count
+    )
+    {
+        public Expectation ToExpectation() =>
+            Expectation.Create(
+                sessionId: null,
+                Scope,
+                TicketType,
+                new(PeriodFrom, PeriodUntil),
+                issuedAt: PeriodFrom,
+                isValid: true,
+                withdrawnAt: null
+            );
+    }
+}
