@@ -73,6 +73,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<PeerService>();
         services.AddSingleton<WalkInService>();
         services.AddSingleton<WalkInSessions>();
+        services.AddSingleton<WalkInPlaces>();
         services.AddSingleton<AttendanceExportLimiter>();
         services.AddSingleton<AttendanceService>();
         services.AddSingleton<SessionChoiceService>();

@@ -1,16 +1,19 @@
 import { L } from '../i18n';
+import type { FullSession } from '../shared/reader-api';
 import { isClockDoubt } from './device-clock';
 import { describeClockDoubt, describeFullStorage, describeLimitsOfFullStorage } from './fault-texts';
 import { notices, showDismissibleNotice } from './notices';
 import type { ReaderSession } from './reader-session';
+import { describeFullSession } from './refusal-texts';
 
 /** A device clock that is off by more than this is reported, even though the scanner corrects for it. */
 const maxSilentOffsetSeconds = 600;
 
-/** Reports a full storage and a wrong clock. */
+/** Reports a full storage, a wrong clock and an overbooked session. */
 export class DeviceNotices {
   private clockText = '';
   private hasReportedOffset = false;
+  private fullSession: FullSession | null = null;
 
   constructor(private readonly session: ReaderSession) {}
 
@@ -20,6 +23,16 @@ export class DeviceNotices {
     });
     this.renderClockDoubt();
     this.renderOffset();
+    this.renderFullSession();
+  }
+
+  /** Each walk-in brings new figures, and so shows a dismissed notice again. */
+  private renderFullSession(): void {
+    const { fullSession } = this.session;
+    if (fullSession === this.fullSession) return;
+    this.fullSession = fullSession;
+    if (fullSession) showDismissibleNotice('places', () => describeFullSession(fullSession));
+    else notices.hide('places');
   }
 
   private renderClockDoubt(): void {

@@ -13,6 +13,7 @@ const noticeLevels = {
   'badge-failed': 'error',
   zone: 'warning',
   'walk-in': 'warning',
+  places: 'warning',
   'badge-sent': 'info',
   undone: 'info',
   evicted: 'error',

@@ -28,6 +28,7 @@ import {
   type ApiFailure,
   type ReaderLastSeen,
   type ApiReply,
+  type FullSession,
 } from '../shared/reader-api';
 import { yieldToScans } from '../shared/scan-priority';
 import { loadSnapshot } from '../shared/snapshot/storage';
@@ -100,6 +101,8 @@ export class ReaderSession {
   readerRejection: Extract<ApiFailure, { kind: 'refused' }> | null = null;
   /** Whether a write has failed for lack of space, and no sync has found room since. */
   isStorageFull = false;
+  /** The session that the last walk-in overbooked, or null. */
+  fullSession: FullSession | null = null;
   /** The links to other phones, or null until `DoorsView`, which is loaded lazily, sets this field. */
   doors: { readonly areAllReachable: boolean } | null = null;
   private readonly hub: ReconnectingHub;
@@ -289,12 +292,19 @@ export class ReaderSession {
     this.addedWalkIns.set(details.certificate, details);
     // The walk-in is stored. An error from here on must not make the operator add the attendee again.
     try {
-      if (!this.isApiDown) await withTimeout(httpTimeoutMs, uploadWalkIns(db, this.reader.uuid));
+      if (!this.isApiDown) await withTimeout(httpTimeoutMs, this.issueWalkIns());
       return (await this.findCertificate(certificate.certificate)) ?? certificate;
     } catch (error) {
       console.warn(error);
       return certificate;
     }
+  }
+
+  /** An answer that comes too late for the check-in still warns of a full session. */
+  private async issueWalkIns(): Promise<void> {
+    const reply = await uploadWalkIns(await openDatabase(), this.reader.uuid);
+    this.fullSession = reply.kind === 'ok' ? reply.value : null;
+    this.onChange();
   }
 
   /** Undoes an entry or exit made on this device. Returns false if the ticket has reached the undo limit. */

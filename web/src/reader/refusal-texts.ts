@@ -11,6 +11,7 @@ import {
   type Ticket,
   type TimeWindow,
 } from '../shared/admission/rules';
+import type { FullSession } from '../shared/reader-api';
 import { isPermit } from './permit-ticket';
 import type { RejectionReason } from './scan-result';
 import { formatEnd, formatTime } from './time-format';
@@ -285,4 +286,16 @@ const formatDay = (time: number, context: RefusalContext): string => format(time
 
 function format(time: number, { rules }: RefusalContext, fields: Intl.DateTimeFormatOptions): string {
   return getDateFormat({ ...fields, timeZone: getDisplayTimeZone(rules) }).format(time * 1000);
+}
+
+/** Warns that a walk-in has overbooked the session. It refuses no one. */
+export function describeFullSession({ places, taken, awaited }: FullSession): string {
+  const full = L('This session is full. Places taken: {taken} of {limit}.', { taken, limit: places });
+  if (awaited === 0) return full;
+  const held = N(
+    '{count} place is held for someone who has not come.',
+    '{count} places are held for people who have not come.',
+    awaited,
+  );
+  return `${full} ${held}`;
 }

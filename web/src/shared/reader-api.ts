@@ -126,6 +126,19 @@ export interface WalkInOutcome {
   readonly code: string;
 }
 
+/** A session that walk-ins have overbooked. `awaited` counts the places of people who have not come. */
+export interface FullSession {
+  readonly places: number;
+  readonly taken: number;
+  readonly awaited: number;
+}
+
+interface IssuedWalkIns {
+  /** The outcomes by certificate UUID. */
+  readonly outcomes: ReadonlyMap<string, WalkInOutcome>;
+  readonly fullSession: FullSession | null;
+}
+
 export interface SyncOptions {
   /** The maximum number of log events in the response. */
   readonly limit: number;
@@ -229,12 +242,11 @@ export const searchCertificates = (reader: string, search: string): Promise<ApiR
     createJsonPost({ search }),
   );
 
-/** Returns the outcomes by certificate UUID. */
 export const postWalkIns = (
   reader: string,
   pending: readonly PendingWalkIn[],
   timeoutMs?: number,
-): Promise<ApiReply<Map<string, WalkInOutcome>>> => {
+): Promise<ApiReply<IssuedWalkIns>> => {
   const walkIns = pending.map(
     ({ certificate, firstName, surname, email, type, sessionId, timestamp, cancelled }) => ({
       certificate,
@@ -249,16 +261,29 @@ export const postWalkIns = (
   );
   return request(
     `/pointage/walk-ins?uuid=${reader}`,
-    parseWalkInOutcomes,
+    parseIssuedWalkIns,
     timeoutMs,
     createJsonPost({ walkIns, now: Date.now() / 1000 }),
   );
 };
 
-const parseWalkInOutcomes = (data: unknown): Map<string, WalkInOutcome> | null =>
-  isJsonObject(data)
-    ? parseMap(data.outcomes, ({ outcome, code }) => ({ outcome: asString(outcome), code: asString(code) }))
-    : null;
+function parseIssuedWalkIns(data: unknown): IssuedWalkIns | null {
+  if (!isJsonObject(data)) return null;
+  const outcomes = parseMap(data.outcomes, ({ outcome, code }) => ({
+    outcome: asString(outcome),
+    code: asString(code),
+  }));
+  return {
+    outcomes,
+    fullSession: isJsonObject(data.fullSession) ? parseFullSession(data.fullSession) : null,
+  };
+}
+
+const parseFullSession = ({ places, taken, awaited }: JsonObject): FullSession => ({
+  places: asNumberOrNull(places) ?? 0,
+  taken: asNumberOrNull(taken) ?? 0,
+  awaited: asNumberOrNull(awaited) ?? 0,
+});
 
 /** Asks for a badge at the reader's print terminal. Repeating a request ID prints nothing more. */
 export const postBadge = (reader: string, certificate: string, requestId: string): Promise<ApiReply<true>> =>

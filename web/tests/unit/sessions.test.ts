@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { fetchAndStoreReader } from '../../src/reader/reader-session';
-import { describeNextVisit, explainRefusal } from '../../src/reader/refusal-texts';
+import { describeFullSession, describeNextVisit, explainRefusal } from '../../src/reader/refusal-texts';
 import { parseRules } from '../../src/shared/admission/parsing';
 import { findCurrentSession } from '../../src/shared/admission/rules';
 import { downloadSnapshot, needsSnapshot } from '../../src/shared/snapshot/download';
@@ -156,5 +156,22 @@ describe('a phone', () => {
 
     expect(ticket).toMatchObject({ sessionId: 'running', validityEnd: now - 60 + 2700 });
     expect(send.mock.calls[0]?.[1]?.body).toContain('"sessionId":"running"');
+  });
+
+  it('warns that a walk-in has overbooked the session', async () => {
+    const details = { certificate: past, firstName: 'Ada', surname: '', email: null, type: null };
+    const { db, session } = scanner;
+    const data = {
+      outcomes: { [past]: { outcome: 'issued' } },
+      fullSession: { places: 20, taken: 21, awaited: 15 },
+    };
+    vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ err: 0, data })));
+    await recordWalkIn(db, session.reader, details);
+
+    const reply = await uploadWalkIns(db, session.reader.uuid);
+
+    expect(reply.kind === 'ok' && reply.value && describeFullSession(reply.value)).toBe(
+      'This session is full. Places taken: 21 of 20. 15 places are held for people who have not come.',
+    );
   });
 });

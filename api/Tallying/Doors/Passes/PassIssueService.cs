@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying.Doors;
 internal sealed class PassIssueService(
     Tickets tickets,
     WalkInSessions sessions,
+    WalkInPlaces places,
     TicketStore ticketStore,
     TicketOriginStore origins,
     EntryRulesLookup rules,
@@ -30,15 +31,23 @@ internal sealed class PassIssueService(
                 var details = request.ToDetails(current);
                 await access.RequireAsync(PassAccess.GetIssuingNeeds(current.FindType(request.Type)));
                 await limiter.CountAsync(caller, s_limit, CancellationToken.None);
-                await CreateAsync(slug, id, details);
+                var session = await CreateAsync(slug, id, details);
                 if (!caller.HasScope(TallyScopes.Write, slug))
                 {
                     await origins.MarkFromDeskAsync(id, CancellationToken.None);
                 }
 
-                return new IssuedPass(id, await mailer.TryQueueAsync(caller, slug, id));
+                var isEmailQueued = await mailer.TryQueueAsync(caller, slug, id);
+                return new IssuedPass(id, isEmailQueued, await places.FindOverbookedAsync(slug, session, [id]));
             }
         );
+    }
+
+    /// <summary>Returns the figures of the session that a new ticket of a type would overbook, or null.</summary>
+    public async Task<FullSession?> FindFullSessionAsync(Caller caller, string slug, string? type)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.OrDesk | Needs.Exists);
+        return await places.FindFullAsync(slug, await sessions.ChooseAsync(slug, type, stated: null));
     }
 
     /// <summary>Emails a ticket that staff have just added. Returns false if it cannot be sent.</summary>
@@ -49,18 +58,21 @@ internal sealed class PassIssueService(
             return await mailer.TryQueueAsync(caller, slug, id);
         });
 
-    private async Task CreateAsync(string slug, Guid id, TicketEdit details)
+    /// <summary>Returns the ticket's session, or null.</summary>
+    private async Task<Guid?> CreateAsync(string slug, Guid id, TicketEdit details)
     {
         if (await ticketStore.FindAsync(slug, id, CancellationToken.None) is not { } known)
         {
             details = details with { SessionId = await sessions.ChooseAsync(slug, details.Type, stated: null) };
             TallyProblems.ThrowIfRejected(await tickets.IssueAsync(slug, new NewTicket(id, details)));
-            return;
+            return details.SessionId;
         }
 
         if (known.NameOrEmpty != details.Name || known.Email != details.Email || known.Type != details.Type)
         {
             throw new ProblemException(PassProblems.IdInUse);
         }
+
+        return known.SessionId;
     }
 }

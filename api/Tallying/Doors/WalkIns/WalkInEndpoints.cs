@@ -35,7 +35,7 @@ internal static class WalkInEndpoints
 
         BodyLease.ChargeToDevice(http, reader.Id);
         var body = await RequestBodies.BindAsync<WalkInsRequest>(http, RequestBodies.MaxEntityBytes);
-        var outcomes = await walkIns.IssueAsync(reader.ToCaller(http), reader, body, http.RequestAborted);
-        return Envelope.Success(new WalkInsResponse(outcomes));
+        var response = await walkIns.IssueAsync(reader.ToCaller(http), reader, body, http.RequestAborted);
+        return Envelope.Success(response);
     }
 }

@@ -6,6 +6,7 @@ namespace Actors.Api.Tallying.Doors;
 internal sealed partial class WalkInService(
     Tickets tickets,
     WalkInSessions sessions,
+    WalkInPlaces places,
     TicketMailStore mails,
     MailServerProvider mailServer,
     OrganisationProvider organisations,
@@ -23,7 +24,7 @@ internal sealed partial class WalkInService(
 
     /// <summary>Returns the outcomes by certificate UUID. An item that fails does not affect the others.</summary>
     /// <param name="caller">The reader, as the audit log shows it.</param>
-    public async Task<IReadOnlyDictionary<string, WalkInOutcome>> IssueAsync(
+    public async Task<WalkInsResponse> IssueAsync(
         Caller caller,
         ReaderInfo reader,
         WalkInsRequest request,
@@ -42,6 +43,7 @@ internal sealed partial class WalkInService(
 
         var now = time.GetUtcNow();
         var outcomes = new ConcurrentDictionary<string, WalkInOutcome>();
+        var joined = new ConcurrentDictionary<Guid, Guid?>();
         var parallelism = new ParallelOptions
         {
             MaxDegreeOfParallelism = MaxConcurrentWalkIns,
@@ -53,18 +55,23 @@ internal sealed partial class WalkInService(
                 reader,
                 item,
                 item.GetVisitTime(now, request.Now),
-                sendsMail
+                sendsMail,
+                joined
             )
         );
-        return outcomes;
+        var issued = items.Select(item => item.Certificate).OfType<Guid>().Where(joined.ContainsKey).ToList();
+        var session = issued.Select(id => joined[id]).LastOrDefault();
+        return new(outcomes, await places.FindOverbookedAsync(reader.Campaign, session, issued));
     }
 
+    /// <param name="joined">Receives the session of the certificate, if it is issued and not cancelled.</param>
     private async Task<WalkInOutcome> IssueOneAsync(
         Caller caller,
         ReaderInfo reader,
         WalkInItem item,
         DateTimeOffset visitedAt,
-        bool sendsMail
+        bool sendsMail,
+        ConcurrentDictionary<Guid, Guid?> joined
     )
     {
         if (item.Certificate is not { } id)
@@ -98,6 +105,11 @@ internal sealed partial class WalkInService(
             var status = await tickets.IssueWalkInAsync(id, command).WaitAsync(options.Value.CallTimeout, time);
             if (status is IssueWalkInStatus.Issued or IssueWalkInStatus.IssuedWithoutMail)
             {
+                if (!item.IsCancelled)
+                {
+                    joined[id] = command.SessionId;
+                }
+
                 // Repeats are only counted, so that a reader cannot flood the audit log.
                 var subject = item.IsCancelled ? $"walk-in {id} cancelled" : $"walk-in {id}";
                 await audit.AddAccessAsync(

@@ -6,7 +6,7 @@
 import { findCurrentSession } from '../admission/rules';
 import { estimateApiTime } from '../clock';
 import type { ActorsDb, PendingWalkIn, StoredCertificate, StoredReader } from '../database';
-import { postWalkIns, type ApiReply, type WalkInOutcome } from '../reader-api';
+import { postWalkIns, type ApiReply, type FullSession, type WalkInOutcome } from '../reader-api';
 import { writeHolder } from '../ticket-holder';
 import { durable } from './scans';
 
@@ -66,20 +66,25 @@ export const listUnissuedCertificates = async (db: ActorsDb): Promise<ReadonlySe
 export const countPendingWalkIns = (db: ActorsDb, reader: string): Promise<number> =>
   db.countFromIndex('walkIns', 'reader', reader);
 
-/** Asks the API to issue the reader's walk-ins. Those without a final outcome stay queued. */
+/**
+ * Asks the API to issue the reader's walk-ins. Those without a final outcome stay queued. Returns the figures of the
+ * session if they have overbooked it.
+ */
 export async function uploadWalkIns(
   db: ActorsDb,
   reader: string,
   timeoutMs?: number,
-): Promise<ApiReply<null>> {
+): Promise<ApiReply<FullSession | null>> {
+  let fullSession: FullSession | null = null;
   const pending = await db.getAllFromIndex('walkIns', 'reader', reader);
   for (let start = 0; start < pending.length; start += walkInsPerRequest) {
     const sent = pending.slice(start, start + walkInsPerRequest);
     const reply = await postWalkIns(reader, sent, timeoutMs);
     if (reply.kind !== 'ok') return reply;
-    await storeOutcomes(db, sent, reply.value);
+    await storeOutcomes(db, sent, reply.value.outcomes);
+    fullSession = reply.value.fullSession;
   }
-  return { kind: 'ok', value: null };
+  return { kind: 'ok', value: fullSession };
 }
 
 async function storeOutcomes(
