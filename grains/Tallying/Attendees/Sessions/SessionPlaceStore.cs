@@ -14,16 +14,14 @@ public sealed class SessionPlaceStore(
 )
 {
     /// <summary>The condition that <c>@campaign</c> has a ticket without a session. An index finds those.</summary>
-    internal static readonly string HasTicketsWithoutSessionSql = $"""
-        EXISTS (SELECT 1 FROM tally_certificate c
-          WHERE c.campaign = @campaign AND c.signed_until = {CertificateStore.Forever} AND c.session_id IS NULL)
-        """;
+    internal static readonly string HasTicketsWithoutSessionSql = $"EXISTS ({AttendeeFilterSql.SelectTicketsWithoutSession})";
 
     /// <summary>A ticket that is being replaced keeps its places between its revocation and the new ticket.</summary>
     private static readonly string s_periodSql = $"""
         {ExpectationSql.From("c")} AS held_from,
         CASE WHEN c.is_replacement_started THEN coalesce(c.validity_end, {long.MaxValue})
-          ELSE {ExpectationSql.Until("c")} END AS held_until
+          ELSE {ExpectationSql.Until("c")} END AS held_until,
+        coalesce(NOT c.is_replacement_started AND c.withdrawn_at = {ExpectationSql.Until("c")}, FALSE) AS is_withdrawn
         """;
 
     /// <summary>Counts the tickets that take a place in a session, and whose holders have not come.</summary>
@@ -105,14 +103,15 @@ public sealed class SessionPlaceStore(
     /// <remarks>Periods are cut to the span that matters, so that tickets issued before it share a group.</remarks>
     private static string GroupSql(string tickets) =>
         $"""
-            SELECT session_id, ticket_type, scope, period_from, period_until, count(DISTINCT ticket) AS count FROM (
-              SELECT session_id, ticket_type, scope, ticket,
+            SELECT session_id, ticket_type, scope, period_from, period_until, is_withdrawn,
+              count(DISTINCT ticket) AS count FROM (
+              SELECT session_id, ticket_type, scope, ticket, is_withdrawn,
                 CASE WHEN held_from < starts_at THEN starts_at WHEN held_from > ends_at THEN ends_at
                   ELSE held_from END AS period_from,
                 CASE WHEN held_until > ends_at THEN ends_at WHEN held_until < starts_at THEN starts_at
                   ELSE held_until END AS period_until
               FROM ({tickets}) AS tickets) AS cut
-            GROUP BY session_id, ticket_type, scope, period_from, period_until
+            GROUP BY session_id, ticket_type, scope, period_from, period_until, is_withdrawn
             """;
 
     /// <summary>Reads the tickets for every session once, however many sessions are counted.</summary>
@@ -200,6 +199,7 @@ public sealed class SessionPlaceStore(
         SessionScope Scope,
         DateTimeOffset PeriodFrom,
         DateTimeOffset PeriodUntil,
+        bool IsWithdrawn,
         int Count
     )
     {
@@ -210,8 +210,8 @@ public sealed class SessionPlaceStore(
                 TicketType,
                 new(PeriodFrom, PeriodUntil),
                 issuedAt: PeriodFrom,
-                isValid: true,
-                withdrawnAt: null
+                isValid: !IsWithdrawn,
+                withdrawnAt: IsWithdrawn ? PeriodUntil : null
             );
     }
 }
