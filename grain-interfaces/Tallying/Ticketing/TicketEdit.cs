@@ -55,8 +55,10 @@ public sealed record TicketEdit(
         );
 
     /// <summary>Applies all but the name and the address, which the rules for holders write into the pairs.</summary>
-    public CertificateInfo ApplyTo(CertificateInfo ticket) =>
-        ticket with
+    public CertificateInfo ApplyTo(CertificateInfo ticket)
+    {
+        var validity = MergeValidity(ticket, new(ticket.ValidityStart, ticket.ValidityEnd));
+        return ticket with
         {
             Type = Merge(Type, ticket.Type),
             Blocked = Blocked ?? ticket.Blocked,
@@ -65,13 +67,22 @@ public sealed record TicketEdit(
             Booking = Booking == Booking.None ? null : Booking ?? ticket.Booking,
             Data = Fields?.Data ?? ticket.Data,
             Metadata = Fields?.Metadata ?? ticket.Metadata,
-            ValidityStart = Validity is null ? ticket.ValidityStart : Validity.Start,
-            ValidityEnd = Validity is null ? ticket.ValidityEnd : Validity.End,
+            ValidityStart = validity.Start,
+            ValidityEnd = validity.End,
             SessionId = MergeSession(ticket.SessionId),
             Scope = MergeSession(ticket.SessionId) is null ? Scope ?? ticket.Scope : SessionScope.NotChosen,
             Pass = Pass ?? ticket.Pass,
             IsAsImported = Origin is EditOrigin.Derived ? ticket.IsAsImported : Origin is EditOrigin.Import,
         };
+    }
+
+    /// <summary>Returns whether the edit turns a ticket for one session into one for every session or for any.</summary>
+    public bool Widens(CertificateInfo ticket) =>
+        ticket.SessionId is not null && SessionId == Guid.Empty && Scope is SessionScope.Every or SessionScope.Any;
+
+    /// <summary>Returns the validity after this edit. That of one session would keep a widened ticket out of the others.</summary>
+    public OwnValidity MergeValidity(CertificateInfo ticket, OwnValidity current) =>
+        Validity ?? (Widens(ticket) ? new(Start: null, End: null) : current);
 
     /// <summary>Returns the session that a ticket has after this edit, or null.</summary>
     public Guid? MergeSession(Guid? current) => SessionId == Guid.Empty ? null : SessionId ?? current;

@@ -4,10 +4,16 @@ namespace Actors.Tallying.Ticketing;
 public static class TicketFacts
 {
     public static TicketFact[] List(CertificateInfo ticket) =>
-        [new("note", Translatable("Note for the door"), ticket.Note)];
+        [new("note", Translatable("Note for the door"), ticket.Note), .. DescribeScope(ticket.Scope)];
+
+    private static TicketFact[] DescribeScope(SessionScope scope) =>
+        SessionScopes.Format(scope) is { } name
+            ? [new("sessions", Translatable("Session"), name, SessionScopes.GetLabel(scope))]
+            : [];
 }
 
 /// <summary>One field of a ticket, as people read it.</summary>
 /// <param name="Name">The property name in a machine-readable export.</param>
 /// <param name="Value">The text, or null if the ticket has none.</param>
-public sealed record TicketFact(string Name, LocalizableText Label, string? Value);
+/// <param name="ValueLabel">What people read instead of the value, if that is a code.</param>
+public sealed record TicketFact(string Name, LocalizableText Label, string? Value, LocalizableText? ValueLabel = null);

@@ -5,11 +5,16 @@ namespace Actors.Api.Tallying.Attendees;
 /// <param name="Blocked">Whether the certificate is refused at every door.</param>
 /// <param name="Note">The text that the door must confirm, or an empty string to remove it.</param>
 /// <param name="SessionId">The new session, or an empty string to leave the session and keep the validity.</param>
+/// <param name="Sessions">
+/// <c>every</c> or <c>any</c>, or an empty string to remove that choice. A ticket that had a session leaves it, and is
+/// no longer limited to its times.
+/// </param>
 public sealed record ChangeTicketRequest(
     string? Type = null,
     bool? Blocked = null,
     string? Note = null,
-    string? SessionId = null
+    string? SessionId = null,
+    string? Sessions = null
 )
 {
     /// <summary>Names what is changed. The note itself is omitted, because it may contain personal data.</summary>
@@ -22,7 +27,7 @@ public sealed record ChangeTicketRequest(
             Blocked is true ? "block" : null,
             Blocked is false ? "unblock" : null,
             Note is null ? null : "note",
-            SessionId is null ? null : "session",
+            (SessionId ?? Sessions) is null ? null : "session",
         ];
         return string.Join(' ', parts.OfType<string>());
     }
@@ -34,7 +39,9 @@ public sealed record ChangeTicketRequest(
         {
             throw ProblemException.ForField(
                 ProblemException.WholeBody,
-                Translatable("Set 'type', 'blocked', 'note' or 'sessionId'. To remove a value, send an empty string.")
+                Translatable(
+                    "Set 'type', 'blocked', 'note', 'sessionId' or 'sessions'. To remove a value, send an empty string."
+                )
             );
         }
 
@@ -55,6 +62,11 @@ public sealed record ChangeTicketRequest(
             );
         }
 
-        return new TicketEdit(Type, Blocked, note, SessionId: CertificateRequest.ParseSessionId(SessionId));
+        return CertificateRequest.ParseSession(SessionId, Sessions) with
+        {
+            Type = Type,
+            Blocked = Blocked,
+            Note = note,
+        };
     }
 }

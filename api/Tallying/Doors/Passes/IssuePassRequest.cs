@@ -4,11 +4,13 @@ namespace Actors.Api.Tallying.Doors;
 /// <param name="RequestId">A random UUID that makes the request idempotent.</param>
 /// <param name="Type">The ID of one of the campaign's ticket types.</param>
 /// <param name="Email">The address to which the pass is sent, or null to send nothing.</param>
+/// <param name="Sessions">Whether a pass is for <c>every</c> session or for <c>any</c>, or null to leave that open.</param>
 public sealed record IssuePassRequest(
     [property: Required] Guid? RequestId,
     [property: Required] string Name,
     [property: Required] string Type,
-    string? Email = null
+    string? Email = null,
+    string? Sessions = null
 )
 {
     internal TicketEdit ToDetails(EntryRules rules)
@@ -40,7 +42,8 @@ public sealed record IssuePassRequest(
         return new TicketEdit(
             Type,
             Name: Name.Trim(),
-            Email: email.Length > 0 ? MailAddresses.Parse(email).Address : ""
+            Email: email.Length > 0 ? MailAddresses.Parse(email).Address : "",
+            Scope: CertificateRequest.ParseSession(sessionId: null, Sessions).Scope
         );
     }
 }

@@ -6,8 +6,8 @@ namespace Actors.Api.Tallying.Sources;
 
 /// <summary>
 /// Reads a batch of certificates from CSV. The header names the columns: <c>id</c>, <c>validityStart</c>,
-/// <c>validityEnd</c>, <c>type</c>, <c>note</c>, <c>blocked</c>, <c>barcodes</c>, <c>sessionId</c>, and one
-/// <c>data.{key}</c> or <c>metadata.{key}</c> column per field. Empty cells are ignored.
+/// <c>validityEnd</c>, <c>type</c>, <c>note</c>, <c>blocked</c>, <c>barcodes</c>, <c>sessionId</c>, <c>sessions</c>,
+/// and one <c>data.{key}</c> or <c>metadata.{key}</c> column per field. Empty cells are ignored.
 /// </summary>
 internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
 {
@@ -25,6 +25,7 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
         "blocked",
         "barcodes",
         "sessionId",
+        "sessions",
     ];
     private static readonly CsvConfiguration s_format = new(CultureInfo.InvariantCulture)
     {
@@ -237,6 +238,7 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
             Blocked = blocked,
             Barcodes = barcodes,
             SessionId = Value("sessionId")?.Trim(),
+            Sessions = Value("sessions")?.Trim(),
         };
         return BatchRow.From(line, certificate, zone);
 

@@ -45,13 +45,13 @@ public sealed record BookingRequest(
             );
         }
 
-        var edit = new TicketEdit(
-            ticket.Type,
-            Booking: ticket.Detach ? Booking.None : null,
-            Name: ReadText($"{path}.name", ticket.Name),
-            Email: ReadEmail($"{path}.email", ticket.Email),
-            SessionId: CertificateRequest.ParseSessionId(ticket.SessionId, $"{path}.sessionId")
-        );
+        var edit = CertificateRequest.ParseSession(ticket.SessionId, ticket.Sessions, $"{path}.") with
+        {
+            Type = ticket.Type,
+            Booking = ticket.Detach ? Booking.None : null,
+            Name = ReadText($"{path}.name", ticket.Name),
+            Email = ReadEmail($"{path}.email", ticket.Email),
+        };
         return new(ticket.Id, edit, ticket.Transfer);
     }
 
@@ -92,6 +92,7 @@ public sealed record BookingRequest(
 /// </param>
 /// <param name="Detach">Whether to take the ticket out of the booking. It stays valid.</param>
 /// <param name="SessionId">The session, or an empty string to leave it.</param>
+/// <param name="Sessions">Instead of one session, <c>every</c> or <c>any</c>. An empty string removes that choice.</param>
 public sealed record BookedTicketRequest(
     Guid Id,
     string? Name = null,
@@ -99,5 +100,6 @@ public sealed record BookedTicketRequest(
     string? Type = null,
     bool? Transfer = null,
     bool Detach = false,
-    string? SessionId = null
+    string? SessionId = null,
+    string? Sessions = null
 );

@@ -30,7 +30,8 @@ public sealed record BookingView(
                         ticket.NameOrEmpty,
                         ticket.Email,
                         ticket.Type,
-                        ticket.SessionId
+                        ticket.SessionId,
+                        SessionScopes.Format(ticket.Scope)
                     )),
             ],
             tickets.Length > BookingRules.MaxTickets
@@ -39,4 +40,12 @@ public sealed record BookingView(
 
 /// <summary>A ticket of a booking. The name and the address are the attendee's own, or empty strings.</summary>
 /// <param name="Id">The certificate's UUID.</param>
-public sealed record BookedTicketView(Guid Id, string Name, string Email, string? Type, Guid? SessionId = null);
+/// <param name="Sessions">Without a session, <c>every</c> or <c>any</c>. Null if no one has chosen.</param>
+public sealed record BookedTicketView(
+    Guid Id,
+    string Name,
+    string Email,
+    string? Type,
+    Guid? SessionId = null,
+    string? Sessions = null
+);

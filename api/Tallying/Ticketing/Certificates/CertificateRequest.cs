@@ -30,16 +30,42 @@ public record CertificateRequest
     /// <summary>The session, which then sets the validity. Null keeps it, and an empty string removes it.</summary>
     public string? SessionId { get; init; }
 
-    /// <summary>Returns the value for <see cref="TicketEdit.SessionId"/>.</summary>
-    /// <exception cref="ProblemException">The text is not a UUID.</exception>
-    internal static Guid? ParseSessionId(string? text, string field = "sessionId") =>
-        text switch
+    /// <summary>
+    /// Instead of one session, <c>every</c> (the holder is expected and has a place at each) or <c>any</c> (neither).
+    /// Null keeps the choice, and an empty string removes it.
+    /// </summary>
+    public string? Sessions { get; init; }
+
+    /// <summary>Returns the edit for the properties <c>sessionId</c> and <c>sessions</c> of any request.</summary>
+    /// <param name="path">What precedes their names in an error.</param>
+    /// <exception cref="ProblemException">One is not valid, or they contradict each other.</exception>
+    internal static TicketEdit ParseSession(string? sessionId, string? sessions, string path = "")
+    {
+        Guid? id = sessionId switch
         {
             null => null,
             "" => Guid.Empty,
-            _ when Uuids.TryParse(text, out var id) => id,
-            _ => throw ProblemException.ForField(field, TallyProblems.SessionUnknown.Title),
+            _ when Uuids.TryParse(sessionId, out var parsed) => parsed,
+            _ => throw ProblemException.ForField($"{path}sessionId", TallyProblems.SessionUnknown.Title),
         };
+        if (string.IsNullOrEmpty(sessions))
+        {
+            return new(SessionId: id, Scope: sessions is null ? null : SessionScope.NotChosen);
+        }
+
+        var scope = SessionScopes.Parse(sessions);
+        if (scope is SessionScope.NotChosen)
+        {
+            throw ProblemException.ForField($"{path}sessions", Translatable("'sessions' must be every or any."));
+        }
+
+        return string.IsNullOrEmpty(sessionId)
+            ? new(SessionId: Guid.Empty, Scope: scope)
+            : throw ProblemException.ForField(
+                $"{path}sessions",
+                Translatable("Set either 'sessionId', for one session, or 'sessions', but not both.")
+            );
+    }
 
     internal static ImmutableArray<TextPair> ToPairs(IReadOnlyDictionary<string, string?>? fields) =>
         fields is null ? [] : [.. fields.Select(field => new TextPair(field.Key, field.Value ?? ""))];
@@ -76,7 +102,7 @@ public record CertificateRequest
             Note = Note,
             Blocked = Blocked,
             Barcodes = Barcodes,
-            Additions = new TicketEdit(SessionId: ParseSessionId(SessionId)),
+            Additions = ParseSession(SessionId, Sessions),
         };
         body.EnsureFieldsAreValid();
         return body;

@@ -25,6 +25,7 @@ namespace Actors.Api.Tallying.Ticketing;
 /// </param>
 /// <param name="Erased">Whether the personal data and the QR code have been erased.</param>
 /// <param name="SessionId">The session that the ticket is for, or null.</param>
+/// <param name="Sessions">Without a session, <c>every</c> or <c>any</c>. Null if no one has chosen.</param>
 public sealed record CertificateView(
     Guid Id,
     IReadOnlyDictionary<string, string> Data,
@@ -44,7 +45,8 @@ public sealed record CertificateView(
     int BarcodeCount,
     int GuessableBarcodeCount,
     bool Erased,
-    Guid? SessionId
+    Guid? SessionId,
+    string? Sessions
 )
 {
     internal static CertificateView From((CertificateInfo Certificate, CertificateLink? Link) found) =>
@@ -67,6 +69,7 @@ public sealed record CertificateView(
             found.Certificate.Barcodes?.Length ?? 0,
             found.Certificate.Barcodes?.Count(barcode => barcode.IsGuessable) ?? 0,
             found.Certificate.Erased,
-            found.Certificate.SessionId
+            found.Certificate.SessionId,
+            SessionScopes.Format(found.Certificate.Scope)
         );
 }

@@ -109,7 +109,9 @@ internal static class AttendeeExport
             new("validityStart", Translatable("Valid from"), certificate.ValidityStart),
             new("validityEnd", Translatable("Valid until"), certificate.ValidityEnd, IsEnd: true),
             new("bookingReference", Translatable("Booking reference"), certificate.Booking?.Reference),
-            .. TicketFacts.List(certificate).Select(fact => new PersonalDataField(fact.Name, fact.Label, fact.Value)),
+            .. TicketFacts
+                .List(certificate)
+                .Select(fact => new PersonalDataField(fact.Name, fact.Label, fact.Value, fact.ValueLabel)),
             new("blocked", Translatable("Ticket blocked"), certificate.Blocked),
             new("revoked", Translatable("Ticket revoked"), certificate.Revoked),
             new("replacedBy", Translatable("Replaced by"), replacement?.Id.ToString()),

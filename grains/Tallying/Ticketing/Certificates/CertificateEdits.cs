@@ -41,7 +41,7 @@ internal static class CertificateEdits
         return edit with
         {
             Fields = edit.Fields ?? new(expected.Data, expected.Metadata),
-            Validity = edit.Validity ?? new(expected.ValidityStart, expected.ValidityEnd),
+            Validity = edit.MergeValidity(current, new(expected.ValidityStart, expected.ValidityEnd)),
             Expected = expected,
         };
     }

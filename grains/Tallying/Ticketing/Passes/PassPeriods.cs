@@ -26,7 +26,7 @@ public static class PassPeriods
         var end = next.ValidityEnd;
         var period = rules.FindType(next.Type)?.ValidFor;
         var isNewStart = pass is { End: not null, StatedEnd: null } && next.ValidityStart != current.ValidityStart;
-        var restarts = next.Type != current.Type || (isNewStart && period is not null);
+        var restarts = next.Type != current.Type || edit.Widens(current) || (isNewStart && period is not null);
         if (pass is { End: { } ownEnd })
         {
             // A caller that has read the current content and states another end means that end.
