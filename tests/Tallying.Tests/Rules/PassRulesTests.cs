@@ -154,6 +154,16 @@ public sealed class PassRulesTests
         Assert.Equal((-8, _card.ValidityEnd), (created.Pass!.ExtraEntries, created.ValidityEnd));
     }
 
+    [Fact]
+    public void Save_ThatWidensACardForOneSession_StartsItsPeriod()
+    {
+        var inSession = _card with { SessionId = Guid.NewGuid(), ValidityEnd = _now.AddHours(1), Pass = null };
+
+        var widened = Save(inSession, new(SessionId: Guid.Empty, Scope: SessionScope.Any));
+
+        Assert.Equal(_card.ValidityEnd, widened.ValidityEnd);
+    }
+
     private void Save(string type) => _card = Save(_card, new(type));
 
     private CertificateInfo Save(CertificateInfo current, TicketEdit details) =>

@@ -41,6 +41,13 @@ public sealed record PlannedRow(int Position, IncomingTicket Incoming)
     /// <summary>The keys of the <see cref="ListValues">values</see> that the ticket keeps despite the file.</summary>
     internal ImmutableHashSet<string> KeptValues { get; init; } = [];
 
+    /// <summary>What the user has chosen for a row without a session.</summary>
+    internal SessionScope Scope { get; init; } = Incoming.Scope;
+
+    /// <summary>Whether the ticket gets <see cref="Scope"/>, because nothing has been chosen for it yet.</summary>
+    internal bool SetsScope =>
+        Scope is not SessionScope.NotChosen && Ticket is null or { SessionId: null, Scope: SessionScope.NotChosen };
+
     public int Line => Incoming.Line;
 
     public PersonKey Key => Incoming.Key;

@@ -196,6 +196,91 @@ public sealed class SessionImportTests
         Assert.Equal("New session_overbooked", Import("Name;Date\nCyril;2027-01-06"));
     }
 
+    [Theory]
+    [InlineData("every", SessionScope.Every)]
+    [InlineData("any", SessionScope.Any)]
+    [InlineData("none", SessionScope.NotChosen)]
+    public void Import_ForNoSingleSession_StoresTheAnswerAndIsThenUnchanged(string answer, SessionScope scope)
+    {
+        Assert.Equal("New", Import("Name\nAda", "session", answer));
+        Assert.Equal("Unchanged", Import("Name\nAda", "session", answer));
+        Assert.Equal(scope, Ticket.Scope);
+    }
+
+    [Fact]
+    public void Import_WithOneSessionADay_SuggestsEverySession()
+    {
+        _event.Tickets.Sessions[_morning] = _event.Tickets.Sessions[_morning] with { IsCalledOff = true };
+
+        var question = Assert.Single(Plan("Name\nAda").Questions);
+
+        Assert.Equal("every", question.Suggestion);
+        Assert.Equal(["every", "any", $"{_first}"], question.Choices.Take(3).Select(choice => choice.Value));
+    }
+
+    [Fact]
+    public void Import_AfterStaffChose_KeepsTheirChoice()
+    {
+        Import("Name\nAda", "session", "every");
+        _event.Tickets.Change(Ticket.Id, new(Scope: SessionScope.Any));
+
+        Assert.Equal("Unchanged sessions_kept", Import("Name\nAda", "session", "every"));
+        Assert.Equal(SessionScope.Any, Ticket.Scope);
+    }
+
+    [Fact]
+    public void Import_AfterStaffWidenedTheTicket_DoesNotPutItBackIntoItsSession()
+    {
+        Import("Name;Date\nAda;2027-01-06");
+        _event.Tickets.Change(Ticket.Id, new(SessionId: Guid.Empty, Scope: SessionScope.Every));
+
+        Assert.Equal("Unchanged change_kept", Import("Name;Date\nAda;2027-01-06"));
+        Assert.Equal(SessionScope.Every, Ticket.Scope);
+    }
+
+    [Fact]
+    public void Import_OfATicketForWhichNoOneChose_ChoosesUntilUndone()
+    {
+        Import("Name\nAda", "session", "none");
+
+        Assert.Equal("Updated sessions_chosen", Import("Name\nAda", "session", "every"));
+        Assert.Equal(SessionScope.Every, Ticket.Scope);
+        _event.Undo();
+        Assert.Equal(SessionScope.NotChosen, Ticket.Scope);
+    }
+
+    [Fact]
+    public void Undo_OfAMoveIntoOneSession_RestoresTheScope()
+    {
+        Import("Name;Ticket #\nAda;7", "session", "any");
+        Import("Name;Ticket #;Date\nAda;7;2027-01-13");
+
+        Assert.Equal((_second, SessionScope.NotChosen), (Ticket.SessionId, Ticket.Scope));
+        _event.Undo();
+        Assert.Equal(SessionScope.Any, Ticket.Scope);
+    }
+
+    [Fact]
+    public void Import_NewRowWithAnEmptyCell_GetsTheAnswer()
+    {
+        const string File = "Name;Date\nAda;2027-01-06\nBob;";
+
+        Assert.Equal("New, New", Import(File, "session-empty", "any"));
+        Assert.Equal("Unchanged, Unchanged", Import(File));
+        Assert.Equal([SessionScope.NotChosen, SessionScope.Any], _event.Tickets.List().Select(ticket => ticket.Scope));
+    }
+
+    [Fact]
+    public void Import_CardsAmongTicketsForEverySession_AreSuggestedForAny()
+    {
+        _event.ChangeRules(new(TypesToAdd: [new("term", "Term"), new("card", "Card") { IsPass = true }]));
+
+        var plan = Plan("Name;Ticket type\nAda;Term\nBob;Card", "session", "every");
+
+        Assert.Equal("any", Assert.Single(plan.Questions, question => question.Id == "session-passes").Suggestion);
+        Assert.Equal([SessionScope.Every, SessionScope.Any], plan.Rows.Select(row => row.ToEdit().Scope));
+    }
+
     private Guid AddSession(int day, int hour)
     {
         var start = new DateTimeOffset(2027, 1, day, hour, 0, 0, TimeSpan.FromHours(1));

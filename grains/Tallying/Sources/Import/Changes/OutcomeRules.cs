@@ -119,5 +119,6 @@ internal static class OutcomeRules
         && (edit.Type is null || edit.Type == known.Type)
         && (edit.Booking is null || edit.Booking == known.Booking)
         && edit.SessionId is null
+        && edit.Scope is null
         && edit.Barcodes is null;
 }

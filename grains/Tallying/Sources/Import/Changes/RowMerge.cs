@@ -131,7 +131,8 @@ internal sealed class RowMerge(PlannedRow row)
                 takesEnd ? _incoming.ValidityEnd : known?.ValidityEnd
             ),
             Expected: row.Ticket?.GetContent(),
-            SessionId: row.JoinsSession ? row.SessionId : null
+            SessionId: row.JoinsSession ? row.SessionId : null,
+            Scope: row.SetsScope ? row.Scope : null
         );
     }
 

@@ -37,6 +37,9 @@ public sealed record IncomingTicket
     /// <summary>The row's session, or null to keep the ticket's current one.</summary>
     public Guid? SessionId { get; init; }
 
+    /// <summary>The answer for a file that names no session.</summary>
+    public SessionScope Scope { get; init; }
+
     /// <summary>The ticket from which the row was exported, or null.</summary>
     public CertificateInfo? ExportedTicket { get; init; }
 

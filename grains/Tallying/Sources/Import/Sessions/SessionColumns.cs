@@ -6,7 +6,11 @@ namespace Actors.Tallying.Sources;
 /// <summary>Finds each row's session by its date, time or ID, and asks if the file does not single one out.</summary>
 internal sealed partial class SessionColumns(ImportContext context, EventTickets known, QuestionList questions)
 {
+    private const string FileQuestion = "session";
+
+    /// <summary>The answer of version 2.2, which chooses nothing. Scripts can still give it, but it is not offered.</summary>
     private const string NoSession = "none";
+
     private const int MaxChoices = 100;
     private const int MaxQuestions = 30;
 
@@ -45,8 +49,8 @@ internal sealed partial class SessionColumns(ImportContext context, EventTickets
         }
 
         var readings = rows.Where(row => row.TakesPart)
-            .CountBy(ReadCells, StringComparer.Ordinal)
-            .ToDictionary(same => same.Key, same => Resolve(same.Key, same.Value), StringComparer.Ordinal);
+            .GroupBy(ReadCells, StringComparer.Ordinal)
+            .ToDictionary(same => same.Key, same => Resolve(same.Key, [.. same]), StringComparer.Ordinal);
         return rows.ConvertAll(row => row.TakesPart ? Apply(row, readings[ReadCells(row)]) : row);
     }
 
@@ -71,21 +75,28 @@ internal sealed partial class SessionColumns(ImportContext context, EventTickets
         };
         var name = reading.Session is { } session ? SessionTexts.FormatCell(session, context.Zone) : null;
         var result = row.Result with { Details = ImportRow.JoinDetails(name, row.Result.Details) };
-        return row with { SessionId = reading.Session?.Id, Result = result.RejectIfProblem(result.Problem ?? problem) };
+        return row with
+        {
+            SessionId = reading.Session?.Id,
+            Scope = reading.Scope,
+            Result = result.RejectIfProblem(result.Problem ?? problem),
+        };
     }
 
-    private Reading Resolve(string text, int rowCount)
+    private Reading Resolve(string text, List<IncomingTicket> rows)
     {
         if (text.Length == 0)
         {
-            return new(_dateColumn > 0 || context.Table.IsOwnExport ? null : AskForFile(rowCount));
+            var isSettled =
+                context.Table.IsOwnExport || context.Table.Answers.GetValueOrDefault(FileQuestion) is NoSession;
+            return _dateColumn > 0 || isSettled ? new(Session: null) : AskForFile(rows);
         }
 
         var matches = FindMatches(text).ToList();
         var live = matches.FindAll(session => !session.IsCalledOff);
         if (live.Count > 1)
         {
-            var chosen = _questionCount < MaxQuestions ? AskForValue(text, rowCount, live) : null;
+            var chosen = _questionCount < MaxQuestions ? AskForValue(text, rows.Count, live) : null;
             return new(chosen, chosen is null ? s_ambiguous : null);
         }
 
@@ -115,30 +126,41 @@ internal sealed partial class SessionColumns(ImportContext context, EventTickets
             .Where(session => !hasEnd || TimeOnly.FromDateTime(context.Zone.ToLocalTime(session.End)) == end);
     }
 
-    private EventSession? AskForFile(int rowCount) =>
-        Ask(
-            "session",
-            Translatable("The file names no session. Which one are these tickets for?"),
-            rowCount,
-            [
-                new(NoSession, Translatable("No particular session")),
-                .. ToChoices(known.Sessions.Values.Where(session => !session.IsCalledOff && session.End > known.Now)),
-            ]
-        );
+    private Reading AskForFile(List<IncomingTicket> rows)
+    {
+        var coming = known.Sessions.Values.Where(session => !session.IsCalledOff && session.End > known.Now);
+        var question = new ImportQuestion(
+            FileQuestion,
+            AttendeeFields.Session.Label,
+            ScopeImportRules.WithHint(Translatable("The file names no session. Which sessions are these tickets for?")),
+            rows.Count,
+            [.. ScopeImportRules.Choices, .. ToChoices(coming)]
+        )
+        {
+            Suggestion = ScopeImportRules.Suggest(known, rows.ConvertAll(row => row.Type)),
+        };
+        return Ask(question);
+    }
 
-    private EventSession? AskForValue(string text, int rowCount, List<EventSession> matches) =>
-        Ask(
+    private EventSession? AskForValue(string text, int rowCount, List<EventSession> matches)
+    {
+        var question = new ImportQuestion(
             QuestionList.CreateId("session", text),
+            AttendeeFields.Session.Label,
             Translatable("Which session does “{value}” mean?", text),
             rowCount,
             [.. ToChoices(matches), new("skip", Translatable("Leave these rows out"))]
         );
+        return Ask(question).Session;
+    }
 
-    private EventSession? Ask(string id, LocalizableText text, int rowCount, ImportChoice[] choices)
+    private Reading Ask(ImportQuestion question)
     {
         _questionCount++;
-        var answer = questions.Ask(new(id, AttendeeFields.Session.Label, text, rowCount, choices));
-        return Guid.TryParse(answer, out var chosen) ? known.Sessions[chosen] : null;
+        var answer = questions.Ask(question);
+        return Guid.TryParse(answer, out var chosen)
+            ? new(known.Sessions[chosen])
+            : new(Session: null, Scope: SessionScopes.Parse(answer));
     }
 
     private IEnumerable<ImportChoice> ToChoices(IEnumerable<EventSession> sessions) =>
@@ -150,5 +172,9 @@ internal sealed partial class SessionColumns(ImportContext context, EventTickets
                 Verbatim(SessionTexts.FormatCell(session, context.Zone))
             ));
 
-    private sealed record Reading(EventSession? Session, ImportProblem? Problem = null);
+    private sealed record Reading(
+        EventSession? Session,
+        ImportProblem? Problem = null,
+        SessionScope Scope = SessionScope.NotChosen
+    );
 }

@@ -10,7 +10,9 @@ internal static class SessionImportRules
 
     private static readonly ImportProblem s_missing = new(
         "session_missing",
-        Translatable("This row has no session, so its ticket is not limited to one and takes no place.")
+        Translatable(
+            "This row has no session. Until you choose, its attendee is expected at every session, but has no reserved place."
+        )
     );
 
     private static readonly ImportProblem s_kept = new(
@@ -101,7 +103,7 @@ internal static class SessionImportRules
         return rows.Select(row =>
             row switch
             {
-                { SessionId: null, Ticket: null } when hasColumn => row.Warn(s_missing),
+                { SessionId: null, Ticket: null, SetsScope: false } when hasColumn => row.Warn(s_missing),
                 { SessionId: null, Ticket.SessionId: not null, HasUniqueKey: false } => row.Warn(s_kept),
                 { SessionId: { } id, JoinsSession: true } => row.Warn(FindWarning(known.Sessions[id]))
                     .Warn(known.Used.Contains(row.CertificateId) ? s_used : null),
