@@ -58,6 +58,14 @@ internal sealed class SessionChoiceService(
         return new(details, withChosen, isPartial, chosen, taken);
     }
 
+    /// <summary>Returns what a form proposes for tickets without a session.</summary>
+    public async Task<ScopeProposal> GetProposalAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.OrDesk | Needs.Exists);
+        var next = await sessions.ListNextAsync(slug, time.GetUtcNow(), ScopeProposal.SampleSize, cancellationToken);
+        return ScopeProposal.Create(next, (await rules.GetCurrentAsync(slug)).Event);
+    }
+
     /// <summary>Returns the first day from today on that has a session, or null if a list can show all days.</summary>
     public async Task<DateOnly?> FindDefaultDayAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {

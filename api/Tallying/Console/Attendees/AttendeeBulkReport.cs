@@ -33,11 +33,7 @@ public sealed record AttendeeBulkReport(BulkActionResult Result, string Summary)
             ),
             BulkActionKind.ChangeSession => (
                 language.N("{count} ticket changed.", "{count} tickets changed.", result.Done),
-                language.N(
-                    "{count} was already for this session.",
-                    "{count} were already for this session.",
-                    result.Unchanged
-                )
+                language.N("{count} needed no change.", "{count} needed no change.", result.Unchanged)
             ),
             BulkActionKind.Block => (
                 language.N("{count} ticket blocked.", "{count} tickets blocked.", result.Done),

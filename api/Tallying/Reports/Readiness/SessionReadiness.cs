@@ -1,7 +1,8 @@
 namespace Actors.Api.Tallying.Reports;
 
-/// <summary>Reports coming sessions that have more tickets than places, and a series that is running out.</summary>
-internal sealed class SessionReadiness(EventSessionStore store, IGrainFactory grains) : IReadinessSource
+/// <summary>Reports overbooked sessions, tickets that do not say which sessions they are for, and a series that is running out.</summary>
+internal sealed class SessionReadiness(EventSessionStore store, IGrainFactory grains, ReadinessStore readiness)
+    : IReadinessSource
 {
     private const string SessionsPage = "sessions";
     private const int MaxChecked = 500;
@@ -47,6 +48,7 @@ internal sealed class SessionReadiness(EventSessionStore store, IGrainFactory gr
         ReadinessFinding?[] findings =
         [
             await CheckPlacesAsync(context, cancellationToken),
+            await CheckScopesAsync(context, cancellationToken),
             await CheckEndAsync(context, cancellationToken),
         ];
         return [.. findings.OfType<ReadinessFinding>()];
@@ -92,6 +94,42 @@ internal sealed class SessionReadiness(EventSessionStore store, IGrainFactory gr
             language.L("Overbooked: {name}, {taken} taken out of {limit}.", name, tickets[first.Id], first.Places),
             new(language.L("Show the sessions"), SessionsPage)
         );
+    }
+
+    private async Task<ReadinessFinding?> CheckScopesAsync(
+        ReadinessContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (context.Forecast.Tickets.All(tickets => tickets.IsForSession))
+        {
+            return null;
+        }
+
+        var unchosen = await readiness.SelectUnchosenAsync(
+            context.Campaign.Slug,
+            context.Forecast.Now,
+            cancellationToken
+        );
+        if (unchosen.Count == 0)
+        {
+            return null;
+        }
+
+        var language = context.Language;
+        return new(
+            "sessions_not_chosen",
+            language.N(
+                "{count} ticket does not say which sessions it is for.",
+                "{count} tickets do not say which sessions they are for.",
+                unchosen.Count
+            ),
+            language.L("Until you choose, these attendees are expected at every session, but have no reserved place."),
+            new(language.L("Choose for all of them"), "people?finding=sessions_not_chosen", RemedyForm.SessionScope)
+        )
+        {
+            Tickets = unchosen,
+        };
     }
 
     private async Task<ReadinessFinding?> CheckEndAsync(

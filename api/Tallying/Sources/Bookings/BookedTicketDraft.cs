@@ -32,7 +32,7 @@ internal sealed class BookedTicketDraft(BookedTicketView? stored)
     /// <summary>
     /// Returns only what was edited, so that a colleague's change stays, and a transfer does not keep the old address.
     /// </summary>
-    public BookedTicketRequest ToRequest(Booking booking, Guid? sessionIfNew) =>
+    public BookedTicketRequest ToRequest(Booking booking, Guid? sessionIfNew, SessionScope scopeIfNew) =>
         new(
             Id,
             Name == Stored?.Name ? null : Name,
@@ -40,6 +40,7 @@ internal sealed class BookedTicketDraft(BookedTicketView? stored)
             Type == (Stored?.Type ?? "") ? null : Type,
             Decision.Length > 0 && NamesAnotherPerson(booking) ? Decision == Transfer : null,
             IsDetached,
-            Stored is null ? sessionIfNew?.ToString() : null
+            Stored is null ? sessionIfNew?.ToString() : null,
+            Stored is null ? SessionScopes.Format(scopeIfNew) : null
         );
 }

@@ -6,6 +6,7 @@ internal sealed class AttendeeBulkService(
     Tickets tickets,
     AttendeeSearchService attendance,
     AttendanceStore attendees,
+    ReadinessStore readiness,
     BulkActionClient client,
     BulkResultService results,
     TicketMailService ticketMails,
@@ -51,7 +52,7 @@ internal sealed class AttendeeBulkService(
     }
 
     /// <summary>Returns what a change of session must warn about, for each ticket that it can change.</summary>
-    public async Task<IReadOnlyList<(Guid? SessionId, bool IsUsed)>> ListMovableAsync(
+    public async Task<IReadOnlyList<(Guid? SessionId, string? Type, bool IsUsed)>> ListMovableAsync(
         Caller caller,
         string slug,
         IReadOnlyCollection<Guid> uuids,
@@ -62,7 +63,12 @@ internal sealed class AttendeeBulkService(
         AttendeeSelection.EnsureWithinLimit(uuids.Count);
         var found = await FindAsync(slug, uuids, cancellationToken);
         var movable = found.Values.Where(BulkRules.HasValidTicket);
-        return [.. movable.Select(attendee => (attendee.Certificate.SessionId, attendee.FirstEntry is not null))];
+        return
+        [
+            .. movable.Select(attendee =>
+                (attendee.Certificate.SessionId, attendee.Certificate.Type, attendee.FirstEntry is not null)
+            ),
+        ];
     }
 
     /// <summary>Checks attendees in or out, or edits their tickets. A zone's refusals are never overridden.</summary>
@@ -79,6 +85,41 @@ internal sealed class AttendeeBulkService(
         var result = await results.GetResultAsync(caller, action, CancellationToken.None);
         await results.DismissAsync(caller, action);
         return result;
+    }
+
+    /// <summary>Returns the usable tickets that have no session, and for which no one has chosen a scope.</summary>
+    public async Task<IReadOnlyList<UnchosenTicket>> ListUnchosenAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Write);
+        return await readiness.ListUnchosenAsync(slug, time.GetUtcNow(), cancellationToken);
+    }
+
+    /// <summary>Chooses for any number of tickets. One that has got a session or a scope meanwhile keeps it.</summary>
+    public async Task<BulkActionResult> ChooseScopeAsync(
+        Caller caller,
+        string slug,
+        IEnumerable<Guid> uuids,
+        SessionScope scope
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Editable);
+        var command = new BulkCommand(BulkActionKind.ChangeSession, Scope: scope);
+        var parts = new List<BulkActionResult>();
+        foreach (var batch in uuids.Chunk(AttendeeSelection.MaxAttendees))
+        {
+            parts.Add(await ChangeAsync(caller, slug, batch, command, progress: null));
+        }
+
+        return new(
+            parts.Sum(part => part.Done),
+            parts.Sum(part => part.Unchanged),
+            parts.Sum(part => part.Refused),
+            []
+        );
     }
 
     /// <summary>Changes the validity of tickets. Their QR codes stay valid.</summary>

@@ -14,6 +14,11 @@ public sealed class ReadinessStore(Tables tables)
         "c.barcodes IS NULL AND NOT EXISTS (SELECT 1 FROM tally_event e "
         + "WHERE e.certificate = c.certificate AND e.passage IS NOT NULL AND e.related_event IS NULL)";
 
+    private const string IsUnexpiredSql = "(c.validity_end IS NULL OR c.validity_end > @now)";
+
+    private static readonly string s_isUnchosenSql =
+        $"c.session_id IS NULL AND c.scope = {(int)SessionScope.NotChosen}";
+
     private static readonly string s_classColumns =
         "coalesce(c.validity_start, 0) AS valid_from, "
         + $"coalesce(c.validity_end, {ColumnTypes.ToTicks(Entitlements.Always.Until)}) AS valid_until";
@@ -55,6 +60,29 @@ public sealed class ReadinessStore(Tables tables)
             campaign,
             "EXISTS (SELECT 1 FROM tally_barcode b WHERE b.certificate = c.certificate AND b.is_guessable)",
             now,
+            cancellationToken
+        );
+
+    /// <summary>Selects the tickets that have no session, and for which no one has chosen a scope.</summary>
+    public Task<TicketSelection> SelectUnchosenAsync(
+        string campaign,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) => SelectAsync(campaign, s_isUnchosenSql, now, cancellationToken);
+
+    /// <summary>Lists the tickets of <see cref="SelectUnchosenAsync"/>.</summary>
+    public async Task<IReadOnlyList<UnchosenTicket>> ListUnchosenAsync(
+        string campaign,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.ListAsync<UnchosenTicket>(
+            $"""
+            SELECT c.certificate, c.ticket_type FROM tally_certificate c
+            WHERE c.campaign = @campaign AND c.signed_until > @now AND {TicketStore.CanBeIssuedSql}
+              AND {IsUnexpiredSql} AND {s_isUnchosenSql}
+            """,
+            new { campaign, now },
             cancellationToken
         );
 
@@ -166,7 +194,7 @@ public sealed class ReadinessStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var unexpired = $"(c.validity_end IS NULL OR c.validity_end > @now) AND {condition}";
+        var unexpired = $"{IsUnexpiredSql} AND {condition}";
         var count = await tables.FindAsync<long>(
             $"""
             SELECT count(*) FROM {TicketsSql}

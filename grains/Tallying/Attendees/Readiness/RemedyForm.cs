@@ -9,4 +9,5 @@ public enum RemedyForm
     TypeDays,
     CheckOut,
     VoidEarlyScans,
+    SessionScope,
 }

@@ -30,7 +30,7 @@ public static class BulkRules
             BulkActionKind.ChangeType => (ticket.Type ?? "") == command.Type,
             BulkActionKind.ChangeValidity => new OwnValidity(ticket.ValidityStart, ticket.ValidityEnd)
                 == command.Validity,
-            BulkActionKind.ChangeSession => ticket.SessionId == command.SessionId,
+            BulkActionKind.ChangeSession => KeepsSessions(command, ticket),
             BulkActionKind.Block => ticket.Blocked,
             BulkActionKind.Unblock => !ticket.Blocked,
             _ => throw new ArgumentOutOfRangeException(nameof(command)),
@@ -60,6 +60,14 @@ public static class BulkRules
         new(usage.Ticket.Id, BulkOutcome.Done) { WasScanned = usage.Passages > 0, WasMailed = usage.WasSent };
 
     public static bool HasValidTicket(Attendee attendee) => attendee.Certificate is { Revoked: false, Erased: false };
+
+    private static bool KeepsSessions(BulkCommand command, CertificateInfo ticket) =>
+        command.SessionId switch
+        {
+            null => ticket is not { SessionId: null, Scope: SessionScope.NotChosen },
+            { } id when id == Guid.Empty => ticket.SessionId is null && ticket.Scope == command.Scope,
+            { } id => ticket.SessionId == id,
+        };
 
     private static bool ChangesPresence(BulkCommand command) =>
         command.Kind is BulkActionKind.CheckIn or BulkActionKind.CheckOut or BulkActionKind.ClearStay;

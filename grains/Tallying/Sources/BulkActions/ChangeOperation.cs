@@ -68,7 +68,7 @@ internal sealed class ChangeOperation(
             BulkActionKind.Unblock => EditAsync(attendee.Certificate, new(Blocked: false)),
             _ => EditAsync(
                 attendee.Certificate,
-                new(Type: command.Type, Validity: command.Validity, SessionId: command.SessionId)
+                new(Type: command.Type, Validity: command.Validity, SessionId: command.SessionId, Scope: command.Scope)
             ),
         };
         return await change;

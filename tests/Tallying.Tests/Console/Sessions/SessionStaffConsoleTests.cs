@@ -132,6 +132,82 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
         page.ShouldHaveRow("Bob", SecondInList);
     }
 
+    [Fact]
+    public async Task Attendee_OfAWeeklyEvent_IsProposedForEverySessionAndCanStartEarlier()
+    {
+        await using var page = await OpenAsync("staff-every", weeks: 2);
+        await page.ClickAsync("Add attendee");
+        await page.FillAsync("First name", "Bob");
+        await page.WaitUntilAsync(() => page.ShowsText("is expected at each one and has a place there."));
+        await page.SubmitAsync();
+        Assert.Equal("Every session", page.GetDefinitionValue("Session"));
+        page.ShouldShow("For an earlier start, edit the attendee.");
+
+        await page.ClickAsync("Edit");
+        await page.FillAsync("Expected from", "2020-09-01");
+        await page.SubmitAsync();
+        Assert.Contains("2020", page.GetDefinitionValue("Valid from"), StringComparison.Ordinal);
+
+        await page.ClickAsync("Change session");
+        await ChooseAsync(page, "Any session");
+        await page.SubmitAsync();
+        Assert.Equal("Any session", page.GetDefinitionValue("Session"));
+    }
+
+    [Fact]
+    public async Task Booking_OfAWeeklyEvent_IsProposedForEverySession()
+    {
+        await using var page = await OpenAsync("staff-every-booking", weeks: 2);
+        await page.ClickAsync("Add booking");
+        await page.FillAsync("Buyer’s name", "Bob");
+        await page.SubmitAsync();
+
+        Assert.Equal("Every session", page.GetDefinitionValue("Session"));
+    }
+
+    [Fact]
+    public async Task Selection_WidenedFromOneSession_LosesItsTimes()
+    {
+        await using var page = await OpenAsync("staff-widened", weeks: 2);
+        foreach (var choice in new[] { Second, "Any session" })
+        {
+            await page.TickRowAsync("Select Ada Lovelace");
+            await page.ClickAsync("Change session");
+            await ChooseAsync(page, choice);
+            await page.SubmitAsync();
+        }
+
+        var ticket = await GetOnlyTicketAsync("staff-widened");
+        Assert.Equal("any", (string?)ticket["sessions"]);
+        Assert.Null(ticket["validityEnd"]);
+    }
+
+    [Fact]
+    public async Task Readiness_OfATicketOlderThanTheSessions_OffersToChoose()
+    {
+        const string Finding = "1 ticket does not say which sessions it is for.";
+        await using var list = await OpenAsync("staff-unchosen", weeks: 2);
+        await using var page = await host.OpenPageAsync("/console/campaigns/staff-unchosen");
+        await page.WaitUntilAsync(() => page.ShowsText(Finding));
+        Assert.Single(
+            await host.ListItemsAsync("/api/campaigns/staff-unchosen/certificates?finding=sessions_not_chosen")
+        );
+
+        await page.ClickAsync("Choose for all of them");
+        await page.SubmitAsync();
+
+        await page.RefreshUntilAsync(() => !page.ShowsText(Finding));
+        Assert.Equal("every", (string?)(await GetOnlyTicketAsync("staff-unchosen"))["sessions"]);
+    }
+
+    private async Task<JsonNode> GetOnlyTicketAsync(string slug)
+    {
+        var path = $"/api/campaigns/{slug}/certificates";
+        var line = Assert.Single(await host.ListItemsAsync(path));
+        var url = $"{path}/{line["id"]}".ToUri();
+        return (await host.AdminClient.GetFromJsonAsync<JsonNode>(url, TestContext.Current.CancellationToken))!;
+    }
+
     private static async Task ChooseAsync(ConsolePage page, string session)
     {
         await page.WaitUntilAsync(() => page.ShowsText(session));
