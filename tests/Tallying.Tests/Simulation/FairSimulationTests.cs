@@ -38,6 +38,7 @@ public sealed class FairSimulationTests : SimulationTests
             ["It is another way to a change that has a step."] =
             [
                 "AttendeeBulkService.ChangeAsync",
+                "AttendeeBulkService.ChooseScopeAsync",
                 "AttendeeBulkService.ResendTicketsAsync",
                 "POST /api/campaigns/{slug}/certificates",
                 "POST /api/campaigns/{slug}/certificates/batch",
@@ -138,6 +139,20 @@ public sealed class FairSimulationTests : SimulationTests
             Book(Cleo, First, Alone)
             Replace(Bob)
             UndoScan(Bob)
+            """
+        );
+
+    [Fact]
+    public Task ChooseScope_BeforeAReplacementAndATransfer_StaysWithTheTicket() =>
+        ReplayAsync(
+            """
+            Fair(Daily, TwoDaysAhead, Empty)
+            AddAttendee(Ada, First)
+            ChooseScope(Ada, ForEvery: true)
+            Replace(Ada)
+            AddRegular(Bob)
+            Transfer(Bob, Cleo)
+            ChangeSession(Ada, Second)
             """
         );
 

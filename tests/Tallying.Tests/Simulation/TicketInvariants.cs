@@ -50,6 +50,7 @@ internal sealed class TicketInvariants(FairWorld world)
             ("name", ticket.Name),
             ("recipient", ticket.Recipient),
             ("session", world.GetSessionName(ticket.SessionId)),
+            ("scope", ticket.Page.Text("sessions")),
             ("type", ticket.Type),
             ("block", $"{ticket.IsBlocked}"),
             ("note", ticket.Page.Text("note")),

@@ -119,6 +119,7 @@ internal sealed record Replace(Person Person, bool Revoked) : TicketStep(Person)
         return Expect(world, reply, ticket, current =>
             current.Id != ticket.Id
             && !current.IsRevoked
+            && current.Page.Text("sessions") == ticket.Page.Text("sessions")
             && (current.Name, current.Recipient, current.SessionId, current.Type, current.Page.Text("note"))
                 == (ticket.Name, ticket.Recipient, ticket.SessionId, ticket.Type, ticket.Page.Text("note"))
         );
@@ -143,6 +144,7 @@ internal sealed record Transfer(Person Person, Person To) : TicketStep(Person)
             current.Id != ticket.Id
             && current.Owner == To
             && current.Name == To.GetName()
+            && current.Page.Text("sessions") == ticket.Page.Text("sessions")
             && (current.SessionId, current.Type) == (ticket.SessionId, ticket.Type)
         );
     }
