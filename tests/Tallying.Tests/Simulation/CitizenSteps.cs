@@ -258,7 +258,7 @@ internal sealed record Cancel(Person Person, bool WithOldLink) : PersonalStep(Pe
     protected override bool IsPossibleIn(FairWorld world) =>
         Find(world) is { } ticket
         && world.Inboxes.TicketLinks.ContainsKey(ticket.Id)
-        && (ticket.Page["booking"] is not null || WithOldLink);
+        && (world.SignedUpTickets.Contains(ticket.Chain) || WithOldLink);
 
     protected override async Task<Outcome> ActAsync(FairWorld world)
     {
@@ -473,8 +473,9 @@ internal sealed record ConfirmAgain(Person Person) : PersonalStep(Person)
 }
 
 /// <summary>A person looks up a position with the link of the one notice about the waiting list.</summary>
-[Step("waiting list", Weight = 15)]
-internal sealed record LookAtQueue(Person Person) : PersonalStep(Person)
+/// <param name="WhileArchived">Staff archive the event meanwhile. They take that back, as little else could follow.</param>
+[Step("waiting list", "PUT /api/campaigns/{slug}/archive", Weight = 15)]
+internal sealed record LookAtQueue(Person Person, bool WhileArchived) : PersonalStep(Person)
 {
     protected override bool IsPossibleIn(FairWorld world) =>
         world.Inboxes.ListSignUpLinks(Person, Inboxes.Waiting).Count() == 1
@@ -486,14 +487,30 @@ internal sealed record LookAtQueue(Person Person) : PersonalStep(Person)
     {
         var signUp = Find(world)!;
         var position = world.Views.Queue.FindAll(other => other.SessionId == signUp.SessionId).IndexOf(signUp) + 1;
+        await SetArchivedAsync(true);
         var page = await world.NewVisitor().GetAsync(world.Inboxes.ListSignUpLinks(Person, Inboxes.Waiting).Single());
+        await SetArchivedAsync(false);
         var text = page.Html.Body!.TextContent;
         Invariant.Holds(
             "messages: a sign-up link shows the position that staff see",
             text.Contains($"You are number {position} ", StringComparison.Ordinal),
             $"{position}: {text}"
         );
+        Invariant.Agree(
+            "messages: a person is told to expect an offer only while offers are made",
+            text,
+            ("the page", text.Contains("Watch your email", StringComparison.Ordinal)),
+            ("staff", world.Views.IsPublished && !WhileArchived)
+        );
         return Outcome.Done;
+
+        async Task SetArchivedAsync(bool isArchived)
+        {
+            if (WhileArchived)
+            {
+                (await world.Staff.PutAsync($"{FairWorld.Event}/archive", new { isArchived })).Required();
+            }
+        }
     }
 
     private SignUpView? Find(FairWorld world) =>

@@ -43,7 +43,6 @@ public sealed class FairSimulationTests : SimulationTests
                 "POST /api/campaigns/{slug}/certificates",
                 "POST /api/campaigns/{slug}/certificates/batch",
                 "POST /api/campaigns/{slug}/mailing/resend",
-                "POST /api/campaigns/{slug}/sessions/delete",
                 "POST /api/campaigns/{slug}/early-scans/void",
                 "POST /qrcode/{campaign}/save-certificate",
                 "POST /qrcode/{campaign}/save-certificate/{uuid}",
@@ -88,7 +87,6 @@ public sealed class FairSimulationTests : SimulationTests
             [
                 "DELETE /api/campaigns/{slug}",
                 "POST /api/campaigns/{slug}/anonymise",
-                "PUT /api/campaigns/{slug}/archive",
                 "PUT /api/campaigns/{slug}/postponement",
                 "POST /ticket/{campaign}/{uuid}/name",
                 "SignUpSettingsService.AllowAttendanceCertificatesAsync",

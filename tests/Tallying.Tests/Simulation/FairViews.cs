@@ -14,6 +14,8 @@ internal sealed record TicketView(string Id, int Chain, Person? Owner, JsonNode 
 
     public string SessionId => Page.Text("sessionId");
 
+    public string? BookingId => Page["booking"]?.Text("id");
+
     public string Type => Page.Text("type");
 
     public bool IsRevoked => Page.Flag("revoked");

@@ -56,6 +56,9 @@ internal sealed class FairWorld : World
     /// <summary>Who has asked for a nameless companion's place, and in which session.</summary>
     public HashSet<(Person? Person, string SessionId)> WithCompanion { get; } = [];
 
+    /// <summary>The <see cref="TicketView.Chain"/> of each ticket that a sign-up created.</summary>
+    public HashSet<int> SignedUpTickets { get; } = [];
+
     /// <summary>The ID of each <see cref="Slot"/>. It is empty without sessions.</summary>
     public List<string> SessionIds { get; } = [];
 
@@ -137,6 +140,9 @@ internal sealed class FairWorld : World
         Views = _areViewsCurrent ? Views : await _reader.ReadAsync();
         IsSignUpPaused = await Get<Tables>()
             .FindAsync<bool>($"SELECT {EpochStore.HasUnconfirmedLossSql}", new { }, CancellationToken.None);
+        SignedUpTickets.UnionWith(
+            Views.Tickets.Where(ticket => ticket.BookingId is not null).Select(ticket => ticket.Chain)
+        );
         var facts = new Dictionary<string, string>();
         await _tickets.CheckAsync(step, facts);
         Places.Check(step, facts);

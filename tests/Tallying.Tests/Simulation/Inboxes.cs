@@ -14,6 +14,7 @@ internal sealed partial class Inboxes(FairWorld world)
 
     private readonly Dictionary<(Person? Person, string Session), string> _toldTimes = [];
     private readonly HashSet<(Person? Person, string Session)> _toldCallOffs = [];
+    private readonly Dictionary<(Person? Person, int Chain), HashSet<string>> _emailedTimes = [];
     private readonly List<SavedEntry> _calendar = [];
     private readonly Dictionary<string, string> _checkedPages = [];
     private readonly HashSet<string> _sentOffers = [];
@@ -64,6 +65,7 @@ internal sealed partial class Inboxes(FairWorld world)
     {
         _countAtRestore = world.Mail.All.Count;
         _toldTimes.Clear();
+        _emailedTimes.Clear();
         _calendar.Clear();
     }
 
@@ -210,13 +212,15 @@ internal sealed partial class Inboxes(FairWorld world)
                 continue;
             }
 
-            // Staff who add or move a ticket without an email have told its holder in another way.
             var known = _toldTimes.GetValueOrDefault((person, session.Id));
             var isInStep =
                 replaced is null
-                || known is null
                 || known == name
-                || replaced.StartsWith(known, StringComparison.Ordinal);
+                || (
+                    known is null
+                        ? MayKnow(person, session, replaced)
+                        : replaced.StartsWith(known, StringComparison.Ordinal)
+                );
             var hasTicket = Views.LiveTickets.Any(ticket => ticket.Owner == person && ticket.SessionId == session.Id);
             if (hasTicket || Views.SignUps.Exists(signUp => signUp.Owner == person && signUp.SessionId == session.Id))
             {
@@ -230,6 +234,17 @@ internal sealed partial class Inboxes(FairWorld world)
                 _toldTimes[(person, session.Id)] = name;
             }
         }
+    }
+
+    /// <summary>Staff who never email a ticket have told its holder in another way. Others rely on the emails.</summary>
+    private bool MayKnow(Person? person, SessionView session, string times)
+    {
+        var emailed = Views
+            .LiveTickets.Where(ticket => ticket.Owner == person && ticket.SessionId == session.Id)
+            .Select(ticket => _emailedTimes.GetValueOrDefault((person, ticket.Chain)))
+            .ToList();
+        return Views.ListSignUps(person, "waiting", "offered").Any(signUp => signUp.SessionId == session.Id)
+            || emailed.Exists(names => names?.Any(name => times.StartsWith(name, StringComparison.Ordinal)) ?? true);
     }
 
     /// <summary>Checks an email that asks for a confirmation, offers a place or announces the waiting list.</summary>
@@ -316,6 +331,12 @@ internal sealed partial class Inboxes(FairWorld world)
             );
         });
         TicketLinks[id] = link;
+        if (ticket is not null && !email.Text.Contains(Reminder, StringComparison.Ordinal))
+        {
+            _emailedTimes.TryAdd((ticket.Owner, ticket.Chain), []);
+            _emailedTimes[(ticket.Owner, ticket.Chain)]
+                .Add(session is null ? "any date" : await FormatAsync(session.Times));
+        }
 
         // A person adds a ticket to the calendar once, and then relies on the emails.
         if (
@@ -339,7 +360,9 @@ internal sealed partial class Inboxes(FairWorld world)
     private async Task CheckTicketPageAsync(TicketView? ticket, string id, string link)
     {
         var session = Views.FindSession(ticket?.SessionId ?? "");
-        var state = $"{ticket?.Page.ToJsonString()} {session?.Times} {session?.IsCalledOff}";
+        var current = Views.LiveTickets.FirstOrDefault(other => other.Chain == ticket?.Chain);
+        var takesPlace = current is not null && Views.FindSession(current.SessionId) is { IsCalledOff: false };
+        var state = $"{ticket?.Page.ToJsonString()} {session?.Times} {session?.IsCalledOff} {takesPlace}";
         if (_checkedPages.GetValueOrDefault(id) == state)
         {
             return;
@@ -354,6 +377,11 @@ internal sealed partial class Inboxes(FairWorld world)
             $"{ticket}: {text}",
             ("the page", showsCode),
             ("staff", ticket is { IsUsable: true } && session is not { IsCalledOff: true })
+        );
+        Invariant.Holds(
+            "views: no link of a ticket that can still be used says that it is called off",
+            !takesPlace || !text.Contains("called off", StringComparison.Ordinal),
+            $"{current}: {text}"
         );
         var hasTimes =
             session is null

@@ -47,6 +47,16 @@ internal sealed class PlaceInvariants(FairWorld world)
             );
         }
 
+        foreach (var booked in Views.SignUps.Where(signUp => signUp.State is "booked"))
+        {
+            var tickets = Views.LiveTickets.Where(ticket => ticket.BookingId == booked.Line.Text("bookingId"));
+            Invariant.Holds(
+                "views: a sign-up is listed under a session for which it has a ticket",
+                tickets.Any(ticket => ticket.SessionId == booked.SessionId),
+                $"{booked}\n{string.Join('\n', tickets)}"
+            );
+        }
+
         foreach (var own in Views.SignUps.GroupBy(signUp => signUp.Owner))
         {
             facts[$"{own.Key}: sign-ups"] = string.Join(

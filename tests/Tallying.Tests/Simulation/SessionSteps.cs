@@ -148,6 +148,38 @@ internal sealed record DeleteSession(Slot Slot) : SessionStep(Slot)
     }
 }
 
+/// <summary>Staff add a session or a series to an event that has none, and delete it again.</summary>
+[Step("sessions", "POST /api/campaigns/{slug}/sessions/delete", Weight = 6)]
+internal sealed record TrySessions(bool AsSeries) : Step<FairWorld>
+{
+    protected override bool IsPossibleIn(FairWorld world) =>
+        !world.Setup.HasSessions && world.FindUpcoming(Slot.First) is not null;
+
+    protected override async Task<Outcome> RunInAsync(FairWorld world)
+    {
+        var before = await ReadEventAsync(world);
+        var day = world.Today.AddDays(7);
+        var sessions = new
+        {
+            start = $"{day:O}T15:00:00",
+            end = $"{day:O}T16:00:00",
+            repeat = AsSeries ? "FREQ=WEEKLY;COUNT=2" : null,
+        };
+        (await world.Staff.PostAsync($"{FairWorld.Event}/sessions", sessions)).Required();
+        (await world.Staff.PostAsync($"{FairWorld.Event}/sessions/delete", new { from = day })).Required();
+        Invariant.Agree(
+            "undo: deleting the sessions that were added leaves the event as it was",
+            "the event",
+            ("before", before),
+            ("after", await ReadEventAsync(world))
+        );
+        return Outcome.Done;
+    }
+
+    private static async Task<EventDetails> ReadEventAsync(FairWorld world) =>
+        (await world.Get<EntryRulesLookup>().GetCurrentAsync(FairWorld.Slug)).Event;
+}
+
 /// <summary>Staff take the sign-up page offline.</summary>
 [Step("sign-up", "PUT /api/campaigns/{slug}/sign-up", Weight = 4)]
 internal sealed record Unpublish : Step<FairWorld>
