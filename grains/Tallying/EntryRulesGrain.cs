@@ -78,7 +78,7 @@ internal sealed partial class EntryRulesGrain(
             return new(ChangeEntryRulesStatus.LimitedTypeInUse, current);
         }
 
-        var changed = EntryRulesEditor.Apply(current, change);
+        var changed = EntryRulesEditor.Apply(_saved, change);
         var status = EntryRulesEditor.CheckLimits(changed);
         if (status != ChangeEntryRulesStatus.Saved || EntryRulesEditor.AreEqual(current, changed))
         {

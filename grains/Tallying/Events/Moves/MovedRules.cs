@@ -53,9 +53,11 @@ public static class MovedRules
     public static int? FindLastMove(EntryRulesHistory history)
     {
         var current = history.GetCurrent().Event;
+
+        // Sessions that were added and deleted again have not moved the event.
         var since = history
             .Versions.Reverse()
-            .TakeWhile(rules => rules.Event.GetSchedule() == current.GetSchedule())
+            .TakeWhile(rules => rules.Event.HasSessions || rules.Event.GetSchedule() == current.GetSchedule())
             .Count();
         var hadDates = history.Versions.SkipLast(since).Any(rules => rules.Event.StartDate is not null);
         return hadDates && !current.HasSessions ? (int)history.Revision - since + 1 : null;

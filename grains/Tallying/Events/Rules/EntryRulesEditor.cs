@@ -9,7 +9,18 @@ internal static class EntryRulesEditor
     /// </summary>
     private const int MaxHistorySize = 5_000;
 
-    public static EntryRules Apply(EntryRules rules, EntryRulesChange change)
+    /// <summary>Changes the current rules. An event that loses its last session gets its own dates back.</summary>
+    public static EntryRules Apply(EntryRulesHistory history, EntryRulesChange change)
+    {
+        var own = history.Versions.LastOrDefault(version => !version.Event.HasSessions);
+        var current = history.GetCurrent();
+        var changed = Apply(current, change, own?.Event.GetSchedule());
+        var hasLostSessions = current.Event.HasSessions && !changed.Event.HasSessions;
+        return hasLostSessions ? NightlyCheckOut.UndoDefaultOfSessions(history, changed) : changed;
+    }
+
+    /// <param name="ownSchedule">The dates that the event had before its sessions, or null if they are unknown.</param>
+    public static EntryRules Apply(EntryRules rules, EntryRulesChange change, EventDetails? ownSchedule = null)
     {
         var zones = rules.Zones;
         foreach (var zone in change.Zones ?? [])
@@ -41,7 +52,12 @@ internal static class EntryRulesEditor
             types = Put(types, type, known => known.Id == type.Id);
         }
 
-        var changed = rules with { Event = ApplyToEvent(rules.Event, change), Zones = zones, Types = types };
+        var changed = rules with
+        {
+            Event = ApplyToEvent(rules.Event, change, ownSchedule),
+            Zones = zones,
+            Types = types,
+        };
         return NightlyCheckOut.ApplyDefault(rules, changed);
     }
 
@@ -77,7 +93,7 @@ internal static class EntryRulesEditor
         return new EntryRulesHistory(history.Revision + 1, versions, highestLimit);
     }
 
-    private static EventDetails ApplyToEvent(EventDetails current, EntryRulesChange change)
+    private static EventDetails ApplyToEvent(EventDetails current, EntryRulesChange change, EventDetails? ownSchedule)
     {
         var stated = change.Event ?? current;
         var schedule = change.Sessions switch
@@ -88,7 +104,7 @@ internal static class EntryRulesEditor
                 EventDays.GetDate(span.Until.AddTicks(-1), current),
                 HasSessions: true
             ),
-            { Times: null } when current.HasSessions => new EventDetails(current.TimeZone),
+            { Times: null } when current.HasSessions => ownSchedule ?? new EventDetails(current.TimeZone),
             _ => current.HasSessions ? current : stated.GetSchedule(),
         };
         return schedule with

@@ -28,6 +28,33 @@ public static class NightlyCheckOut
             zone.IsCheckOutChosen || (wasDefault && before.FindZone(zone.Id) is { CheckOut: false });
     }
 
+    /// <summary>Turns the check-out off where the sessions' dates turned it on, and staff have left it so.</summary>
+    internal static EntryRules UndoDefaultOfSessions(EntryRulesHistory history, EntryRules rules)
+    {
+        var changes = history
+            .Versions.Zip(history.Versions.Skip(1), (before, after) => (Before: before, After: after))
+            .Reverse()
+            .TakeWhile(change => change.After.Event.HasSessions)
+            .ToList();
+        return rules with { Zones = [.. rules.Zones.Select(Undo)] };
+
+        Zone Undo(Zone zone)
+        {
+            var (before, after) = changes.Find(change => !HasSameCheckOut(change.Before.FindZone(zone.Id), zone));
+            var cameWithDates = before is not null && before.Event.GetSchedule() != after.Event.GetSchedule();
+            return cameWithDates && before!.FindZone(zone.Id) is { CheckOut: false } former
+                ? zone with
+                {
+                    CheckOut = false,
+                    DayEnds = former.DayEnds,
+                }
+                : zone;
+        }
+
+        static bool HasSameCheckOut(Zone? former, Zone zone) =>
+            former is not null && former.CheckOut == zone.CheckOut && former.DayEnds == zone.DayEnds;
+    }
+
     public static Zone TurnOn(EntryRules rules, Zone zone) =>
         zone.CheckOut ? zone : zone with { CheckOut = true, DayEnds = ChooseDayEnd(rules, zone) };
 
