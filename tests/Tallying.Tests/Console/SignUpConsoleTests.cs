@@ -56,6 +56,28 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
     }
 
     [Fact]
+    public async Task ArchiveAndDelete_WithAWaitingList_WarnFirst()
+    {
+        const string Warning = "1 sign-up is still on the waiting list.";
+        await CreateAsync(
+            new
+            {
+                isPublished = true,
+                limit = 0,
+                questions = s_questions,
+            }
+        );
+        await SignUpAsync("ada");
+        await using var page = await OpenAsync("settings");
+
+        await page.ClickAndConfirmAsync("Archive the event", Warning);
+        page.ShouldShow("Unarchive the event");
+
+        await page.ClickAsync("Delete the event");
+        page.ShouldShow(Warning);
+    }
+
+    [Fact]
     public async Task Put_WithoutSendsReminder_LeavesItOff()
     {
         await CreateAsync(new { sendsReminder = false });

@@ -7,7 +7,9 @@ internal sealed class SignUpListService(
     EventSessionStore sessions,
     TicketOriginStore origins,
     EntryRulesLookup rulesLookup,
-    CampaignActions actions
+    AttendeeMessageStore messages,
+    CampaignActions actions,
+    TimeProvider time
 )
 {
     private static readonly Problem s_booked = new(
@@ -62,6 +64,16 @@ internal sealed class SignUpListService(
         await actions.AuthorizeAsync(caller, slug, Needs.Read);
         SignUpState[] open = [SignUpState.Held, SignUpState.Offered, SignUpState.Waiting];
         return (await store.ListAsync(slug, open, new ListQuery(Limit: 1), cancellationToken)).Total > 0;
+    }
+
+    /// <summary>Counts the sign-ups that wait for a place or have an offer, for what is still to take place.</summary>
+    public async Task<int> CountWaitingAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read);
+        var rules = await rulesLookup.GetCurrentAsync(slug);
+        return rules.Event.IsCalledOff || EventHours.IsOver(rules, time.GetUtcNow())
+            ? 0
+            : (await messages.ListWaitingAsync(slug, session: null, type: null, cancellationToken)).Count;
     }
 
     /// <summary>Returns the sign-up of an attendee's booking, or null. Reading the attendee is audited.</summary>
