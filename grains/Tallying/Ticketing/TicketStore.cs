@@ -138,9 +138,14 @@ public sealed class TicketStore(Tables tables)
         SatisfiesAsync(certificate, "c.is_transfer_lost", cancellationToken);
 
     /// <summary>Keeps a ticket's place between the revocation of a certificate and the creation of the next.</summary>
+    /// <remarks>It also records the origin, because erasing a former holder removes the booking.</remarks>
     internal async Task MarkReplacementStartedAsync(Guid certificate, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "UPDATE tally_certificate SET is_replacement_started = TRUE WHERE certificate = @certificate",
+            $"""
+            UPDATE tally_certificate AS c
+            SET is_replacement_started = TRUE, is_from_sign_up = {TicketOriginStore.IsFromSignUpSql}
+            WHERE c.certificate = @certificate
+            """,
             new { certificate },
             cancellationToken
         );

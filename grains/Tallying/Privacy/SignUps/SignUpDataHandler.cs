@@ -9,6 +9,7 @@ internal sealed class SignUpDataHandler(
     SignUpRecordStore records,
     SignUpAnswerPublisher answers,
     CompanionDataHandler companions,
+    TicketOriginStore origins,
     EventSessionStore sessions,
     ErasureStore erasures,
     MailStore mails,
@@ -61,6 +62,7 @@ internal sealed class SignUpDataHandler(
         if (await ReadAsync(id, cancellationToken) is { } signUp)
         {
             await answers.WithdrawAsync(signUp.Id, cancellationToken);
+            await origins.MarkFromSignUpAsync(signUp.Campaign, signUp.Booking, cancellationToken);
             if (!await records.TryDeleteAsync(signUp.Id, cancellationToken))
             {
                 return false;

@@ -12,13 +12,18 @@ public sealed class TicketOriginStore(Tables tables)
           WHERE w.certificate = {TicketSql.TicketIdOf("a.certificate")} AND w.campaign = a.campaign)
         """;
 
-    /// <summary>Returns whether a sign-up created a ticket, even if it has been transferred since.</summary>
+    /// <summary>The SQL condition that the booking of the certificate <c>c</c> comes or came from a sign-up.</summary>
+    internal const string IsFromSignUpSql = """
+        (c.is_from_sign_up
+          OR EXISTS (SELECT 1 FROM tally_sign_up s WHERE s.campaign = c.campaign AND s.booking = c.booking))
+        """;
+
+    /// <summary>Returns whether a sign-up created a ticket, even after a transfer or an erasure.</summary>
     public ValueTask<bool> IsFromSignUpAsync(Guid certificate, CancellationToken cancellationToken) =>
         tables.FindAsync<bool>(
             $"""
-            SELECT 1 FROM tally_certificate c CROSS JOIN tally_sign_up s
-            WHERE {TicketSql.BelongsTo("c", TicketSql.TicketIdOf("@certificate"))}
-              AND s.campaign = c.campaign AND s.booking = c.booking LIMIT 1
+            SELECT 1 FROM tally_certificate c
+            WHERE {TicketSql.BelongsTo("c", TicketSql.TicketIdOf("@certificate"))} AND {IsFromSignUpSql} LIMIT 1
             """,
             new { certificate },
             cancellationToken
@@ -69,6 +74,14 @@ public sealed class TicketOriginStore(Tables tables)
         await tables.WriteAsync(
             "UPDATE tally_certificate SET is_self_named = TRUE WHERE certificate = @certificate",
             new { certificate },
+            cancellationToken
+        );
+
+    /// <summary>Records the origin of a sign-up's tickets, before the sign-up is erased.</summary>
+    internal async Task MarkFromSignUpAsync(string campaign, Guid booking, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_certificate SET is_from_sign_up = TRUE WHERE campaign = @campaign AND booking = @booking",
+            new { campaign, booking },
             cancellationToken
         );
 

@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests that a transfer separates a ticket from the person who signed up for it.</summary>
@@ -121,6 +123,18 @@ public sealed class TransferredSignUpTests(ConsoleHost host) : IAsyncLifetime
 
         var cancelled = await host.AdminClient.GetFromJsonAsync<JsonNode>(GetTicketUri($"{bob["id"]}"), Cancellation);
         Assert.True((bool)cancelled!["revoked"]!);
+    }
+
+    [Fact]
+    public async Task Erasure_OfTheSignUp_LetsItsRemainingTicketsBeCancelled()
+    {
+        var signUp = Assert.Single(await _talk.ListAsync());
+        var handler = host.Factory.Services.GetServices<IPersonalDataHandler>().OfType<SignUpDataHandler>().Single();
+
+        Assert.True(await handler.EraseAsync($"{_talk.Slug}:{signUp.Id:N}", Cancellation));
+
+        var signUps = host.Factory.Services.GetRequiredService<IGrainFactory>().GetSignUpGrain(_talk.Slug);
+        Assert.Equal(CancelTicketStatus.Cancelled, await signUps.CancelTicketAsync(Guid.Parse(_ticket)));
     }
 
     private Uri GetTicketUri(string id) => $"{Route}/certificates/{id}".ToUri();
