@@ -30,6 +30,15 @@ internal static class OutboxSql
           ORDER BY coalesce(sent.ticket_change, 0) DESC LIMIT 1))
         """;
 
+    /// <summary>The times in the holder's last email with this ticket, which can be a move's notice.</summary>
+    public static readonly string LastSentTimes = $"""
+        (SELECT coalesce(sent.sent_times, sent.former_times) FROM tally_certificate own CROSS JOIN tally_outbox sent
+          WHERE {TicketSql.BelongsTo("own", TicketSql.TicketId("c"))}
+            AND {TicketSql.HolderId("own")} = {TicketSql.HolderId("c")} AND sent.certificate = own.certificate
+            AND coalesce(sent.sent_times, sent.former_times) IS NOT NULL
+          ORDER BY coalesce(sent.ticket_change, 0) DESC LIMIT 1)
+        """;
+
     public static readonly string IsRequested = $"m.state = {(int)OutboxState.Requested}";
 
     public static readonly string IsQueued = $"m.state = {(int)OutboxState.Queued}";

@@ -441,7 +441,8 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     ) =>
         tables.ListAsync(
             $"""
-            SELECT m.id, {PrintableTicketRow.PrintableColumns}, {OutboxSql.KnownTimes} AS sent_times,
+            SELECT m.id, {PrintableTicketRow.PrintableColumns},
+              {(to.Message is null ? OutboxSql.KnownTimes : OutboxSql.LastSentTimes)} AS sent_times,
               coalesce(nullif(m.language, ''),
                 ({OutboxSql.SelectConfirmedLanguage("c.campaign", "m.recipient")})) AS language
             FROM {OutboxConditions.Rows}

@@ -55,6 +55,23 @@ public sealed record RequestedMail(
         Tickets
             .Where(ticket => ticket.SentTimes is not null && ticket.SentTimes != ticket.GetTimes(rules))
             .Select(ticket => ticket.Printable.Certificate.Id);
+
+    /// <summary>Returns whether the recipient's tickets were all last sent with other times than these.</summary>
+    /// <remarks>The holder of a ticket that was never sent has learnt its times in another way.</remarks>
+    public bool KnowsOnlyOtherTimes(TimeWindow session, EntryRulesHistory history)
+    {
+        // A fingerprint includes the venue, which may have changed since the email.
+        var fingerprints = history
+            .Versions.Reverse()
+            .DistinctBy(rules => rules.Event.Venue, StringComparer.Ordinal)
+            .Select(rules => new TicketValidity(rules, Type: null, Start: null, End: null) { Session = session })
+            .Select(validity => new TicketTimes(validity).Fingerprint)
+            .ToHashSet(StringComparer.Ordinal);
+        return Parties.IsEmpty
+            && Tickets.All(ticket =>
+                ticket is { Printable.SessionTimes: not null, SentTimes: { } sent } && !fingerprints.Contains(sent)
+            );
+    }
 }
 
 /// <summary>A ticket of a <see cref="RequestedMail"/>.</summary>

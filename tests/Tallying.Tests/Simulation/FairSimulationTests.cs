@@ -195,6 +195,37 @@ public sealed class FairSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Ticket_MovedTransferredAndItsFormerHolderErased_IsFollowedByEveryView() =>
+        ReplayAsync(
+            """
+            Fair(Daily, TwoDaysAhead, OneBooked)
+            Replace(Ada)
+            ChangeSession(Ada, Second)
+            CallOff(First)
+            Move(Second, AnHourLater)
+            Transfer(Ada, Bob)
+            Resend(Bob)
+            Erase(Ada)
+            Cancel(Bob)
+            """
+        );
+
+    [Fact]
+    public Task WaitingList_AfterASeriesWasTriedAndWhileOffersPause_KeepsItsTurnWithoutAPromise() =>
+        ReplayAsync(
+            """
+            Fair(NoSessions, TwoDaysAhead, OneWaiting)
+            TrySessions(AsSeries: true)
+            LookAtQueue(Cleo, WhileArchived: true)
+            Unpublish()
+            LookAtQueue(Cleo)
+            Publish()
+            FreePlace(Ada)
+            AcceptOffer(Cleo)
+            """
+        );
+
+    [Fact]
     public Task Offer_PartyBecomesSmaller_NeedsNoSecondEmail() =>
         ReplayAsync(
             """

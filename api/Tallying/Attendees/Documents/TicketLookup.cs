@@ -128,8 +128,21 @@ internal sealed class TicketLookup(
             return TicketStatus.Erased;
         }
 
+        if (certificate.Revoked && await ticketStore.IsTransferredAsync(certificate.Id, cancellationToken))
+        {
+            return TicketStatus.Transferred;
+        }
+
+        // A replaced certificate keeps its session, but the ticket may have moved to another one since.
+        var slug = context.Campaign.Slug;
+        var current = certificate.Revoked
+            ? (await ticketStore.ListCertificatesAsync(certificate.TicketId, cancellationToken)).LastOrDefault(
+                certificate
+            )
+            : certificate;
+
         // The sessions that took place before their event was called off keep their tickets.
-        var session = await sessions.FindAsync(context.Campaign.Slug, certificate.SessionId, cancellationToken);
+        var session = await sessions.FindAsync(slug, current.SessionId, cancellationToken);
         if (session?.IsCalledOff ?? context.Rules.Event.IsCalledOff)
         {
             return TicketStatus.CalledOff;
@@ -140,12 +153,6 @@ internal sealed class TicketLookup(
             return certificate.Blocked ? TicketStatus.Blocked : TicketStatus.Valid;
         }
 
-        if (await ticketStore.IsTransferredAsync(certificate.Id, cancellationToken))
-        {
-            return TicketStatus.Transferred;
-        }
-
-        var isReplaced = await ticketStore.IsReplacedAsync(certificate.Id, cancellationToken);
-        return isReplaced ? TicketStatus.Replaced : TicketStatus.Revoked;
+        return current.Id == certificate.Id ? TicketStatus.Revoked : TicketStatus.Replaced;
     }
 }

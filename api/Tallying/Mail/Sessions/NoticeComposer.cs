@@ -8,6 +8,7 @@ internal sealed class NoticeComposer(
     CalendarAttachments calendars,
     EventSessionStore sessions,
     ScheduleNotices notices,
+    EntryRulesLookup rulesLookup,
     SignUpPageStore signUpPages,
     TimeProvider time
 ) : IMailComposer
@@ -51,7 +52,10 @@ internal sealed class NoticeComposer(
     }
 
     /// <summary>A move names the former times, because a family may have booked several dates.</summary>
-    /// <remarks>A recipient who missed the previous move never knew those times, and gets only the new ones.</remarks>
+    /// <remarks>
+    /// A recipient who never knew those times gets only the new ones. That follows a missed notice, or a change of
+    /// session without an email.
+    /// </remarks>
     private async Task<string> ExplainAsync(
         RequestedMail requested,
         TicketContext context,
@@ -63,6 +67,7 @@ internal sealed class NoticeComposer(
             requested is not { Notice: ScheduleNoticeKind.Moved, SessionId: { } id, Message: { } message }
             || await sessions.FindFormerTimesAsync(id, cancellationToken) is not { } former
             || await notices.HasMissedPreviousMoveAsync(message, requested.Recipient, cancellationToken)
+            || requested.KnowsOnlyOtherTimes(former, await rulesLookup.GetHistoryAsync(context.Campaign.Slug))
         )
         {
             return requested.Template.Text;

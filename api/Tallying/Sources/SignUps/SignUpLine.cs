@@ -18,6 +18,7 @@ public sealed record SignUpLine(
 )
 {
     /// <summary>Null in a campaign without sessions. A form for several sessions gives a sign-up for each.</summary>
+    /// <remarks>A booked sign-up follows its tickets, once none of them is left in its session.</remarks>
     public Guid? SessionId => Session?.Id;
 
     /// <summary>The names for the further places. Once it is booked, only the tickets have them.</summary>

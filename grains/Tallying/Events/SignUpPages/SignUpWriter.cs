@@ -116,18 +116,6 @@ public sealed class SignUpWriter(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Replaces the session of booked sign-ups that a query selects. It changes no places.</summary>
-    internal async Task SaveSessionAsync(SqlStatement signUps, Guid session, CancellationToken cancellationToken)
-    {
-        var update = new SqlStatement(
-            $"""
-            UPDATE tally_sign_up SET session_id = @session WHERE id IN @signUps AND state = {(int)SignUpState.Booked}
-            """,
-            new { signUps, session }
-        );
-        await tables.WriteAsync([update], cancellationToken);
-    }
-
     /// <summary>Replaces the lost tickets of the sign-ups that a query selects.</summary>
     internal async Task SaveLostTicketsAsync(SqlStatement signUps, string lost, CancellationToken cancellationToken) =>
         await tables.WriteAsync(

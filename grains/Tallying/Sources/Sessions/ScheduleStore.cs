@@ -3,16 +3,18 @@ namespace Actors.Tallying.Sources;
 /// <summary>Finds the sessions that are unused, and the work that changes to sessions leave.</summary>
 public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, SessionWriter writer)
 {
-    private const string IsUnusedSql = """
+    /// <summary>A booked sign-up is where its tickets are.</summary>
+    private static readonly string s_isUnusedSql = $"""
         campaign = @campaign AND starts_at >= @From AND starts_at < @Until
         AND NOT EXISTS (SELECT 1 FROM tally_certificate c WHERE c.session_id = tally_session.id)
-        AND NOT EXISTS (SELECT 1 FROM tally_sign_up u WHERE u.session_id = tally_session.id)
+        AND NOT EXISTS (
+          SELECT 1 FROM tally_sign_up u WHERE u.session_id = tally_session.id AND u.state < {(int)SignUpState.Booked})
         """;
 
     /// <summary>Counts the sessions that start in a period and have neither a ticket nor a sign-up.</summary>
     public ValueTask<int> CountUnusedAsync(string campaign, TimeWindow period, CancellationToken cancellationToken) =>
         tables.FindAsync<int>(
-            $"SELECT count(*) FROM tally_session WHERE {IsUnusedSql}",
+            $"SELECT count(*) FROM tally_session WHERE {s_isUnusedSql}",
             new
             {
                 campaign,
@@ -31,7 +33,7 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
     )
     {
         var unused = new SqlStatement(
-            $"SELECT id FROM tally_session WHERE {IsUnusedSql} {(id is null ? "" : "AND id = @id")}",
+            $"SELECT id FROM tally_session WHERE {s_isUnusedSql} {(id is null ? "" : "AND id = @id")}",
             new
             {
                 campaign,

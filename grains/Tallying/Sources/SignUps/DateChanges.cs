@@ -4,7 +4,6 @@ namespace Actors.Tallying.Sources;
 internal sealed class DateChanges(
     Tickets tickets,
     CertificateStore certificates,
-    SignUpStore signUps,
     TicketMailStore ticketMails,
     MailboxQuotaStore quota
 )
@@ -69,11 +68,6 @@ internal sealed class DateChanges(
             {
                 moved.Add(saved);
             }
-        }
-
-        foreach (var booking in moved.Select(ticket => ticket.Booking?.Id).OfType<Guid>().Distinct())
-        {
-            await signUps.FollowTicketsAsync(campaign, booking, to, cancellationToken);
         }
 
         await ticketMails.RequestAwaitedAsync(

@@ -5,7 +5,7 @@ namespace Actors.Tallying.Sources;
 /// <param name="Answers">The questions as they were asked, with their answers.</param>
 /// <param name="Booking">The ID for <see cref="BookingStore.ListTicketsAsync"/>.</param>
 /// <param name="ExpiresAt">When the hold or the offer ends. Null in other states.</param>
-/// <param name="SessionId">Null in an event without sessions.</param>
+/// <param name="SessionId">Null in an event without sessions. Once it is booked, it follows the tickets.</param>
 public sealed record SignUp(
     Guid Id,
     string Campaign,

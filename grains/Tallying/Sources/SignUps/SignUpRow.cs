@@ -20,9 +20,25 @@ internal sealed record SignUpRow(
     string Disclosed
 )
 {
-    public const string Columns =
+    private static readonly string s_fromTicketsSql = $"""
+        FROM tally_certificate c
+        WHERE c.campaign = s.campaign AND c.booking = s.booking AND NOT {TicketSql.IsReplacedForHolder("c")}
+        """;
+
+    /// <summary>
+    /// The session that a sign-up asked for. Once it is booked, its tickets decide, because many sources can move them.
+    /// If none is left in that session, it is that of the earliest, with valid tickets before revoked ones.
+    /// </summary>
+    public static readonly string SessionSql = $"""
+        CASE WHEN s.state = {(int)SignUpState.Booked} AND EXISTS (SELECT 1 {s_fromTicketsSql})
+          AND NOT EXISTS (SELECT 1 {s_fromTicketsSql} AND NOT c.revoked AND c.session_id = s.session_id)
+        THEN (SELECT c.session_id {s_fromTicketsSql} ORDER BY c.revoked, coalesce(c.validity_start, 0) LIMIT 1)
+        ELSE s.session_id END
+        """;
+
+    public static readonly string Columns =
         "s.id, s.campaign, s.state, s.name, s.email, s.ticket_type, s.places, s.answers, s.language, s.booking, "
-        + "s.created_at, s.due_at, s.session_id, s.form_id, s.names, s.disclosed";
+        + $"s.created_at, s.due_at, {SessionSql} AS session_id, s.form_id, s.names, s.disclosed";
 
     public SignUp ToSignUp() =>
         new(

@@ -15,6 +15,13 @@ public sealed class SignUpStore(Tables tables, SignUpWriter writer)
         "own.id = @signUp AND s.campaign = own.campaign AND s.mailbox = own.mailbox AND s.recipient = own.recipient";
     private const int MaxPerOwner = 200;
 
+    private static readonly string s_hasPlaceInSessionSql = $"""
+        s.id IN (SELECT id FROM tally_sign_up WHERE session_id = @session AND state < {(int)SignUpState.Booked}
+          UNION ALL SELECT booked.id FROM tally_certificate c CROSS JOIN tally_sign_up booked
+          WHERE c.session_id = @session AND NOT c.revoked
+            AND booked.campaign = c.campaign AND booked.booking = c.booking)
+        """;
+
     public ValueTask<SignUp?> FindAsync(string campaign, Guid id, CancellationToken cancellationToken) =>
         tables.FindAsync(
             $"SELECT {SignUpRow.Columns} FROM tally_sign_up s WHERE s.campaign = @campaign AND s.id = @id",
@@ -59,7 +66,8 @@ public sealed class SignUpStore(Tables tables, SignUpWriter writer)
               AND s.former_session_id IS NULL AND (coalesce(s.form_id, s.id) = @FormId
                 OR s.state BETWEEN {(int)SignUpState.Waiting} AND {(int)SignUpState.Issuing}
                 OR (s.state = {(int)SignUpState.Booked} AND EXISTS (
-                  SELECT 1 FROM tally_session t WHERE t.id = s.session_id AND t.is_called_off AND t.ends_at > @now))
+                  SELECT 1 FROM tally_session t
+                  WHERE t.id = {SignUpRow.SessionSql} AND t.is_called_off AND t.ends_at > @now))
                 OR EXISTS (SELECT 1 FROM tally_certificate c WHERE c.campaign = s.campaign AND c.booking = s.booking
                   AND NOT c.revoked AND (c.session_id IS NULL OR c.validity_end > @now)))
             ORDER BY coalesce(s.form_id, s.id) <> @FormId, s.created_at, s.id LIMIT {MaxPerOwner}
@@ -91,25 +99,6 @@ public sealed class SignUpStore(Tables tables, SignUpWriter writer)
         );
         var lost = await ListLostTicketsAsync(signUp, cancellationToken);
         await writer.SaveLostTicketsAsync(ofAddress, lost, cancellationToken);
-    }
-
-    /// <summary>Lists a booking's sign-up under another session, if all its tickets are for that one now.</summary>
-    internal Task FollowTicketsAsync(string campaign, Guid booking, Guid session, CancellationToken cancellationToken)
-    {
-        var followed = new SqlStatement(
-            """
-            SELECT s.id FROM tally_sign_up s WHERE s.campaign = @campaign AND s.booking = @booking
-              AND NOT EXISTS (SELECT 1 FROM tally_certificate c
-                WHERE c.campaign = s.campaign AND c.booking = s.booking AND NOT c.revoked AND c.session_id <> @session)
-            """,
-            new
-            {
-                campaign,
-                booking,
-                session,
-            }
-        );
-        return writer.SaveSessionAsync(followed, session, cancellationToken);
     }
 
     /// <summary>Returns a waiting sign-up's position in its session's waiting list, from 1.</summary>
@@ -162,6 +151,7 @@ public sealed class SignUpStore(Tables tables, SignUpWriter writer)
     ) => ListAsync(campaign, session: null, states, query, cancellationToken);
 
     /// <summary>Returns the sign-ups of one session in the same way, or those of all sessions for null.</summary>
+    /// <remarks>A booked sign-up is found under each session for which it has a ticket.</remarks>
     public Task<ListPage<SignUp>> ListAsync(
         string campaign,
         Guid? session,
@@ -171,13 +161,14 @@ public sealed class SignUpStore(Tables tables, SignUpWriter writer)
     )
     {
         var wanted = states is [] ? Enum.GetValues<SignUpState>() : states;
+        var isInSession = wanted.Contains(SignUpState.Booked) ? s_hasPlaceInSessionSql : "s.session_id = @session";
         var list = new ListSql(SignUpRow.Columns, "tally_sign_up s", "s.queue_number, s.created_at, s.id")
         {
             Where = $"""
                 s.campaign = @campaign AND s.former_session_id IS NULL
                 AND s.state IN ({string.Join(", ", wanted.Select(state => (int)state))})
                 AND (s.state <> {(int)SignUpState.Booked} OR {HasTicketSql})
-                {(session is null ? "" : "AND s.session_id = @session")}
+                {(session is null ? "" : $"AND {isInSession}")}
                 """,
             NameSearchSql = "s.name_key",
             TextSearchSql = "s.email",

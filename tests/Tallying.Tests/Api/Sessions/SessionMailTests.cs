@@ -104,6 +104,43 @@ public sealed class SessionMailTests(MailFixture shared) : IClassFixture<MailFix
         Assert.All([ada, bob], mail => AssertSays(mail, $"This replaces the session of {FirstDate}."));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Move_OfAReplacedTicketAtANewVenue_NamesTheFormerTimesOnlyIfTheyWereSent(bool changesSession)
+    {
+        var ticket = await IssueAsync("ada", changesSession ? _second : _first);
+        await PostAsync("mailing", new TicketMessage("Clay", "Hello"));
+        await shared.ReadMailAsync();
+        await Poll.UntilAsync(
+            async () => (int)(await _campaign.GetAsync("/mailing"))["counts"]!["sent"]! == 1,
+            Cancellation
+        );
+        await Tickets.ChangeAsync(_campaign.Slug, Guid.Parse(ticket.Uuid), new(SessionId: _first));
+        await Tickets.ReplaceAsync(_campaign.Slug, Guid.Parse(ticket.Uuid));
+        await Grains.GetEntryRulesGrain(_campaign.Slug).ChangeAsync(new(Event: new("Europe/Paris", Venue: "Annex")));
+
+        await Schedule.ChangeAsync(_first, new(GetTimes(days: 1)));
+
+        var text = (string)(await shared.ReadMailAsync())["text"]!;
+        Assert.Equal(!changesSession, text.Contains("This replaces", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task ReplacedLink_AfterAChangeOfSession_IsCalledOffOnlyWithTheNewSession()
+    {
+        var lost = await IssueAsync("ada", _first);
+        var id = await Tickets.ReplaceAsync(_campaign.Slug, Guid.Parse(lost.Uuid));
+        await Tickets.ChangeAsync(_campaign.Slug, id!.Value, new(SessionId: _second));
+
+        await Schedule.CallOffAsync(_first, site: "", "");
+        Assert.Equal("This ticket has been replaced", (await OpenAsync(lost.Page.PathAndQuery)).Heading);
+
+        await Schedule.CallOffAsync(_second, site: "", "");
+        await shared.ReadMailAsync();
+        Assert.Equal("This session has been called off", (await OpenAsync(lost.Page.PathAndQuery)).Heading);
+    }
+
     [Fact]
     public async Task Move_WhileAPlaceIsOffered_RepeatsTheDeadline()
     {

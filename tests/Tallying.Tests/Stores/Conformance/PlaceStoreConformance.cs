@@ -76,6 +76,27 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
+    public async Task IsFromSignUp_OnceRecorded_OutlivesTheSignUp()
+    {
+        await PublishAsync();
+        var id = await JoinAsync(SignUpForms.Create());
+        await ApplyAsync(ledger => ledger.Complete(id, SignUpState.Issuing));
+        var booking = SignUpTickets.GetBooking(_secret, id);
+        var transferred = await SaveTicketAsync(booking);
+        var kept = await SaveTicketAsync(booking);
+        var fromStaff = await SaveTicketAsync();
+
+        await Storage.GetService<TicketStore>().MarkReplacementStartedAsync(transferred, Cancellation);
+        await Storage.GetService<TicketStore>().MarkReplacementStartedAsync(fromStaff, Cancellation);
+        Assert.True(await Storage.GetService<SignUpRecordStore>().TryDeleteAsync(id, Cancellation));
+        Assert.True(await Origins.IsFromSignUpAsync(transferred, Cancellation));
+        Assert.False(await Origins.IsFromSignUpAsync(fromStaff, Cancellation));
+
+        await Origins.MarkFromSignUpAsync(Campaign, booking.Id, Cancellation);
+        Assert.True(await Origins.IsFromSignUpAsync(kept, Cancellation));
+    }
+
+    [Fact]
     public async Task Read_ForASignUp_FindsOnlyTheTicketsOfItsAddress()
     {
         await PublishAsync();
@@ -109,7 +130,7 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task FollowTickets_OfABookedSignUp_ChangesItsSessionOnceAllHaveMoved()
+    public async Task Session_OfABookedSignUp_FollowsItsCurrentTickets()
     {
         var first = new EventSession(Guid.NewGuid(), Now.AddDays(1), Now.AddDays(2));
         var second = Guid.NewGuid();
@@ -117,12 +138,27 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         await PublishAsync();
         var signUp = await FindAsync(await JoinAsync(SignUpForms.Create() with { Sessions = [first.Id] }));
         await ApplyAsync(ledger => ledger.Complete(signUp.Id, SignUpState.Issuing));
-        await SaveTicketAsync(new Booking(signUp.Booking, "S-1"), session: second);
+        var booking = new Booking(signUp.Booking, "S-1");
+        Assert.Equal(first.Id, (await FindAsync(signUp.Id)).SessionId);
 
-        await SignUps.FollowTicketsAsync(Campaign, signUp.Booking, second, Cancellation);
-        await SignUps.FollowTicketsAsync(Campaign, signUp.Booking, first.Id, Cancellation);
-
+        var moved = await SaveTicketAsync(booking, isRevoked: true, session: second);
+        Assert.Equal(1, await CountUnusedAsync());
+        var lost = await SaveTicketAsync(booking, isRevoked: true, session: first.Id);
+        await Storage.ContinueTicketAsync(lost, moved, isTransfer: false);
         Assert.Equal(second, (await FindAsync(signUp.Id)).SessionId);
+
+        await SaveTicketAsync(booking, session: second);
+        Assert.Equal((0, 1), (await CountListedAsync(first.Id), await CountListedAsync(second)));
+
+        await SaveTicketAsync(booking, session: first.Id);
+        Assert.Equal((1, 1), (await CountListedAsync(first.Id), await CountListedAsync(second)));
+        Assert.Equal(first.Id, (await FindAsync(signUp.Id)).SessionId);
+
+        async Task<int> CountListedAsync(Guid session) =>
+            (await SignUps.ListAsync(Campaign, session, [], new ListQuery(), Cancellation)).Items.Count;
+
+        ValueTask<int> CountUnusedAsync() =>
+            Storage.GetService<ScheduleStore>().CountUnusedAsync(Campaign, new(Now, first.End), Cancellation);
     }
 
     [Fact]
