@@ -473,9 +473,8 @@ internal sealed record ConfirmAgain(Person Person) : PersonalStep(Person)
 }
 
 /// <summary>A person looks up a position with the link of the one notice about the waiting list.</summary>
-/// <param name="WhileArchived">Staff archive the event meanwhile. They take that back, as little else could follow.</param>
-[Step("waiting list", "PUT /api/campaigns/{slug}/archive", Weight = 15)]
-internal sealed record LookAtQueue(Person Person, bool WhileArchived) : PersonalStep(Person)
+[Step("waiting list", Weight = 15)]
+internal sealed record LookAtQueue(Person Person) : PersonalStep(Person)
 {
     protected override bool IsPossibleIn(FairWorld world) =>
         world.Inboxes.ListSignUpLinks(Person, Inboxes.Waiting).Count() == 1
@@ -483,13 +482,13 @@ internal sealed record LookAtQueue(Person Person, bool WhileArchived) : Personal
         && !world.Mail.IsDown
         && Find(world) is not null;
 
-    protected override async Task<Outcome> ActAsync(FairWorld world)
+    protected override Task<Outcome> ActAsync(FairWorld world) => LookAsync(world, world.Views.IsPublished);
+
+    public async Task<Outcome> LookAsync(FairWorld world, bool areOffersMade)
     {
         var signUp = Find(world)!;
         var position = world.Views.Queue.FindAll(other => other.SessionId == signUp.SessionId).IndexOf(signUp) + 1;
-        await SetArchivedAsync(true);
         var page = await world.NewVisitor().GetAsync(world.Inboxes.ListSignUpLinks(Person, Inboxes.Waiting).Single());
-        await SetArchivedAsync(false);
         var text = page.Html.Body!.TextContent;
         Invariant.Holds(
             "messages: a sign-up link shows the position that staff see",
@@ -500,17 +499,9 @@ internal sealed record LookAtQueue(Person Person, bool WhileArchived) : Personal
             "messages: a person is told to expect an offer only while offers are made",
             text,
             ("the page", text.Contains("Watch your email", StringComparison.Ordinal)),
-            ("staff", world.Views.IsPublished && !WhileArchived)
+            ("staff", areOffersMade)
         );
         return Outcome.Done;
-
-        async Task SetArchivedAsync(bool isArchived)
-        {
-            if (WhileArchived)
-            {
-                (await world.Staff.PutAsync($"{FairWorld.Event}/archive", new { isArchived })).Required();
-            }
-        }
     }
 
     private SignUpView? Find(FairWorld world) =>
@@ -519,4 +510,20 @@ internal sealed record LookAtQueue(Person Person, bool WhileArchived) : Personal
             && world.Views.FindSession(signUp.SessionId) is { IsCalledOff: false } session
             && world.Now < session.Times.From
         );
+}
+
+/// <summary>Staff archive the event, and a waiting person looks. Staff undo it, as little else could follow.</summary>
+[Step("waiting list", "PUT /api/campaigns/{slug}/archive", Weight = 6)]
+internal sealed record LookWhileArchived(Person Person) : PersonalStep(Person)
+{
+    protected override bool IsPossibleIn(FairWorld world) => new LookAtQueue(Person).IsPossible(world);
+
+    protected override async Task<Outcome> ActAsync(FairWorld world)
+    {
+        (await world.Staff.PutAsync($"{FairWorld.Event}/archive", new { isArchived = true })).Required();
+        await new LookAtQueue(Person).LookAsync(world, areOffersMade: false);
+        return (await world.Staff.PutAsync($"{FairWorld.Event}/archive", new { isArchived = false }))
+            .Required()
+            .Outcome;
+    }
 }

@@ -216,7 +216,7 @@ public sealed class FairSimulationTests : SimulationTests
             """
             Fair(NoSessions, TwoDaysAhead, OneWaiting)
             TrySessions(AsSeries: true)
-            LookAtQueue(Cleo, WhileArchived: true)
+            LookWhileArchived(Cleo)
             Unpublish()
             LookAtQueue(Cleo)
             Publish()
