@@ -47,6 +47,7 @@ public static class ApiHost
     public static void UseActors(this WebApplication app)
     {
         var modules = app.Services.GetRequiredService<IReadOnlyList<IApiModule>>();
+        app.UseLocalNetwork();
         app.UseProxies();
         foreach (var module in modules)
         {

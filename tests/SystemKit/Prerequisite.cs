@@ -13,6 +13,7 @@ public enum Prerequisite
     WebKit,
     Display,
     Network,
+    Certutil,
     PostgreSql,
     Redis,
     FakeTime,

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Actors.Api.Https;
+using Actors.Api.Operations;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.HttpOverrides;
@@ -77,20 +78,17 @@ public static partial class HttpPipeline
         services.AddCors();
         services.AddSingleton<BodyBudget>();
         services.AddSingleton<PublicUrlProvider>();
-        services.AddSingleton(provider =>
-        {
-            var data = services.GetSettings<DataOptions>();
-            var https = services.GetSettings<HttpsOptions>();
-            var publicOptions = services.GetSettings<PublicOptions>();
-            var time = provider.GetRequiredService<TimeProvider>();
-            return new LocalCertificate(
-                LocalAuthority.FromDataFolder(data, time),
-                () => MachineNames.Discover(https, publicOptions.Url?.AbsoluteUri),
-                time
-            );
-        });
+        services.AddLocalHttps();
         services.AddHostedService<StartupAnnouncer>();
     }
+
+    /// <summary>Makes the middleware that follows serve the local network too, once an administrator opens it.</summary>
+    public static void UseLocalNetwork(this WebApplication app) =>
+        app.Use(next =>
+        {
+            app.Services.GetRequiredService<LocalNetwork>().Pipeline = next;
+            return next;
+        });
 
     /// <summary>Applies X-Forwarded-* headers. They are ignored unless Proxy:Known lists a proxy.</summary>
     public static void UseProxies(this WebApplication app)
@@ -232,6 +230,26 @@ public static partial class HttpPipeline
                 }
             }
         );
+    }
+
+    private static void AddLocalHttps(this IServiceCollection services)
+    {
+        var https = services.GetSettings<HttpsOptions>();
+        var publicUrl = services.GetSettings<PublicOptions>().Url?.AbsoluteUri;
+        services.AddSingleton<MachineNamesSource>(() =>
+            https.Enabled ? MachineNames.Discover(https, publicUrl) : MachineNames.DiscoverPrivate()
+        );
+        services.AddSingleton(provider =>
+        {
+            var time = provider.GetRequiredService<TimeProvider>();
+            return new LocalCertificate(
+                LocalAuthority.FromDataFolder(provider.GetRequiredService<DataOptions>(), time),
+                provider.GetRequiredService<MachineNamesSource>(),
+                time
+            );
+        });
+        services.AddSingleton<LocalNetwork>().AddHostedService(provider => provider.GetRequiredService<LocalNetwork>());
+        services.AddSingleton<LocalNetworkService>();
     }
 
     /// <summary>

@@ -75,20 +75,12 @@ public static class KestrelSetup
 
         // Abort unfinished requests well before a process manager kills the process, typically after 10 to 30 seconds.
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(5));
-        builder.Services.Configure<SocketTransportOptions>(sockets => sockets.MaxReadBufferSize = ReadAheadBytes);
+        builder.Services.AddConnectionLimits(builder.Services.GetSettings<LimitsOptions>());
         builder
             .Services.AddOptions<KestrelServerOptions>()
-            .Configure<LimitsOptions, HttpsOptions>(
-                (kestrel, limits, https) =>
+            .Configure<HttpsOptions>(
+                (kestrel, https) =>
                 {
-                    kestrel.AddServerHeader = false;
-                    kestrel.Limits.MaxRequestBodySize = limits.BodyBytes;
-                    kestrel.Limits.Http2.InitialConnectionWindowSize = Http2WindowBytes;
-                    kestrel.Limits.Http2.InitialStreamWindowSize = Http2WindowBytes / 2;
-                    kestrel.Limits.MaxRequestHeadersTotalSize = 16 << 10;
-                    kestrel.Limits.RequestHeadersTimeout = TimeSpan.FromSeconds(15);
-                    // Drop clients that send the body very slowly.
-                    kestrel.Limits.MinRequestBodyDataRate = new MinDataRate(240, gracePeriod: TimeSpan.FromSeconds(10));
                     if (https.Enabled)
                     {
                         var certificate = kestrel.ApplicationServices.GetRequiredService<LocalCertificate>();
@@ -105,6 +97,23 @@ public static class KestrelSetup
                     }
                 }
             );
+    }
+
+    /// <summary>Configures the size limits and timeouts that every Kestrel host of this process applies.</summary>
+    internal static void AddConnectionLimits(this IServiceCollection services, LimitsOptions limits)
+    {
+        services.Configure<SocketTransportOptions>(sockets => sockets.MaxReadBufferSize = ReadAheadBytes);
+        services.Configure<KestrelServerOptions>(kestrel =>
+        {
+            kestrel.AddServerHeader = false;
+            kestrel.Limits.MaxRequestBodySize = limits.BodyBytes;
+            kestrel.Limits.Http2.InitialConnectionWindowSize = Http2WindowBytes;
+            kestrel.Limits.Http2.InitialStreamWindowSize = Http2WindowBytes / 2;
+            kestrel.Limits.MaxRequestHeadersTotalSize = 16 << 10;
+            kestrel.Limits.RequestHeadersTimeout = TimeSpan.FromSeconds(15);
+            // Drop clients that send the body very slowly.
+            kestrel.Limits.MinRequestBodyDataRate = new MinDataRate(240, gracePeriod: TimeSpan.FromSeconds(10));
+        });
     }
 
     private static bool IsValidListenAddress(string url)

@@ -1,4 +1,5 @@
 using Actors.Api.Https;
+using Actors.Api.Operations;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using QRCoder;
@@ -14,7 +15,8 @@ internal sealed class StartupAnnouncer(
     InitialAdminLink adminLink,
     HttpsOptions https,
     OrganisationProvider organisations,
-    LocalCertificate certificate
+    LocalCertificate certificate,
+    LocalNetwork network
 ) : IHostedLifecycleService
 {
     public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
@@ -49,6 +51,14 @@ internal sealed class StartupAnnouncer(
         {
             lines.AddRange(GetTrustInstructions(bindings));
         }
+
+        var local = network.GetStatus();
+        if (local.Access is { } access)
+        {
+            lines.Add($"Actors is open to the local network at {access.BaseUrl}");
+        }
+
+        lines.AddRange(local.Warnings.Select(warning => Language.English.Translate(warning)));
 
         // Print everything in one write, so that log lines cannot appear in the middle.
         await Console.Out.WriteLineAsync(string.Join(Environment.NewLine, lines));
@@ -91,7 +101,7 @@ internal sealed class StartupAnnouncer(
             return [$"Phones must trust the certificate {certificate.AuthorityPath} once."];
         }
 
-        var page = $"http://{GetReachableHost()}:{plain.Port}/ca";
+        var page = $"http://{GetReachableHost()}:{plain.Port}{TrustEndpoints.PagePath}";
         return
         [
             "",

@@ -2,8 +2,8 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Actors.Api.Https;
 
-/// <summary>The TLS certificate for <c>--https</c>, reissued near expiry or when host names or IPs change.</summary>
-internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNames> names, TimeProvider time)
+/// <summary>The TLS certificate from the local CA, reissued near expiry or when host names or IPs change.</summary>
+internal sealed class LocalCertificate(LocalAuthority authority, MachineNamesSource names, TimeProvider time)
     : IDisposable
 {
     private static readonly TimeSpan s_checkInterval = TimeSpan.FromMinutes(1);
@@ -12,6 +12,7 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
     private readonly Lock _lock = new();
     private X509Certificate2? _certificate;
     private string _certifiedNames = "";
+    private volatile string _authorityFingerprint = "";
     private DateTimeOffset _checkedAt;
 
     public string AuthorityPath => authority.CertificatePath;
@@ -23,8 +24,7 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
         {
             // Creates the CA if it does not exist yet.
             _ = Current;
-            using var trusted = X509CertificateLoader.LoadCertificateFromFile(AuthorityPath);
-            return string.Join(':', trusted.GetCertHash(HashAlgorithmName.SHA256).Select(part => $"{part:X2}"));
+            return _authorityFingerprint;
         }
     }
 
@@ -46,6 +46,15 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
         }
     }
 
+    /// <summary>Reissues the certificate if needed, without waiting for the next periodic check.</summary>
+    public void Refresh()
+    {
+        lock (_lock)
+        {
+            RenewIfNeeded(time.GetUtcNow());
+        }
+    }
+
     public void Dispose() => _certificate?.Dispose();
 
     private void RenewIfNeeded(DateTimeOffset now)
@@ -64,6 +73,8 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
             // The old certificate is left to the garbage collector, because a TLS handshake may still be using it.
             _certificate = authority.IssueCertificate(signer, wanted);
             _certifiedNames = text;
+            var hash = signer.GetCertHash(HashAlgorithmName.SHA256);
+            _authorityFingerprint = string.Join(':', hash.Select(part => $"{part:X2}"));
         }
     }
 }

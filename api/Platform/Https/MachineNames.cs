@@ -39,6 +39,21 @@ internal sealed record MachineNames(IReadOnlyList<string> DnsNames, IReadOnlyLis
         );
     }
 
+    /// <summary>
+    /// Returns only private IPv4 addresses, which every local CA permits. A host name or a public address can change
+    /// with the network, and would then replace the CA that all phones trust.
+    /// </summary>
+    public static MachineNames DiscoverPrivate()
+    {
+        var addresses = GetInterfaceAddresses()
+            .Where(address =>
+                address.AddressFamily is AddressFamily.InterNetwork && !NameConstraints.IsPublic(address)
+            );
+
+        // A CA whose constraints name no host at all would be trusted for every host name.
+        return new MachineNames(["localhost"], [.. addresses.Prepend(IPAddress.Loopback).Distinct()]);
+    }
+
     /// <summary>Addresses that a phone on the same network could open, IPv4 first.</summary>
     public IEnumerable<IPAddress> ReachableAddresses =>
         Addresses.Where(address => !IPAddress.IsLoopback(address)).OrderBy(address => address.AddressFamily);
@@ -47,7 +62,10 @@ internal sealed record MachineNames(IReadOnlyList<string> DnsNames, IReadOnlyLis
         NetworkInterface
             .GetAllNetworkInterfaces()
             .Where(adapter => adapter.OperationalStatus is OperationalStatus.Up or OperationalStatus.Unknown)
-            .SelectMany(adapter => adapter.GetIPProperties().UnicastAddresses)
+            .Select(adapter => adapter.GetIPProperties())
+            // Adapters of containers and virtual machines usually have no gateway.
+            .OrderBy(adapter => adapter.GatewayAddresses.Count == 0)
+            .SelectMany(adapter => adapter.UnicastAddresses)
             .Select(unicast => unicast.Address)
             // Link-local IPv6 addresses need a zone index, which browsers do not support.
             .Where(address =>

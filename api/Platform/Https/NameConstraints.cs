@@ -95,14 +95,14 @@ internal static class NameConstraints
             && names.Addresses.All(address => networks.Exists(network => Contains(network, address.GetAddressBytes())));
     }
 
+    public static bool IsPublic(IPAddress address) => !s_privateNetworks.Any(network => network.Contains(address));
+
     private static bool Contains(byte[] network, byte[] address)
     {
         var length = address.Length;
         return network.Length == 2 * length
             && Enumerable.Range(0, length).All(i => ((network[i] ^ address[i]) & network[length + i]) == 0);
     }
-
-    private static bool IsPublic(IPAddress address) => !s_privateNetworks.Any(network => network.Contains(address));
 
     private static IPNetwork ToSingleAddressNetwork(IPAddress address) =>
         new(address, address.AddressFamily is AddressFamily.InterNetwork ? 32 : 128);

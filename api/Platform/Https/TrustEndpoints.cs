@@ -1,24 +1,27 @@
 namespace Actors.Api.Https;
 
-/// <summary>Serves the local CA certificate and its installation instructions. Requires <c>--https</c>.</summary>
+/// <summary>Serves the local CA certificate and its installation instructions.</summary>
 internal static class TrustEndpoints
 {
+    public const string PagePath = "/ca";
+    public const string CertificatePath = "/ca.crt";
+
+    /// <summary>Maps the routes for <c>--https</c>. <see cref="LocalNetworkListener"/> calls the handlers itself.</summary>
     public static void MapTrustEndpoints(this IEndpointRouteBuilder app)
     {
-        if (!app.ServiceProvider.GetRequiredService<HttpsOptions>().Enabled)
+        if (app.ServiceProvider.GetRequiredService<HttpsOptions>().Enabled)
         {
-            return;
+            app.MapGet(CertificatePath, GetCertificate).ExcludeFromDescription();
+            app.MapGet(PagePath, GetPage).ExcludeFromDescription();
         }
-
-        app.MapGet("/ca.crt", (LocalCertificate certificate) =>
-            {
-                _ = certificate.Current;
-                return Results.File(certificate.AuthorityPath, "application/x-x509-ca-cert", "actors-ca.crt");
-            })
-            .ExcludeFromDescription();
-        app.MapGet("/ca", IResult (HttpContext http, LocalCertificate certificate) =>
-                TrustPage.Create(http.GetPublicLanguage(), certificate.AuthorityFingerprint)
-            )
-            .ExcludeFromDescription();
     }
+
+    public static IResult GetCertificate(LocalCertificate certificate)
+    {
+        _ = certificate.Current;
+        return Results.File(certificate.AuthorityPath, "application/x-x509-ca-cert", "actors-ca.crt");
+    }
+
+    public static IResult GetPage(HttpContext http, LocalCertificate certificate) =>
+        TrustPage.Create(http.GetPublicLanguage(), certificate.AuthorityFingerprint);
 }

@@ -5,6 +5,7 @@ namespace Actors.Api.Operations;
 internal sealed class PublicAddressService(
     OrganisationStore store,
     OrganisationProvider organisation,
+    LocalNetwork network,
     TokenService tokens,
     StaffActions actions
 )
@@ -68,6 +69,15 @@ internal sealed class PublicAddressService(
             throw new ProblemException(
                 Problem.Conflict,
                 Translatable("Set in the configuration ({setting}), so it cannot be changed here.", "Public:Url")
+            );
+        }
+
+        if (address is not null && network.IsChosen)
+        {
+            // Closing it silently would cut off the phones at the door.
+            throw new ProblemException(
+                Problem.Conflict,
+                Translatable("Close Actors to the local network before you set a public address.")
             );
         }
 

@@ -12,7 +12,10 @@ public sealed class HttpsOptions : ISettings
     /// </summary>
     public bool Enabled { get; set; }
 
-    /// <summary>The HTTPS port, unless <c>--urls</c> specifies one. Default: 5443.</summary>
+    /// <summary>
+    /// The HTTPS port, unless <c>--urls</c> specifies one. Opening the local network in the console uses this port and
+    /// the next. Default: 5443.
+    /// </summary>
     [Range(0, 65535, ErrorMessage = "{0} must be a port, {1} to {2}")]
     public int Port { get; set; } = DefaultPort;
 

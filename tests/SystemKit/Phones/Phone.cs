@@ -56,6 +56,7 @@ public sealed class Phone : IAsyncDisposable
     private readonly WifiHost? _host;
     private IBrowserContext? _browser;
     private bool _hasOwnBrowserProcess;
+    private Dictionary<string, string>? _environment;
 
     private Phone(IPlaywright playwright, string film, WifiHost? host)
     {
@@ -140,6 +141,25 @@ public sealed class Phone : IAsyncDisposable
             ),
             """{"profile":{"default_content_setting_values":{"cookies":2}}}"""
         );
+    }
+
+    /// <summary>Installs a certificate authority on this phone only. It applies when the browser is next opened.</summary>
+    public async Task TrustAuthorityAsync(byte[] certificate)
+    {
+        var store = Directory.CreateDirectory(Path.Combine(_profileFolder, ".pki", "nssdb")).FullName;
+        await File.WriteAllBytesAsync(Path.Combine(store, "ca.crt"), certificate);
+        await new Shell().RunAsync(
+            $"""
+            certutil -d sql:{store} -N --empty-password
+            certutil -d sql:{store} -A -n authority -t C,, -i {store}/ca.crt
+            """,
+            CancellationToken.None
+        );
+        _environment = new(StringComparer.Ordinal)
+        {
+            ["HOME"] = _profileFolder,
+            ["PATH"] = Environment.GetEnvironmentVariable("PATH")!,
+        };
     }
 
     /// <summary>
@@ -233,6 +253,7 @@ public sealed class Phone : IAsyncDisposable
             new()
             {
                 ExecutablePath = _host is null ? program : await _host.CreateLauncherAsync(program),
+                Env = _environment,
                 Headless = true,
                 Timeout = TimeoutMs,
                 ViewportSize = viewport,

@@ -17,6 +17,9 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
         return script;
     }
 
+    /// <summary>Runs a command on this device, and returns its output.</summary>
+    public Task<string> RunAsync(string command) => Wifi.RunShellAsync($"ip netns exec {name} {command}");
+
     /// <summary>Lets this process reach a loopback port of the device.</summary>
     public Task ExposePortAsync(int loopbackPort) => wifi.ForwardPortAsync(from: null, to: name, loopbackPort);
 

@@ -117,6 +117,15 @@ public sealed class ApiProcess : IAsyncDisposable
         return api;
     }
 
+    /// <summary>Starts the API without an admin token, on a device of a simulated Wi-Fi network.</summary>
+    public static async Task<ApiProcess> StartOnWifiAsync(WifiHost host, CancellationToken cancellationToken)
+    {
+        var api = new ApiProcess { _generatesToken = true, _launcher = [await host.CreateLauncherAsync("env")] };
+        await host.ExposePortAsync(api.BaseAddress.Port);
+        await api.RestartAsync(cancellationToken);
+        return api;
+    }
+
     /// <summary>Starts a copy of the program, so that a test may change its files.</summary>
     public static async Task<ApiProcess> StartFromCopiedFilesAsync(CancellationToken cancellationToken)
     {

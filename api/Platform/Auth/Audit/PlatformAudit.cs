@@ -100,6 +100,14 @@ public static class PlatformAudit
         Translatable("Changed the public address"),
         consoleName: "SavePublicAddress"
     );
+    public static readonly AuditAction OpenLocalNetwork = new(
+        "platform.open_local_network",
+        Translatable("Opened Actors to the local network")
+    );
+    public static readonly AuditAction CloseLocalNetwork = new(
+        "platform.close_local_network",
+        Translatable("Closed Actors to the local network")
+    );
     public static readonly AuditAction SwitchModule = new(
         "platform.switch_module",
         Translatable("Switched a module on or off")

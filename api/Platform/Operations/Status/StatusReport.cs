@@ -49,6 +49,9 @@ public sealed record StatusReport(
     /// <summary>The TLS certificates that this process serves from files.</summary>
     internal IReadOnlyList<Https.CertificateState> Certificates { get; init; } = [];
 
+    /// <inheritdoc cref="LocalNetworkStatus.Warnings"/>
+    internal IReadOnlyList<LocalizableText> LocalNetworkWarnings { get; init; } = [];
+
     /// <summary>The checks that made this report, in their order.</summary>
     [JsonIgnore]
     public IReadOnlyList<StatusCheck> Checks { get; init; } = [];
