@@ -58,7 +58,7 @@ internal sealed class StartupAnnouncer(
             lines.Add($"Actors is open to the local network at {access.BaseUrl}");
         }
 
-        lines.AddRange(local.Warnings.Select(warning => Language.English.Translate(warning)));
+        lines.AddRange(local.Warnings.Select(warning => warning.ToString()));
 
         // Print everything in one write, so that log lines cannot appear in the middle.
         await Console.Out.WriteLineAsync(string.Join(Environment.NewLine, lines));

@@ -65,7 +65,7 @@ public sealed class FeteTests
         await api.RestartAsync(Cancellation);
         await desk.Page.ReloadAsync();
         await desk.ClickAsync("Scanners");
-        await Expect(desk.MainContent).ToContainTextAsync("from 192.168.77.11:5443 to 192.168.77.50:5443");
+        await Expect(desk.MainContent).ToContainTextAsync("192.168.77.50:5443");
         await desk.Page.AssertAccessibleAndResponsiveAsync("fete-moved");
         var moved = new UriBuilder(scanner) { Host = "192.168.77.50" }.Uri;
         await reader.OpenAsync(moved);

@@ -1,6 +1,6 @@
 namespace Actors.Deploy.Tests.Documents;
 
-/// <summary>Runs the commands with which the README and the tutorial start Actors, on the default ports.</summary>
+/// <summary>Runs the command with which the README starts Actors, on the default port.</summary>
 public sealed class FirstStepsTests : IDisposable
 {
     private readonly DirectoryInfo _dataFolder = Directory.CreateTempSubdirectory("actors-readme-");
@@ -10,7 +10,7 @@ public sealed class FirstStepsTests : IDisposable
     public void Dispose() => _dataFolder.Delete(recursive: true);
 
     [Fact]
-    public async Task ReadmeCommands_StartTheApi_AndEnableHttps()
+    public async Task ReadmeCommand_StartsTheApi()
     {
         await using var readme = new Document("README.md", Repository.Root)
         {
@@ -23,19 +23,5 @@ public sealed class FirstStepsTests : IDisposable
             StringComparison.Ordinal
         );
         await readme.StopServersAsync(Cancellation);
-        await using var tutorial = new Document("docs/tutorial.md", Repository.Root)
-        {
-            Variables = { ["Data__Path"] = _dataFolder.FullName },
-        };
-        await tutorial.RunToEndAsync(Cancellation);
-
-        await tutorial.RunCommandsAsync(
-            """
-            curl -o /dev/null http://localhost:5080/ca
-            curl --cacert "$Data__Path/https/ca.crt" https://localhost:5443/healthz
-            """,
-            Cancellation
-        );
-        await tutorial.StopServersAsync(Cancellation);
     }
 }

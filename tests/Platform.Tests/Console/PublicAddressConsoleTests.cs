@@ -34,6 +34,29 @@ public sealed class PublicAddressConsoleTests(ConsoleHost host) : IAsyncDisposab
         Assert.False(page.ShowsText(expected));
     }
 
+    [Fact]
+    public async Task PhoneLink_OffersTheLocalNetwork_OnlyToAdministratorsWithoutAPublicAddress()
+    {
+        const string Offer = "Open to the local network";
+        const string Scanners = "/console/campaigns/phone-link/readers";
+        await host.PutAsync("/api/campaigns/phone-link", new { name = "Fête" });
+        var organiser = await host.SignInWithScopesAsync("tally.read", "tally.write");
+        await using var ofOrganiser = await host.OpenPageAsync(Scanners, user: organiser);
+        await using var ofAdministrator = await host.OpenPageAsync(Scanners);
+
+        await ofOrganiser.ClickAsync("Test a phone");
+        await ofAdministrator.ClickAsync("Test a phone");
+
+        ofOrganiser.ShouldShow("Ask an administrator");
+        Assert.DoesNotContain(Offer, ofOrganiser.GetTexts("dialog button"));
+        Assert.Contains(Offer, ofAdministrator.GetTexts("dialog button"));
+        await host.PutAsync(Route, new { url = "https://town.example" });
+        await using var published = await host.OpenPageAsync(Scanners);
+        await published.ClickAsync("Test a phone");
+        published.ShouldShow("https://town.example/scanner-check");
+        Assert.DoesNotContain(Offer, published.GetTexts("dialog button"));
+    }
+
     [Theory]
     [InlineData("https://town.example/console")]
     [InlineData("https://town.example@attacker.example")]
