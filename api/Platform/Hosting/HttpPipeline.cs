@@ -82,7 +82,7 @@ public static partial class HttpPipeline
         services.AddHostedService<StartupAnnouncer>();
     }
 
-    /// <summary>Makes the middleware that follows serve the local network too, once an administrator opens it.</summary>
+    /// <summary>Makes the middleware that follows also serve the local network, once it is opened.</summary>
     public static void UseLocalNetwork(this WebApplication app) =>
         app.Use(next =>
         {

@@ -11,7 +11,7 @@ namespace Actors.Api.Https;
 /// </summary>
 internal sealed class LocalNetworkListener : IAsyncDisposable
 {
-    /// <summary>How long requests may continue once the ports are closed. Kestrel then aborts all connections.</summary>
+    /// <summary>How long requests may continue once the ports are closed. Kestrel then aborts them.</summary>
     private static readonly TimeSpan s_shutdownTimeout = TimeSpan.FromSeconds(1);
 
     private readonly WebApplication _host;
@@ -112,7 +112,7 @@ internal sealed class LocalNetworkListener : IAsyncDisposable
 
     private Task ServeAsync(HttpContext http)
     {
-        // Without a public address, links start with the Host header. A peer must not choose it, nor pass for localhost.
+        // Links start with the Host header, so a peer must neither choose it nor pass for localhost.
         var host = http.Request.Host;
         var defaultPort = http.Request.IsHttps ? 443 : 80;
         if (

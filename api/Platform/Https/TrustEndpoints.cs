@@ -6,7 +6,7 @@ internal static class TrustEndpoints
     public const string PagePath = "/ca";
     public const string CertificatePath = "/ca.crt";
 
-    /// <summary>Maps the routes for <c>--https</c>. <see cref="LocalNetworkListener"/> calls the handlers itself.</summary>
+    /// <summary>Maps the routes for <c>--https</c>. <see cref="LocalNetworkListener"/> needs none.</summary>
     public static void MapTrustEndpoints(this IEndpointRouteBuilder app)
     {
         if (app.ServiceProvider.GetRequiredService<HttpsOptions>().Enabled)

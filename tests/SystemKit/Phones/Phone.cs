@@ -143,7 +143,7 @@ public sealed class Phone : IAsyncDisposable
         );
     }
 
-    /// <summary>Installs a certificate authority on this phone only. It applies when the browser is next opened.</summary>
+    /// <summary>Installs a certificate authority on this phone, for the next start of its browser.</summary>
     public async Task TrustAuthorityAsync(byte[] certificate)
     {
         var store = Directory.CreateDirectory(Path.Combine(_profileFolder, ".pki", "nssdb")).FullName;

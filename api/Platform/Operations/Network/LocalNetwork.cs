@@ -85,7 +85,7 @@ internal sealed partial class LocalNetwork(
         };
     }
 
-    /// <summary>Opens the ports unless they are open, and stores the address and certificate that phones get now.</summary>
+    /// <summary>Opens the ports if necessary, and stores the address and certificate that phones get now.</summary>
     /// <param name="address">One of this machine's addresses, or null to keep the current one if possible.</param>
     /// <exception cref="ProblemException">The network cannot be opened. Nothing has changed.</exception>
     public async Task<LocalNetworkChoice> OpenAsync(string? address)
@@ -200,7 +200,8 @@ internal sealed partial class LocalNetwork(
         if (choice.Address != access.Address || choice.Port != access.HttpsPort)
         {
             yield return Translatable(
-                "This computer’s address has changed from {old} to {new}. Open each phone’s scanner again from its QR code. Scans that were not synced stay on the phone until the old address works again.",
+                "This computer’s address has changed from {old} to {new}. Open each phone’s scanner again from its QR "
+                    + "code. Scans that were not synced stay on the phone until the old address works again.",
                 $"{choice.Address}:{choice.Port}",
                 $"{access.Address}:{access.HttpsPort}"
             );
@@ -255,7 +256,8 @@ internal sealed partial class LocalNetwork(
             throw new ProblemException(
                 Problem.Conflict,
                 Translatable(
-                    "Phones cannot connect, because another program is using port {first} or {second}. Close that program and try again, or choose another port with the setting Https:Port.",
+                    "Phones cannot connect, because another program is using port {first} or {second}. Close that "
+                        + "program and try again, or choose another port with the setting Https:Port.",
                     https.Port.ToString(CultureInfo.InvariantCulture),
                     LocalNetworkListener.GetHttpPort(https.Port).ToString(CultureInfo.InvariantCulture)
                 )
