@@ -74,6 +74,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<WalkInService>();
         services.AddSingleton<WalkInSessions>();
         services.AddSingleton<WalkInPlaces>();
+        services.AddSingleton<WalkInRenewer>();
         services.AddSingleton<AttendanceExportLimiter>();
         services.AddSingleton<AttendanceService>();
         services.AddSingleton<SessionChoiceService>();

@@ -69,6 +69,10 @@ internal static class Examples
     public const string WalkInsResponse =
         """{"err":0,"data":{"outcomes":{"6fa459ea-ee8a-4ca4-894e-db77e160355e":{"outcome":"issued"}}}}""";
 
+    public const string RenewWalkInRequest = """{"certificate":"6fa459ea-ee8a-4ca4-894e-db77e160355e"}""";
+
+    public const string RenewWalkInResponse = """{"err":0,"data":{"renewed":true}}""";
+
     public const string MetadataResponse = """{"err":0,"data":{"seat":"A2"}}""";
 
     public const string SaveCertificate = """

@@ -255,6 +255,10 @@ internal static class TallyAudit
         "tally.save_walk_in",
         Translatable("Added or cancelled a walk-in")
     );
+    public static readonly AuditAction RenewWalkIn = new(
+        "tally.renew_walk_in",
+        Translatable("Renewed a walk-in’s ticket")
+    );
     public static readonly AuditAction ViewScans = new(
         "tally.view_scans",
         Translatable("Viewed scans"),

@@ -137,6 +137,11 @@ public static class TallyProblems
         403,
         Translatable("This scanner may not search the attendee list.")
     );
+    public static readonly Problem WalkInsNotAllowed = new(
+        "walk_ins_not_allowed",
+        403,
+        Translatable("This scanner may not add walk-ins.")
+    );
     public static readonly Problem ReaderExpired = new(
         "reader_expired",
         403,

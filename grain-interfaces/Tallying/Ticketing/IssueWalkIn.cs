@@ -21,4 +21,8 @@ public sealed record IssueWalkIn(
     Guid? SessionId = null,
     DateTimeOffset? VisitedAt = null,
     bool NeedsSession = false
-);
+)
+{
+    /// <summary>How long a walk-in's ticket is valid if it needs a session and none is running.</summary>
+    public const int HoursWithoutSession = 12;
+}

@@ -28,6 +28,7 @@ public sealed class GuardTests(CallGraph graph, TallyApi api) : IClassFixture<Ca
             "BadgePrinterService.ReprintBadgeAsync",
             "ReaderSearchService.SearchOnReaderAsync",
             "WalkInService.IssueAsync",
+            "WalkInService.RenewOnReaderAsync",
             // These concern the caller's own account or credential.
             "BackupActions.HasJustSignedInAsync",
             "OwnAccountService.FindAsync",

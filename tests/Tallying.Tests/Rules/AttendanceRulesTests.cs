@@ -19,6 +19,23 @@ public sealed class AttendanceRulesTests
     };
 
     [Theory]
+    [InlineData(true, "10 slot 1")]
+    [InlineData(false, "10 slot 2")]
+    public void GetDateOfEntry_EarlierThatDay_KeepsItsSessionOnlyForAWalkIn(bool isWalkIn, string expected)
+    {
+        var session = s_sessions["slot 2"];
+        var ticket = new RegisterTicket
+        {
+            HolderId = Guid.NewGuid(),
+            SessionId = session.Id,
+            Validity = session.GetValidity(),
+            IsWalkIn = isWalkIn,
+        };
+
+        Assert.Equal(expected, Describe(CreateRules().GetDateOfEntry(ticket, At("10 09:45"))));
+    }
+
+    [Theory]
     [InlineData("week 1", "01 17:55", "1 week 1")]
     [InlineData("week 1", "01 09:00", "1 week 1")] // On its day, before the doors open.
     [InlineData("week 1", "02 03:59", "1 week 1")]

@@ -286,6 +286,53 @@ internal sealed record WalkIn(Person Person) : PersonalStep(Person)
     }
 }
 
+/// <summary>A person whose ticket has ended returns, and the desk or a scanner tries to renew it.</summary>
+[Step(
+    "doors",
+    "POST /pointage/walk-ins/renew",
+    "POST /api/campaigns/{slug}/desk/walk-ins/{certificateId}/renew",
+    Weight = 25
+)]
+internal sealed record ReturnToDoor(Person Person, bool AtDesk) : TicketStep(Person)
+{
+    protected override TicketView? Find(FairWorld world) =>
+        world.Views.LiveTickets.LastOrDefault(ticket => ticket.Owner == Person && ticket.ValidUntil <= world.Now);
+
+    protected override async Task<Outcome> ActAsync(FairWorld world, TicketView ticket, string url)
+    {
+        var reply = AtDesk
+            ? await world.Staff.PostAsync($"{FairWorld.Event}/desk/walk-ins/{ticket.Id}/renew")
+            : await world.Public.PostAsync(
+                $"/pointage/walk-ins/renew?uuid={world.Doors.Online}",
+                new { certificate = ticket.Id }
+            );
+        if (!reply.IsSuccess)
+        {
+            return reply.Outcome;
+        }
+
+        var isRenewed = (AtDesk ? reply.Json : reply.Json["data"]!).Flag("renewed");
+        var isWalkIn = ticket.Line["walkInReaderName"] is not null;
+        Invariant.Holds(
+            "check-in: only the ticket of a walk-in who is not blocked is renewed",
+            !isRenewed || (isWalkIn && ticket.IsUsable),
+            $"{ticket}"
+        );
+        var count = world.Views.Tickets.Count;
+        world.Places.MayOverbook |= isRenewed;
+        world.Expect(() =>
+        {
+            var current = world.Views.FindTicket(ticket.Id)!;
+            Invariant.Holds(
+                "check-in: a returning walk-in has the same ticket, which is valid now",
+                !isRenewed || (current.Covers(world.StepBeganAt) && world.Views.Tickets.Count == count),
+                $"{ticket} became {current}"
+            );
+        });
+        return isRenewed ? Outcome.Done : Outcome.NoEffect;
+    }
+}
+
 /// <summary>
 /// Staff download the export, and a scanner its snapshot. These cost too much to be read after each step.
 /// </summary>

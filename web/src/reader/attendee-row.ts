@@ -43,6 +43,7 @@ export function createAttendeeRow(
     ? { tone: 'warning', icon: 'unconfirmed', text: L('Status unknown') }
     : describeAttendee(attendee, direction, context);
   const session = describeSession(context);
+  const isReturning = attendee.isRenewable && direction === 'entry';
   if (session && session !== text && session !== readerContext.knownSession) values.add(session);
   const parts = [...createTicketTypeLabel(context.rules, certificate), ...values];
   const details = create(
@@ -53,7 +54,7 @@ export function createAttendeeRow(
   const status = create('p', 'row-status', ...createIcon(icon), text);
   status.dataset.tone = tone;
   const action = createActionButton(
-    getActionLabel(isUnknown ? { answer: 'admitted', awaitsExit: true } : attendee, direction),
+    getActionLabel(isUnknown || isReturning ? { answer: 'admitted', awaitsExit: true } : attendee, direction),
     name,
     onChosen,
   );
@@ -90,10 +91,12 @@ function createActionButton(label: string | null, name: string, onClick: () => v
 }
 
 function describeAttendee(
-  { answer, isInside, awaitsExit, lastEntryAt, lastExitAt }: FoundAttendee,
+  { answer, isInside, awaitsExit, lastEntryAt, lastExitAt, isRenewable }: FoundAttendee,
   direction: Direction | null,
   context: RefusalContext,
 ): RowStatus {
+  if (isRenewable && direction === 'entry')
+    return { tone: 'neutral', icon: null, text: L('Returning walk-in') };
   const isLeaving = direction === 'exit' && awaitsExit;
   if (awaitsExit && !isInside && (isLeaving || !isRefusal(answer) || answer === 'expired'))
     return { tone: 'warning', icon: null, text: P('attendee status', 'Not checked out') };

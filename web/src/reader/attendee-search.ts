@@ -28,7 +28,10 @@ import { findUnnamedCompanions } from './booking-lookup';
 import type { BarcodeProblem } from './scan-result';
 import { sortByName, visitPages } from './ticket-listing';
 
-export type FoundAttendee = EntryPreview;
+export interface FoundAttendee extends EntryPreview {
+  /** Whether this is a walk-in of an earlier visit, whose ticket this reader can have renewed. */
+  readonly isRenewable?: boolean;
+}
 
 export interface SearchResult {
   /** The best matches. A ticket that was replaced is left out, so each attendee appears once. */
@@ -53,6 +56,7 @@ interface OnlineMatches {
   readonly text: string;
   readonly certificates: readonly StoredCertificate[];
   readonly more: boolean;
+  readonly renewable: readonly unknown[];
 }
 
 const maxResults = 20;
@@ -175,17 +179,30 @@ export class AttendeeSearch {
     if (reader.holdsNames && found.length < maxResults)
       found.push(...(await findUnnamedCompanions(db, reader, found)));
     await yieldToScans();
-    const attendees = await previewEntries(db, reader, found.slice(0, maxResults));
+    const previews = await previewEntries(db, reader, found.slice(0, maxResults));
+    const attendees = previews.map((preview): FoundAttendee =>
+      preview.answer === 'expired' && online?.renewable.includes(preview.certificate.certificate)
+        ? { ...preview, isRenewable: true }
+        : preview,
+    );
     const hasMore = found.length > maxResults || online?.more === true;
     const { ticketCount, hasBookings } = index;
     return isSuperseded() ? null : { attendees, hasMore, ticketCount, hasBookings };
   }
 
-  private async setMatches(text: string, { certificates, more }: FoundCertificates): Promise<void> {
+  private async setMatches(
+    text: string,
+    { certificates, more, renewable = [] }: FoundCertificates,
+  ): Promise<void> {
     await this.remember(certificates).catch(ignoreFullStorage);
     await this.prepare();
     const campaign = this.session.reader.campaign.slug;
-    this.online = { text, certificates: certificates.map((found) => ({ ...found, campaign })), more };
+    this.online = {
+      text,
+      certificates: certificates.map((found) => ({ ...found, campaign })),
+      more,
+      renewable,
+    };
   }
 
   private async remember(certificates: FoundCertificates['certificates']): Promise<void> {

@@ -27,13 +27,13 @@ function isSpecific(text: string): boolean {
 
 /**
  * Returns whether to ask the API unprompted. An address or a number matches only once it is typed in full.
- * @param mayBeBuyer Whether nothing matches although there are bookings. Only the API knows their buyers.
+ * @param mayKnowMore Whether the text may name a buyer or a returning walk-in, whom only the API knows.
  */
-export function needsOnlineSearch(coverage: SearchCoverage, mayBeBuyer = false): boolean {
+export function needsOnlineSearch(coverage: SearchCoverage, mayKnowMore = false): boolean {
   const { text, maySearchOnline, hasAllNames, isOnline, hasSearchedOnline } = coverage;
   const otherWords = splitQuery(text).filter((word) => !isEmailOrNumber(word));
   const hasName = isSpecific(otherWords.join(' '));
-  return hasName && maySearchOnline && isOnline && (!hasAllNames || mayBeBuyer) && !hasSearchedOnline;
+  return hasName && maySearchOnline && isOnline && (!hasAllNames || mayKnowMore) && !hasSearchedOnline;
 }
 
 /** Says how to find an email address or a number that this phone does not hold. */

@@ -1,11 +1,12 @@
 import { L, N } from '../i18n';
 import { parseShortCode } from '../shared/certificate';
 import type { StoredCertificate } from '../shared/database';
-import { silenceMs } from '../shared/reader-api';
+import { postWalkInRenewal, silenceMs } from '../shared/reader-api';
 import { normaliseTypedCode } from '../shared/typed-code';
 import { byId, setText } from '../ui/dom';
 import { createAttendeeRow } from './attendee-row';
-import type { OnlineSearchProblem, SearchResult } from './attendee-search';
+import type { FoundAttendee, OnlineSearchProblem, SearchResult } from './attendee-search';
+import { describeApiError } from './error-messages';
 import { describeSilence } from './fault-texts';
 import { minBarcodeLength } from './keyboard-scanner';
 import type { ReaderSession } from './reader-session';
@@ -18,7 +19,7 @@ import {
   needsOnlineSearch,
   type SearchCoverage,
 } from './search-coverage';
-import { updateRows } from './ticket-rows';
+import { getDisplayName, updateRows } from './ticket-rows';
 
 /** Other doors' scans arrive all the time, so they update the results at most this often. */
 const refreshIntervalMs = 2_000;
@@ -47,6 +48,8 @@ export class SearchPanel {
   private askedText: string | null = null;
   private chosenAt = Number.NEGATIVE_INFINITY;
   private chosenCertificate = '';
+  /** The walk-ins whose renewal is under way. A second tap would scan them twice. */
+  private readonly renewing = new Set<string>();
   private isCheckingCode = false;
   private isSearchingOnline = false;
 
@@ -126,9 +129,7 @@ export class SearchPanel {
     const { reader, direction, now, hasDeviceFault } = this.session;
     const context = { rules: reader.rules, zone: reader.zone, now, hasDeviceFault };
     const rows = results.attendees.map((attendee) =>
-      createAttendeeRow(attendee, reader.tally ? direction : null, context, () =>
-        this.choose(attendee.certificate),
-      ),
+      createAttendeeRow(attendee, reader.tally ? direction : null, context, () => this.choose(attendee)),
     );
     updateRows(this.list, rows);
     const isUnmatched = rows.length === 0 && text.trim() !== '';
@@ -137,7 +138,12 @@ export class SearchPanel {
     const coverage = this.getCoverage(text);
     const status = `${this.describeResults(coverage, results)}\n${describeSearchLimit(coverage)}`;
     setText(byId('search-status'), status.trim());
-    if (needsOnlineSearch(coverage, isUnmatched && results.hasBookings)) this.scheduleOnlineSearch(text);
+    const mayBeBuyer = isUnmatched && results.hasBookings;
+    const mayBeReturning =
+      reader.walkIns &&
+      reader.rules.hasSessions &&
+      results.attendees.every(({ answer }) => answer === 'expired');
+    if (needsOnlineSearch(coverage, mayBeBuyer || mayBeReturning)) this.scheduleOnlineSearch(text);
     this.onlineButton.hidden = !coverage.maySearchOnline || coverage.hasSearchedOnline || text.trim() === '';
     // Many names and ticket numbers are also well-formed codes, so offer the lookup only if nothing matches.
     this.codeButton.hidden =
@@ -185,11 +191,29 @@ export class SearchPanel {
       : status;
   }
 
-  private choose(certificate: StoredCertificate): void {
+  private choose({ certificate, isRenewable }: FoundAttendee): void {
     if (performance.now() - this.chosenAt < doubleTapMs) return;
     this.chosenAt = performance.now();
     this.chosenCertificate = certificate.certificate;
-    this.onChosen(certificate);
+    if (isRenewable && this.session.direction === 'entry') void this.renewAndCheckIn(certificate);
+    else this.onChosen(certificate);
+  }
+
+  /** Only the API can renew a ticket, because it alone knows whether the walk-in has been blocked since. */
+  private async renewAndCheckIn(ticket: StoredCertificate): Promise<void> {
+    const { session } = this;
+    if (this.renewing.has(ticket.certificate)) return;
+    this.renewing.add(ticket.certificate);
+    this.showProblem(null);
+    const reply = await postWalkInRenewal(session.reader.uuid, ticket.certificate);
+    if (reply.kind === 'ok') {
+      const renewed = await session.downloadNewTicket(ticket.certificate).catch(console.warn);
+      this.onChosen(renewed ?? ticket);
+    } else {
+      const reason = reply.kind === 'refused' ? describeApiError(reply.code) : describeSilence();
+      this.showProblem(`${L('{name} is not checked in.', { name: getDisplayName(ticket) })} ${reason}`);
+    }
+    this.renewing.delete(ticket.certificate);
   }
 
   private mayBeBarcode(text: string): boolean {

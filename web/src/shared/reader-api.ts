@@ -231,6 +231,8 @@ export interface FoundCertificates {
   readonly certificates: readonly CertificateRecord[];
   /** Whether more certificates match than are listed. */
   readonly more: boolean;
+  /** The UUIDs of the walk-ins of earlier visits, if this reader may renew their tickets. */
+  readonly renewable?: readonly unknown[];
 }
 
 /** Finds certificates by name, or by a whole email address or ticket number. */
@@ -266,6 +268,15 @@ export const postWalkIns = (
     createJsonPost({ walkIns, now: Date.now() / 1000 }),
   );
 };
+
+/** Makes a returning walk-in's ticket valid for this visit. Repeating the request changes nothing. */
+export const postWalkInRenewal = (reader: string, certificate: string): Promise<ApiReply<true>> =>
+  request(
+    `/pointage/walk-ins/renew?uuid=${reader}`,
+    (data) => (isJsonObject(data) ? true : null),
+    interactiveTimeoutMs,
+    createJsonPost({ certificate }),
+  );
 
 function parseIssuedWalkIns(data: unknown): IssuedWalkIns | null {
   if (!isJsonObject(data)) return null;
@@ -638,6 +649,7 @@ const parseSearchResult = (value: unknown): FoundCertificates | null =>
     ? {
         certificates: value.certificates.flatMap((item) => parseCertificate(item) ?? []),
         more: value.more === true,
+        renewable: Array.isArray(value.renewable) ? value.renewable : [],
       }
     : null;
 

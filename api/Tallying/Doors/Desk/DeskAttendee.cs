@@ -49,6 +49,9 @@ public sealed record DeskAttendee(
     /// <summary>The session that the ticket is for, or null.</summary>
     public DeskSession? Session { get; init; }
 
+    /// <summary>Whether this is a walk-in of an earlier visit, whose ticket the desk can renew for the present one.</summary>
+    public bool Renewable { get; init; }
+
     internal static DeskAttendee From(Attendee attendee, EntryRules rules, DateTimeOffset now)
     {
         var ticket = attendee.Certificate;

@@ -7,6 +7,7 @@ internal sealed class DeskAttendeeReader(
     BookingStore bookings,
     ShownAnswerStore shownAnswers,
     EventSessionStore sessions,
+    WalkInRenewer walkIns,
     EntryRulesLookup rulesLookup,
     TimeProvider time
 )
@@ -29,6 +30,8 @@ internal sealed class DeskAttendeeReader(
             details,
             cancellationToken
         );
+        var certificates = found.Select(attendee => attendee.Certificate);
+        var renewable = await walkIns.ListRenewableAsync(slug, certificates, cancellationToken);
         var statusesByBooking = new Dictionary<Guid, Dictionary<Guid, string>>();
         var items = new List<DeskAttendee>();
         foreach (var line in page.Items)
@@ -40,6 +43,7 @@ internal sealed class DeskAttendeeReader(
             var item = DeskAttendee.From(line, found).WithDetails(ticket, details, answers) with
             {
                 Session = sessionsByTicket.GetValueOrDefault(line.Id),
+                Renewable = renewable.Contains(line.Id),
             };
             if (others.Count > 0)
             {

@@ -32,7 +32,26 @@ internal static class DeskEndpoints
             .WithName("listBookingAtDesk")
             .WithAuditAction(TallyAudit.ViewBooking)
             .WithSummary("Lists the tickets of a booking, for checking them in. It counts as a search.");
+        app.MapPost("/api/campaigns/{slug}/desk/walk-ins/{certificateId}/renew", RenewWalkInAsync)
+            .RequireCampaignScope(TallyScopes.Write, alternative: TallyScopes.Desk)
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithTags("Campaigns")
+            .WithName("renewWalkInAtDesk")
+            .WithAuditAction(TallyAudit.RenewWalkIn)
+            .WithSummary("Makes the ticket of a walk-in who has returned valid for the present visit.")
+            .WithDescription(
+                "It changes only a ticket that a search calls `renewable`, and can be repeated. Check the ticket in "
+                    + "afterwards."
+            );
     }
+
+    private static Task<WalkInRenewal> RenewWalkInAsync(
+        Caller caller,
+        DeskService desk,
+        string slug,
+        string certificateId
+    ) => desk.RenewWalkInAsync(caller, slug, RouteValues.ParseUuid(certificateId, TallyProblems.CertificateUnknown));
 
     private static async Task<ListPage<DeskLine>> ListAsync(
         Caller caller,

@@ -8,6 +8,7 @@ internal sealed class DeskService(
     CampaignStore campaigns,
     AttendeeSearchService attendance,
     DeskAttendeeReader attendees,
+    WalkInRenewer walkIns,
     EntryRulesLookup rules,
     ActionLimiter limiter,
     CampaignActions actions
@@ -110,6 +111,17 @@ internal sealed class DeskService(
         var tickets = await attendees.ListBookingAsync(slug, booking, cancellationToken);
         return tickets.Count > 0 ? tickets : throw new ProblemException(Problem.NotFound);
     }
+
+    /// <inheritdoc cref="WalkInRenewer.RenewAsync" path="/summary"/>
+    public Task<WalkInRenewal> RenewWalkInAsync(Caller caller, string slug, Guid id) =>
+        actions.RunAsync(
+            caller,
+            TallyAudit.RenewWalkIn,
+            slug,
+            Needs.Write | Needs.OrDesk | Needs.Exists | Needs.Editable,
+            $"{id}",
+            async _ => new WalkInRenewal(await walkIns.RenewAsync(slug, id))
+        );
 
     private static bool IsSearchable(string search) =>
         search.Length <= Barcodes.MaxLength && TextRules.IsSingleLine(search) && SearchTerms.IsSpecific(search);

@@ -23,4 +23,9 @@ internal sealed record FoundCertificate(
 
 /// <summary>The certificates that match a reader's search.</summary>
 /// <param name="More">Whether more certificates match than are listed.</param>
-internal sealed record FoundCertificates(IReadOnlyList<FoundCertificate> Certificates, bool More);
+/// <param name="Renewable">The listed walk-ins of earlier visits, if this reader may renew their tickets.</param>
+internal sealed record FoundCertificates(
+    IReadOnlyList<FoundCertificate> Certificates,
+    bool More,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<Guid>? Renewable = null
+);

@@ -10,6 +10,7 @@ internal sealed class ReaderSearchService(
     AttendanceStore attendees,
     BookingStore bookings,
     ShownAnswerStore shownAnswers,
+    WalkInRenewer walkIns,
     EntryRulesLookup rules,
     ActionLimiter limiter,
     AuditTrail audit,
@@ -75,11 +76,15 @@ internal sealed class ReaderSearchService(
         }
 
         var reads = ids.Take(MaxResults).Select(id => grains.GetCertificateGrain(id).GetAsync());
-        var certificates = (await Task.WhenAll(reads)).OfType<CertificateInfo>().Where(found => !found.Erased);
+        var certificates = (await Task.WhenAll(reads)).OfType<CertificateInfo>().Where(found => !found.Erased).ToList();
+        var renewable = reader.WalkIns is true
+            ? await walkIns.ListRenewableAsync(reader.Campaign, certificates, cancellationToken)
+            : [];
         var answers = await shownAnswers.ReadAsync(reader.Campaign, ids, details, cancellationToken);
         return new FoundCertificates(
             [.. certificates.Select(found => ReaderCertificates.ForSearch(found, details, answers))],
-            ids.Count > MaxResults
+            ids.Count > MaxResults,
+            renewable.IsEmpty ? null : [.. renewable]
         );
     }
 

@@ -32,6 +32,11 @@ internal sealed class PassIssueService(
                 await access.RequireAsync(PassAccess.GetIssuingNeeds(current.FindType(request.Type)));
                 await limiter.CountAsync(caller, s_limit, CancellationToken.None);
                 var session = await CreateAsync(slug, id, details);
+                if (session is not null)
+                {
+                    await origins.MarkDeskWalkInAsync(id, CancellationToken.None);
+                }
+
                 if (!caller.HasScope(TallyScopes.Write, slug))
                 {
                     await origins.MarkFromDeskAsync(id, CancellationToken.None);

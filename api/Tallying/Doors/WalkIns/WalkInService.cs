@@ -7,6 +7,7 @@ internal sealed partial class WalkInService(
     Tickets tickets,
     WalkInSessions sessions,
     WalkInPlaces places,
+    WalkInRenewer renewer,
     TicketMailStore mails,
     MailServerProvider mailServer,
     OrganisationProvider organisations,
@@ -62,6 +63,25 @@ internal sealed partial class WalkInService(
         var issued = items.Select(item => item.Certificate).OfType<Guid>().Where(joined.ContainsKey).ToList();
         var session = issued.Select(id => joined[id]).LastOrDefault();
         return new(outcomes, await places.FindOverbookedAsync(reader.Campaign, session, issued));
+    }
+
+    /// <inheritdoc cref="WalkInRenewer.RenewAsync" path="/summary"/>
+    /// <param name="caller">The reader, as the audit log shows it.</param>
+    public async Task<WalkInRenewal> RenewOnReaderAsync(Caller caller, ReaderInfo reader, Guid id)
+    {
+        if (reader.WalkIns is not true)
+        {
+            throw new ProblemException(TallyProblems.WalkInsNotAllowed);
+        }
+
+        var isRenewed = await renewer.RenewAsync(reader.Campaign, id);
+        if (isRenewed)
+        {
+            var campaign = TallyAuditSubjects.Campaign(reader.Campaign);
+            await audit.AddAccessAsync(caller, TallyAudit.RenewWalkIn, campaign, $"walk-in {id}");
+        }
+
+        return new(isRenewed);
     }
 
     /// <param name="joined">Receives the session of the certificate, if it is issued and not cancelled.</param>

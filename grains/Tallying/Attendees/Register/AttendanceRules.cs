@@ -141,6 +141,15 @@ public sealed class AttendanceRules
         }
     }
 
+    /// <summary>Like <see cref="GetDate(DateTimeOffset, Guid?)"/>, but a walk-in's earlier visits keep their sessions.</summary>
+    public AttendanceDate GetDateOfEntry(RegisterTicket ticket, DateTimeOffset entry)
+    {
+        var isEarlierVisit = ticket.IsWalkIn && entry < ticket.Validity.From;
+        return isEarlierVisit && FindNearestAdmitting(entry) is { } earlier
+            ? earlier
+            : GetDate(entry, ticket.SessionId);
+    }
+
     /// <summary>Returns the date that a tick counts for. It stays on its day if its session leaves that day.</summary>
     public AttendanceDate GetDate(RegisterTick tick) =>
         FindSession(tick.SessionId) is { } date && date.Day == tick.Day ? date : new(tick.Day);

@@ -67,7 +67,7 @@ public sealed class RegisterReader(
         if (days.Count > 0)
         {
             var dates = await LoadRulesAsync(campaign, rules, new(days.Min(), days.Max()), cancellationToken);
-            entries.ForEach(entry => entry.Ticket.AddEntry(dates.GetDate(entry.Time, entry.Ticket.SessionId)));
+            entries.ForEach(entry => entry.Ticket.AddEntry(dates.GetDateOfEntry(entry.Ticket, entry.Time)));
             foreach (var tick in ticked)
             {
                 tickets.Find(tick.HolderId)!.AddTick(dates.GetDate(tick));
@@ -178,7 +178,7 @@ public sealed class RegisterReader(
 
         void AddEntry(RegisterTicket ticket, DateTimeOffset time)
         {
-            var date = dates.GetDate(time, ticket.SessionId);
+            var date = dates.GetDateOfEntry(ticket, time);
             if (period.Contains(date.Day))
             {
                 ticket.AddEntry(date);

@@ -20,6 +20,7 @@ public sealed class RegisterStore(Tables tables)
         c.validity_start, c.validity_end, c.revoked, c.blocked, c.erased, c.signed_until, c.change,
         c.scope, coalesce(c.first_version, c.version) AS first_version, c.extra_entries,
         CASE WHEN NOT c.deleted THEN c.withdrawn_at END AS withdrawn_at,
+        (c.session_id IS NOT NULL AND {TicketOriginStore.IsWalkInSql}) AS is_walk_in,
         (c.is_self_named OR EXISTS (SELECT 1 FROM tally_certificate named
           WHERE {TicketSql.PrecedesForHolder("named", "c")} AND named.is_self_named)) AS is_self_named
         """;
@@ -205,6 +206,8 @@ public sealed class RegisterStore(Tables tables)
 
         public required bool Erased { get; init; }
 
+        public required bool IsWalkIn { get; init; }
+
         public required bool IsSelfNamed { get; init; }
 
         public required SessionScope Scope { get; init; }
@@ -235,6 +238,7 @@ public sealed class RegisterStore(Tables tables)
                 HasBuyerName = !holder.HasName && !string.IsNullOrEmpty(BuyerName),
                 Identity = identity,
                 SessionId = SessionId,
+                IsWalkIn = IsWalkIn,
                 IsValid = !Revoked && !Blocked,
                 SortKey = holder.HasName ? holder.Name.SortKey : PersonName.FromFull(name).SortKey,
                 Recipient = Recipient ?? "",

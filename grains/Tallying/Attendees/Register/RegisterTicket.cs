@@ -22,6 +22,9 @@ public sealed class RegisterTicket
     /// <summary>The session, or null for a ticket for all dates.</summary>
     public Guid? SessionId { get; init; }
 
+    /// <summary>Whether it is a walk-in's ticket for a session. Such a ticket moves on with each visit.</summary>
+    public bool IsWalkIn { get; init; }
+
     /// <summary>Whether it is neither revoked nor blocked. A transfer revokes it.</summary>
     public bool IsValid { get; init; } = true;
 

@@ -15,13 +15,11 @@ internal sealed class WalkInIssuer(
     TimeProvider time
 )
 {
-    private static readonly TimeSpan s_validityWithoutSession = TimeSpan.FromHours(12);
-
     /// <summary>Returns the walk-in's ticket. If it lacks a needed session, it is valid only for the visit.</summary>
     public static TicketEdit Describe(IssueWalkIn command, Guid? sessionId, bool needsSession, DateTimeOffset now)
     {
         var edit = new TicketEdit(command.Type, Name: command.Name, Email: command.Email, SessionId: sessionId);
-        var end = (command.VisitedAt ?? now) + s_validityWithoutSession;
+        var end = (command.VisitedAt ?? now).AddHours(IssueWalkIn.HoursWithoutSession);
         return needsSession && sessionId is null ? edit with { Validity = new(Start: null, end) } : edit;
     }
 

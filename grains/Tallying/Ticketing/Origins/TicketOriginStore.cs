@@ -18,6 +18,36 @@ public sealed class TicketOriginStore(Tables tables)
           OR EXISTS (SELECT 1 FROM tally_sign_up s WHERE s.campaign = c.campaign AND s.booking = c.booking))
         """;
 
+    /// <summary>The condition that the holder of the certificate <c>c</c> was added at a door or at the desk.</summary>
+    internal static readonly string IsWalkInSql = $"""
+        (EXISTS (SELECT 1 FROM tally_walk_in w WHERE w.certificate = {TicketSql.HolderId("c")})
+          OR EXISTS (SELECT 1 FROM tally_certificate added
+            WHERE added.certificate = {TicketSql.HolderId("c")} AND added.is_desk_walk_in))
+        """;
+
+    /// <summary>Returns the walk-ins among some certificates, except those that an import has taken over.</summary>
+    public ValueTask<ImmutableArray<Guid>> ListWalkInsAsync(
+        IEnumerable<Guid> certificates,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<Guid>(
+            $"""
+            SELECT c.certificate FROM tally_certificate c
+            WHERE c.certificate IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
+              AND c.import_baseline IS NULL AND {IsWalkInSql}
+            """,
+            new { ids = ColumnTypes.ToJson(certificates.Select(wanted => new { wanted })) },
+            cancellationToken
+        );
+
+    /// <summary>Records that the desk issued a ticket for the session that was running.</summary>
+    public async Task MarkDeskWalkInAsync(Guid certificate, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_certificate SET is_desk_walk_in = TRUE WHERE certificate = @certificate",
+            new { certificate },
+            cancellationToken
+        );
+
     /// <summary>Returns whether a sign-up created a ticket, even after a transfer or an erasure.</summary>
     public ValueTask<bool> IsFromSignUpAsync(Guid certificate, CancellationToken cancellationToken) =>
         tables.FindAsync<bool>(

@@ -31,6 +31,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write tally.desk    PUT    /api/campaigns/{slug}/certificates/{certificateId}/pass/extensions/{extensionId}
             tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{certificateId}/pass/extensions/{extensionId}/undo
             tally.write tally.desk    POST   /api/campaigns/{slug}/desk/members
+            tally.write tally.desk    POST   /api/campaigns/{slug}/desk/walk-ins/{certificateId}/renew
             tally.write               POST   /api/campaigns/{slug}/ticket-types/{type}/apply-period
             tally.admin               GET    /api/campaigns/{slug}/certificates/{certificateId}/erasure
             tally.admin               POST   /api/campaigns/{slug}/certificates/{certificateId}/erasure
@@ -187,6 +188,7 @@ internal sealed class TallyingFacts : ModuleFacts
             reader                    POST   /pointage/search
             reader                    GET    /pointage/snapshot
             reader                    POST   /pointage/walk-ins
+            reader                    POST   /pointage/walk-ins/renew
             tally.write               GET    /qrcode/{campaign}/get-certificate/{uuid}
             tally.write               GET    /qrcode/{campaign}/get-qrcode/{uuid}
             tally.write               GET    /qrcode/{campaign}/get-reader/{uuid}

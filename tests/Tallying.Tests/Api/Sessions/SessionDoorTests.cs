@@ -16,7 +16,17 @@ public sealed class SessionDoorTests(SharedApiFactory api) : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _campaign = await api.NewCampaignAsync();
-        _door = new(_campaign, await _campaign.NewReaderAsync(new { enable_tallying = true, walk_ins = true }));
+        _door = new(
+            _campaign,
+            await _campaign.NewReaderAsync(
+                new
+                {
+                    enable_tallying = true,
+                    walk_ins = true,
+                    offline_roster = true,
+                }
+            )
+        );
     }
 
     public ValueTask DisposeAsync()
@@ -109,6 +119,90 @@ public sealed class SessionDoorTests(SharedApiFactory api) : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Renew_WalkInOfYesterday_AdmitsTheSameTicketToday(bool isAtDesk)
+    {
+        var yesterday = await AddSessionAsync(days: -1);
+        var today = await AddSessionAsync(days: 0);
+        var id = (await AddWalkInAsync(new() { ["sessionId"] = yesterday })).Id;
+        var atDesk = await PostAsync("desk/search", new { search = "Roy" });
+        var atDoor = await PostOnReaderAsync("search", new { search = "Roy" });
+        Assert.True((bool)atDesk["items"]![0]!["renewable"]!);
+        Assert.Equal(id, (Guid)Assert.Single(atDoor["data"]!["renewable"]!.AsArray())!);
+
+        bool[] attempts = [await RenewAsync(id, isAtDesk), await RenewAsync(id, isAtDesk)];
+
+        Assert.Equal([true, false], attempts);
+        Assert.Equal(today, (await Grains.GetCertificateGrain(id).GetAsync())!.SessionId);
+        Assert.Equal("admitted", (string?)(await PostAsync($"certificates/{id}/check-in", new { }))["answer"]);
+    }
+
+    [Fact]
+    public async Task Renew_BetweenSessions_IsOnlyForTheTimeOfTheVisit()
+    {
+        var yesterday = await AddSessionAsync(days: -1);
+        await AddSessionAsync(days: 1);
+        var id = (await AddWalkInAsync(new() { ["sessionId"] = yesterday })).Id;
+
+        await RenewAsync(id, isAtDesk: false);
+
+        var ticket = (await Grains.GetCertificateGrain(id).GetAsync())!;
+        Assert.Null(ticket.SessionId);
+        Assert.InRange(ticket.ValidityStart!.Value, _now.AddHours(-1), _now.AddHours(1));
+        Assert.InRange(ticket.ValidityEnd!.Value, _now.AddHours(11), _now.AddHours(13));
+    }
+
+    [Fact]
+    public async Task Renew_BlockedRevokedOrNoWalkIn_ChangesNothing()
+    {
+        var yesterday = await AddSessionAsync(days: -1);
+        await AddSessionAsync(days: 0);
+        var blocked = (await AddWalkInAsync(new() { ["sessionId"] = yesterday })).Id;
+        var revoked = (await AddWalkInAsync(new() { ["sessionId"] = yesterday })).Id;
+        await Tickets.ChangeAsync(_campaign.Slug, blocked, new(Blocked: true));
+        await Tickets.RevokeAsync(_campaign.Slug, revoked);
+
+        foreach (var id in new[] { blocked, revoked, await IssueAsync(yesterday) })
+        {
+            Assert.False(await RenewAsync(id, isAtDesk: false));
+            Assert.Equal(yesterday, (await Grains.GetCertificateGrain(id).GetAsync())!.SessionId);
+        }
+
+        Assert.Equal("blocked", (string?)(await PostAsync($"certificates/{blocked}/check-in", new { }))["answer"]);
+    }
+
+    [Fact]
+    public async Task Renew_OnAScannerWithoutTheRight_IsNeitherOfferedNorAllowed()
+    {
+        var yesterday = await AddSessionAsync(days: -1);
+        var id = (await AddWalkInAsync(new() { ["sessionId"] = yesterday })).Id;
+        _door = new(_campaign, await _campaign.NewReaderAsync(new { enable_tallying = true, offline_roster = true }));
+
+        var found = await PostOnReaderAsync("search", new { search = "Roy" });
+        var refused = await PostOnReaderAsync("walk-ins/renew", new { certificate = id });
+
+        Assert.Single(found["data"]!["certificates"]!.AsArray());
+        Assert.Null(found["data"]!["renewable"]);
+        Assert.Contains("walk_ins_not_allowed", refused.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Renew_WalkInWhomTheDeskAdded_JoinsTheCurrentSession()
+    {
+        var yesterday = await AddSessionAsync(days: -1);
+        var today = await AddSessionAsync(days: 0);
+        await _campaign.PutAsync("/ticket-types/guest", new { name = "Guest" });
+        var added = await PostAsync("desk/members", new IssuePassRequest(Guid.NewGuid(), "Ann Roy", "guest", ""));
+        var id = (Guid)added["certificateId"]!;
+        await Tickets.ChangeAsync(_campaign.Slug, id, new(SessionId: yesterday));
+
+        Assert.True(await RenewAsync(id, isAtDesk: true));
+
+        Assert.Equal(today, (await Grains.GetCertificateGrain(id).GetAsync())!.SessionId);
+    }
+
+    [Theory]
     [InlineData("Lovelace")]
     [InlineData("ada@example.org")]
     public async Task DeskSearch_ForARegular_ListsTheNearestSessionsFirst(string search)
@@ -171,6 +265,21 @@ public sealed class SessionDoorTests(SharedApiFactory api) : IAsyncLifetime
             Cancellation
         );
         return Assert.IsType<CertificateInfo>(await Grains.GetCertificateGrain(id).GetAsync());
+    }
+
+    private async Task<bool> RenewAsync(Guid id, bool isAtDesk)
+    {
+        var result = isAtDesk
+            ? await PostAsync($"desk/walk-ins/{id}/renew", new { })
+            : (await PostOnReaderAsync("walk-ins/renew", new { certificate = id }))["data"]!;
+        return (bool)result["renewed"]!;
+    }
+
+    private async Task<JsonNode> PostOnReaderAsync(string path, object body)
+    {
+        var uri = $"/pointage/{path}?uuid={_door.Reader}";
+        using var response = await _campaign.AnonymousClient.PostAsJsonAsync(uri, body, Cancellation);
+        return await response.ReadJsonAsync();
     }
 
     private async Task<JsonNode> PostAsync(string path, object body)

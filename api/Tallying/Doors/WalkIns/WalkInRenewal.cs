@@ -1,0 +1,5 @@
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>The result of a request to renew a walk-in's ticket.</summary>
+/// <param name="Renewed">Whether this request changed the ticket. Either way, the check-in decides who enters.</param>
+public sealed record WalkInRenewal(bool Renewed);
