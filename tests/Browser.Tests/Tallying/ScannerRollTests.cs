@@ -26,6 +26,8 @@ public sealed class ScannerRollTests
         var names = phone.Page.Locator("#roll-list .row-name");
 
         await TapAsync("#open-roll");
+        await page.ExpectTextAsync("#roll-status", "No one is present.");
+        await TapAsync("#roll-missing");
         await Expect(names).ToHaveTextAsync(["Zoé Bernard", "Léa Martin", "Nadia Petit", "Adam Roux"]);
         await page.ExpectTextAsync("#roll-age", "Later scans on other phones are not included.");
 
@@ -56,8 +58,7 @@ public sealed class ScannerRollTests
         await page.OpenAsync(await door.AddReaderAsync("Without names", Cancellation));
         await page.WaitUntilReadyForOfflineUseAsync();
         await TapAsync("#open-roll");
-        await page.ExpectTextAsync("#roll-status", "ne conserve pas les noms des participants");
-        await Expect(names).ToHaveCountAsync(0);
+        await page.ExpectTextAsync("#roll-status", "Cette liste peut être incomplète.");
 
         Task TapAsync(string selector) => phone.Page.Locator(selector).ClickAsync();
 

@@ -42,6 +42,7 @@ public sealed class SilentServerTests
         await page.OpenAsync(await door.AddReaderAsync("Bus", Cancellation, holdsNames: true));
         await page.WaitUntilReadyForOfflineUseAsync();
         await phone.Page.Locator("#open-roll").ClickAsync();
+        await phone.Page.Locator("#roll-missing").ClickAsync();
         var row = phone.Page.Locator("#roll-list > li:has-text('Ada Lovelace')");
         await row.WaitForAsync();
 

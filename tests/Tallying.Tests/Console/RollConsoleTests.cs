@@ -65,6 +65,24 @@ public sealed class RollConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Roll_WithAttendeesPresent_OpensOnThem()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "roll-fire");
+        await host.PutAsync(
+            $"/api/campaigns/roll-fire/certificates/{Guid.NewGuid()}",
+            new { data = new { name = "Zoe Absent" } }
+        );
+        await campaign.ScanAsync();
+
+        await using var roll = await host.OpenPageAsync("/console/campaigns/roll-fire/roll");
+        await using var all = await host.OpenPageAsync("/console/campaigns/roll-fire/roll?state=all");
+
+        await roll.RefreshUntilAsync(() => roll.ShowsText("Ada Lovelace"));
+        Assert.False(roll.ShowsText("Zoe Absent"));
+        await all.RefreshUntilAsync(() => all.ShowsText("Zoe Absent"));
+    }
+
+    [Fact]
     public async Task Print_BeforeASession_OffersItsListAndIsAudited()
     {
         const string Path = "/api/campaigns/roll-ahead";

@@ -155,6 +155,22 @@ describe('the roll without a network', () => {
     expect(await listNames({ state: 'present' })).toEqual(['Ann']);
   });
 
+  it('lists the names that a phone knows, and counts the others', async () => {
+    const events = [{ type: 'seen', time: new Date(Date.now() - 60_000).toISOString() }];
+    for (const name of ['Ada Byron', '', '']) addTicket({ name, events });
+    addTicket({ name: '' });
+    await download();
+
+    const query = { state: 'present', omitsUnnamed: true } as const;
+
+    expect(await listNames(query)).toEqual(['Ada Byron']);
+    expect(await load(query)).toMatchObject({
+      unnamedCount: 2,
+      hasMore: false,
+      totals: { present: 3, missing: 1 },
+    });
+  });
+
   it('includes a walk-in, but no ticket of another event', async () => {
     const { db, session } = scanner;
     const walkIn = {

@@ -1,4 +1,4 @@
-import { P } from '../../i18n';
+import { L, P } from '../../i18n';
 import { isRefusal } from '../../shared/admission/answers';
 import type { RollState } from '../../shared/admission/roll';
 import { getZone } from '../../shared/admission/rules';
@@ -8,6 +8,7 @@ import { button, create } from '../../ui/dom';
 import { createAttendeeRow } from '../attendee-row';
 import { showDatabaseErrorNotice } from '../notices';
 import type { ReaderSession } from '../reader-session';
+import { formatShortTime, isToday } from '../refusal-texts';
 import { isAcceptedScan, type ScanResult } from '../scan-result';
 import { getDisplayName, updateRows } from '../ticket-rows';
 import type { RollLine } from './roll-loader';
@@ -148,6 +149,14 @@ export class RollList {
       const status = row.querySelector('.row-status')!;
       if (isRefusal(attendee.answer)) status.after(lastSeen);
       else status.replaceWith(lastSeen);
+    } else if (line?.state === 'not-checked-out' && attendee.lastEntryAt !== null) {
+      // The status of those who are present already has the date of an earlier day's entry.
+      const context = { rules: reader.rules, zone: reader.zone, now };
+      const time = formatShortTime(attendee.lastEntryAt, context);
+      const text = isToday(attendee.lastEntryAt, context)
+        ? L('Checked in at {time}', { time })
+        : L('Checked in on {time}', { time });
+      row.querySelector('.row-status')!.after(create('p', 'row-detail', text));
     }
     // The list's name already says this about everyone on it.
     const isOnlyMissing = !this.isHeadCount && attendee.lastEntryAt === null && !isRefusal(attendee.answer);

@@ -39,6 +39,8 @@ export interface RollQuery {
   /** A shown detail that the listed and counted attendees must have. */
   readonly detail?: Detail | undefined;
   readonly limit: number;
+  /** Whether to only count the tickets without a name. A phone that stores no names has mostly such tickets. */
+  readonly omitsUnnamed?: boolean;
   /** The UUIDs of the rows on the screen. They stay listed, in this order, whatever their state has become. */
   readonly kept?: readonly string[];
 }
@@ -60,6 +62,8 @@ export interface Roll {
   readonly lines: ReadonlyMap<string, RollLine>;
   /** Whether the limit has left out tickets that match the query. */
   readonly hasMore: boolean;
+  /** How many tickets match the query, but are left out by `omitsUnnamed`. */
+  readonly unnamedCount: number;
 }
 
 export interface RollLine {
@@ -264,6 +268,7 @@ class RollBuilder {
   private readonly keptLines = new Map<string, RollLine>();
   private listed: { readonly entry: RollEntry; readonly line: RollLine }[] = [];
   private matchCount = 0;
+  private unnamedCount = 0;
   /** An entry that sorts after this one cannot be among the first. */
   private cutOff: RollEntry | undefined;
 
@@ -277,7 +282,8 @@ class RollBuilder {
     const isKept = this.kept.has(entry.certificate);
     if (isKept) this.keptLines.set(entry.certificate, line);
     this.totals[line.state]++;
-    this.details.add(entry.details);
+    // A filter by a detail that only some tickets have here would hide people without counting them.
+    if (!query.omitsUnnamed) this.details.add(entry.details);
     if (detail && !entry.details.some((own) => isSameDetail(own, detail))) return;
 
     const type = entry.type ?? '';
@@ -286,6 +292,10 @@ class RollBuilder {
     this.countsByType.set(type, counts);
 
     if (isKept || line.state !== query.state || (query.type !== null && query.type !== type)) return;
+    if (query.omitsUnnamed && entry.sortKey === unnamedKey) {
+      this.unnamedCount++;
+      return;
+    }
     this.matchCount++;
     if (cutOff && compare(entry, cutOff) > 0) return;
     this.listed.push({ entry, line });
@@ -305,6 +315,7 @@ class RollBuilder {
         ...added.map(({ entry, line }) => [entry.certificate, line] as const),
       ]),
       hasMore: this.matchCount > added.length,
+      unnamedCount: this.unnamedCount,
     };
   }
 

@@ -1,4 +1,4 @@
-import { isolate, joinFacts, L } from '../../i18n';
+import { formatNumber, isolate, joinFacts, L } from '../../i18n';
 import type { Door } from '../../peers/doors';
 import { listDueSessions } from '../../shared/admission/rules';
 import type { StoredReader } from '../../shared/database';
@@ -47,6 +47,16 @@ function describeCutOffDoors(doors: readonly Door[], now: number): string {
   if (doors.length > maxNamedDoors) names.push('…');
   const ago = formatAgo(now - Math.min(...doors.map(({ upToDateAt }) => upToDateAt)));
   return L('Scans may be missing from: {names} (last contact {ago}).', { names: names.join(', '), ago });
+}
+
+/** Says what the list of a phone that stores no names leaves out. */
+export function describeUnknownNames(count: number): string {
+  const caution = L(
+    'This list may be incomplete. This scanner knows only the names that it has scanned or found.',
+  );
+  return count > 0
+    ? `${L('Not listed by name: {count}.', { count: formatNumber(count) })} ${caution}`
+    : caution;
 }
 
 /** Names the zone and the session, if the event has several. */

@@ -1,6 +1,6 @@
 import { formatNumber, getLanguage, isolate, L } from '../../i18n';
 import { rollStates, type RollState } from '../../shared/admission/roll';
-import { getZone, listDueSessions } from '../../shared/admission/rules';
+import { getZone, listDueSessions, mainZone } from '../../shared/admission/rules';
 import { openDatabase } from '../../shared/database';
 import { processInSteps, yieldToScans } from '../../shared/scan-priority';
 import { loadSnapshot } from '../../shared/snapshot/storage';
@@ -20,11 +20,11 @@ import { createTicketTypeLabel } from '../ticket-type-label';
 import { isSameDetail, type Detail } from './roll-details';
 import { RollList, type RollActions, type RollRow } from './roll-list';
 import { createCounts, loadRoll, type Roll, type RollCounts, type RollQuery } from './roll-loader';
-import { describeAge, describePlace, type RollKnowledge } from './roll-texts';
+import { describeAge, describePlace, describeUnknownNames, type RollKnowledge } from './roll-texts';
 import './roll.css';
 
 const rowsPerPage = 60;
-const defaultQuery: RollQuery = { state: 'missing', type: null, limit: rowsPerPage };
+const defaultQuery: RollQuery = { state: 'present', type: null, limit: rowsPerPage };
 /** The pause between background loads, as a multiple of the last one's duration. It spares a busy door's battery. */
 const pauseToLoadRatio = 3;
 /** Sessions end and attendees are checked out without any change to the data. */
@@ -40,6 +40,7 @@ export class RollView {
   private roll: Roll | null = null;
   /** The zone and the session to which the rows belong. */
   private scope = '';
+  private openingState = defaultQuery.state;
   private language = getLanguage();
   private hasAllData = false;
   private loading: AbortController | null = null;
@@ -62,7 +63,7 @@ export class RollView {
     byId('open-roll').addEventListener('click', () => {
       session.requestNewTickets();
       sheets.closeAll();
-      this.query = defaultQuery;
+      this.query = { ...defaultQuery, state: this.getOpeningState() };
       screens.open('roll', byId('open-roll'));
       byId('roll-title').focus();
     });
@@ -81,9 +82,7 @@ export class RollView {
     byId('open-roll').hidden = !reader.tally;
     if (!reader.tally) this.sheets.close(this.panel);
     this.hasAllData = knowledge.syncedAt !== null && !hasDeviceFault;
-    this.panel.classList.toggle('roll-without-names', !reader.holdsNames);
     if (this.panel.hidden) return;
-    if (!reader.holdsNames) return this.explainMissingNames();
 
     const age = describeAge(
       { ...knowledge, clockState, isStorageFull },
@@ -111,7 +110,11 @@ export class RollView {
     this.scope = this.getScope();
     this.language = getLanguage();
     this.roll = null;
-    this.select(this.query.state === 'away' && !this.isHeadCount ? { state: 'missing' } : {});
+    // On the list of those who are present, a tap that was meant to count an attendee would check them out.
+    const state = this.getOpeningState();
+    const isUnsuitable = state !== this.openingState || (this.query.state === 'away' && !this.isHeadCount);
+    this.openingState = state;
+    this.select(isUnsuitable ? { state } : {});
   }
 
   /** Shows the effect of the operator's action without waiting for the next background load. */
@@ -121,14 +124,11 @@ export class RollView {
     else this.reload();
   }
 
-  private explainMissingNames(): void {
-    if (this.getScope() !== this.scope) this.reset();
-    setText(
-      byId('roll-status'),
-      L(
-        'This scanner does not store the attendees’ names. For a list, ask the organiser to set its “Search by name” to “Online and offline”.',
-      ),
-    );
+  /** A head count works through those who are missing, also at the main zone, which is its first stop. */
+  private getOpeningState(): RollState {
+    const { rules, zone } = this.session.reader;
+    const isFirstStop = zone === mainZone && [...rules.zones.values()].some(({ headCount }) => headCount);
+    return this.isHeadCount || isFirstStop ? 'missing' : 'present';
   }
 
   private get isHeadCount(): boolean {
@@ -145,7 +145,7 @@ export class RollView {
   private reload(): void {
     this.isRefreshPending = false;
     this.loading?.abort();
-    this.loading = this.panel.hidden || !this.session.reader.holdsNames ? null : new AbortController();
+    this.loading = this.panel.hidden ? null : new AbortController();
     if (this.loading) void this.load(this.loading.signal);
   }
 
@@ -161,7 +161,8 @@ export class RollView {
   private async load(signal: AbortSignal): Promise<void> {
     const startedAt = performance.now();
     const { hasAllData } = this;
-    const query = { ...this.query, kept: this.rows.certificates };
+    const omitsUnnamed = !this.session.reader.holdsNames;
+    const query = { ...this.query, omitsUnnamed, kept: this.rows.certificates };
     this.isOutdated = false;
     this.list.setAttribute('aria-busy', 'true');
     try {
@@ -175,7 +176,9 @@ export class RollView {
       this.renderCounts();
       this.rows.show(rows, startedAt);
       byId('roll-more').hidden = !roll.hasMore;
-      setText(byId('roll-status'), hasAllData ? describeList(roll.totals, query, this.isHeadCount) : '');
+      const summary = hasAllData ? describeList(roll.totals, query, this.isHeadCount) : '';
+      const limit = omitsUnnamed ? describeUnknownNames(roll.unnamedCount) : '';
+      setText(byId('roll-status'), `${summary} ${limit}`.trim());
     } catch (error) {
       if (signal.aborted) return;
       console.error(error);
