@@ -25,6 +25,15 @@ function isSpecific(text: string): boolean {
   return lengths.filter((length) => length > 1).reduce((sum, length) => sum + length, 0) >= minLetters;
 }
 
+/** Returns whether a text is two letters, which the API matches only with a whole given name or surname. */
+const isShortName = (text: string): boolean =>
+  /^\p{L}{2}$/u.test(
+    splitQuery(text)
+      .map(toKey)
+      .join(' ')
+      .replace(/[\u2e80-\uffff]/g, 'aa'),
+  );
+
 /**
  * Returns whether to ask the API unprompted. An address or a number matches only once it is typed in full.
  * @param mayKnowMore Whether the text may name a buyer or a returning walk-in, whom only the API knows.
@@ -32,7 +41,7 @@ function isSpecific(text: string): boolean {
 export function needsOnlineSearch(coverage: SearchCoverage, mayKnowMore = false): boolean {
   const { text, maySearchOnline, hasAllNames, isOnline, hasSearchedOnline } = coverage;
   const otherWords = splitQuery(text).filter((word) => !isEmailOrNumber(word));
-  const hasName = isSpecific(otherWords.join(' '));
+  const hasName = isSpecific(otherWords.join(' ')) || isShortName(text);
   return hasName && maySearchOnline && isOnline && (!hasAllNames || mayKnowMore) && !hasSearchedOnline;
 }
 

@@ -100,6 +100,12 @@ internal sealed class AttendeeSearchService(
 
         var everybody = new AttendeeFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow());
         var query = new ListQuery(Limit: limit);
+        if (SearchTerms.IsShortName(search))
+        {
+            var named = everybody with { WholeName = search };
+            return await store.ListAsync(slug, query, named, certificate: null, cancellationToken);
+        }
+
         var exact = await codes.FindExactMatchAsync(slug, search, includeCodes: true, cancellationToken);
         if (await codes.FindReplacedAsync(slug, exact, cancellationToken) is { } replaced)
         {

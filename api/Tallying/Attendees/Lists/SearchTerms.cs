@@ -18,6 +18,12 @@ internal static class SearchTerms
         return lengths.Where(length => length > 1).Sum() >= MinLetters;
     }
 
+    /// <summary>Returns whether a search is two letters, which find only a whole given name or surname.</summary>
+    public static bool IsShortName(string search) =>
+        new NameQuery(search).Words is [{ Key: var key }]
+        && key.All(char.IsLetter)
+        && CountLetters(key) == MinLetters - 1;
+
     private static int CountLetters(string word) =>
         word.Where(char.IsLetterOrDigit).Sum(letter => letter >= FirstIdeograph ? 2 : 1);
 }

@@ -105,16 +105,18 @@ internal sealed class ReaderSearchService(
 
         var now = time.GetUtcNow();
         var exact = await attendees.FindByEmailOrReferenceAsync(campaign, text, now, MaxResults + 1, cancellationToken);
-        if (!exact.IsEmpty || !SearchTerms.IsSpecific(text))
+        var isShortName = SearchTerms.IsShortName(text);
+        if (!exact.IsEmpty || !(isShortName || SearchTerms.IsSpecific(text)))
         {
             return [.. exact];
         }
 
         var filter = new AttendeeFilter(await rules.GetCurrentAsync(campaign), now)
         {
-            SearchedFields = new(details, IncludesData: true),
+            SearchedFields = isShortName ? null : new(details, IncludesData: true),
+            WholeName = isShortName ? text : null,
         };
-        var query = new ListQuery(text, Limit: MaxResults + 1);
+        var query = new ListQuery(isShortName ? null : text, Limit: MaxResults + 1);
         var named = await attendees.ListAsync(campaign, query, filter, certificate: null, cancellationToken);
         return [.. named.Items.Select(line => line.Id)];
     }

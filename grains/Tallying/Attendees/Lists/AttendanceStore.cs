@@ -25,8 +25,10 @@ public sealed class AttendanceStore(Tables tables)
 
     private string WantedIdsSql => tables.JsonRowsSql("@ids", "wanted uuid");
 
+    private string FindTextFunction => tables.IsPostgres ? "strpos" : "instr";
+
     /// <summary>Rules out most attendees by an indexed column, so that their rows are not read.</summary>
-    private string MayHaveContactSql => $"{(tables.IsPostgres ? "strpos" : "instr")}(a.search_key, @contactPart) > 0";
+    private string MayHaveContactSql => $"{FindTextFunction}(a.search_key, @contactPart) > 0";
 
     /// <summary>
     /// Returns the attendees who hold the given certificates. A replaced certificate finds the holder of its
@@ -149,10 +151,16 @@ public sealed class AttendanceStore(Tables tables)
             where += $" AND (lower(@contact) IN (lower(a.email), lower(a.reference)) OR {BookingStore.HasContactSql})";
         }
 
+        if (filter.WholeName is { } wholeName)
+        {
+            // Unlike the name's key, the key for sorting has a space between the surname and the given name.
+            sql.Parameters["wholeName"] = $" {NameKey.From(wholeName)} ";
+            where += $" AND {FindTextFunction}(' ' || a.surname_key || ' ', @wholeName) > 0";
+        }
+
         var list = CreateListSql(sql, query) with { Where = where, NameSearchSql = "a.search_key" };
-        if (
-            filter.Rules.Event.HasSessions && (filter.SearchedFields is not null || filter.EmailOrReference is not null)
-        )
+        var isLookup = filter is not { SearchedFields: null, EmailOrReference: null, WholeName: null };
+        if (filter.Rules.Event.HasSessions && isLookup)
         {
             list = list with { Order = $"{SessionDistanceSql}, {list.Order}" };
         }

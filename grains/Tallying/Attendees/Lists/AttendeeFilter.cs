@@ -24,6 +24,9 @@ public sealed record AttendeeFilter(
     /// <summary>The whole email address or ticket number that the attendees in a list must have, or null.</summary>
     public string? EmailOrReference { get; init; }
 
+    /// <summary>The whole given name or surname that the attendees in a list must have, or null.</summary>
+    public string? WholeName { get; init; }
+
     /// <summary>The tickets of a readiness finding, or null for all.</summary>
     public TicketSelection? Selection { get; init; }
 

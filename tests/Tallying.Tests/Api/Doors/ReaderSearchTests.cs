@@ -52,6 +52,31 @@ public sealed class ReaderSearchTests(SharedApiFactory api) : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData("jo", new[] { "Jo", "Jo March" })]
+    [InlineData("Lê", new[] { "Minh Le" })]
+    [InlineData("Ma", new string[0])]
+    public async Task Search_TwoLetters_FindsOnlyWholeNamesAtTheDoorAndTheDesk(string search, string[] expected)
+    {
+        foreach (var name in (string[])["Jo", "Jo March", "John Lee", "Minh Le"])
+        {
+            await _campaign.NewCertificateAsync(new { data = new { name } });
+        }
+
+        var atDoor = await FindAsync(_reader, search);
+        using var atDesk = await _campaign.StaffClient.PostAsJsonAsync(
+            $"/api/campaigns/{_campaign.Slug}/desk/search",
+            new { search },
+            Cancellation
+        );
+
+        Assert.Equal(expected, atDoor.Select(found => (string)found!["data"]!["name"]!));
+        Assert.Equal(
+            expected,
+            (await atDesk.ReadJsonAsync())["items"]!.AsArray().Select(found => (string)found!["name"]!)
+        );
+    }
+
+    [Theory]
     [InlineData(" ")]
     [InlineData("a\0b")]
     public async Task Search_InvalidText_IsRefused(string text) =>
