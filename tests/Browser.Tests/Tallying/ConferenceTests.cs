@@ -159,6 +159,7 @@ public sealed class ConferenceTests
     private static async Task SetEntryRulesAsync(ConsoleBrowser desk)
     {
         await desk.OpenTabAsync("Settings", "Entry rules");
+        await desk.MainContent.GetByText("Start from a preset").ClickAsync();
         foreach (var preset in (string[])["Several days", "Zones"])
         {
             await desk.ClickAsync("Preview", desk.MainContent.Locator($"details .card:has(> :text-is('{preset}'))"));

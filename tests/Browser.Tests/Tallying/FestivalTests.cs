@@ -109,6 +109,7 @@ public sealed class FestivalTests
         await Expect(desk.MainContent.Locator(".readiness")).ToContainTextAsync("Friday");
         await CheckAppearanceAsync(desk, "findings");
         await desk.OpenTabAsync("Settings", "Entry rules");
+        await desk.MainContent.GetByText("Start from a preset").ClickAsync();
         await desk.ClickAsync(
             "Preview",
             desk.MainContent.Locator(".presets .card", new() { HasText = "Several days" })

@@ -58,6 +58,7 @@ public sealed class PoolTests
     {
         await desk.CreateEventAsync("Pool");
         await desk.OpenTabAsync("Settings", "Entry rules");
+        await desk.MainContent.GetByText("Start from a preset").ClickAsync();
         await desk.ClickAsync("Preview", desk.MainContent.Locator(".presets .card", new() { HasText = "For a pool" }));
         await desk.SubmitDialogAsync();
         await desk.ClickAsync("Edit", desk.MainContent.Locator("section[aria-label='Season pass']"));

@@ -122,6 +122,7 @@ public sealed class SchoolTripTests
     private static async Task SetUpStopsAsync(ConsoleBrowser desk)
     {
         await desk.OpenTabAsync("Settings", "Entry rules");
+        await desk.MainContent.GetByText("Start from a preset").ClickAsync();
         var preset = desk.MainContent.Locator(".presets .card", new() { HasText = "Head counts" });
         await desk.ClickAsync("Preview", preset);
         await desk.Field("Stops").FillAsync("School\nMuseum\nPicnic\nReturn");

@@ -12,6 +12,22 @@ public sealed class RegisterConsoleTests(ConsoleHost host)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task Sort_ByDatesAttended_ListsTheMostAndThenTheFewestFirst()
+    {
+        await CreateCourseAsync("register-sort", weeks: 2);
+        await AddTicketAsync("register-sort", new { data = new { name = "Cy Zorn" } });
+        await using var page = await host.OpenPageAsync("/console/campaigns/register-sort/register");
+        await page.WaitUntilAsync(() => page.GetTexts(Attended) is ["0", "0", "0"]);
+        await page.TickRowAsync("Bob Kahn, Monday 6 January 2025, 18:00–20:00");
+        await page.WaitUntilAsync(() => page.GetTexts(Attended) is ["0", "1", "0"]);
+
+        await page.ClickAsync("Dates attended");
+        await page.WaitUntilAsync(() => page.GetTexts("#register th a") is ["Bob Kahn", "Ada Byron", "Cy Zorn"]);
+        await page.ClickAsync("Dates attended");
+        await page.WaitUntilAsync(() => page.GetTexts("#register th a") is ["Ada Byron", "Cy Zorn", "Bob Kahn"]);
+    }
+
+    [Fact]
     public async Task Tick_OfAPastDate_CountsEverywhereButAtTheDoorUntilItIsUnticked()
     {
         var tickets = await CreateCourseAsync("register-tick", weeks: 2);

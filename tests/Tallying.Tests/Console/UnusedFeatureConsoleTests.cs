@@ -45,9 +45,10 @@ public sealed class UnusedFeatureConsoleTests(ConsoleHost host)
 
         await campaign.ScanAsync();
         await using var reports = await host.OpenPageAsync("/console/campaigns/no-counts/reports");
-        await reports.RefreshUntilAsync(() => reports.GetTexts(".chart").Length > 0);
+        await reports.RefreshUntilAsync(() => reports.GetTexts("#visits").Length > 0);
 
-        Assert.Equal(["Check-ins"], reports.GetTexts(".chart h2"));
+        // The one scan would make a chart of one bar.
+        Assert.Empty(reports.GetTexts(".chart"));
     }
 
     [Fact]

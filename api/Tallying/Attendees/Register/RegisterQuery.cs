@@ -11,6 +11,8 @@ internal sealed record RegisterQuery(string? From = null, string? To = null)
     /// <summary>Words that the name or the address must contain.</summary>
     public string Search { get; init; } = "";
 
+    public RegisterOrder Order { get; init; }
+
     public int PersonOffset { get; init; }
 
     /// <summary>How many dates to skip, or null for the page that ends with the latest date that has begun.</summary>
@@ -27,4 +29,12 @@ internal sealed record RegisterQuery(string? From = null, string? To = null)
             ? period
             : throw ProblemException.ForField("to", Translatable("The period must not end before it starts."));
     }
+}
+
+/// <summary>The order of a register's rows. People with the same number of dates are sorted by surname.</summary>
+public enum RegisterOrder
+{
+    Surname,
+    MostAttended,
+    LeastAttended,
 }

@@ -35,7 +35,7 @@ public sealed record RegisterView(
             .ToList();
         var lastPage = Math.Max(0, matching.Count - 1) / RegisterQuery.PeoplePerPage;
         var personOffset = Math.Clamp(query.PersonOffset, 0, lastPage * RegisterQuery.PeoplePerPage);
-        var rows = Register.SortBySurname(matching).Skip(personOffset).Take(RegisterQuery.PeoplePerPage);
+        var rows = Sort(matching, query.Order).Skip(personOffset).Take(RegisterQuery.PeoplePerPage);
         return new(
             register.Rules.EntryRules.Event,
             new([.. rows.Select(CreateRow)], matching.Count),
@@ -60,6 +60,17 @@ public sealed record RegisterView(
                     person.ChooseTicket(column.Date).Certificate
                 ))
             );
+    }
+
+    private static IEnumerable<RegisterPerson> Sort(List<RegisterPerson> people, RegisterOrder order)
+    {
+        var bySurname = Register.SortBySurname(people);
+        return order switch
+        {
+            RegisterOrder.MostAttended => bySurname.OrderByDescending(person => person.Dates.Count()),
+            RegisterOrder.LeastAttended => bySurname.OrderBy(person => person.Dates.Count()),
+            _ => bySurname,
+        };
     }
 }
 
