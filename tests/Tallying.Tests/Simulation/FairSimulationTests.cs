@@ -141,6 +141,28 @@ public sealed class FairSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task ReturnToDoor_OnLaterNights_KeepsOnePersonAndEachNight() =>
+        ReplayAsync(
+            """
+            Fair(Overnight, DoorsOpen, Empty, DefaultRules)
+            Wait(AnHour)
+            WalkIn(Ada)
+            CheckIn(Ada, Scanner)
+            Wait(ADay)
+            ReturnToDoor(Ada)
+            CheckIn(Ada, Scanner)
+            UndoScan(Ada)
+            CheckIn(Ada, Desk)
+            Wait(ADay)
+            ReturnToDoor(Ada, AtDesk: true)
+            CheckIn(Ada, Desk)
+            Block(Ada)
+            Wait(ADay)
+            ReturnToDoor(Ada)
+            """
+        );
+
+    [Fact]
     public Task ChooseScope_BeforeAReplacementAndATransfer_StaysWithTheTicket() =>
         ReplayAsync(
             """
@@ -151,6 +173,22 @@ public sealed class FairSimulationTests : SimulationTests
             AddRegular(Bob)
             Transfer(Bob, Cleo)
             ChangeSession(Ada, Second)
+            """
+        );
+
+    [Fact]
+    public Task ReturnToDoor_LaterTheSameDay_KeepsBothSessions() =>
+        ReplayAsync(
+            """
+            Fair(BackToBack, DoorsOpen, Empty, DefaultRules)
+            Wait(AnHour)
+            WalkIn(Ada)
+            CheckIn(Ada, Scanner)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            ReturnToDoor(Ada)
+            CheckIn(Ada, Scanner)
             """
         );
 
