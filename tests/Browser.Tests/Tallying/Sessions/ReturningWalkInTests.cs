@@ -48,7 +48,7 @@ public sealed class ReturningWalkInTests
         }
 
         clock.Advance(TimeSpan.FromDays(1));
-        await CheckInAtDeskAsync(api);
+        await CheckInAtDeskAsync(api.BaseAddress);
         clock.Advance(TimeSpan.FromDays(1));
         await PostAsync($"{Api}/certificates/{await AddRegularAsync()}/check-in", new { });
         await CheckInAtDoorAsync(link);
@@ -76,9 +76,9 @@ public sealed class ReturningWalkInTests
         }
     }
 
-    private static async Task CheckInAtDeskAsync(TestApi api)
+    private static async Task CheckInAtDeskAsync(Uri site)
     {
-        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/desk/shelter");
+        await using var desk = await ConsoleBrowser.OpenAsync(site, "/console/desk/shelter");
         await desk.Field("Name, email or ticket number").FillAsync("Jo");
         await desk.ClickAsync("Find attendee");
         await Expect(desk.MainContent).ToContainTextAsync("Returning walk-in");
