@@ -207,6 +207,7 @@ export class SearchPanel {
     this.showProblem(null);
     const reply = await postWalkInRenewal(session.reader.uuid, ticket.certificate);
     if (reply.kind === 'ok') {
+      session.fullSession = reply.value.fullSession;
       const renewed = await session.downloadNewTicket(ticket.certificate).catch(console.warn);
       this.onChosen(renewed ?? ticket);
     } else {

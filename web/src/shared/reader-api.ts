@@ -270,10 +270,10 @@ export const postWalkIns = (
 };
 
 /** Makes a returning walk-in's ticket valid for this visit. Repeating the request changes nothing. */
-export const postWalkInRenewal = (reader: string, certificate: string): Promise<ApiReply<true>> =>
+export const postWalkInRenewal = (reader: string, certificate: string): Promise<ApiReply<IssuedWalkIns>> =>
   request(
     `/pointage/walk-ins/renew?uuid=${reader}`,
-    (data) => (isJsonObject(data) ? true : null),
+    parseIssuedWalkIns,
     interactiveTimeoutMs,
     createJsonPost({ certificate }),
   );

@@ -120,7 +120,7 @@ internal sealed class DeskService(
             slug,
             Needs.Write | Needs.OrDesk | Needs.Exists | Needs.Editable,
             $"{id}",
-            async _ => new WalkInRenewal(await walkIns.RenewAsync(slug, id))
+            _ => walkIns.RenewAsync(slug, id)
         );
 
     private static bool IsSearchable(string search) =>

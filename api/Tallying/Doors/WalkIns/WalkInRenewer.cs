@@ -7,6 +7,7 @@ internal sealed class WalkInRenewer(
     TicketStore ticketStore,
     TicketOriginStore origins,
     WalkInSessions sessions,
+    WalkInPlaces places,
     EntryRulesLookup rules,
     TimeProvider time
 )
@@ -35,15 +36,15 @@ internal sealed class WalkInRenewer(
     }
 
     /// <summary>Gives a returning walk-in the session or the hours that a new one would get. It can be retried.</summary>
-    /// <returns>False if the ticket cannot be renewed, or is still valid. A check-in then gives the reason.</returns>
-    public async Task<bool> RenewAsync(string campaign, Guid id)
+    /// <remarks>A ticket that cannot be renewed, or is still valid, stays as it is. A check-in then gives the reason.</remarks>
+    public async Task<WalkInRenewal> RenewAsync(string campaign, Guid id)
     {
         if (
             await ticketStore.FindAsync(campaign, id, CancellationToken.None) is not { } ticket
             || await ListRenewableAsync(campaign, [ticket], CancellationToken.None) is []
         )
         {
-            return false;
+            return new(Renewed: false);
         }
 
         var now = time.GetUtcNow();
@@ -53,6 +54,8 @@ internal sealed class WalkInRenewer(
             Validity: new(now - ClockSkew.Tolerance, now.AddHours(IssueWalkIn.HoursWithoutSession)),
             ExpectedValidity: new(ticket.ValidityStart, ticket.ValidityEnd)
         );
-        return await tickets.ChangeAsync(campaign, id, edit) is { Status: SaveCertificateStatus.Saved };
+        return await tickets.ChangeAsync(campaign, id, edit) is { Status: SaveCertificateStatus.Saved }
+            ? new(Renewed: true, await places.FindOverbookedAsync(campaign, sessionId, [id]))
+            : new(Renewed: false);
     }
 }

@@ -74,14 +74,14 @@ internal sealed partial class WalkInService(
             throw new ProblemException(TallyProblems.WalkInsNotAllowed);
         }
 
-        var isRenewed = await renewer.RenewAsync(reader.Campaign, id);
-        if (isRenewed)
+        var renewal = await renewer.RenewAsync(reader.Campaign, id);
+        if (renewal.Renewed)
         {
             var campaign = TallyAuditSubjects.Campaign(reader.Campaign);
             await audit.AddAccessAsync(caller, TallyAudit.RenewWalkIn, campaign, $"walk-in {id}");
         }
 
-        return new(isRenewed);
+        return renewal;
     }
 
     /// <param name="joined">Receives the session of the certificate, if it is issued and not cancelled.</param>
