@@ -48,6 +48,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<IMailComposer, MessageComposer>();
         services.AddSingleton<IMailComposer, NoticeComposer>();
         services.AddSingleton<CalendarAttachments>();
+        services.AddSingleton<TicketSchedules>();
         services.AddSingleton<BundleReader>();
         services.AddSingleton<TicketMail>();
         services.AddSingleton<EventMail>();

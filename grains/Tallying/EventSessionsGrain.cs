@@ -15,6 +15,7 @@ internal sealed class EventSessionsGrain(
     TicketStore ticketStore,
     Tickets tickets,
     ScheduleNotices notices,
+    ChangeAudiences audiences,
     CertificateSecrets secrets,
     TimeProvider time,
     ILogger<EventSessionsGrain> logger
@@ -96,7 +97,7 @@ internal sealed class EventSessionsGrain(
 
         await BeginChangeAsync(change.Site);
         var changed = current with { Start = times.From, End = times.Until, Places = places };
-        await writer.ChangeAsync(changed, CancellationToken.None);
+        await writer.ChangeAsync(changed, CancellationToken.None, change.NotifiesNotChosen);
         await PublishAsync();
         await GrainFactory.GetSignUpGrain(Slug).RefreshAsync();
         return await ReadOutcomeAsync(id);
@@ -104,30 +105,49 @@ internal sealed class EventSessionsGrain(
 
     public async Task<ScheduleOutcome> CallOffAsync(Guid? id, string site, string? text)
     {
+        if (id is { } session)
+        {
+            return await CallOffSessionsAsync([session], site, text, notifiesNotChosen: false);
+        }
+
+        return await CheckEventAsync() is ScheduleStatus.CampaignClosed
+            ? new(ScheduleStatus.CampaignClosed, [])
+            : new(await CallOffEventAsync(site, text), []);
+    }
+
+    public async Task<ScheduleOutcome> CallOffSessionsAsync(
+        ImmutableArray<Guid> ids,
+        string site,
+        string? text,
+        bool notifiesNotChosen
+    )
+    {
         if (await CheckEventAsync() is ScheduleStatus.CampaignClosed)
         {
             return new(ScheduleStatus.CampaignClosed, []);
         }
 
-        if (id is null)
-        {
-            return new(await CallOffEventAsync(site, text), []);
-        }
-
-        if (await sessions.FindAsync(Slug, id, CancellationToken.None) is not { } session)
+        var found = await sessions.FindManyAsync(Slug, ids.Cast<Guid?>(), CancellationToken.None);
+        if (!ids.All(found.ContainsKey))
         {
             return new(ScheduleStatus.UnknownSession, []);
         }
 
-        if (!session.IsCalledOff && session.End <= time.GetUtcNow())
+        // A selection of today's slots includes some that are over, which must not stop the rest.
+        var chosen = found.Values.Where(session => session.IsCalledOff || time.GetUtcNow() < session.End).ToList();
+        if (chosen.Count == 0)
         {
             return new(ScheduleStatus.Ended, []);
         }
 
+        var held = chosen.Where(session => !session.IsCalledOff).OrderBy(session => session.Start).ToList();
+        var chosenIds = chosen.ConvertAll(session => session.Id);
+        Guid? callOffId = held.Count > 1 ? held[0].Id : null;
         await BeginChangeAsync(site);
-        await writer.CallOffAsync(session.Id, text, CancellationToken.None);
+        await writer.CallOffAsync(chosenIds, text, CancellationToken.None, callOffId, notifiesNotChosen);
         await PublishAsync();
-        return await ReadOutcomeAsync(session.Id);
+        var saved = await sessions.FindManyAsync(Slug, chosenIds.Cast<Guid?>(), CancellationToken.None);
+        return new(ScheduleStatus.Saved, [.. saved.Values.OrderBy(session => session.Start)]);
     }
 
     public async Task<int> DeleteUnusedAsync(TimeWindow period, Guid? id)
@@ -298,7 +318,11 @@ internal sealed class EventSessionsGrain(
         if (next.IsCallOff)
         {
             // The audience must be fixed while the tickets are unrevoked and the waiting list exists.
-            await notices.RequestAsync(Slug, next.ToNotice(intent.Site), cancellationToken);
+            await notices.RequestAsync(
+                Slug,
+                await CreateNoticeAsync(intent, next, cancellationToken),
+                cancellationToken
+            );
         }
         else if (next is { IsNoticeDue: false, Session: { } moved } && !outdated.IsEmpty)
         {
@@ -317,6 +341,23 @@ internal sealed class EventSessionsGrain(
         _batches = new(affected.Chunk(TicketsPerStep));
         _progress = new(WorkStatus.Running, Total: affected.Count);
         return NextStep.Now;
+    }
+
+    private async Task<ScheduleNotice> CreateNoticeAsync(
+        ScheduleIntent intent,
+        ScheduleFollowUp pass,
+        CancellationToken cancellationToken
+    )
+    {
+        var notice = pass.ToNotice(intent.Site);
+        if (pass.Session is not { } session || pass is { IsCallOff: true, StartsCallOff: false })
+        {
+            return notice;
+        }
+
+        var rules = (await Rules.GetAsync()).GetCurrent();
+        var others = await audiences.ListOthersAsync(Slug, session, rules, pass.NotifiesNotChosen, cancellationToken);
+        return notice with { Others = others };
     }
 
     private async Task UpdateTicketAsync(ScheduleFollowUp pass, Guid id)
@@ -379,7 +420,7 @@ internal sealed class EventSessionsGrain(
         else if (pass is { IsNoticeDue: true, Session: { } moved })
         {
             await GrainFactory.GetSignUpGrain(Slug).RefreshAsync();
-            await NotifyMoveAsync(moved, pass.ToNotice(intent.Site), cancellationToken);
+            await NotifyMoveAsync(moved, await CreateNoticeAsync(intent, pass, cancellationToken), cancellationToken);
         }
 
         DateTimeOffset? repeatAt = isFirst || _progress.Failed > 0 ? time.GetUtcNow() + s_repeatDelay : null;

@@ -208,6 +208,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<HolderLanguageStore>()
             .AddSingleton<OutboxRetention>()
             .AddSingleton<ScheduleNotices>()
+            .AddSingleton<ChangeAudiences>()
             .AddSingleton<AttendeeReminders>()
             .AddSingleton<AttendeeMessageStore>()
             .AddSingleton<AudienceStore>()

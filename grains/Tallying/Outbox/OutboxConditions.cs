@@ -10,15 +10,25 @@ internal static class OutboxConditions
 
     public static readonly string IsReleased = $"l.state = {(int)MessageState.Released}";
 
+    /// <summary>The condition that the holder is still expected at sessions, perhaps with a replacement.</summary>
+    private static readonly string s_holdsTicketWithoutSession = $"""
+        EXISTS (SELECT 1 FROM tally_certificate held
+          WHERE held.certificate = {TicketSql.Current(TicketSql.TicketId("c"))}
+            AND {TicketSql.HolderId("held")} = {TicketSql.HolderId("c")} AND NOT held.revoked AND NOT held.blocked
+            AND held.session_id IS NULL AND held.scope <> {(int)SessionScope.Any})
+        """;
+
     /// <summary>The condition that a row's email may still go to its address. The first match decides.</summary>
     /// <remarks>A call-off outlasts the tickets and the waiting list that it ends. Pass the parameter <c>@now</c>.</remarks>
     public static readonly string Qualifies = $"""
         (CASE WHEN NOT m.is_sign_up AND NOT {OutboxSql.IsCurrentAddress} THEN FALSE
           WHEN {OutboxSql.IsTicketMail} THEN {TicketStore.CanBeIssuedSql}
-          WHEN NOT m.is_sign_up AND {HasLeftSession} THEN FALSE
+          WHEN m.is_expected AND NOT {s_holdsTicketWithoutSession} THEN FALSE
+          WHEN NOT m.is_sign_up AND NOT m.is_expected AND {HasLeftSession} THEN FALSE
           WHEN l.notice = {(int)ScheduleNoticeKind.CalledOff} THEN m.is_sign_up OR NOT c.erased
           WHEN l.expires_at <= @now OR {IsSuperseded} THEN FALSE
           WHEN l.notice = {(int)ScheduleNoticeKind.Cancelled} THEN NOT c.erased AND NOT {TicketSql.IsReplaced("c")}
+          WHEN m.is_expected THEN NOT c.erased AND EXISTS (SELECT 1 FROM tally_session e WHERE e.id = l.session_id)
           WHEN m.is_sign_up THEN {HasSignUp}
           ELSE {AttendeeMessageStore.MayBeWrittenToSql("l.is_for_blocked", "l.is_for_inside")} END)
         """;
@@ -32,7 +42,7 @@ internal static class OutboxConditions
 
     /// <summary>The condition that a ticket is no longer for the session of its notice.</summary>
     private const string HasLeftSession =
-        "l.session_id IS NOT NULL AND (c.session_id IS NULL OR c.session_id <> l.session_id)";
+        "l.session_id IS NOT NULL AND (c.session_id IS NULL OR c.session_id <> coalesce(m.notice_session_id, l.session_id))";
 
     /// <summary>The condition that a notice's session has been moved or called off since.</summary>
     private const string IsSuperseded =

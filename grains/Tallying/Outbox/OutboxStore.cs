@@ -471,7 +471,7 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
               wanted.starts_at AS session_start, wanted.ends_at AS session_end,
               CASE WHEN s.state = {(int)SignUpState.Offered} THEN s.due_at END AS offer_end
             FROM {OutboxConditions.Rows} LEFT JOIN tally_sign_up s ON s.id = m.certificate
-              LEFT JOIN tally_session wanted ON wanted.id = coalesce(l.session_id, s.session_id)
+              LEFT JOIN tally_session wanted ON wanted.id = coalesce(m.notice_session_id, l.session_id, s.session_id)
             WHERE m.message = @Message AND m.recipient = @Recipient AND {OutboxSql.IsRequested}
               AND m.is_sign_up AND {OutboxConditions.Qualifies}
             ORDER BY wanted.starts_at LIMIT {Recipients.MaxTicketsPerEmail}

@@ -16,6 +16,10 @@ public static class TicketSql
     /// <summary>Returns <see cref="CertificateInfo.Ordinal"/>.</summary>
     public static string Ordinal(string row) => $"coalesce({row}.ordinal, 0)";
 
+    /// <summary>Returns the condition that a ticket has no session. With the campaign, it can use an index.</summary>
+    public static string HasNoSession(string row) =>
+        $"({row}.signed_until = {CertificateStore.Forever} AND {row}.session_id IS NULL)";
+
     /// <summary>Returns the ID of a certificate's ticket. An unknown certificate stands for itself.</summary>
     public static string TicketIdOf(string certificate) =>
         $"coalesce((SELECT given.ticket_id FROM tally_certificate given WHERE given.certificate = {certificate}), "

@@ -221,6 +221,21 @@ public sealed class FairSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Announce_WithTicketsForAllDates_SendsEachAddressOneEmail() =>
+        ReplayAsync(
+            """
+            Fair(Daily, TwoDaysAhead, OneWaiting)
+            AddAttendee(Bob, First, ForAllDates: true)
+            AddAttendee(Ada, First, ForAllDates: true)
+            AddAttendee(Dan, Second)
+            Announce(First, Move, ToAllDates: true)
+            Replace(Bob)
+            Announce(First, CallOffWithLater, ToAllDates: true)
+            Wait(TenMinutes)
+            """
+        );
+
+    [Fact]
     public Task Move_TwiceDuringAMailOutage_NamesNoTimesThatWereNeverSent() =>
         ReplayAsync(
             """

@@ -293,7 +293,7 @@ internal sealed partial class Inboxes(FairWorld world)
         {
             CheckSignUpNotice(email, person, "held", "unconfirmed");
         }
-        else if (email.Text.Contains("has been called off", StringComparison.Ordinal))
+        else if (email.Text.Contains("been called off", StringComparison.Ordinal))
         {
             var calledOff = Views.Sessions.FindAll(session => session.IsCalledOff);
             Invariant.Holds("messages: a call-off is true when it is sent", calledOff.Count > 0, $"{email}");

@@ -45,6 +45,15 @@ public sealed record IssuedTicket(
 
     public Guid? SessionId { get; init; }
 
+    /// <summary>For a ticket without a session, when it is expected while it is valid. Null if it never is.</summary>
+    public Expectation? Attendance { get; init; }
+
+    /// <summary>The next sessions of <see cref="Attendance"/>, once <see cref="TicketSchedules"/> has added them.</summary>
+    public ImmutableArray<EventSession> Schedule { get; init; } = [];
+
+    /// <summary>A text that is equal for tickets with the same dates.</summary>
+    public string TimesKey => $"{Times.Fingerprint}:{Schedule.Length}";
+
     /// <summary>The sessions of the tickets that this one stands for in an email, in order.</summary>
     public ImmutableArray<TimeWindow> SummarisedSessions { get; init; } = [];
 
@@ -78,7 +87,7 @@ public sealed record IssuedTicket(
 
     public string FormatDates(Language language) =>
         SummarisedSessions.IsEmpty
-            ? Times.Describe(language)
+            ? TicketSchedules.Describe(this, language)
             : TicketTimes.DescribeSessions(language, SummarisedSessions, Event);
 
     /// <summary>Describes the limits of the ticket, and names the time zone unless its dates already do.</summary>

@@ -14,6 +14,9 @@ internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTic
     /// <summary>What staff wrote about the new times, or an empty string.</summary>
     public string Explanation { get; init; } = "";
 
+    /// <summary>The sessions that a notice is about, if the tickets do not show them. Otherwise empty.</summary>
+    public ImmutableArray<TimeWindow> ChangedSessions { get; init; } = [];
+
     /// <param name="tickets">Tickets with the same valid address.</param>
     public static TicketBundle Create(TicketContext context, IEnumerable<PrintableTicket> tickets, string site)
     {
@@ -49,8 +52,8 @@ internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTic
         var sessions = Tickets.Select(ticket => ticket.Validity.Session).OfType<TimeWindow>().Distinct().ToList();
         var remaining = sessions.FindAll(session => now < session.Until);
         var first = Tickets[0];
-        var hasSameTimes = Tickets.DistinctBy(ticket => ticket.Times.Fingerprint, StringComparer.Ordinal).Count() == 1;
-        return first with
+        var hasSameTimes = Tickets.DistinctBy(ticket => ticket.TimesKey, StringComparer.Ordinal).Count() == 1;
+        var summary = first with
         {
             Name = GetName(),
             Company = Join(Tickets.Select(ticket => ticket.Company)),
@@ -65,8 +68,16 @@ internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTic
                     Session = null,
                 },
             SummarisedSessions = [.. remaining.Count > 0 ? remaining : sessions],
+            Schedule = hasSameTimes ? first.Schedule : [],
             WasTypedAtDoor = Tickets.Any(ticket => ticket.WasTypedAtDoor),
         };
+        return ChangedSessions.IsEmpty
+            ? summary
+            : summary with
+            {
+                Validity = summary.Validity with { Session = ChangedSessions is [var only] ? only : null },
+                SummarisedSessions = ChangedSessions,
+            };
     }
 
     /// <summary>Lists the tickets' pages on lines of their own, so that no other text joins a link.</summary>

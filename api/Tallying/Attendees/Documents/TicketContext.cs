@@ -38,6 +38,10 @@ public sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Cert
             IsNameless = certificate.NameOrEmpty.Length == 0,
             DocumentId = printable.DocumentId,
             SessionId = certificate.SessionId,
+            Attendance =
+                Rules.Event.HasSessions && certificate is { SessionId: null, Scope: not SessionScope.Any }
+                    ? Expectation.Of(certificate with { Revoked = false, Blocked = false })
+                    : null,
         };
         return printable.IsWalkIn ? WithoutTypedText(ticket, type) : ticket;
     }

@@ -9,6 +9,7 @@ internal sealed class TicketLookup(
     CertificateSecrets secrets,
     EventSessionStore sessions,
     TicketTimesStore times,
+    TicketSchedules schedules,
     EntryRulesLookup rules,
     TimeProvider time
 )
@@ -84,10 +85,16 @@ internal sealed class TicketLookup(
         }
 
         var status = await GetStatusAsync(context, printable.Certificate, cancellationToken);
-        return context.CreateTicket(printable, site) with { Status = status };
+        return await schedules.AddAsync(
+            context.CreateTicket(printable, site) with
+            {
+                Status = status,
+            },
+            cancellationToken
+        );
     }
 
-    /// <summary>Makes up a ticket for previews and tests. It is for the next session, if there is one.</summary>
+    /// <summary>Makes up a ticket for previews and tests. Like the latest one, it is for all sessions or the next.</summary>
     public async Task<IssuedTicket> CreateSampleAsync(
         TicketContext context,
         Language language,
@@ -95,6 +102,21 @@ internal sealed class TicketLookup(
         CancellationToken cancellationToken
     )
     {
+        if (
+            context.Rules.Event.HasSessions
+            && await times.IsLatestForAllSessionsAsync(context.Campaign.Slug, cancellationToken)
+        )
+        {
+            var sample = context.CreateSample(language, site, session: null);
+            var always = new Expectation(
+                SessionId: null,
+                SessionScope.Every,
+                sample.Validity.Type?.Id,
+                new(DateTimeOffset.UnixEpoch, DateTimeOffset.MaxValue)
+            );
+            return await schedules.AddAsync(sample with { Attendance = always }, cancellationToken);
+        }
+
         var next = await sessions.ListNextAsync(context.Campaign.Slug, time.GetUtcNow(), limit: 1, cancellationToken);
         return context.CreateSample(language, site, next is [var session] ? new(session.Start, session.End) : null);
     }

@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying.Mail;
 internal sealed class BundleReader(
     SignUpPageStore signUpPages,
     TicketCancellations cancellations,
+    TicketSchedules schedules,
     OrganisationProvider organisations
 )
 {
@@ -30,15 +31,14 @@ internal sealed class BundleReader(
         var bundle = TicketBundle
             .Create(context, requested.Tickets.Select(ticket => ticket.Printable), site)
             .WithLinksIn(organisations.Current.FindLanguage(requested.Language));
-        if (signUpPage is null || requested.Kind is AttendeeMailKind.Message)
-        {
-            return bundle;
-        }
-
+        var offersCancellation = signUpPage is not null && requested.Kind is not AttendeeMailKind.Message;
         List<IssuedTicket> tickets = [];
         foreach (var ticket in bundle.Tickets)
         {
-            tickets.Add(await cancellations.AddCancellationAsync(ticket, cancellationToken));
+            var scheduled = await schedules.AddAsync(ticket, cancellationToken);
+            tickets.Add(
+                offersCancellation ? await cancellations.AddCancellationAsync(scheduled, cancellationToken) : scheduled
+            );
         }
 
         return bundle with

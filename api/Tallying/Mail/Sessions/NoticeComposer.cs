@@ -23,18 +23,22 @@ internal sealed class NoticeComposer(
     {
         var template = eventMail.GetTemplate(requested);
         var language = eventMail.GetLanguage(template);
-        var bundle = await bundles.ReadAsync(requested, context, cancellationToken) with
+        var change = await ChangedSessions.ReadAsync(requested, context, bundles, sessions, cancellationToken);
+        var own = change.Own;
+        var bundle = await bundles.ReadAsync(own.IsEmpty ? requested : own, context, cancellationToken) with
         {
             Explanation = await ExplainAsync(requested, context, language, cancellationToken),
         };
+        bundle = change.Describe(bundle, language);
         var mail = requested.Notice switch
         {
-            ScheduleNoticeKind.CalledOff => await WriteCallOffAsync(requested, bundle, language, cancellationToken),
+            ScheduleNoticeKind.CalledOff => await WriteCallOffAsync(change, bundle, language, cancellationToken),
             ScheduleNoticeKind.Reminder => WriteReminder(bundle, language),
             ScheduleNoticeKind.Cancelled => await WriteCancellationAsync(bundle, language, cancellationToken),
-            _ when requested.Tickets.IsEmpty => WriteMoveForWaitingList(requested, context.Rules, bundle, language),
+            _ when own.Tickets.IsEmpty => WriteMoveWithoutTickets(own, context.Rules, bundle, language),
             _ => await WriteMoveAsync(template, bundle, language, cancellationToken),
         };
+        mail = await calendars.AttachChangesAsync(mail, change, language, cancellationToken);
         return mail with { Mailing = $"messages/{template.Campaign}", ExpiresAt = requested.ExpiresAt };
     }
 
@@ -121,7 +125,7 @@ internal sealed class NoticeComposer(
         return calendars.AttachAsync(mail, bundle.Tickets, language, cancellationToken);
     }
 
-    private OutgoingMail WriteMoveForWaitingList(
+    private OutgoingMail WriteMoveWithoutTickets(
         RequestedMail requested,
         EntryRules rules,
         TicketBundle bundle,
@@ -141,7 +145,7 @@ internal sealed class NoticeComposer(
                 )
             );
         }
-        else
+        else if (!requested.Parties.IsEmpty)
         {
             body.AddText(language.L("You keep your position on the waiting list."));
         }
@@ -150,28 +154,28 @@ internal sealed class NoticeComposer(
     }
 
     private async Task<OutgoingMail> WriteCallOffAsync(
-        RequestedMail requested,
+        ChangedSessions change,
         TicketBundle bundle,
         Language language,
         CancellationToken cancellationToken
     )
     {
-        var headline = requested.SessionId is null
-            ? language.L("This event has been called off")
-            : language.L("This session has been called off");
+        var requested = change.Own;
+        var headline = (requested.SessionId, bundle.ChangedSessions.Length) switch
+        {
+            (null, _) => language.L("This event has been called off"),
+            (_, > 1) => language.L("These sessions have been called off"),
+            _ => language.L("This session has been called off"),
+        };
         var body = Begin(ScheduleNoticeKind.CalledOff, headline, bundle, language);
-        body.AddText(
-            requested.Tickets.Length switch
-            {
-                0 => language.L("You were on its waiting list, which is now closed."),
-                1 => language.L("Your ticket is no longer valid."),
-                _ => language.L("Your tickets for it are no longer valid."),
-            }
-        );
+        if (change.DescribeCallOff(language) is { Length: > 0 } consequence)
+        {
+            body.AddText(consequence);
+        }
 
         var links = bundle.Tickets[0].Links;
         var page = await signUpPages.FindEventAsync(links.Campaign, cancellationToken);
-        if (requested.SessionId is not null && page is { IsPublic: true } && links.Site.Length > 0)
+        if (requested is { SessionId: not null, IsEmpty: false } && page is { IsPublic: true } && links.Site.Length > 0)
         {
             var url = $"{links.Site}{SignUpPageRules.GetPagePath(links.Campaign)}?language={language.Code}";
             body.AddButton(new(language.L("See the other dates"), url));

@@ -132,7 +132,7 @@ internal sealed class TicketMail(
 
     private void ShowTickets(MailBuilder body, IReadOnlyList<IssuedTicket> tickets, Language language)
     {
-        var hasOwnDates = tickets.DistinctBy(ticket => ticket.Times.Fingerprint, StringComparer.Ordinal).Count() > 1;
+        var hasOwnDates = tickets.DistinctBy(ticket => ticket.TimesKey, StringComparer.Ordinal).Count() > 1;
         foreach (var ticket in tickets)
         {
             body.AddCodeCard(CreateCard(ticket, hasOwnDates, language));
@@ -145,7 +145,7 @@ internal sealed class TicketMail(
     private void ListTickets(MailBuilder body, IReadOnlyList<IssuedTicket> tickets, Language language)
     {
         body.AddRemark(GetClosing(tickets.Count, language));
-        foreach (var group in tickets.GroupBy(ticket => ticket.Times.Fingerprint, StringComparer.Ordinal))
+        foreach (var group in tickets.GroupBy(ticket => ticket.TimesKey, StringComparer.Ordinal))
         {
             ListWithTimes(body, [.. group], language);
         }

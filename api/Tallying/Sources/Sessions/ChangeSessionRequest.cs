@@ -5,11 +5,15 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="End">The exclusive end. If it is omitted, the session keeps its length.</param>
 /// <param name="Places">The number of places. Lowering it revokes no ticket.</param>
 /// <param name="Unlimited">Removes the limit of places, unless <c>places</c> is set.</param>
+/// <param name="NotifyNotChosen">
+/// Also emails the expected holders of tickets without a session for which no one chose between every session and any.
+/// </param>
 public sealed record ChangeSessionRequest(
     string? Start = null,
     string? End = null,
     int? Places = null,
-    bool Unlimited = false
+    bool Unlimited = false,
+    bool NotifyNotChosen = false
 )
 {
     /// <exception cref="ProblemException">A time is not valid.</exception>
@@ -29,7 +33,8 @@ public sealed record ChangeSessionRequest(
         var times = SessionRules.ToWholeSeconds(from, end ?? (from + (current.End - current.Start)));
         return new(
             start is null && end is null ? null : times,
-            Places is not null || Unlimited ? new PlaceLimit(Places) : null
+            Places is not null || Unlimited ? new PlaceLimit(Places) : null,
+            NotifiesNotChosen: NotifyNotChosen
         );
     }
 }

@@ -1,19 +1,49 @@
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Counts the people affected by a move or a call-off.</summary>
-/// <param name="Tickets">The tickets that are neither revoked nor over.</param>
+/// <param name="Tickets">The tickets for these sessions, or for the event, that are neither revoked nor over.</param>
 /// <param name="Waiting">The sign-ups that are on the waiting list or have an offer.</param>
 /// <param name="Emails">The number of emails, which is one for each address.</param>
 /// <param name="WithoutAddress">The tickets whose holders no email can reach.</param>
 /// <param name="HasMailServer">Whether emails can be sent.</param>
-public sealed record ScheduleAudience(int Tickets, int Waiting, int Emails, int WithoutAddress, bool HasMailServer)
+/// <param name="EverySession">The tickets for every session whose holders are expected. They stay valid.</param>
+/// <param name="NotChosen">
+/// The expected tickets for which no one chose between every session and any session. They stay valid, and get an email
+/// only with <c>notifyNotChosen</c>.
+/// </param>
+/// <param name="NotChosenEmails">What <c>notifyNotChosen</c> adds to <c>emails</c>.</param>
+/// <param name="NotChosenWithoutAddress">What <c>notifyNotChosen</c> adds to <c>withoutAddress</c>.</param>
+public sealed record ScheduleAudience(
+    int Tickets,
+    int Waiting,
+    int Emails,
+    int WithoutAddress,
+    bool HasMailServer,
+    int EverySession,
+    int NotChosen,
+    int NotChosenEmails,
+    int NotChosenWithoutAddress
+)
 {
-    internal ScheduleAudience Add(IReadOnlyList<Addressee> people) =>
-        new(
-            Tickets + people.Count(person => !person.IsWaiting),
-            Waiting + people.Count(person => person.IsWaiting),
-            Emails + people.Select(person => person.Recipient).Distinct().Count(recipient => recipient.Length > 0),
-            WithoutAddress + people.Count(person => person.Recipient.Length == 0),
-            HasMailServer
+    internal static ScheduleAudience Count(IReadOnlyList<Addressee> people, bool hasMailServer)
+    {
+        var notChosen = people.Where(person => person.Scope is SessionScope.NotChosen).ToList();
+        var notified = people.Where(person => person.Scope is not SessionScope.NotChosen).ToList();
+        return new(
+            Tickets: people.Count(person => person is { IsWaiting: false, Scope: null }),
+            Waiting: people.Count(person => person.IsWaiting),
+            Emails: CountEmails(notified),
+            WithoutAddress: notified.Count(person => person.Recipient.Length == 0),
+            hasMailServer,
+            EverySession: people.Count(person => person.Scope is SessionScope.Every),
+            NotChosen: notChosen.Count,
+            NotChosenEmails: CountEmails(people) - CountEmails(notified),
+            NotChosenWithoutAddress: notChosen.Count(person => person.Recipient.Length == 0)
         );
+    }
+
+    internal int GetEmails(bool notifiesNotChosen) => Emails + (notifiesNotChosen ? NotChosenEmails : 0);
+
+    private static int CountEmails(IEnumerable<Addressee> people) =>
+        people.Select(person => person.Recipient).Distinct(StringComparer.Ordinal).Count(key => key.Length > 0);
 }

@@ -106,6 +106,17 @@ internal static class ScheduleEndpoints
             .WithSummary("Calls off a session.")
             .WithDescription(Final);
         changes
+            .MapPost(
+                "sessions/call-off",
+                (Caller caller, ScheduleService schedule, string slug, CallOffSessionsRequest body) =>
+                    schedule.CallOffSessionsAsync(caller, slug, body)
+            )
+            .WithExample("""{"sessionIds":["3f2b8c1e-5a47-4d09-9c6e-7b1d2a4e8f30"],"text":"The hall is closed."}""")
+            .WithName("callOffEventSessions")
+            .WithAuditAction(TallyAudit.CallOffSession)
+            .WithSummary("Calls off several sessions, with one email for each address.")
+            .WithDescription(Final);
+        changes
             .MapPost("call-off", CallOffEventAsync)
             .WithName("callOffCampaign")
             .WithAuditAction(TallyAudit.CallOffEvent)

@@ -11,6 +11,7 @@ internal sealed class ScheduleService(
     EntryRulesLookup rules,
     ScheduleStore schedules,
     ScheduleNotices notices,
+    ChangeAudiences audiences,
     EventSites sites,
     MailServerProvider mailServer,
     CampaignActions actions,
@@ -102,15 +103,33 @@ internal sealed class ScheduleService(
         ];
     }
 
-    public Task<WorkProgress> CallOffSessionAsync(Caller caller, string slug, Guid id, CallOffRequest request) =>
+    public Task<CalledOffSessions> CallOffSessionAsync(Caller caller, string slug, Guid id, CallOffRequest request) =>
         actions.RunAsync(caller, TallyAudit.CallOffSession, slug, ToChange, $"{id}", _ =>
-            CallOffAsync(caller, slug, id, request)
+            CallOffAsync(caller, slug, [id], request)
         );
 
+    public Task<CalledOffSessions> CallOffSessionsAsync(Caller caller, string slug, CallOffSessionsRequest request) =>
+        actions.RunAsync(caller, TallyAudit.CallOffSession, slug, ToChange, async _ =>
+        {
+            ProblemException.ThrowIfInvalid(request);
+            return await CallOffAsync(
+                caller,
+                slug,
+                [.. request.SessionIds],
+                new(request.Text, request.NotifyNotChosen)
+            );
+        });
+
     public Task<WorkProgress> CallOffEventAsync(Caller caller, string slug, CallOffRequest request) =>
-        actions.RunAsync(caller, TallyAudit.CallOffEvent, slug, ToChange, _ =>
-            CallOffAsync(caller, slug, id: null, request)
-        );
+        actions.RunAsync(caller, TallyAudit.CallOffEvent, slug, ToChange, async _ =>
+        {
+            ProblemException.ThrowIfInvalid(request);
+            var site = await sites.ChooseAsync(caller, slug, TallyScopes.Admin);
+            var grain = grains.GetEventSessionsGrain(slug);
+            var outcome = await grain.CallOffAsync(id: null, site, request.GetPlainText());
+            ScheduleProblems.ThrowIfRejected(outcome.Status);
+            return await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);
+        });
 
     public Task<DeletedSessions> DeleteSessionAsync(Caller caller, string slug, Guid id) =>
         actions.RunAsync(caller, TallyAudit.DeleteSessions, slug, ToChange, $"{id}", async _ =>
@@ -156,14 +175,10 @@ internal sealed class ScheduleService(
             throw new ProblemException(TallyProblems.SessionUnknown);
         }
 
-        var audience = new ScheduleAudience(0, 0, 0, 0, HasMailServer: mailServer.Current.Host is not null);
-        foreach (var id in ids)
-        {
-            var people = await notices.ListAudienceAsync(slug, ScheduleNoticeKind.CalledOff, id, cancellationToken);
-            audience = audience.Add(people);
-        }
-
-        return audience;
+        var people = ids.Contains(null)
+            ? await notices.ListAudienceAsync(slug, ScheduleNoticeKind.CalledOff, sessionId: null, cancellationToken)
+            : await audiences.ListAsync(slug, known.Values, await rules.GetCurrentAsync(slug), cancellationToken);
+        return ScheduleAudience.Count(people, hasMailServer: mailServer.Current.Host is not null);
     }
 
     public async Task<WorkProgress> GetProgressAsync(Caller caller, string slug)
@@ -229,14 +244,20 @@ internal sealed class ScheduleService(
         return new([.. all.OrderBy(item => item.LastDay)], HasOtherSessions: proposed.Count == 0 && !others.IsEmpty);
     }
 
-    private async Task<WorkProgress> CallOffAsync(Caller caller, string slug, Guid? id, CallOffRequest request)
+    private async Task<CalledOffSessions> CallOffAsync(
+        Caller caller,
+        string slug,
+        ImmutableArray<Guid> ids,
+        CallOffRequest request
+    )
     {
         ProblemException.ThrowIfInvalid(request);
         var site = await sites.ChooseAsync(caller, slug, TallyScopes.Admin);
         var grain = grains.GetEventSessionsGrain(slug);
-        var outcome = await grain.CallOffAsync(id, site, request.GetPlainText());
+        var outcome = await grain.CallOffSessionsAsync(ids, site, request.GetPlainText(), request.NotifyNotChosen);
         ScheduleProblems.ThrowIfRejected(outcome.Status);
-        return await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);
+        await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);
+        return new(outcome.Sessions.Length);
     }
 
     private async Task<EventSession> GetSessionAsync(string slug, Guid id) =>

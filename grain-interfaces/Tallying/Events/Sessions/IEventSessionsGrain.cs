@@ -32,6 +32,17 @@ public interface IEventSessionsGrain : IGrainWithStringKey
     [Alias("call-off"), Idempotent]
     Task<ScheduleOutcome> CallOffAsync(Guid? id, string site, string? text);
 
+    /// <summary>Calls off sessions in one write, except those that have ended. An address gets one email.</summary>
+    /// <param name="notifiesNotChosen">See <see cref="SessionChange.NotifiesNotChosen"/>.</param>
+    /// <returns>The sessions that are now called off.</returns>
+    [Alias("call-off-sessions"), Idempotent]
+    Task<ScheduleOutcome> CallOffSessionsAsync(
+        ImmutableArray<Guid> ids,
+        string site,
+        string? text,
+        bool notifiesNotChosen
+    );
+
     /// <summary>Deletes the sessions that start in a period and have neither a ticket nor a sign-up.</summary>
     /// <param name="id">The only session to delete, or null for all.</param>
     /// <returns>The number of deleted sessions.</returns>
@@ -45,8 +56,14 @@ public interface IEventSessionsGrain : IGrainWithStringKey
 
 /// <summary>A change to a session. Null keeps a value.</summary>
 /// <param name="Site">The base URL of the links in the emails, or empty for that of the sign-up page.</param>
+/// <param name="NotifiesNotChosen">Whether tickets with <see cref="SessionScope.NotChosen"/> get the email too.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.session-change")]
-public sealed record SessionChange(TimeWindow? Times = null, PlaceLimit? Places = null, string Site = "");
+public sealed record SessionChange(
+    TimeWindow? Times = null,
+    PlaceLimit? Places = null,
+    string Site = "",
+    bool NotifiesNotChosen = false
+);
 
 /// <summary>The places of a session.</summary>
 /// <param name="Count">Null for no limit.</param>

@@ -135,6 +135,19 @@ public sealed class EventSessionStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns a session, with all those that the same command called off.</summary>
+    public ValueTask<ImmutableArray<EventSession>> ListChangedWithAsync(Guid id, CancellationToken cancellationToken) =>
+        QueryAsync(
+            """
+            s.id IN (SELECT own.id FROM tally_session own WHERE own.id = @id
+              UNION ALL SELECT other.id FROM tally_session own CROSS JOIN tally_session other
+              WHERE own.id = @id AND other.call_off_id = own.call_off_id)
+            """,
+            new { id },
+            EventSession.MaxPerCampaign,
+            cancellationToken
+        );
+
     /// <summary>Returns a page of the sessions that overlap a window, including those that are called off.</summary>
     public async Task<ListPage<EventSession>> PageAsync(
         string campaign,

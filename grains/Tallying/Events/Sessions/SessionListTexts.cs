@@ -29,6 +29,9 @@ public sealed class SessionListTexts
 
     public bool SharesHours { get; }
 
+    /// <summary>Whether all sessions have the same weekday and hours.</summary>
+    public bool IsWeekly => _sharesWeekday && SharesHours;
+
     /// <summary>What the names leave out, such as "Wednesday, 14:30–16:00", or an empty string.</summary>
     public string Shared =>
         (_sharesWeekday, SharesHours) switch

@@ -7,7 +7,11 @@ public sealed class SessionWriter(Tables tables)
     internal const int FirstPass = 0;
 
     /// <summary>Stores a session's times and places. New times raise its revision and call for a follow-up.</summary>
-    internal async Task ChangeAsync(EventSession session, CancellationToken cancellationToken)
+    internal async Task ChangeAsync(
+        EventSession session,
+        CancellationToken cancellationToken,
+        bool notifiesNotChosen = false
+    )
     {
         const string IsMoved = "starts_at <> @Start OR ends_at <> @End";
 
@@ -20,6 +24,8 @@ public sealed class SessionWriter(Tables tables)
               revision = CASE WHEN {IsMoved} THEN revision + 1 ELSE revision END,
               former_starts_at = CASE WHEN {LeavesKnownTimes} THEN starts_at ELSE former_starts_at END,
               former_ends_at = CASE WHEN {LeavesKnownTimes} THEN ends_at ELSE former_ends_at END,
+              notifies_not_chosen = CASE WHEN {LeavesKnownTimes} THEN @notifiesNotChosen
+                ELSE (notifies_not_chosen OR @notifiesNotChosen) END,
               is_notice_due = (is_notice_due OR {IsMoved}),
               follow_up_at = CASE WHEN {IsMoved} THEN {FirstPass} ELSE follow_up_at END
             WHERE id = @Id AND NOT is_called_off
@@ -30,20 +36,36 @@ public sealed class SessionWriter(Tables tables)
                 session.Start,
                 session.End,
                 session.Places,
+                notifiesNotChosen,
             },
             cancellationToken
         );
     }
 
     /// <remarks>A repeat keeps the revision, so its follow-up sends no email twice.</remarks>
-    internal async Task CallOffAsync(Guid id, string? text, CancellationToken cancellationToken) =>
+    /// <param name="callOffId">The first of several sessions that share one notice, or null.</param>
+    internal async Task CallOffAsync(
+        IEnumerable<Guid> ids,
+        string? text,
+        CancellationToken cancellationToken,
+        Guid? callOffId = null,
+        bool notifiesNotChosen = false
+    ) =>
         await tables.WriteAsync(
             $"""
             UPDATE tally_session SET is_called_off = TRUE, follow_up_at = {FirstPass}, follow_up_text = @text,
-              revision = CASE WHEN is_called_off THEN revision ELSE revision + 1 END
-            WHERE id = @id
+              revision = CASE WHEN is_called_off THEN revision ELSE revision + 1 END,
+              call_off_id = CASE WHEN is_called_off THEN call_off_id ELSE @callOffId END,
+              notifies_not_chosen = (@notifiesNotChosen OR (is_called_off AND notifies_not_chosen))
+            WHERE id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
             """,
-            new { id, text },
+            new
+            {
+                ids = ColumnTypes.ToJson(ids.Select(wanted => new { wanted })),
+                text,
+                callOffId,
+                notifiesNotChosen,
+            },
             cancellationToken
         );
 

@@ -9,4 +9,10 @@ public sealed record Addressee(Guid Id, string Address, bool IsWaiting = false, 
 {
     /// <inheritdoc cref="Recipients.GetKey"/>
     public string Recipient { get; } = Recipients.GetKey(Address);
+
+    /// <summary>In a notice about sessions, the one that the ticket or the party is for.</summary>
+    public Guid? SessionId { get; init; }
+
+    /// <summary>In a notice about sessions, the scope of a ticket that has none. Otherwise null.</summary>
+    public SessionScope? Scope { get; init; }
 }

@@ -164,7 +164,9 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
     /// </summary>
     internal async Task SendAsync(Guid id, IEnumerable<Addressee> addressees, CancellationToken cancellationToken)
     {
-        const string Types = "certificate uuid, recipient text, address text, is_sign_up boolean, language text";
+        const string Types =
+            "certificate uuid, recipient text, address text, is_sign_up boolean, language text, "
+            + "notice_session_id uuid, is_expected boolean";
         var written = $"{(int)OutboxState.Queued}, {(int)OutboxState.Sent}, {(int)OutboxState.Failed}";
         var rows = addressees
             .Where(to => to.Recipient.Length > 0)
@@ -175,6 +177,8 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
                 to.Address,
                 IsSignUp = to.IsWaiting,
                 to.Language,
+                NoticeSessionId = to.SessionId,
+                IsExpected = to.Scope is not null,
             })
             .ToList();
 

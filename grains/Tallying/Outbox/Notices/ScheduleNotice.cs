@@ -22,6 +22,12 @@ public sealed record ScheduleNotice(
     /// <summary>The tickets that still have their former times. Their addresses are left to a later request.</summary>
     public ImmutableHashSet<Guid> OutdatedTickets { get; init; } = [];
 
+    /// <summary>The first of several sessions that were called off together and share a message, or null.</summary>
+    internal Guid? CallOffId { get; init; }
+
+    /// <summary>The audience besides the session's own tickets and waiting list.</summary>
+    internal IReadOnlyList<Addressee> Others { get; init; } = [];
+
     public static string GetTitle(ScheduleNoticeKind kind, Language language) =>
         kind switch
         {
@@ -34,9 +40,10 @@ public sealed record ScheduleNotice(
     /// <summary>Returns the ID of its message. It is stored, so keep the format.</summary>
     internal Guid GetId(string campaign)
     {
+        var revision = CallOffId is null ? Revision : 0;
         var name = string.Create(
             CultureInfo.InvariantCulture,
-            $"notice:{campaign}:{(int)Kind}:{SessionId ?? Certificate}:{Revision}"
+            $"notice:{campaign}:{(int)Kind}:{CallOffId ?? SessionId ?? Certificate}:{revision}"
         );
         return HashedUuid.Create(Encoding.UTF8.GetBytes(name));
     }

@@ -22,7 +22,8 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
             await WithdrawMisdatedRemindersAsync(cancellationToken);
         }
 
-        var everybody = await ListAudienceAsync(campaign, notice, cancellationToken);
+        var own = await ListAudienceAsync(campaign, notice, cancellationToken);
+        var everybody = own.Select(to => to with { SessionId = notice.SessionId }).Concat(notice.Others).ToList();
         var deferred = everybody
             .Where(addressee => notice.OutdatedTickets.Contains(addressee.Id))
             .Select(addressee => addressee.Recipient)

@@ -12,6 +12,15 @@ internal sealed record ScheduleFollowUp(
     bool IsNoticeDue = false
 )
 {
+    /// <inheritdoc cref="ScheduleNotice.CallOffId"/>
+    public Guid? CallOffId { get; init; }
+
+    /// <inheritdoc cref="SessionChange.NotifiesNotChosen"/>
+    public bool NotifiesNotChosen { get; init; }
+
+    /// <summary>Whether this pass finds the audience of a whole call-off. The others only add late tickets.</summary>
+    public bool StartsCallOff => RepeatAt is null && Session is not null && (CallOffId ?? Session.Id) == Session.Id;
+
     public bool IsCallOff => Session is not { IsCalledOff: false };
 
     public ScheduleNotice ToNotice(string site) =>
@@ -21,5 +30,8 @@ internal sealed record ScheduleFollowUp(
             Session?.Revision ?? 0,
             site,
             Text
-        );
+        )
+        {
+            CallOffId = CallOffId,
+        };
 }

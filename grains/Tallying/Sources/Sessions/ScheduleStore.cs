@@ -4,11 +4,18 @@ namespace Actors.Tallying.Sources;
 public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, SessionWriter writer)
 {
     /// <summary>A booked sign-up is where its tickets are.</summary>
+    /// <remarks>A call-off is announced from its session's row, so that row stays until the emails have left.</remarks>
     private static readonly string s_isUnusedSql = $"""
         campaign = @campaign AND starts_at >= @From AND starts_at < @Until
         AND NOT EXISTS (SELECT 1 FROM tally_certificate c WHERE c.session_id = tally_session.id)
         AND NOT EXISTS (
           SELECT 1 FROM tally_sign_up u WHERE u.session_id = tally_session.id AND u.state < {(int)SignUpState.Booked})
+        AND (NOT is_called_off OR (coalesce(follow_up_at, 1) <> {SessionWriter.FirstPass}
+          AND coalesce(call_off_id, id) NOT IN (
+            SELECT coalesce(named.call_off_id, named.id)
+            FROM tally_message l JOIN tally_session named ON named.id = l.session_id
+            WHERE l.campaign = @campaign AND EXISTS (SELECT 1 FROM tally_outbox m
+              WHERE m.message = l.id AND m.state IN ({(int)OutboxState.Requested}, {(int)OutboxState.Queued})))))
         """;
 
     /// <summary>Counts the sessions that start in a period and have neither a ticket nor a sign-up.</summary>
@@ -50,14 +57,20 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
     {
         var row = await tables.FindAsync<FollowUpRow>(
             $"""
-            SELECT id, follow_up_text, is_notice_due, nullif(follow_up_at, {SessionWriter.FirstPass}) AS repeat_at
-            FROM tally_session WHERE campaign = @campaign AND follow_up_at IS NOT NULL ORDER BY follow_up_at LIMIT 1
+            SELECT id, follow_up_text, is_notice_due, nullif(follow_up_at, {SessionWriter.FirstPass}) AS repeat_at,
+              call_off_id, notifies_not_chosen
+            FROM tally_session WHERE campaign = @campaign AND follow_up_at IS NOT NULL
+            ORDER BY follow_up_at, CASE WHEN call_off_id = id THEN 0 ELSE 1 END LIMIT 1
             """,
             new { campaign },
             cancellationToken
         );
         return row is not null && await sessions.FindAsync(campaign, row.Id, cancellationToken) is { } session
             ? new(session, row.FollowUpText, row.RepeatAt, row.IsNoticeDue)
+            {
+                CallOffId = row.CallOffId,
+                NotifiesNotChosen = row.NotifiesNotChosen,
+            }
             : null;
     }
 
@@ -127,5 +140,12 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
         );
     }
 
-    private sealed record FollowUpRow(Guid Id, string? FollowUpText, DateTimeOffset? RepeatAt, bool IsNoticeDue);
+    private sealed record FollowUpRow(
+        Guid Id,
+        string? FollowUpText,
+        DateTimeOffset? RepeatAt,
+        bool IsNoticeDue,
+        Guid? CallOffId,
+        bool NotifiesNotChosen
+    );
 }

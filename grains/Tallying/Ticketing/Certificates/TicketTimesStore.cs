@@ -44,6 +44,17 @@ public sealed class TicketTimesStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns whether the ticket that was saved last is expected at all sessions, and not at one.</summary>
+    public ValueTask<bool> IsLatestForAllSessionsAsync(string campaign, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            $"""
+            SELECT session_id IS NULL AND scope <> {(int)SessionScope.Any} FROM tally_certificate
+            WHERE campaign = @campaign ORDER BY change DESC LIMIT 1
+            """,
+            new { campaign },
+            cancellationToken
+        );
+
     /// <summary>Returns the certificates that have a validity of their own, which a move can change.</summary>
     internal async Task<IReadOnlyCollection<DatedTicket>> ListAsync(
         string campaign,

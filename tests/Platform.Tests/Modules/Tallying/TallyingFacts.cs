@@ -53,6 +53,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.admin               POST   /api/campaigns/{slug}/series/{id}/extend
             tally.admin               PATCH  /api/campaigns/{slug}/sessions/{id}
             tally.admin               DELETE /api/campaigns/{slug}/sessions/{id}
+            tally.admin               POST   /api/campaigns/{slug}/sessions/call-off
             tally.admin               POST   /api/campaigns/{slug}/sessions/delete
             tally.admin               POST   /api/campaigns/{slug}/sessions/{id}/call-off
             tally.admin               GET    /api/campaigns/{slug}/sessions/{id}/audience
@@ -258,6 +259,7 @@ internal sealed class TallyingFacts : ModuleFacts
             "POST /api/campaigns/{slug}/series/{id}/extend",
             "PATCH /api/campaigns/{slug}/sessions/{id}",
             "DELETE /api/campaigns/{slug}/sessions/{id}",
+            "POST /api/campaigns/{slug}/sessions/call-off",
             "POST /api/campaigns/{slug}/sessions/delete",
             "POST /api/campaigns/{slug}/sessions/{id}/call-off",
             "POST /api/campaigns/{slug}/call-off",

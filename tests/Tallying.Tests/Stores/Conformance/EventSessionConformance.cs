@@ -125,7 +125,7 @@ public abstract class EventSessionConformance<THarness> : StorageConformance<THa
         await Writer.SetNoticeDueAsync(moved, isDue: false, Cancellation);
         Assert.Equal(new(moved, Text: null, At(1)), await Schedule.FindFollowUpAsync(Campaign, Cancellation));
 
-        await Writer.CallOffAsync(session.Id, "Snow", Cancellation);
+        await Writer.CallOffAsync([session.Id], "Snow", Cancellation);
         await Writer.EndPassAsync(moved, repeatAt: null, Cancellation);
 
         var calledOff = moved with { IsCalledOff = true, Revision = 2 };

@@ -31,6 +31,25 @@ public abstract partial class OutboxConformance<THarness>
     }
 
     [Fact]
+    public async Task CallOff_ExpectedHolderIsRevokedWhileTheEmailWaits_ReachesOnlyTheOthers()
+    {
+        var session = await AddSessionAsync(day: 3);
+        await SaveCertificateAsync("Ada", "ada@example.org");
+        var bob = await SaveCertificateAsync("Bob", "bob@example.org");
+        var audiences = Storage.GetService<ChangeAudiences>();
+        var rules = EntryRules.CreateDefault("Europe/Paris");
+        Assert.Empty(await audiences.ListOthersAsync("expo", session, rules, includesNotChosen: false, Cancellation));
+        var others = await audiences.ListOthersAsync("expo", session, rules, includesNotChosen: true, Cancellation);
+        Assert.Equal(2, others.Count);
+
+        var notice = new ScheduleNotice(ScheduleNoticeKind.CalledOff, session.Id, Revision: 1, Site: "");
+        await Notices.RequestAsync("expo", notice with { Others = others }, Cancellation);
+        await SaveCertificateAsync("Bob", "bob@example.org", bob, revoked: true);
+
+        Assert.Equal(["ada@example.org"], await QueueMessageAsync());
+    }
+
+    [Fact]
     public async Task HasMissedPreviousMove_IsTrueOnlyForAnAddressWhoseNoticeWasNotSent()
     {
         var session = await AddSessionAsync(day: 3);
