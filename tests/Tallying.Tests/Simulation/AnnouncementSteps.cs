@@ -11,7 +11,12 @@ internal enum Announcement
 }
 
 /// <summary>Staff change sessions, and choose whether the holders of tickets for all dates get the email.</summary>
-[Step("sessions", "POST /api/campaigns/{slug}/sessions/call-off", Weight = 12)]
+[Step(
+    "sessions",
+    "PATCH /api/campaigns/{slug}/sessions/{id}",
+    "POST /api/campaigns/{slug}/sessions/call-off",
+    Weight = 12
+)]
 internal sealed record Announce(Slot Slot, Announcement Announcement, bool ToAllDates) : SessionStep(Slot)
 {
     protected override bool IsPossibleIn(FairWorld world) => world.Setup.HasSessions && base.IsPossibleIn(world);

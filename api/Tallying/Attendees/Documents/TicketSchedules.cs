@@ -6,9 +6,11 @@ internal sealed class TicketSchedules(EventSessionStore sessions, TimeProvider t
     /// <summary>More would fill a calendar (ADR 186).</summary>
     public const int MaxSessions = 60;
 
+    /// <summary>Leaves room for sessions that are called off.</summary>
+    private const int FirstSearched = 2 * MaxSessions;
+
     /// <summary>How far to look for the sessions of a ticket type that most sessions do not admit.</summary>
     private const int MaxSearched = 1_000;
-    private const int MaxNamed = 4;
 
     /// <summary><see cref="SessionListTexts"/> finds a pattern only within a year.</summary>
     private static readonly TimeSpan s_patternSpan = TimeSpan.FromDays(300);
@@ -23,7 +25,7 @@ internal sealed class TicketSchedules(EventSessionStore sessions, TimeProvider t
             return times.Describe(language);
         }
 
-        if (next.Count <= MaxNamed || times.HasTimes)
+        if (next.Count <= TicketTimes.MaxListedPeriods || times.HasTimes)
         {
             return TicketTimes.DescribeSessions(language, next, ticket.Event);
         }
@@ -66,9 +68,9 @@ internal sealed class TicketSchedules(EventSessionStore sessions, TimeProvider t
             return [];
         }
 
-        var first = await sessions.ListAsync(ticket.Links.Campaign, window, MaxSessions, cancellationToken);
+        var first = await sessions.ListAsync(ticket.Links.Campaign, window, FirstSearched, cancellationToken);
         var found = Choose(first);
-        return first.Length < MaxSessions || found.Length == MaxSessions
+        return first.Length < FirstSearched || found.Length == MaxSessions
             ? found
             : Choose(await sessions.ListAsync(ticket.Links.Campaign, window, MaxSearched, cancellationToken));
 

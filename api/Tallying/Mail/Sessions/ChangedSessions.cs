@@ -91,7 +91,7 @@ internal sealed record ChangedSessions(
         var names = times.Select(session => SessionTexts.FormatName(language, session, bundle.Tickets[0].Event));
         string[] paragraphs =
         [
-            times.Length > 1 ? string.Join('\n', names) : "",
+            times.Length > TicketTimes.MaxListedPeriods ? string.Join('\n', names) : "",
             bundle.Explanation,
             DescribeExpected(language),
         ];

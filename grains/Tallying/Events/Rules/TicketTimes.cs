@@ -6,7 +6,8 @@ namespace Actors.Tallying.Events;
 /// <remarks>This is what tickets and calendars show. <see cref="TicketValidity"/> is what the door enforces.</remarks>
 public sealed class TicketTimes
 {
-    private const int MaxListedPeriods = 4;
+    /// <summary>A description of more periods or sessions leaves some out.</summary>
+    public const int MaxListedPeriods = 4;
 
     private readonly EntryRules _rules;
     private readonly EventHours _hours;

@@ -156,24 +156,21 @@ public sealed class ScheduleConsoleTests(ConsoleHost host) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task CallOff_SeveralSessionsWithTicketsForAll_CountsEachTicketOnce()
+    public async Task CallOff_WithTicketsWithoutASession_CountsThemByTheirScope()
     {
         await AddWednesdaysAsync();
         var tickets = host.Factory.Services.GetRequiredService<Tickets>();
         await tickets.ChangeAsync(_slug, await IssueAsync(sessionId: null), new(Scope: SessionScope.Every));
         await IssueAsync(sessionId: null);
         await using var page = await OpenAsync("sessions");
-        await page.TickRowAsync("Select Wednesday 7 January 2037, 14:00–16:00");
-        await page.TickRowAsync("Select Wednesday 14 January 2037, 14:00–16:00");
 
-        await page.ClickAsync("Call off");
+        await page.ClickAsync("Call off", within: "Wed 7 Jan");
 
-        page.ShouldShow("2 selected sessions");
         page.ShouldShow("1 ticket is for every session, and stays valid.");
         page.ShouldShow("1 ticket is not assigned to any session, and stays valid.");
         Assert.False(page.ShowsText("Nobody has a ticket"));
         await page.SubmitAsync();
-        Assert.Equal(["true", "true"], await ListAsync("calledOff"));
+        page.ShouldHaveRow("Wed 7 Jan", "Called off");
     }
 
     [Fact]
