@@ -20,8 +20,7 @@ internal sealed class AttendeeFilterSql
 
     /// <summary>Selects a campaign's certificates that have no session, without reading the others.</summary>
     public static readonly string SelectTicketsWithoutSession =
-        "SELECT certificate FROM tally_certificate "
-        + $"WHERE campaign = @campaign AND signed_until = {CertificateStore.Forever} AND session_id IS NULL";
+        $"SELECT o.certificate FROM tally_certificate o WHERE o.campaign = @campaign AND {TicketSql.HasNoSession("o")}";
 
     /// <summary>Stands for every ticket type that the rules do not restrict or allow by name, and for none.</summary>
     private const string OtherTypes = "";

@@ -14,7 +14,8 @@ public sealed class SessionPlaceStore(
 )
 {
     /// <summary>The condition that <c>@campaign</c> has a ticket without a session. An index finds those.</summary>
-    internal static readonly string HasTicketsWithoutSessionSql = $"EXISTS ({AttendeeFilterSql.SelectTicketsWithoutSession})";
+    internal static readonly string HasTicketsWithoutSessionSql =
+        $"EXISTS ({AttendeeFilterSql.SelectTicketsWithoutSession})";
 
     /// <summary>A ticket that is being replaced keeps its places between its revocation and the new ticket.</summary>
     private static readonly string s_periodSql = $"""

@@ -3,13 +3,16 @@ namespace Actors.Tallying.Sources;
 /// <summary>Finds the sessions that are unused, and the work that changes to sessions leave.</summary>
 public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, SessionWriter writer)
 {
-    /// <summary>A booked sign-up is where its tickets are.</summary>
+    /// <summary>A booked sign-up is where its tickets are, and a ticket for every session uses each that is held.</summary>
     /// <remarks>A call-off is announced from its session's row, so that row stays until the emails have left.</remarks>
     private static readonly string s_isUnusedSql = $"""
         campaign = @campaign AND starts_at >= @From AND starts_at < @Until
         AND NOT EXISTS (SELECT 1 FROM tally_certificate c WHERE c.session_id = tally_session.id)
         AND NOT EXISTS (
           SELECT 1 FROM tally_sign_up u WHERE u.session_id = tally_session.id AND u.state < {(int)SignUpState.Booked})
+        AND (is_called_off OR NOT EXISTS (SELECT 1 FROM tally_certificate c
+          WHERE c.campaign = @campaign AND {ExpectationSql.IsForEverySession("c")}
+            AND {ExpectationSql.Covers("c", "tally_session.starts_at", "tally_session.ends_at")}))
         AND (NOT is_called_off OR (coalesce(follow_up_at, 1) <> {SessionWriter.FirstPass}
           AND coalesce(call_off_id, id) NOT IN (
             SELECT coalesce(named.call_off_id, named.id)

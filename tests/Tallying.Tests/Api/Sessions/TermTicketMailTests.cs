@@ -59,6 +59,18 @@ public sealed class TermTicketMailTests(MailFixture shared) : IClassFixture<Mail
     }
 
     [Fact]
+    public async Task Delete_OfASessionAtWhichAMemberIsExpected_IsRefused()
+    {
+        await IssueAsync("late", new(Scope: SessionScope.Every, Validity: new(s_start.AddDays(20), null)));
+
+        var sessions = $"/api/campaigns/{_campaign.Slug}/sessions";
+        using var before = await _campaign.StaffClient.DeleteAsync($"{sessions}/{_weeks[1]}", Cancellation);
+        using var expected = await _campaign.StaffClient.DeleteAsync($"{sessions}/{_weeks[5]}", Cancellation);
+
+        Assert.Equal((true, HttpStatusCode.Conflict), (before.IsSuccessStatusCode, expected.StatusCode));
+    }
+
+    [Fact]
     public async Task CallOff_OfSeveralSessions_SendsAnAddressOneEmail()
     {
         var ada = await IssueAsync("ada", new(Scope: SessionScope.Every));
