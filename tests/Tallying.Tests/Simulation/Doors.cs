@@ -263,9 +263,17 @@ internal sealed class Doors(FairWorld world)
                 $"{ticket}"
             );
 
+            var isForAnySession = world.Views.Sessions.Count > 0 && ticket.Page.Text("sessions") is "any";
+            Invariant.Holds(
+                "check-in: the holder of a ticket for any session is not missing",
+                !isMissing || !isForAnySession,
+                $"{ticket}"
+            );
+
             var isDue =
                 ticket.IsUsable
                 && !isUsedUp
+                && !isForAnySession
                 && running.Exists(session => ticket.SessionId.Length == 0 || session.Id == ticket.SessionId)
                 && ticket.Covers(world.Now);
             Invariant.Holds(

@@ -197,6 +197,7 @@ public sealed class ImportUndoTests(SharedApiFactory api) : IAsyncLifetime
                     Ticket = ticket with
                     {
                         Version = 0,
+                        FirstVersion = null,
                         Revision = 0,
                         PastTerms = null,
                         QrText = "",
