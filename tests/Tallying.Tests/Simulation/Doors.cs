@@ -222,6 +222,9 @@ internal sealed class Doors(FairWorld world)
             && world.Views.Sessions.Exists(session =>
                 !session.IsCalledOff && session.Times.Contains(entry.At) && session.Times.Contains(world.Now)
             );
+
+        // A stay that began with a ticket for one session ends with it, even if the ticket is now for others too.
+        isSameStay &= !(world.Setup.HasSessions && ticket.SessionId.Length == 0 && entry.ValidUntil <= world.Now);
         var occasion =
             ticket.ValidUntil > entry.ValidUntil && world.Now >= entry.ValidUntil
                 ? "when the session is lengthened"
