@@ -13,6 +13,25 @@ public static class StayRules
             : entry;
     }
 
+    /// <summary>
+    /// Ends a stay with its session if it began after a nightly check-out in that session, as the stays of those who
+    /// came earlier do. It would otherwise last into the next night, whose entry would be refused.
+    /// </summary>
+    /// <param name="sessions">At least the sessions that are running at the entry of a ticket without a session.</param>
+    public static Scan EndWithNight(EntryRules current, IEnumerable<EventSession> sessions, Scan entry)
+    {
+        var timeZone = TimeZones.Find(current.Event.TimeZone);
+        var dayEnds = current.GetZone(entry.ZoneId).DayEnds;
+        var running = sessions
+            .Where(session => !session.IsCalledOff && session.Start <= entry.Time && entry.Time < session.End)
+            .ToList();
+        var isInLastNight = running.TrueForAll(session =>
+            DayEnds.GetNext(session.Start, timeZone, dayEnds) <= entry.Time
+        );
+        var end = running.Max(session => (DateTimeOffset?)session.GetValidity().Until);
+        return isInLastNight && end < entry.Terms?.Until ? WithEnd(entry, end) : entry;
+    }
+
     /// <summary>Makes a stay that would end during its session last until the session's tickets expire.</summary>
     /// <param name="ticket">The ticket as it is now. Without a session of its own, it is for all of them.</param>
     /// <param name="sessions">At least the sessions that are running when the stay would end.</param>

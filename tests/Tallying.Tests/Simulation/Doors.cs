@@ -14,6 +14,9 @@ internal sealed record Passage(Guid Event, string Certificate, int Chain, DateTi
     /// <summary>Whether the ticket was for a session more than a day later.</summary>
     public bool IsDaysEarly { get; init; }
 
+    /// <summary>For a ticket without a session after 04:00 in a night's session, that session's end.</summary>
+    public DateTimeOffset? NightEnd { get; init; }
+
     public bool IsCleared { get; init; }
 }
 
@@ -65,6 +68,7 @@ internal sealed class Doors(FairWorld world)
         new(Guid.NewGuid(), ticket.Id, ticket.Chain, world.Now, isExit)
         {
             ValidUntil = ticket.ValidUntil,
+            NightEnd = ticket.SessionId.Length == 0 ? FindNightEnd() : null,
             IsDaysEarly = ticket.SessionId.Length > 0 && ticket.Page.Time("validityStart") > world.Now.AddHours(25),
         };
 
@@ -225,6 +229,17 @@ internal sealed class Doors(FairWorld world)
 
         // A stay that began with a ticket for one session ends with it, even if the ticket is now for others too.
         isSameStay &= !(world.Setup.HasSessions && ticket.SessionId.Length == 0 && entry.ValidUntil <= world.Now);
+
+        // After the nightly check-out, a stay ends with the night's session.
+        var current = world.Views.Sessions.Find(session => !session.IsCalledOff && session.Times.Contains(entry.At));
+        var nightEnd = entry.NightEnd is null ? null : new[] { entry.NightEnd, current?.Times.Until }.Max();
+        isSameStay &= !(world.Now >= nightEnd);
+        var mustHaveLeft = world.Setup.Entrance is Entrance.NightlyCheckOut && world.Now > nightEnd?.AddMinutes(20);
+        Invariant.Holds(
+            "check-in: a guest who came late at night is not present all the next day",
+            !isInside || !mustHaveLeft || entry.WasOffline || ticket.SessionId.Length > 0,
+            $"{ticket} entered at {entry.At}."
+        );
         var occasion =
             ticket.ValidUntil > entry.ValidUntil && world.Now >= entry.ValidUntil
                 ? "when the session is lengthened"
@@ -243,6 +258,16 @@ internal sealed class Doors(FairWorld world)
             );
         });
     }
+
+    private DateTimeOffset? FindNightEnd() =>
+        world
+            .Views.Sessions.Find(session =>
+                !session.IsCalledOff
+                && session.Times.Contains(world.Now)
+                && FairWorld.FormatLocal(session.Times.From.AddHours(-4), "d")
+                    != FairWorld.FormatLocal(world.Now.AddHours(-4), "d")
+            )
+            ?.Times.Until;
 
     private void CheckMissing(List<JsonNode> roll)
     {

@@ -141,6 +141,28 @@ public sealed class FairSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task CheckIn_AfterTheNightlyCheckOut_EndsWithThatNight() =>
+        ReplayAsync(
+            """
+            Fair(Overnight, DoorsOpen, Empty, NightlyCheckOut)
+            AddRegular(Ada)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            CheckIn(Ada, Scanner)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            Wait(AnHour)
+            """
+        );
+
+    [Fact]
     public Task ReturnToDoor_OnLaterNights_KeepsOnePersonAndEachNight() =>
         ReplayAsync(
             """

@@ -9,7 +9,7 @@ public sealed class RegisterPerson(IReadOnlyList<RegisterTicket> tickets)
     public RegisterTicket Main => tickets[0];
 
     /// <summary>Whether this may be a person who also has other rows, because the ticket does not tell.</summary>
-    public bool IsUnidentified => Main is { Identity: null, SessionId: not null };
+    public bool IsUnidentified => Main is { Identity: null, SessionId: not null, IsWalkIn: false };
 
     public IEnumerable<AttendanceMark> Marks => tickets.SelectMany(ticket => ticket.Marks);
 

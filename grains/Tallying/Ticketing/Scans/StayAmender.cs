@@ -14,6 +14,16 @@ internal sealed class StayAmender(EventSessionStore sessions, ITallyLog tallyLog
             return entry;
         }
 
+        if (ticket.SessionId is null)
+        {
+            var atEntry = await sessions.ListValidAtAsync(ticket.Campaign, entry.Time, CancellationToken.None);
+            var ended = StayRules.EndWithNight(rules, atEntry, entry);
+            if (ended.Terms!.Until < until)
+            {
+                return ended;
+            }
+        }
+
         var running = ticket.SessionId is null
             ? await sessions.ListValidAtAsync(ticket.Campaign, until, CancellationToken.None)
             : [];
