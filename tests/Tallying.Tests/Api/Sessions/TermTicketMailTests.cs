@@ -1,4 +1,3 @@
-using Actors.Api.Tallying.Sources;
 using Actors.ApiKit.Simulation;
 
 namespace Actors.Tallying.Tests.Api;
