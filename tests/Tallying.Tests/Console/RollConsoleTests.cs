@@ -13,8 +13,8 @@ public sealed class RollConsoleTests(ConsoleHost host)
         await campaign.ScanAsync();
 
         await using var live = await host.OpenPageAsync("/console/campaigns/roll-trip");
-        await live.RefreshUntilAsync(() => live.ShowsText("1 present") && live.ShowsText("1 not here"));
-        Assert.Equal(["1 present", "0 missing", "0 present", "1 not here"], live.GetTexts(".roll .bars a"));
+        await live.RefreshUntilAsync(() => live.ShowsText("1 present") && live.ShowsText("1 elsewhere"));
+        Assert.Equal(["1 present", "0 missing", "0 present", "1 elsewhere"], live.GetTexts(".roll .bars a"));
         Assert.Equal("1", live.GetDefinitionValue("Present now (Main entrance)"));
         var (_, href) = Assert.Single(live.GetLinks(".roll:last-child .bars a:last-child"));
         await using var roll = await host.OpenPageAsync(href);

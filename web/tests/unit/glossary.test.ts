@@ -8,8 +8,11 @@ const catalog = readCatalog(join(import.meta.dirname, '../../..'), 'fr');
 /** Exports keep their headers, and print-api's errors name its parameter `surname`. */
 const contracts = /^export column|X-Guest-Key|owner's surname/;
 
+/** The glossary's words for people who stay away are about check-in. A meeting's outcome has its own. */
+const meetingOutcomes = /^meeting outcome/;
+
 const texts = [...catalog.translations.keys()]
-  .filter((key) => !contracts.test(key))
+  .filter((key) => !contracts.test(key) && !meetingOutcomes.test(key))
   .map((key) => key.replaceAll(/\{\w+\}/g, '{}'));
 
 describe('the English texts (docs/reference/glossary.md)', () => {
