@@ -22,7 +22,7 @@ internal sealed class PushReminders(
     /// <summary>How long a withdrawn reminder is stored. The pushes that remove it cannot be sent without it.</summary>
     private static readonly TimeSpan s_removalPeriod = TimeSpan.FromDays(1);
 
-    /// <summary>Withdraws the reminders that are no longer true, and sends and marks the due ones.</summary>
+    /// <summary>Withdraws the reminders of revoked links. Sends those that are due, and marks their links.</summary>
     public async Task<MeetingState> ReconcileAsync(Guid meetingId, MeetingState state)
     {
         foreach (var (user, id) in await ListAsync(meetingId, state.Links, link => link.Revoked is not null))

@@ -94,7 +94,10 @@ internal sealed class TicketLookup(
         );
     }
 
-    /// <summary>Makes up a ticket for previews and tests. Like the latest one, it is for all sessions or the next.</summary>
+    /// <summary>
+    /// Makes up a ticket for previews and tests. It is for every session if the latest real ticket is, and otherwise
+    /// for the next session.
+    /// </summary>
     public async Task<IssuedTicket> CreateSampleAsync(
         TicketContext context,
         Language language,

@@ -1,7 +1,10 @@
 namespace Actors.Api.Tallying.Doors;
 
-/// <summary>Makes the ticket of a walk-in who returns valid for the present visit. It checks no right.</summary>
-/// <remarks>The walk-in keeps one ticket, so a search, a block, an erasure and the register all see one person.</remarks>
+/// <summary>Makes the ticket of a walk-in who returns valid for the present visit.</summary>
+/// <remarks>
+/// The walk-in keeps one ticket, so a search, a block, an erasure and the register all see one person. The caller must
+/// check that the desk or scanner may add walk-ins.
+/// </remarks>
 internal sealed class WalkInRenewer(
     Tickets tickets,
     TicketStore ticketStore,
