@@ -35,17 +35,6 @@ public sealed class ConversionTables
         );
     }
 
-    /// <summary>Inserts rows with one statement.</summary>
-    /// <param name="columns">As for <see cref="Tables.JsonRowsSql"/>.</param>
-    public Task InsertAsync<T>(string table, string columns, IEnumerable<T> rows)
-    {
-        var names = Tables.GetColumnNames(columns);
-        return _connection.ExecuteAsync(
-            $"INSERT INTO {table} ({names}) SELECT {names} FROM {BuildJsonRowsSql(columns)}",
-            new { rows = ColumnTypes.ToJson(rows) }
-        );
-    }
-
     private string BuildJsonRowsSql(string columns) =>
         _connection is NpgsqlConnection
             ? PostgresTables.BuildJsonRowsSql("@rows", columns)

@@ -92,20 +92,6 @@ public sealed class RegisterReader(
         return new(rules, await sessions.ListAsync(campaign, window, EventSession.MaxPerCampaign, cancellationToken));
     }
 
-    /// <inheritdoc cref="AttendanceRules.GetEntryWindow"/>
-    public async Task<TimeWindow> GetEntryWindowAsync(
-        string campaign,
-        EntryRules rules,
-        EventSession session,
-        CancellationToken cancellationToken
-    )
-    {
-        var reach = 2 * AttendanceRules.MaxEntryDistance;
-        var around = new TimeWindow(session.Start - reach, session.End + reach);
-        var neighbours = await sessions.ListAsync(campaign, around, EventSession.MaxPerCampaign, cancellationToken);
-        return new AttendanceRules(rules, neighbours).GetEntryWindow(session);
-    }
-
     private static TimeWindow Widen(DayRange period, int before, int after) =>
         new(
             new(period.From.AddDays(-before), TimeOnly.MinValue, TimeSpan.Zero),

@@ -38,35 +38,4 @@ public static class ExpectationSql
               AND due.scope <> {(int)SessionScope.Any} AND EXISTS (SELECT 1 FROM tally_session s
                 WHERE {sessionCondition} AND NOT s.is_called_off AND {Covers("due", "s.starts_at", "s.ends_at")}))
             """;
-
-    /// <summary>Returns <see cref="Expectation.IsExpectedAt"/>, and adds its parameters, which begin with a name.</summary>
-    /// <remarks>A replaced certificate is expected until its replacement, so count only current ones.</remarks>
-    public static string IsExpectedAt(
-        Tables tables,
-        string row,
-        EventSession session,
-        EntryRules rules,
-        Dictionary<string, object> parameters,
-        string name = "expected"
-    )
-    {
-        if (session.IsCalledOff)
-        {
-            return "1 = 0";
-        }
-
-        // Most types share the answer for a ticket without a type, so list only those that differ.
-        var admitsOthers = Expectation.AdmitsType(rules, type: null, session);
-        var named = rules
-            .Types.Select(type => type.Id)
-            .Union(rules.Zones.SelectMany(zone => zone.Types ?? []), StringComparer.Ordinal);
-        parameters[$"{name}Types"] = ColumnTypes.ToJson(
-            named.Where(type => Expectation.AdmitsType(rules, type, session) != admitsOthers)
-        );
-        parameters[$"{name}Start"] = ColumnTypes.ToTicks(session.Start);
-        parameters[$"{name}End"] = ColumnTypes.ToTicks(session.End);
-        var isAdmitted =
-            $"coalesce({row}.ticket_type, '') {(admitsOthers ? "NOT IN" : "IN")} {tables.JsonValuesSql($"@{name}Types")}";
-        return $"({Covers(row, $"@{name}Start", $"@{name}End")} AND {isAdmitted})";
-    }
 }
