@@ -61,9 +61,7 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         request.CertificateExtensions.Add(
             new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true)
         );
-        request.CertificateExtensions.Add(
-            new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false)
-        );
+        request.CertificateExtensions.Add(CreateServerUsage());
         request.CertificateExtensions.Add(alternatives.Build());
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         request.CertificateExtensions.Add(
@@ -83,6 +81,9 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         return X509CertificateLoader.LoadPkcs12(withKey.Export(X509ContentType.Pkcs12), password: null);
     }
 
+    private static X509EnhancedKeyUsageExtension CreateServerUsage() =>
+        new([new Oid(ServerAuthentication)], critical: false);
+
     private X509Certificate2 Create(MachineNames names)
     {
         Directory.CreateDirectory(folder);
@@ -94,6 +95,9 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         );
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         request.CertificateExtensions.Add(NameConstraints.Create(names));
+
+        // Name constraints do not cover signed emails or programs.
+        request.CertificateExtensions.Add(CreateServerUsage());
         var now = time.GetUtcNow();
         var authority = request.CreateSelfSigned(now - s_clockSkewAllowance, now + s_authorityLifetime);
         OwnerOnlyFile.Write(KeyPath, key.ExportPkcs8PrivateKeyPem());

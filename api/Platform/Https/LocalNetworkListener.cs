@@ -65,18 +65,26 @@ internal sealed class LocalNetworkListener : IAsyncDisposable
         }
     }
 
+    /// <summary>Returns whether a connection stays within a private network.</summary>
+    /// <remarks>
+    /// A router may forward a port to this machine. The machine may also have a public address, which a provider's other
+    /// customers reach from their private ones.
+    /// </remarks>
+    public static bool IsPrivate(EndPoint? local, EndPoint? peer) =>
+        local is IPEndPoint own
+        && peer is IPEndPoint other
+        && !NameConstraints.IsPublic(own.Address)
+        && !NameConstraints.IsPublic(other.Address);
+
     public async ValueTask DisposeAsync()
     {
         await _host.StopAsync(CancellationToken.None);
         await _host.DisposeAsync();
     }
 
-    /// <summary>The machine may also have a public address, or a router may forward a port to it.</summary>
     private static ConnectionDelegate AcceptOnlyPrivatePeers(ConnectionDelegate next) =>
         connection =>
-            connection.RemoteEndPoint is IPEndPoint peer && !NameConstraints.IsPublic(peer.Address)
-                ? next(connection)
-                : Task.CompletedTask;
+            IsPrivate(connection.LocalEndPoint, connection.RemoteEndPoint) ? next(connection) : Task.CompletedTask;
 
     private static Task ServeCertificateAsync(HttpContext http)
     {

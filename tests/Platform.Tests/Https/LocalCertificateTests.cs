@@ -112,6 +112,15 @@ public sealed class LocalCertificateTests : IDisposable
         Assert.False(chain.Build(stranger));
     }
 
+    [Fact]
+    public void Authority_Created_CanVouchOnlyForServers()
+    {
+        using var root = new LocalAuthority(_folder, _time).OpenOrCreate(s_initialMachineNames);
+
+        var usages = Assert.Single(root.Extensions.OfType<X509EnhancedKeyUsageExtension>()).EnhancedKeyUsages;
+        Assert.Equal("1.3.6.1.5.5.7.3.1", Assert.Single(usages.Cast<System.Security.Cryptography.Oid>()).Value);
+    }
+
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     private static X509Chain CreateChain(LocalCertificate certificate)

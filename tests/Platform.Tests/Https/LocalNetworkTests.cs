@@ -54,6 +54,14 @@ public sealed class LocalNetworkTests : IAsyncLifetime
         await console.WaitForAuditRecordAsync("192.168.1.20");
     }
 
+    [Theory]
+    [InlineData("192.168.1.20", "192.168.1.31", true)]
+    [InlineData("192.168.1.20", "203.0.113.9", false)]
+    [InlineData("203.0.113.1", "100.64.9.9", false)]
+    [InlineData("203.0.113.1", "10.1.2.3", false)]
+    public void IsPrivate_Connection_NeedsTwoPrivateAddresses(string local, string peer, bool expected) =>
+        Assert.Equal(expected, LocalNetworkListener.IsPrivate(IPEndPoint.Parse(local), IPEndPoint.Parse(peer)));
+
     [Fact]
     public async Task Open_OverPlainHttp_ServesOnlyTheCertificateAndItsPage()
     {
