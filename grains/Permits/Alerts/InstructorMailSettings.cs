@@ -29,7 +29,13 @@ public sealed class InstructorMailSettings(
 
     /// <summary>The addresses come from the source, so only those that the operator has vouched for are used.</summary>
     internal bool MayEmail(string address) =>
-        MailAddresses.IsValid(address) && MessageSenders.IsInStaffDomains(address, options.Value);
+        MailAddresses.IsValid(address)
+        && NamesNoOtherHost(address)
+        && MessageSenders.IsInStaffDomains(address, options.Value);
+
+    /// <summary>Some mail servers forward <c>eve%host@domain</c>, <c>host!eve@domain</c> or an encoded address.</summary>
+    private static bool NamesNoOtherHost(string address) =>
+        address.All(c => char.IsLetterOrDigit(c) || c is '@' or '.' or '-' or '_' or '+' or '\'');
 }
 
 /// <summary>The instructors who have an alert to do.</summary>

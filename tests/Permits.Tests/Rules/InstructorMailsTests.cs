@@ -81,6 +81,9 @@ public sealed class InstructorMailsTests
                 "eve@dreets.gouv.fr.example.org",
                 "eve@dr\u0435ets.gouv.fr",
                 "\"eve@dreets.gouv.fr\" <eve@example.org>",
+                "eve%example.org@dreets.gouv.fr",
+                "example.org!eve@dreets.gouv.fr",
+                "=?utf-8?q?eve=40example.org?=@dreets.gouv.fr",
                 "ANN@dreets.gouv.fr",
                 "bob@idf.dreets.gouv.fr",
             ]
