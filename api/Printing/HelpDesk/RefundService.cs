@@ -63,7 +63,7 @@ internal sealed class RefundService(
                 // Cancel first: the job may be charged until then, and never afterwards.
                 if (request is { Charged: null, Job: { } job })
                 {
-                    await grains.GetTerminalGrain(request.Terminal).ForceCancelJobAsync(job);
+                    await CancelAloneAsync(request, job);
                 }
 
                 await refunder.TryRefundAsync(request.File, id, CancellationToken.None);
@@ -121,6 +121,24 @@ internal sealed class RefundService(
             print.Sheets,
             print.Refund
         ));
+    }
+
+    /// <summary>A grant forgives only the print that staff saw, and a cancelled job charges none of its files.</summary>
+    private async Task CancelAloneAsync(RefundRequest request, Guid job)
+    {
+        var terminal = grains.GetTerminalGrain(request.Terminal);
+        if ((await terminal.GetAsync()).GetOpenJobs(request.File).Any(open => open.Id == job && open.Files > 1))
+        {
+            throw new ProblemException(
+                Problem.Conflict,
+                Translatable(
+                    "This file was sent together with others, and their job is unfinished. Answer once it has "
+                        + "ended, or cancel all of it under Files."
+                )
+            );
+        }
+
+        await terminal.ForceCancelJobAsync(job);
     }
 
     private async Task WithRequestAsync(

@@ -29,7 +29,11 @@ internal static class RefundEndpoints
             .WithName("grantRefundRequest")
             .WithAuditAction(PrintAudit.RefundPrint)
             .Produces(StatusCodes.Status204NoContent)
-            .WithSummary("Refunds the print or, if it has not been charged yet, cancels its job. Idempotent.");
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithSummary(
+                "Refunds the print or, if it has not been charged yet, cancels its job. Idempotent. Answers 409 while "
+                    + "that job is unfinished and has other files."
+            );
         desk.MapPost("{printId}/decline", DeclineAsync)
             .WithName("declineRefundRequest")
             .WithAuditAction(PrintAudit.DeclineRefund)

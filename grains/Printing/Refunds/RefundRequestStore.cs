@@ -4,10 +4,11 @@ namespace Actors.Printing;
 public sealed class RefundRequestStore(Tables tables)
 {
     /// <summary>Keeps one member from filling the staff's list.</summary>
+    /// <remarks>
+    /// Guests share one account, so with a limit, one guest could block all. Each request needs a print, which the
+    /// guests' daily limits already bound.
+    /// </remarks>
     public const int MaxOpenPerMember = 10;
-
-    /// <summary>All guests share one account.</summary>
-    public const int MaxOpenOfGuests = 200;
 
     /// <summary>A request with its print, which is in the log only once it is charged.</summary>
     internal const string RequestsSql =
@@ -38,7 +39,7 @@ public sealed class RefundRequestStore(Tables tables)
     private const string PrintColumns = "id, at, terminal, sheets, refund";
 
     /// <summary>Adds a request unless its print has one, and returns the stored request.</summary>
-    /// <returns>Null if the account has too many open requests, or the member has just been removed.</returns>
+    /// <returns>Null if the member has too many open requests, or has just been removed.</returns>
     public async Task<RefundRequest?> AddAsync(RefundRequest request, CancellationToken cancellationToken)
     {
         var insert = new SqlStatement(
@@ -47,8 +48,8 @@ public sealed class RefundRequestStore(Tables tables)
               job_state, job_reason, is_connected, seen_at, printer_problem)
             SELECT @Id, @File, @Member, @Terminal, @Job, @Sheets, @PrintedAt, @AskedAt, 0,
               @jobState, @jobReason, @IsConnected, @SeenAt, @printerProblem
-            WHERE (@Member = {GuestAccount.Id} OR EXISTS (SELECT 1 FROM print_member WHERE id = @Member))
-              AND (SELECT count(*) FROM {RequestsSql} WHERE request.member = @Member AND {IsOpenSql}) < @maxOpen
+            WHERE @Member = {GuestAccount.Id} OR (EXISTS (SELECT 1 FROM print_member WHERE id = @Member)
+              AND (SELECT count(*) FROM {RequestsSql} WHERE request.member = @Member AND {IsOpenSql}) < {MaxOpenPerMember})
             ON CONFLICT (id) DO NOTHING
             """,
             new
@@ -66,7 +67,6 @@ public sealed class RefundRequestStore(Tables tables)
                 request.IsConnected,
                 request.SeenAt,
                 printerProblem = request.PrinterProblem is { } problem ? ColumnText.Truncate(problem) : null,
-                maxOpen = request.Member == GuestAccount.Id ? MaxOpenOfGuests : MaxOpenPerMember,
             }
         );
 

@@ -101,6 +101,28 @@ public sealed class RefundRequestTests(PrintApi api)
     }
 
     [Fact]
+    public async Task Grant_OneFileOfAnUnfinishedJob_WaitsSoThatTheOthersAreCharged()
+    {
+        var owner = await NewOwnerAsync("Bundler");
+        var friend = await NewOwnerAsync("Bundled");
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        var qrToken = (string)(await kiosk.WaitForMessageAsync("Token"))["qrToken"]!;
+        using var sent = await api.PrintAsync(qrToken, owner.Pin, friend.Pin);
+        var job = (string)(await kiosk.WaitForMessageAsync("Job"))["id"]!;
+        await kiosk.AcknowledgeAsync(job);
+        await kiosk.ReportProgressAsync(job, "printing", sheet: 3, of: 4);
+        var print = await GetLatestPrintIdAsync(owner);
+        await ReportAsync(owner, print);
+
+        await AnswerAsync(print, "grant", Conflict);
+        await kiosk.ReportProgressAsync(job, "done");
+        await AnswerAsync(print, "grant");
+
+        Assert.Equal(Limit, await GetSheetsLeftAsync(owner));
+        Assert.Equal(Limit - 2, await GetSheetsLeftAsync(friend));
+    }
+
+    [Fact]
     public async Task Grant_JobFailedHalfwaySinceTheRequest_RefundsOnlyTheCharge_AndKeepsWhatWasObserved()
     {
         var owner = await NewOwnerAsync("Halfway");

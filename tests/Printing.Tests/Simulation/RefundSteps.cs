@@ -97,9 +97,22 @@ internal sealed record AnswerRefundRequest(Document Document, bool Grants) : Fil
         var complaint = FindComplaint(world)!;
         var wasGranted = complaint.GetStatus(ledger) is "granted";
         var mayDecline = !wasGranted && complaint.FindPrintout(ledger) is not null;
+        var orders = ledger.Orders.FindAll(order => order.Job == complaint.Job);
+        var wouldFreeOthers =
+            complaint.FindPrintout(ledger) is null && orders.Count > 1 && orders.Exists(order => order.IsOpen);
         var reply = await world.Staff.PostAsync(
             $"/api/print/desk/refund-requests/{complaint.Print}/{(Grants ? "grant" : "decline")}"
         );
+        if (Grants && wouldFreeOthers)
+        {
+            Invariant.Holds(
+                "bystanders: a refund forgives only the print that staff saw",
+                !reply.IsSuccess,
+                $"{reply}"
+            );
+            return Outcome.Refused;
+        }
+
         Invariant.Holds(
             "printing: only sheets that still count can be declined",
             reply.IsSuccess == (Grants || mayDecline),

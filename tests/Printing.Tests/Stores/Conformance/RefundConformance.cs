@@ -39,6 +39,16 @@ public abstract class RefundConformance<THarness> : StorageConformance<THarness>
         await Task.WhenAll(Enumerable.Range(0, 25).Select(_ => Requests.AddAsync(CreateRequest(ann), Cancellation)));
 
         Assert.Equal(RefundRequestStore.MaxOpenPerMember, await Requests.CountOpenAsync(Cancellation));
+    }
+
+    [Fact]
+    public async Task Add_AfterOtherGuestsHaveAskedForADaysSheets_StillTakesAGuestsRequest()
+    {
+        for (var count = 0; count < 200; count++)
+        {
+            await Requests.AddAsync(CreateRequest(GuestAccount.Id), Cancellation);
+        }
+
         Assert.NotNull(await Requests.AddAsync(CreateRequest(GuestAccount.Id), Cancellation));
     }
 
