@@ -292,7 +292,7 @@ internal sealed partial class TerminalGrain(
         var isAcknowledging = _lease.Connection?.Abilities.Acknowledges == true;
         if (!isAcknowledging || item.IsPlain)
         {
-            await sheets.ChargeAsync(Id, [file]);
+            await sheets.ChargeAsync(Id, [file], time.GetUtcNow());
             await StoreAndPropagateAsync(_terminal.MarkFileDownloaded(item, file));
         }
 
@@ -325,7 +325,7 @@ internal sealed partial class TerminalGrain(
         {
             // Charge before storing. After a crash in between, the terminal repeats its report, and the log ignores the
             // prints that it already has. Finishing the job releases its reservations, which refunds the other sheets.
-            await sheets.ChargeAsync(Id, job.GetPrintedFiles());
+            await sheets.ChargeAsync(Id, job.GetPrintedFiles(), found.TakenAt!.Value);
             await StoreAndPropagateAsync(reported.FinishItem(job));
         }
         else if (progress.State != found.Progress.State || job.HasBegun() != found.HasBegun() || hasPrinterChanged)

@@ -5,17 +5,17 @@ internal sealed partial class SheetAccounts(
     PrintLog printLog,
     PrintingInstruments instruments,
     IGrainFactory grains,
-    TimeProvider time,
     ILogger<TerminalGrain> logger
 )
 {
-    public async Task ChargeAsync(string terminalId, IEnumerable<QueuedFile> printed)
+    /// <param name="begunAt">When printing began. A terminal that was offline can report it days later.</param>
+    public async Task ChargeAsync(string terminalId, IEnumerable<QueuedFile> printed, DateTimeOffset begunAt)
     {
         // Quotas, statistics and webhooks are about members' documents.
         foreach (var file in printed.Where(file => !BadgeJob.IsBadge(file)))
         {
             await printLog.AddAsync(
-                new PrintLogEntry(file.Print, file.File, file.Owner, terminalId, time.GetUtcNow(), file.Sheets),
+                new PrintLogEntry(file.Print, file.File, file.Owner, terminalId, begunAt, file.Sheets),
                 CancellationToken.None
             );
             instruments.Sheets.Add(file.Sheets);

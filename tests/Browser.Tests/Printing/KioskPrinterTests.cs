@@ -82,7 +82,7 @@ public sealed class KioskPrinterTests
         await PrintAsync(page, screen);
         await page.ExpectTextInNewestFileAsync(
             ".job",
-            "The printer could not finish the job. 2 sheets came out. 4 sheets were refunded."
+            "The printer could not finish the job. 2 sheets came out. 4 sheets were not counted."
         );
 
         // The staff also see a fault that begins while the kiosk is idle. Another program's job causes it here.

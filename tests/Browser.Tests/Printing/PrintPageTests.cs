@@ -122,7 +122,7 @@ public sealed class PrintPageTests
         var id = (string)job["id"]!;
         await terminal.SendAsync(ToJson(new { ack = id }), Cancellation);
         await terminal.SendAsync($$"""{"id":"{{id}}","state":"failed","reason":"aborted","printed":2}""", Cancellation);
-        await page.ExpectTextAsync(".job", "2 sheets came out. 4 sheets were refunded.");
+        await page.ExpectTextAsync(".job", "2 sheets came out. 4 sheets were not counted.");
     }
 
     [Fact]

@@ -70,6 +70,18 @@ public sealed class PrintSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Print_ReportedInTheNextMonth_CountsForTheMonthInWhichItCameOut() =>
+        ReplayAsync(
+            """
+            CopyShop(EndOfMonth, TwelveAMonth)
+            TypePin(AdasThesis, Kiosk)
+            WorkOnJob(Printing)
+            Wait(ADay)
+            WorkOnJob(Done)
+            """
+        );
+
+    [Fact]
     public Task Restore_FileOfAWaitingJobDeletedSince_DoesNotPrintIt() =>
         ReplayAsync(
             """

@@ -121,7 +121,8 @@ internal sealed record WorkOnJob(Progress Progress) : Step<ShopWorld>
             );
             if (sheets > 0)
             {
-                world.Ledger.AddPrintout(order.Upload, Terminal.Kiosk, world.Now, sheets, order.Job);
+                // She wants it counted for the day on which she printed, however late the kiosk says so.
+                world.Ledger.AddPrintout(order.Upload, Terminal.Kiosk, order.TakenAt!.Value, sheets, order.Job);
             }
         }
     }

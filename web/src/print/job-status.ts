@@ -17,7 +17,7 @@ function describeRefund({ printed, refunded }: PrintJob): string[] {
   if (!printed || !refunded) return [];
   return [
     N('{count} sheet came out.', '{count} sheets came out.', printed),
-    N('{count} sheet was refunded.', '{count} sheets were refunded.', refunded),
+    N('{count} sheet was not counted.', '{count} sheets were not counted.', refunded),
   ];
 }
 

@@ -13,11 +13,17 @@ import { IdleTimer } from './idle-timer';
 import { JobQueue } from './job-queue';
 import { PinView } from './pin-view';
 import { PrintFailure } from './print-job';
-import { PrintedJobs } from './printed-jobs';
+import { isFinal, PrintedJobs } from './printed-jobs';
 import { QrView } from './qr-view';
 import { describeConnection, describeStoppedPrinter, describeTerminalOutage } from './status-messages';
 import { StatusView } from './status-view';
-import { getErrorCode, TerminalHub, type ConnectionState, type JobFile } from './terminal-hub';
+import {
+  getErrorCode,
+  TerminalHub,
+  type ConnectionState,
+  type JobFile,
+  type ProgressReport,
+} from './terminal-hub';
 import {
   forgetIdentity,
   isSampleToken,
@@ -178,7 +184,7 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
         return printer.print(job, download, onSheet, cancellation);
       },
       report: (report, job, waiting) => {
-        hub.reportProgress(report);
+        sendReport(report);
         catalogRecovery.postpone();
         // A visitor may be using the screen, and the badge is not theirs.
         if (job.isBadge) return;
@@ -223,8 +229,12 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
       location.reload();
     },
   );
-  const interrupted = printedJobs.findInterruptedJob();
-  if (interrupted) hub.reportProgress(interrupted);
+  function sendReport(report: ProgressReport): void {
+    hub.reportProgress(report);
+    if (isFinal(report)) void hub.waitUntilReportsSent().then(() => printedJobs.markReported(report.id));
+  }
+  const unreported = printedJobs.findUnreportedJob();
+  if (unreported) sendReport(unreported);
   const view = new PinView(configuration, (typed) => void printByPin(hub, view, typed));
   pinView = view;
   pollWhileVisible(poll, pollIntervalMs);

@@ -31,24 +31,31 @@ export class PrintedJobs {
     this.storage.setItem(storageKey, JSON.stringify(this.ids));
   }
 
-  /** Records how far the running job has come, or that it has ended. */
+  /** Records how far the latest job has come. Only one can be unreported, because the next needs the API. */
   saveProgress(report: ProgressReport): void {
-    const hasEnded = report.state === 'done' || report.state === 'failed';
-    this.storage.setItem(runningJobKey, JSON.stringify(hasEnded ? null : report));
+    this.storage.setItem(runningJobKey, JSON.stringify(report));
+  }
+
+  /** Forgets a job's progress once the API has its final report. */
+  markReported(id: string): void {
+    if (this.findUnreportedJob()?.id === id) this.storage.setItem(runningJobKey, 'null');
   }
 
   /**
-   * Returns the final report for a job that was running when the page was last closed. Without it, the job's
-   * sheets would stay reserved until its files expire. The API ignores a report that it has already had.
+   * Returns the final report that the API may lack, because the page was closed during the job, or while it
+   * was offline. The API ignores a report that it has already had.
    */
-  findInterruptedJob(): ProgressReport | null {
+  findUnreportedJob(): ProgressReport | null {
     try {
       const last = JSON.parse(this.storage.getItem(runningJobKey) ?? 'null') as ProgressReport | null;
-      return last?.id
-        ? { id: last.id, state: 'failed', sheet: last.sheet, of: last.of, printed: last.sheet }
-        : null;
+      if (!last?.id) return null;
+      return isFinal(last)
+        ? last
+        : { id: last.id, state: 'failed', sheet: last.sheet, of: last.of, printed: last.sheet };
     } catch {
       return null;
     }
   }
 }
+
+export const isFinal = ({ state }: ProgressReport): boolean => state === 'done' || state === 'failed';

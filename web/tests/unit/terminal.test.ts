@@ -163,16 +163,24 @@ describe('the queue', () => {
     expect(new PrintedJobs(storage).has('a')).toBe(true);
   });
 
-  it('fails a job that a reload interrupted, with the sheets that came out', async () => {
+  it('keeps the end of a job across a reload, until the API has had it', async () => {
     const storage = memoryStorage();
     kiosk(storage).queue.add(job('a'));
     await settle();
-    expect(new PrintedJobs(storage).findInterruptedJob()).toBeNull();
+    const reloaded = new PrintedJobs(storage);
+    reloaded.markReported('an earlier job');
+    expect(reloaded.findUnreportedJob()).toMatchObject({ id: 'a', state: 'done' });
 
+    reloaded.markReported('a');
+    expect(new PrintedJobs(storage).findUnreportedJob()).toBeNull();
+  });
+
+  it('fails a job that a reload interrupted, with the sheets that came out', async () => {
+    const storage = memoryStorage();
     const { queue } = kiosk(storage, { print: (_, onSheet) => new Promise(() => onSheet(1)) });
     queue.add(job('b'));
     await settle();
-    expect(new PrintedJobs(storage).findInterruptedJob()).toMatchObject({
+    expect(new PrintedJobs(storage).findUnreportedJob()).toMatchObject({
       id: 'b',
       state: 'failed',
       printed: 1,
