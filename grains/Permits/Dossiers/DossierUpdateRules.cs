@@ -9,7 +9,8 @@ internal static class DossierUpdateRules
         // left from the previous source.
         var isFromAnotherSource =
             stored.Record.Origin is not null && incoming.Origin is not null && stored.Record.Origin != incoming.Origin;
-        if (stored.Record.UpdatedAt > incoming.UpdatedAt && !isFromAnotherSource)
+        var isOutdated = stored.Record.UpdatedAt > incoming.UpdatedAt || IsDamagedCopy(stored.Record, incoming);
+        if (isOutdated && !isFromAnotherSource)
         {
             return SaveDossierStatus.Outdated;
         }
@@ -35,6 +36,24 @@ internal static class DossierUpdateRules
 
     public static bool DiffersOnlyInOrigin(Dossier stored, Dossier incoming) =>
         stored.Origin != incoming.Origin && DossierCodec.AreSame(stored with { Origin = incoming.Origin }, incoming);
+
+    /// <summary>Returns whether a version that is no later has lost the dossier's state, or all answers of its form.</summary>
+    /// <remarks>Any other difference is accepted, because the same version is read again when the mapping changes.</remarks>
+    private static bool IsDamagedCopy(Dossier stored, Dossier incoming)
+    {
+        if (stored.UpdatedAt is null || incoming.UpdatedAt > stored.UpdatedAt)
+        {
+            return false;
+        }
+
+        return incoming.State == stored.State
+            ? HasAnswers(stored) && !HasAnswers(incoming)
+            : incoming.State is DossierState.Unknown;
+    }
+
+    private static bool HasAnswers(Dossier dossier) =>
+        dossier
+            is not { FirstName: null, LastName: null, BirthDate: null, Nationality: null, Starts: null, Ends: null };
 
     private static bool HasValues(StoredDossier stored, EnterPermit command)
     {

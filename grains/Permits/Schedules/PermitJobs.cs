@@ -149,7 +149,7 @@ public sealed class PermitJobs(
             throw DossierSourceException.Create(RunError.DossiersUnreadable, $"{result.Unreadable}");
         }
 
-        return new(result.Changed);
+        return new(result.Changed, result.HasSkipped ? RunNote.RecordsSkipped : null);
     }
 
     private async Task<JobResult> RemindHoldersAsync(DateTimeOffset now, CancellationToken cancellationToken) =>

@@ -15,4 +15,5 @@ internal enum RunNote
     AlertMailsBlocked,
     InstructorMailsOff,
     InstructorsOutsideDomains,
+    RecordsSkipped,
 }

@@ -37,6 +37,10 @@ public static class RunNoteTexts
                     + "administrator can add a domain to {setting}.",
                 "Permits:StaffDomains"
             ),
+            RunNote.RecordsSkipped => Translatable(
+                "Some records of the source could not be read, so a decision may be missing. Your administrator "
+                    + "finds the reason in the log."
+            ),
             _ => Verbatim(stored),
         };
 }

@@ -4,4 +4,8 @@ namespace Actors.Permits;
 /// <param name="Changed">The number of dossiers that were created, updated or deleted.</param>
 /// <param name="Cursor">Where the next synchronization starts.</param>
 /// <param name="Unreadable">The number of dossiers that the source failed to return. They are requested again.</param>
-public sealed record SyncResult(long Changed, SourceCursor Cursor, int Unreadable = 0);
+public sealed record SyncResult(long Changed, SourceCursor Cursor, int Unreadable = 0)
+{
+    /// <summary>Whether the source returned a record that is no dossier. It is not requested again.</summary>
+    public bool HasSkipped { get; init; }
+}

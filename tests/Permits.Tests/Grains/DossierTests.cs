@@ -7,6 +7,22 @@ public sealed class DossierTests(SharedCluster cluster) : IClassFixture<SharedCl
 
     private readonly string _campaign = $"permits-{Guid.NewGuid():N}";
 
+    [Theory]
+    [InlineData("ds_data", "null")]
+    [InlineData("ds_data", """{"email":"ada@example.org"}""")]
+    [InlineData("metadata", "null")]
+    public async Task Save_DamagedCopyThatIsNoLater_KeepsThePermit(string part, string damaged)
+    {
+        await using var world = await cluster.CreateWorldAsync();
+        var dossier = new SampleDossier().WithState("closed", world.Now);
+        await world.SaveDossierAsync(dossier);
+
+        dossier.Json[part] = System.Text.Json.Nodes.JsonNode.Parse(damaged);
+
+        Assert.Equal(SaveDossierStatus.Outdated, await world.SaveDossierAsync(dossier));
+        Assert.Empty((await world.GetDossierGrain(dossier).GetAsync())!.Record.Faults);
+    }
+
     [Fact]
     public async Task Save_SameOrOlderVersion_ChangesNothing()
     {

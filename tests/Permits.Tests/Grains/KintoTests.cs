@@ -139,6 +139,26 @@ public sealed class KintoTests(SharedCluster cluster) : IClassFixture<SharedClus
         Assert.Equal("new", (await _world.GetDossierGrain(replacement).GetAsync())?.Record.SourceId);
     }
 
+    [Theory]
+    [InlineData("{}")]
+    [InlineData("""{"code":503,"errno":201,"error":"Service Unavailable"}""")]
+    [InlineData("<html>Maintenance</html>")]
+    public async Task Sync_AnErrorComesWithStatus200_FailsAndLeavesTheGapOpen(string body)
+    {
+        _kinto.InterceptRequest = async (_, http) =>
+        {
+            await http.Response.WriteAsync(body);
+            return true;
+        };
+
+        Assert.NotNull((await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)).Error);
+        Assert.NotNull(
+            await _world
+                .Cluster.Services.GetRequiredService<SourceGaps>()
+                .FindAsync(TestContext.Current.CancellationToken)
+        );
+    }
+
     [Fact]
     public async Task Sync_PageIsTruncated_RequestsEverythingAgain()
     {
@@ -240,7 +260,10 @@ public sealed class KintoTests(SharedCluster cluster) : IClassFixture<SharedClus
         _kinto.Put(large, _world.Now);
         _kinto.Put(new SampleDossier().WithNumber(100_002), _world.Now);
 
-        Assert.Equal((2, null), GetImportedCountAndError(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
+        var run = await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
+
+        Assert.Equal((2, null), GetImportedCountAndError(run));
+        Assert.Contains("could not be read", RunNoteTexts.Describe(run.Note!).ToString(), StringComparison.Ordinal);
     }
 
     [Fact]

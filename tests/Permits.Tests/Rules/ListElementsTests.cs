@@ -5,6 +5,7 @@ public sealed class ListElementsTests
 {
     [Theory]
     [InlineData("""{"data":[]}""", "")]
+    [InlineData("""{"database":[{"a":1}],"x":"data","y":[{"b":2}],"data":[{"c":3}],"dat":[{}]}""", """{"c":3}""")]
     [InlineData("""{"data":[{"a":1},{"b":[{"c":"]}"}]}]}""", """{"a":1}|{"b":[{"c":"]}"}]}""")]
     [InlineData("""{ "x" : "{[\"\\" , "data" : [ {"a":"\\\""} , {} ] , "y": {"z":[1]} }""", """{"a":"\\\""}|{}""")]
     public async Task Read_JsonArray_ReturnsItsElements(string text, string elements)
@@ -28,6 +29,10 @@ public sealed class ListElementsTests
     [InlineData("""{"data":[{"a":1}""")]
     [InlineData("[1]")]
     [InlineData("<html>}")]
+    [InlineData("{}")]
+    [InlineData("""{"data":null}""")]
+    [InlineData("""{"data":{"data":[]}}""")]
+    [InlineData("""{"errors":[{"message":"Service Unavailable"}]}""")]
     public async Task Read_MalformedBody_ThrowsIOException(string text) =>
         await Assert.ThrowsAsync<IOException>(() => ReadAsync(text, 5, maxBytes: 1_000));
 

@@ -1,10 +1,11 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 
 namespace Actors.Permits;
 
 /// <summary>
-/// Streams the array elements of a JSON response such as <c>{"data":[{…},{…}]}</c> without buffering the whole
+/// Streams the elements of <c>data</c> in a JSON response such as <c>{"data":[{…},{…}]}</c> without buffering the whole
 /// response. It only finds element boundaries. The caller parses and validates each element.
 /// </summary>
 internal static class JsonArrayStreamReader
@@ -19,10 +20,12 @@ internal static class JsonArrayStreamReader
     private static readonly SearchValues<byte> s_delimiters = SearchValues.Create("\"{}[]"u8);
     private static readonly SearchValues<byte> s_stringDelimiters = SearchValues.Create("\"\\"u8);
 
+    private static ReadOnlySpan<byte> ArrayName => "data"u8;
+
     /// <summary>Reads the elements one at a time.</summary>
     /// <param name="maxBytes">The maximum size of an element. A larger element is returned as an empty buffer.</param>
     /// <returns>The bytes of each element, valid only until the enumerator advances.</returns>
-    /// <exception cref="IOException">The response is not a JSON object or is truncated.</exception>
+    /// <exception cref="IOException">The response is truncated, or is no JSON object with that array.</exception>
     public static async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAsync(
         Stream body,
         int maxBytes,
@@ -31,7 +34,9 @@ internal static class JsonArrayStreamReader
     {
         var chunk = new byte[ChunkBytes];
         var element = new ArrayBufferWriter<byte>();
+        var name = new List<byte>();
         var depth = 0;
+        var hasArray = false;
         var isTooLarge = false;
         var isInArray = false;
         var isInString = false;
@@ -45,7 +50,7 @@ internal static class JsonArrayStreamReader
                 break;
             }
 
-            // The offset of the current element in this chunk. It is 0 if the element began in an earlier chunk.
+            // The offset of the current element or name in this chunk. It is 0 if that began in an earlier chunk.
             var start = 0;
             for (var index = 0; index < count; index++)
             {
@@ -74,6 +79,16 @@ internal static class JsonArrayStreamReader
                 {
                     case '"':
                         isInString = !isInString;
+                        if (depth == 1 && isInString)
+                        {
+                            name.Clear();
+                            start = index + 1;
+                        }
+                        else if (depth == 1)
+                        {
+                            AppendToName(start, index);
+                        }
+
                         break;
                     case '\\':
                         isEscaped = true;
@@ -82,7 +97,8 @@ internal static class JsonArrayStreamReader
                         depth++;
                         if (depth == ElementDepth - 1)
                         {
-                            isInArray = delimiter == '[';
+                            isInArray = delimiter == '[' && CollectionsMarshal.AsSpan(name).SequenceEqual(ArrayName);
+                            hasArray |= isInArray;
                         }
                         else if (depth == ElementDepth)
                         {
@@ -109,12 +125,26 @@ internal static class JsonArrayStreamReader
             {
                 Append(start, count);
             }
+            else if (isInString && depth == 1)
+            {
+                AppendToName(start, count);
+            }
         }
 
         if (!isComplete)
         {
             throw new IOException("The response is truncated.");
         }
+
+        // An error that a proxy sends with status 200 must not pass for a list without changes.
+        if (!hasArray)
+        {
+            throw new IOException("The response has no list of records.");
+        }
+
+        // One byte more than the array's name has is enough to tell any other name from it.
+        void AppendToName(int from, int to) =>
+            name.AddRange(chunk.AsSpan(from, Math.Min(to - from, ArrayName.Length + 1 - name.Count)));
 
         void Append(int from, int to)
         {

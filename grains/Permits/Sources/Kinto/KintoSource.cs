@@ -6,14 +6,13 @@ namespace Actors.Permits;
 /// Synchronizes dossiers from Kinto. Each run fetches the records that were modified or deleted since the collection's
 /// timestamp in the previous run.
 /// </summary>
-internal sealed partial class KintoSource(
+internal sealed class KintoSource(
     KintoClient client,
     DossierReader reader,
     DossierStore dossiers,
     IGrainFactory grains,
     SkippedItemTracker skipped,
-    TimeProvider time,
-    ILogger<KintoSource> logger
+    TimeProvider time
 ) : IDossierSource
 {
     private const int PageSize = 500;
@@ -92,7 +91,7 @@ internal sealed partial class KintoSource(
         }
 
         changed += await ApplyDeletionsAsync(run, cancellationToken);
-        return new SyncResult(changed, new SourceCursor(next));
+        return new SyncResult(changed, new SourceCursor(next)) { HasSkipped = run.HasSkipped };
     }
 
     /// <summary>Parses a record. An invalid one becomes an undefined value, which the reader rejects.</summary>
@@ -207,7 +206,7 @@ internal sealed partial class KintoSource(
 
     /// <summary>
     /// Parses a Kinto record. Returns null if the record is invalid or is a deletion marker (tombstone). Invalid
-    /// records are logged. Deletions are added to <paramref name="run"/> and applied at the end.
+    /// records are reported. Deletions are added to <paramref name="run"/> and applied at the end.
     /// </summary>
     private Dossier? ParseRecord(ReadOnlyMemory<byte> element, SyncRun run)
     {
@@ -236,29 +235,21 @@ internal sealed partial class KintoSource(
             }
 
             var (record, problem) = reader.Read(root, run.Mapping);
-            if (record is not null)
+            if (record is null)
             {
-                run.DeletedRecordIds.Remove(record.SourceId ?? "");
-                return record with { Origin = DossierOrigin.Compute(this) };
+                throw new JsonException($"{problem}");
             }
 
-            LogRecordSkipped(problem!.ToString());
+            run.DeletedRecordIds.Remove(record.SourceId ?? "");
+            return record with { Origin = DossierOrigin.Compute(this) };
         }
-        catch (JsonException exception)
+        catch (Exception exception) when (exception is JsonException || Failures.IsCausedByInvalidItem(exception))
         {
-            LogRecordSkipped(exception.Message);
+            run.HasSkipped = true;
             skipped.RecordSkippedItem(nameof(KintoSource), "an unreadable record", exception);
+            return null;
         }
-        catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
-        {
-            skipped.RecordSkippedItem(nameof(KintoSource), "an unreadable record", exception);
-        }
-
-        return null;
     }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Skipped a Kinto record that is not a valid dossier: {Reason}")]
-    private partial void LogRecordSkipped(string reason);
 
     /// <summary>The state of one synchronization. It is used to apply deletions after all pages are imported.</summary>
     /// <param name="DeletedRecordIds">The ids of the deleted Kinto records.</param>
@@ -274,5 +265,7 @@ internal sealed partial class KintoSource(
     {
         /// <summary>The timestamp of the last record read. It is the cursor if a proxy drops the ETag.</summary>
         public DateTimeOffset? NewestModified { get; set; }
+
+        public bool HasSkipped { get; set; }
     }
 }
