@@ -39,8 +39,10 @@ internal sealed class ScheduleStatusCheck(ScheduleRunStore runs) : StatusCheck(o
             yield return Findings.Create(
                 StatusSubjects.Queues,
                 Warning,
-                Translatable("A schedule has failed."),
-                Translatable("See Permits › Schedules for the cause."),
+                GetFailed(stored).Contains(PermitJobs.FetchDossiersJob)
+                    ? Translatable("Dossiers could not be fetched from their source.")
+                    : Translatable("A schedule has failed."),
+                Translatable("See Permits › Options › Schedules for the cause."),
                 string.Join(", ", GetFailed(stored))
             );
         }

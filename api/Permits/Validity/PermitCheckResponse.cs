@@ -17,6 +17,16 @@ internal sealed record PermitCheckResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ValidPermitJson? Upcoming { get; init; }
 
+    /// <summary>True if the source of dossiers is late, so that a recent decision may be missing. Absent otherwise.</summary>
+    [JsonPropertyName("may_be_outdated")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool MayBeOutdated { get; init; }
+
+    /// <summary>When a late source last answered. Absent otherwise, and if it has never been read completely.</summary>
+    [JsonPropertyName("data_until")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? DataUntil { get; init; }
+
     /// <summary>Describes a permit that is valid or upcoming.</summary>
     /// <remarks>
     /// work-in-france calls a dossier's permit valid before its first day. Other permits are not, because a gate may

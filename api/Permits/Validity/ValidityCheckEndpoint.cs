@@ -28,6 +28,7 @@ internal static class ValidityCheckEndpoint
         PermitStore permits,
         PublicDetails details,
         GuessLimiter limiter,
+        SourceGaps gaps,
         WorkCalendar calendar,
         PermitInstruments instruments,
         TimeProvider time,
@@ -75,11 +76,21 @@ internal static class ValidityCheckEndpoint
         instruments.ValidityCheckCounter.Increment(isValid ? "Valid" : "Invalid");
         if (guess.Value is not { } found || !(isValid || found.IsUpcomingOn(today)))
         {
-            return Results.Ok(PermitCheckResponse.Invalid);
+            return Results.Ok(await WithGapAsync(PermitCheckResponse.Invalid));
         }
 
         var fields = found.Fields.AddRange(await details.ListAsync(found.Key, http.RequestAborted));
-        return Results.Ok(Describe(found with { Fields = fields }, typed.Number, today));
+        var answer = Describe(found with { Fields = fields }, typed.Number, today);
+        return Results.Ok(ManualPermits.IsKey(found.Key) ? answer : await WithGapAsync(answer));
+
+        async Task<PermitCheckResponse> WithGapAsync(PermitCheckResponse response) =>
+            await gaps.FindAsync(http.RequestAborted) is { } gap
+                ? response with
+                {
+                    MayBeOutdated = true,
+                    DataUntil = gap.Since is { } since ? calendar.Zone.ToInstant(since) : null,
+                }
+                : response;
     }
 
     /// <remarks>The sheet of a merged permit is answered with the number that is printed on it.</remarks>

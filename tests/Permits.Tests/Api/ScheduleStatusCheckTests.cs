@@ -17,7 +17,7 @@ public sealed class ScheduleStatusCheckTests(PermitApi api)
 
         Assert.Empty(check.Evaluate(healthy));
         var finding = Assert.Single(check.Evaluate(failing));
-        Assert.Contains("schedule has failed", finding.Message.En, StringComparison.Ordinal);
+        Assert.Contains("could not be fetched", finding.Message.En, StringComparison.Ordinal);
         Assert.NotNull(finding.Remedy);
     }
 }

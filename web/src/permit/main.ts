@@ -71,7 +71,7 @@ function showResult(outcome: CheckResult, answer: ResultTexts, at: Date): void {
     }),
   );
   byId('steps').replaceChildren(...answer.nextSteps.map((step) => create('li', '', step)));
-  setText(byId('moment'), L('Result as of {time}.', { time: formatDateTime(at) }));
+  setText(byId('moment'), L('Result as of {time}.', { time: formatDateTime(answer.asOf ?? at) }));
   setText(byId('shared'), '');
   byId('again').hidden = hasVerdict;
   byId('share').hidden = !hasVerdict;

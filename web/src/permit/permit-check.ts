@@ -28,12 +28,28 @@ export interface Permit {
   }[];
 }
 
-/** The result of checking a permit. `limited` and `unchecked` mean that it could not be checked. */
-export type CheckResult =
+/** What the API says of a permit. */
+type Verdict = (
   | { readonly kind: 'valid'; readonly permit: Permit }
   /** The permit is not valid today, but will be. */
   | { readonly kind: 'upcoming'; readonly permit: Permit }
   | { readonly kind: 'invalid' }
+) & {
+  /** Set if the source of dossiers is late, with the time at which it last answered, if any. */
+  readonly outdated?: { readonly since: string | undefined };
+};
+
+interface CheckResponse {
+  readonly status?: string;
+  readonly data?: readonly Permit[];
+  readonly upcoming?: Permit;
+  readonly may_be_outdated?: boolean;
+  readonly data_until?: string;
+}
+
+/** The result of checking a permit. `limited` and `unchecked` mean that it could not be checked. */
+export type CheckResult =
+  | Verdict
   /** The client was rate limited after too many failed lookups. */
   | { readonly kind: 'limited'; readonly waitSeconds: number }
   | { readonly kind: 'unchecked'; readonly outage: Outage };
@@ -43,16 +59,18 @@ const defaultWaitSeconds = 60;
 /** Checks a permit. Returns `invalid` only when the API says so explicitly, never after an error. */
 export async function checkPermit({ number, born }: PermitQuery): Promise<CheckResult> {
   const identifier = isPlainNumber(number) ? number : `ref-${number}`;
-  const result = await request<{ status?: string; data?: readonly Permit[]; upcoming?: Permit } | null>(
-    `/api/v1/apt_validity_check/${identifier}/${born}`,
-  );
+  const result = await request<CheckResponse | null>(`/api/v1/apt_validity_check/${identifier}/${born}`);
   if (result.kind === 'refused' && result.status === 429)
     return { kind: 'limited', waitSeconds: result.retryAfterSeconds || defaultWaitSeconds };
   const answer = result.kind === 'ok' ? result.value : null;
-  const permit = answer?.data?.[0];
-  if (answer?.status === 'valid' && permit)
-    return { kind: permit.has_not_begun ? 'upcoming' : 'valid', permit };
-  if (answer?.upcoming) return { kind: 'upcoming', permit: answer.upcoming };
-  if (answer?.status === 'invalid') return { kind: 'invalid' };
-  return { kind: 'unchecked', outage: findOutage(result) ?? 'service' };
+  const verdict = answer && readVerdict(answer);
+  if (!verdict) return { kind: 'unchecked', outage: findOutage(result) ?? 'service' };
+  return answer.may_be_outdated ? { ...verdict, outdated: { since: answer.data_until } } : verdict;
+}
+
+function readVerdict({ status, data, upcoming }: CheckResponse): Verdict | null {
+  const permit = data?.[0];
+  if (status === 'valid' && permit) return { kind: permit.has_not_begun ? 'upcoming' : 'valid', permit };
+  if (upcoming) return { kind: 'upcoming', permit: upcoming };
+  return status === 'invalid' ? { kind: 'invalid' } : null;
 }

@@ -11,6 +11,8 @@ export interface ResultTexts {
   readonly explanation: string;
   readonly details: readonly PermitDetail[];
   readonly nextSteps: readonly string[];
+  /** The time up to which the data goes, if that is not the time of the check. */
+  readonly asOf?: string | undefined;
 }
 
 /** One labelled detail of a permit, such as the holder's date of birth. */
@@ -27,6 +29,15 @@ export interface PermitDetail {
 const applicationLanguage = 'fr';
 
 export function describeCheckResult(outcome: CheckResult, query: PermitQuery, at: Date): ResultTexts {
+  const texts = describeOutcome(outcome, query, at);
+  if (!('outdated' in outcome) || !outcome.outdated || texts.isSample) return texts;
+  const warning = L(
+    'The office’s latest decisions have not reached this service yet, so this result may be out of date.',
+  );
+  return { ...texts, explanation: `${texts.explanation} ${warning}`, asOf: outcome.outdated.since };
+}
+
+function describeOutcome(outcome: CheckResult, query: PermitQuery, at: Date): ResultTexts {
   switch (outcome.kind) {
     case 'valid':
       return describeValidPermit(outcome.permit);

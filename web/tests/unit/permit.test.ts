@@ -133,6 +133,16 @@ describe('a check', () => {
     expect(await checkPermit(question)).toEqual({ kind: 'valid', permit });
   });
 
+  it.each([
+    { status: 'valid', data: [permit] },
+    { status: 'invalid', data: [] },
+  ])('says that $status may be out of date while the source is late', async (body) => {
+    answer(200, JSON.stringify({ ...body, may_be_outdated: true, data_until: '2027-01-28T09:00:00Z' }));
+    const texts = describeCheckResult(await checkPermit(question), question, today);
+    expect(texts.explanation).toContain('may be out of date');
+    expect(texts.asOf).toBe('2027-01-28T09:00:00Z');
+  });
+
   const upcoming = { ...permit, has_not_begun: true };
   it.each([
     { status: 'valid', data: [upcoming] },
