@@ -11,7 +11,10 @@ namespace Actors.Api.Notifications;
 /// <param name="Id">The message id, which makes the request idempotent. If null, an id is generated.</param>
 /// <param name="User">The id of a single recipient.</param>
 /// <param name="Users">The ids of up to 100,000 recipients.</param>
-/// <param name="Group">The id of the recipient group.</param>
+/// <param name="Group">
+/// The id of the recipient group. A scheduled message omits members who are added, or removed and added again, after
+/// this request.
+/// </param>
 /// <param name="Url">The URL that a click opens.</param>
 /// <param name="Icon">The URL of an icon.</param>
 /// <param name="Image">The URL of a large image.</param>

@@ -15,6 +15,7 @@ namespace Actors.Api.Notifications;
 /// <param name="Reason">
 /// The push service's own reason for refusing the last attempt, in at most 200 characters. Omitted if there is none.
 /// If there was no response, the code of the network failure, such as <c>tls</c> or <c>proxy_authentication</c>.
+/// A delivery that expired early can have <c>replaced</c> or <c>muted</c>.
 /// </param>
 internal sealed record PushDeliveryResponse(
     string DeviceId,

@@ -16,7 +16,7 @@ public enum DeliveryState
     /// <summary>The delivery failed permanently and is not retried.</summary>
     Failed = 3,
 
-    /// <summary>The delivery was abandoned, because it expired or the user had already read the notification.</summary>
+    /// <summary>The delivery was abandoned, because its time ran out, or it was read, muted, replaced or stopped.</summary>
     Expired = 4,
 
     /// <summary>The subscription ended, or the device was removed or switched off.</summary>

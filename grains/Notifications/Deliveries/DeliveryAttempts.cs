@@ -63,7 +63,9 @@ internal sealed partial class DeliveryAttempts(
         _unsavedResults = [];
         try
         {
-            var events = DeliveryWebhookEvents.FromDeliveries(results.Select(result => result.Result));
+            // A portal that falls back to SMS must not spread a message that staff have stopped.
+            var wanted = results.Where(result => !result.Due.IsStopped);
+            var events = DeliveryWebhookEvents.FromDeliveries(wanted.Select(result => result.Result));
             await deliveries.StoreResultsAsync(
                 [.. results.Select(result => result.Result)],
                 CancellationToken.None,

@@ -59,6 +59,13 @@ internal static class DeliveryOutcomes
     )
     {
         var info = delivery.Info;
+        if (
+            info is { State: DeliveryState.Expired, Shown: null, Reason: ExpiryReasons.Replaced or ExpiryReasons.Muted }
+        )
+        {
+            return new(device.Name, info.Reason is ExpiryReasons.Muted ? PushFate.Muted : PushFate.Replaced);
+        }
+
         var isHeldUntilExpiry = delivery.DueAt == delivery.ExpiresAt;
         (PushFate Fate, DateTimeOffset? At) result = info.State switch
         {

@@ -6,7 +6,7 @@ namespace Actors.Notifications;
 /// </param>
 /// <param name="Status">The HTTP status, or 0 if there was no response.</param>
 /// <param name="RetryAt">The new due time.</param>
-/// <param name="Reason">The push service's reason for a refusal, or null.</param>
+/// <param name="Reason">The push service's reason for a refusal, one of <see cref="ExpiryReasons"/>, or null.</param>
 internal sealed record DeliveryResult(
     string Notification,
     string User,

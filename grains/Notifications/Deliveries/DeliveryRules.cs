@@ -74,7 +74,10 @@ internal static class DeliveryRules
         if (wantedFrom is null || now >= delivery.ExpiresAt || pausedUntil >= delivery.ExpiresAt)
         {
             // Keep the due time, which tells whether quiet hours were the cause.
-            return CreateResult(DeliveryState.Expired, delivery.DueAt);
+            return CreateResult(DeliveryState.Expired, delivery.DueAt) with
+            {
+                Reason = wantedFrom is null ? ExpiryReasons.Muted : null,
+            };
         }
 
         if (pausedUntil > now)

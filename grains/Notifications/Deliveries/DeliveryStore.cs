@@ -43,7 +43,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                     $"""
                     SELECT d.notification, d.user_id, d.device, d.kind, d.message, d.priority, d.origin, d.part,
                       d.endpoint, d.p256dh, d.auth, d.queued, d.due, m.content, d.attempts,
-                      m.due AS sent_at, m.audience, m.topic_name,
+                      m.due AS sent_at, m.audience, m.topic_name, m.stopped,
                       CASE WHEN m.stopped AND d.kind = {(int)DeliveryKind.Show} THEN d.queued ELSE d.expires END
                         AS expires
                     FROM push_delivery d JOIN push_message m ON m.id = d.message
@@ -143,7 +143,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             $"""
             UPDATE push_delivery SET state = item.new_state, attempts = attempts + item.attempt, due = item.next,
               last_status = CASE WHEN item.attempt = 1 THEN item.status ELSE last_status END,
-              last_reason = CASE WHEN item.attempt = 1 THEN item.reason ELSE last_reason END,
+              last_reason = CASE WHEN item.attempt = 1 THEN item.reason ELSE coalesce(item.reason, last_reason) END,
               last_attempt = CASE WHEN item.attempt = 1 THEN item.at ELSE last_attempt END
             FROM {rows}
             WHERE message = item.of_message AND user_id = item.to_user AND device = item.to_device AND kind = item.what
@@ -498,7 +498,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         int Attempts,
         DateTimeOffset SentAt,
         string? Audience,
-        string? TopicName
+        string? TopicName,
+        bool Stopped
     )
     {
         public DueDelivery ToDelivery()
@@ -517,7 +518,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                 Expires
             );
             var topic = Audience is null || TopicName is null ? null : new PublicTopic(Audience, TopicName);
-            return new DueDelivery(delivery, Content, Attempts, SentAt, topic);
+            return new DueDelivery(delivery, Content, Attempts, SentAt, topic, Stopped);
         }
     }
 }

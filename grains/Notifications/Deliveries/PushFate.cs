@@ -38,4 +38,7 @@ public enum PushFate
 
     /// <summary>The message was stopped before it reached the device.</summary>
     Stopped = 15,
+
+    /// <summary>A newer notification took its place before it was sent.</summary>
+    Replaced = 16,
 }

@@ -21,8 +21,9 @@ internal sealed class NotificationStore : IDisposable
 
     /// <summary>Expires a replaced notification and its unsent deliveries. Staff still see it in the history.</summary>
     private static readonly string s_withdrawReplacedSql = $"""
-        UPDATE push_delivery SET state = {(int)DeliveryState.Expired} WHERE kind = {(int)DeliveryKind.Show}
-          AND {DeliveryStore.IsWaitingSql} AND user_id = @user AND notification IN (
+        UPDATE push_delivery SET state = {(int)DeliveryState.Expired}, last_reason = '{ExpiryReasons.Replaced}'
+          WHERE kind = {(int)
+            DeliveryKind.Show} AND {DeliveryStore.IsWaitingSql} AND user_id = @user AND notification IN (
           SELECT id FROM notification WHERE user_id = @user AND replacement_key = @ReplacementKey AND id <> @id);
         UPDATE notification SET valid_to = created, replacement_key = NULL
           WHERE user_id = @user AND replacement_key = @ReplacementKey AND id <> @id;

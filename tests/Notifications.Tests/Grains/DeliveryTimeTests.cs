@@ -1,3 +1,5 @@
+using Actors.Webhooks;
+
 namespace Actors.Notifications.Tests.Grains;
 
 /// <summary>Tests the timing of sending, retrying and expiring notifications.</summary>
@@ -11,6 +13,34 @@ public sealed class DeliveryTimeTests(SharedCluster cluster)
     private static readonly TimeSpan s_smallClockStep = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan s_oneSecond = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_oneMinute = TimeSpan.FromMinutes(1);
+
+    [Fact]
+    public async Task Delivery_StoppedWhileItIsRetried_IsNotReportedAsFailed()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        await using var world = await NotificationWorld.StartAsync();
+        var services = world.Cluster.Services;
+        await services
+            .GetRequiredService<WebhookStore>()
+            .AddAsync(new("sms", "SMS", "", "message.failed", "", "", ""), cancellation);
+        world.Sender.Respond = _ => ScriptedPushSender.NoResponse;
+        await world.SubscribeNewDeviceAsync("ada");
+        var id = await world.SendAsync("ada", "False alert");
+        await AdvanceUntilAsync(DeliveryState.Retrying);
+
+        await services
+            .GetRequiredService<MessageStore>()
+            .StopAsync(PushHistory.GetMessageReference(id), world.Now, cancellation);
+        await AdvanceUntilAsync(DeliveryState.Expired);
+
+        Assert.Empty(await services.GetRequiredService<WebhookQueue>().ReadWaitingAsync("sms", 9, cancellation));
+
+        Task AdvanceUntilAsync(DeliveryState state) =>
+            world.AdvanceUntilAsync(
+                async () => await world.GetDeliveriesAsync(id) is [var only] && only.State == state,
+                s_oneSecond
+            );
+    }
 
     [Fact]
     public async Task Delivery_PushServiceNeverResponds_IsRetriedWithBackoffForADay()

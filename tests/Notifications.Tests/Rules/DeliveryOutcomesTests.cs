@@ -37,6 +37,20 @@ public sealed class DeliveryOutcomesTests
         Assert.Equal(new("Phone", PushFate.Stopped), Describe(result, isStopped: true));
     }
 
+    [Fact]
+    public void GetDeviceOutcomes_MutedOrReplacedWhileWaiting_DoesNotAdviseSendingItAgain()
+    {
+        var muted = DeliveryRules.GetResultWithoutAttempt(
+            s_delivery,
+            wantedFrom: null,
+            pausedUntil: default,
+            Sample.Noon
+        )!;
+
+        Assert.Equal(new("Phone", PushFate.Muted), Describe(muted));
+        Assert.Equal(new("Phone", PushFate.Replaced), Describe(muted with { Reason = ExpiryReasons.Replaced }));
+    }
+
     private static DeliveryResult Hold(int quietHours) =>
         DeliveryRules.GetResultWithoutAttempt(
             s_delivery,
@@ -47,7 +61,17 @@ public sealed class DeliveryOutcomesTests
 
     private static DevicePushOutcome Describe(DeliveryResult result, bool isStopped = false)
     {
-        var info = new DeliveryInfo("m", "ada", "phone", result.State, Attempts: 0, null, null, Shown: null);
+        var info = new DeliveryInfo(
+            "m",
+            "ada",
+            "phone",
+            result.State,
+            Attempts: 0,
+            null,
+            null,
+            Shown: null,
+            result.Reason
+        );
         var details = new DeliveryDetails(info, result.RetryAt, s_delivery.ExpiresAt);
         return Assert.Single(
             DeliveryOutcomes.GetDeviceOutcomes([new("phone", "Phone")], [details], readAt: null, result.At, isStopped)

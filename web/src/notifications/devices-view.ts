@@ -128,7 +128,7 @@ export class DevicesView {
       name !== null && label,
       lastSuccess === null
         ? L('nothing received yet')
-        : L('last received {time}', { time: formatDateTime(lastSuccess) }),
+        : L('last notified {time}', { time: formatDateTime(lastSuccess) }),
       !on && L('paused'),
       strikes > 0 &&
         N('{count} failed delivery ({status})', '{count} failed deliveries ({status})', strikes, {

@@ -56,7 +56,8 @@ export function describeSubscriptionError(error: unknown): string {
       return L('Your browser blocks site data. Allow it for this site to get notifications.');
     default: {
       const reason = (error instanceof Error ? error.message : String(error)).replace(/\.$/, '');
-      return error instanceof ApiError && error.isPermanent
+      // The answer to too many requests already says how long to wait.
+      return error instanceof ApiError && (error.isPermanent || error.status === 429)
         ? L('Notification settings could not be changed ({reason}).', { reason })
         : L('Notification settings could not be changed ({reason}). Try again in a moment.', { reason });
     }

@@ -99,8 +99,10 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
 
         Assert.Equal(["second", "other"], await ListIdsAsync(isNew: false, 1));
         Assert.Equal(
-            [DeliveryState.Expired, DeliveryState.Sent],
-            (await Deliveries.ListAsync("first", 10, Cancellation)).Select(delivery => delivery.State)
+            [(DeliveryState.Expired, ExpiryReasons.Replaced), (DeliveryState.Sent, null)],
+            (await Deliveries.ListAsync("first", 10, Cancellation)).Select(delivery =>
+                (delivery.State, delivery.Reason)
+            )
         );
         var current = Assert.Single(await Deliveries.ListAsync("second", 10, Cancellation));
         Assert.NotEqual(DeliveryState.Expired, current.State);
