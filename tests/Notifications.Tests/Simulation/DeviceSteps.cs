@@ -43,6 +43,7 @@ internal sealed record Subscribe(Person User, Browser Browser) : Step<TownWorld>
         var id = answer["device"]!.Text("id");
         world.Ledger.Devices.Remove(former?.Id ?? "");
         world.Ledger.Devices[id] = new(id, User, Browser, endpoint, answer.Text("token"));
+        world.Ledger.UnknownUsers.Remove(User);
         return Outcome.Done;
     }
 }
@@ -137,6 +138,7 @@ internal sealed record SetPreferences(Person User, Quiet Quiet, Senders Muted) :
     {
         var chosen = new Preferences(Muted, Quiet);
         world.Ledger.Preferences[User] = chosen;
+        world.Ledger.UnknownUsers.Remove(User);
         var page = await world.SignInAsync(User);
         return (await page.PutAsync("/push/preferences", new { chosen.MutedOrigins, quiet = chosen.QuietHours }))
             .Required()

@@ -56,6 +56,9 @@ internal sealed class Ledger
     public Dictionary<Person, Preferences> Preferences { get; private init; } =
         Enum.GetValues<Person>().ToDictionary(user => user, _ => new Preferences());
 
+    /// <summary>The users who have been erased, and have neither subscribed nor chosen settings since.</summary>
+    public HashSet<Person> UnknownUsers { get; private init; } = [];
+
     /// <summary>The IDs of the topics of each public subscriber, by endpoint. They include removed topics.</summary>
     public Dictionary<string, ImmutableArray<string>> Subscribers { get; private init; } = [];
 
@@ -76,6 +79,7 @@ internal sealed class Ledger
             Zone = Zone,
             Devices = Devices.ToDictionary(),
             Preferences = Preferences.ToDictionary(),
+            UnknownUsers = [.. UnknownUsers],
             Subscribers = Subscribers.ToDictionary(),
             Topics = Topics.ToDictionary(),
             Members = Members.ToDictionary(),
@@ -125,6 +129,7 @@ internal sealed class Ledger
         Remove(Pushes, (_, push) => push.User == user);
         Members.Remove(user);
         Preferences[user] = new();
+        UnknownUsers.Add(user);
     }
 
     /// <summary>Applies what docs/operate/backup.md says that a restore keeps of the replaced data (ADR 106).</summary>
@@ -135,7 +140,9 @@ internal sealed class Ledger
         Remove(Topics, (_, topic) => !later.HasTopic(topic.Id));
         Remove(Members, (user, _) => !later.Members.ContainsKey(user));
         DeleteMessages(message => !later.Messages.ContainsKey(message.Reference));
-        Update(Preferences, (user, own) => own.AddMutesOf(later.Preferences[user]));
+
+        // A user whom the backup does not know is lost altogether, and has no device that a message could reach.
+        Update(Preferences, (user, own) => UnknownUsers.Contains(user) ? own : own.AddMutesOf(later.Preferences[user]));
         Update(Subscribers, (endpoint, own) => [.. own.Intersect(later.Subscribers[endpoint], StringComparer.Ordinal)]);
         Update(Devices, (id, own) =>
             own with

@@ -77,6 +77,18 @@ public sealed class NotificationSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Restore_UserWhomTheBackupDoesNotKnow_IsNotBroughtBackByAMute() =>
+        ReplayAsync(
+            """
+            Town(MidJune)
+            EraseUser(Bob)
+            BackUp()
+            SetPreferences(Bob, NeverQuiet, TownHall)
+            Restore()
+            """
+        );
+
+    [Fact]
     public Task Extend_AfterTheLastDateWasErased_GoesOnFromTheOthers() =>
         ReplayAsync(
             """
