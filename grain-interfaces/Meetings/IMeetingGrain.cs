@@ -141,6 +141,11 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("waits"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<MeetingWait>> GetWaitsAsync();
 
+    /// <summary>Replaces what was observed of a past sample meeting with made-up visits.</summary>
+    /// <exception cref="InvalidOperationException">The meeting is not a sample.</exception>
+    [Alias("stage-sample"), Idempotent]
+    Task StageSampleAsync(ImmutableArray<SampleVisit> visits);
+
     /// <summary>
     /// Deletes a person's link, waits and attendance without sending a cancellation. A request that creates the link again is
     /// rejected.

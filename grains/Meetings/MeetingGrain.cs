@@ -415,6 +415,9 @@ internal sealed partial class MeetingGrain(
 
     public Task<ImmutableArray<AttendanceEntry>> GetAttendanceAsync() => Task.FromResult(watch.GetAttendance(_saved));
 
+    public Task StageSampleAsync(ImmutableArray<SampleVisit> visits) =>
+        CommitAsync(SampleMeeting.Stage(Id, _saved, visits, Zone));
+
     public async Task EraseLinkAsync(Guid recordId)
     {
         await StoreObservationsAsync();

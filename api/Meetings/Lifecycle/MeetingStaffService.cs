@@ -99,7 +99,7 @@ internal sealed class MeetingStaffService(
             if (page.Items.Count < AppointmentStore.MaxResults)
             {
                 // A meeting that ends during the export moves the later ones by a row.
-                return [.. rows.DistinctBy(row => row.Meeting.Number)];
+                return await WithoutSamplesAsync([.. rows.DistinctBy(row => row.Meeting.Number)], cancellationToken);
             }
         }
     }
@@ -194,6 +194,18 @@ internal sealed class MeetingStaffService(
             await grains.GetMeetingGrain(meeting.Id).GetAttendanceAsync(),
             await grains.GetMeetingGrain(meeting.Id).GetWaitsAsync()
         );
+    }
+
+    /// <summary>Samples count in a report only while there is no real meeting (ADR 97).</summary>
+    private async Task<List<Appointment>> WithoutSamplesAsync(
+        List<Appointment> rows,
+        CancellationToken cancellationToken
+    )
+    {
+        var sample = rows.Find(row => SampleIds.IsSample(row.Meeting.Slug))?.Meeting.Slug;
+        return sample is not null && await list.HasOtherSlugAsync(sample, cancellationToken)
+            ? rows.FindAll(row => row.Meeting.Slug != sample)
+            : rows;
     }
 
     /// <summary>Single sign-on creates no account, and portals name hosts in text, so the name counts too.</summary>

@@ -5,12 +5,28 @@ namespace Actors.Api.Meetings;
 /// <summary>Meetings in a simulated room. They need no BigBlueButton server, and use none that exists.</summary>
 internal sealed class MeetingsSample(IGrainFactory grains, MeetingList list, PublicOptions organisation) : IModuleSample
 {
+    private const string Guest = "guest";
+    private const string Host = "host";
+    private const string HostName = "Sofia Rossi";
+
     /// <summary>Two appointments to hand over, and one that shows the warning about a missing host.</summary>
     private static readonly (int Hour, string Guest, string? Host)[] s_appointments =
     [
-        (9, "Marie Dupont", "Sofia Rossi"),
-        (10, "Omar Haddad", "Sofia Rossi"),
+        (9, "Marie Dupont", HostName),
+        (10, "Omar Haddad", HostName),
         (11, "Lena Novak", null),
+    ];
+
+    /// <summary>Appointments that are over.</summary>
+    private static readonly (int DaysAgo, int Hour, string Guest, SampleVisit[] Visits)[] s_pastAppointments =
+    [
+        (1, 14, "Nadia Benali", [new(Guest, -4, 1, 26), new(Host, 1, 1, 27)]),
+        (1, 11, "Paul Girard", [new(Guest, -6, Admitted: null, 22)]),
+        (1, 9, "Yuki Tanaka", [new(Guest, 2, 2, 29), new(Host, -1, -1, 29)]),
+        (2, 15, "Hugo Lambert", [new(Host, 0, 0, 15)]),
+        (2, 10, "Fatou Diallo", [new(Guest, -8, 3, 21), new(Host, 3, 3, 22)]),
+        (3, 14, "Elena Petrova", [new(Guest, -5, Admitted: null, 9), new(Host, 14, 14, 25)]),
+        (3, 9, "Tomás Silva", [new(Guest, -2, 0, 28), new(Host, 0, 0, 28)]),
     ];
 
     public ProductModule Product => MeetingsGrainModule.Product;
@@ -36,24 +52,41 @@ internal sealed class MeetingsSample(IGrainFactory grains, MeetingList list, Pub
         );
         await CreateAsync(caller, GetId(samples), request);
 
-        var tomorrow = organisation.Zone.ToLocalTime(samples.CreatedAt).Date.AddDays(1);
+        var today = organisation.Zone.ToLocalTime(samples.CreatedAt).Date;
         foreach (var (hour, guest, host) in s_appointments)
         {
-            var start = organisation.Zone.ToInstant(tomorrow.AddHours(hour));
+            await AddAppointmentAsync($"{hour}", today.AddDays(1).AddHours(hour), guest, host);
+        }
+
+        foreach (var (daysAgo, hour, guest, visits) in s_pastAppointments)
+        {
+            var meeting = await AddAppointmentAsync(
+                $"{daysAgo}-{hour}",
+                today.AddDays(-daysAgo).AddHours(hour),
+                guest,
+                HostName
+            );
+            await meeting.StageSampleAsync([.. visits]);
+        }
+
+        async Task<IMeetingGrain> AddAppointmentAsync(string key, DateTime start, string guest, string? host)
+        {
             var appointment = new CreateMeetingRequest(
                 GetSlug(samples),
-                $"sample-{hour}",
-                language.L("Housing advice"),
-                start,
+                $"sample-{key}",
+                language.L("Housing advice (sample)"),
+                organisation.Zone.ToInstant(start),
                 30,
                 WaitForAgent: true
             );
-            var meeting = await CreateAsync(caller, GetAppointmentId(samples, hour), appointment);
-            await AddLinkAsync(meeting, new("guest", guest));
+            var meeting = await CreateAsync(caller, GetAppointmentId(samples, key), appointment);
+            await AddLinkAsync(meeting, new(Guest, guest));
             if (host is not null)
             {
-                await AddLinkAsync(meeting, new("host", host, Role: "agent"));
+                await AddLinkAsync(meeting, new(Host, host, Role: "agent"));
             }
+
+            return meeting;
         }
 
         Task AddLinkAsync(IMeetingGrain meeting, CreateLinkRequest link) =>
@@ -63,7 +96,11 @@ internal sealed class MeetingsSample(IGrainFactory grains, MeetingList list, Pub
     public async Task RemoveAsync(SampleSet samples)
     {
         // An interrupted creation can leave a meeting that is not listed.
-        var derived = s_appointments.Select(item => GetAppointmentId(samples, item.Hour)).Append(GetId(samples));
+        var derived = s_appointments
+            .Select(item => $"{item.Hour}")
+            .Concat(s_pastAppointments.Select(item => $"{item.DaysAgo}-{item.Hour}"))
+            .Select(key => GetAppointmentId(samples, key))
+            .Append(GetId(samples));
         foreach (var id in derived.Union(await list.ListIdsAsync(GetSlug(samples), CancellationToken.None)))
         {
             await SampleMeeting.EraseAsync(grains.GetMeetingGrain(id));
@@ -92,12 +129,13 @@ internal sealed class MeetingsSample(IGrainFactory grains, MeetingList list, Pub
             [
                 new("guest", language.L("Join as guest"), meeting.GetUserUrl(caller.BaseUrl)),
                 new("host", language.L("Join as host"), meeting.GetAgentUrl(caller.BaseUrl)),
+                new("outcomes", language.L("View past meetings"), $"{caller.BaseUrl}/console/meetings?show=past"),
             ],
             Slug: GetSlug(samples)
         );
     }
 
-    private static Guid GetAppointmentId(SampleSet samples, int hour) => samples.DeriveUuid($"appointment {hour}");
+    private static Guid GetAppointmentId(SampleSet samples, string key) => samples.DeriveUuid($"appointment {key}");
 
     private async Task<IMeetingGrain> CreateAsync(Caller caller, Guid id, CreateMeetingRequest request)
     {

@@ -66,7 +66,7 @@ internal sealed partial class ConferenceManager(
             return new(MeetingStatus.Unavailable);
         }
 
-        if (SampleIds.IsSample(meeting.Content.Slug))
+        if (meeting.IsSample)
         {
             return await TryCreateConferenceAsync(meetingId, meeting, server: meeting.Content.Slug);
         }

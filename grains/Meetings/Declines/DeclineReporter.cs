@@ -66,11 +66,10 @@ internal sealed class DeclineReporter(
             Participant = participant,
         };
         var type = report.IsDeclined ? DeclinedEventType : WithdrawnEventType;
-        WebhookEvent[] events = [WebhookEvent.Create(type, $"{participant} {report.Number}", report.At, payload)];
-        await tables.WriteAndSignalAsync(
-            [WebhookOutbox.SignalName],
-            [WebhookOutbox.Queue(tables, events)],
-            CancellationToken.None
+        await MeetingWebhooks.QueueAsync(
+            tables,
+            meeting,
+            WebhookEvent.Create(type, $"{participant} {report.Number}", report.At, payload)
         );
     }
 

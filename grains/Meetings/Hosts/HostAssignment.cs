@@ -56,7 +56,7 @@ internal sealed class HostAssignment(
             account.Id,
             MeetingRole.Agent,
             account.Name,
-            SampleIds.IsSample(state.GetMeeting().Content.Slug) ? null : account.Email,
+            state.GetMeeting().IsSample ? null : account.Email,
             User: null,
             IsSingle: false,
             NotBefore: null,

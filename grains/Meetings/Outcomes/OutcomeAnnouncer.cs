@@ -69,10 +69,10 @@ internal sealed class OutcomeAnnouncer(
         );
         var number = state.Evidence!.Announcements + 1;
         var key = $"{meetingId} {meeting.Created.UtcTicks} {meeting.Revision} {number} {outcome}";
-        await tables.WriteAndSignalAsync(
-            [WebhookOutbox.SignalName],
-            [WebhookOutbox.Queue(tables, [WebhookEvent.Create(EventType, key, time.GetUtcNow(), payload)])],
-            CancellationToken.None
+        await MeetingWebhooks.QueueAsync(
+            tables,
+            meeting,
+            WebhookEvent.Create(EventType, key, time.GetUtcNow(), payload)
         );
         return state with { Evidence = state.Evidence with { Announced = outcome, Announcements = number } };
     }

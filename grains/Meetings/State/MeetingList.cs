@@ -86,6 +86,15 @@ public sealed class MeetingList(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns whether any meeting belongs to another server or pool.</summary>
+    public async Task<bool> HasOtherSlugAsync(string slug, CancellationToken cancellationToken) =>
+        await tables.FindAsync<string>(
+            "SELECT slug FROM meeting WHERE slug <> @slug LIMIT 1",
+            new { slug },
+            cancellationToken
+        )
+            is not null;
+
     /// <summary>Returns the GUIDs of the open meetings in which one of these staff members may have a link.</summary>
     internal ValueTask<ImmutableArray<Guid>> ListOpenIdsAsync(
         IReadOnlyList<StaffAccount> staff,

@@ -29,6 +29,8 @@ internal sealed record StoredMeeting(
 {
     private const int MaxFormerNames = 50;
 
+    public bool IsSample => SampleIds.IsSample(Content.Slug);
+
     /// <summary>Returns the former subjects that the meeting has once its subject is the given one.</summary>
     public ImmutableArray<string>? GetFormerNamesAfter(string name) =>
         name == Content.Name
