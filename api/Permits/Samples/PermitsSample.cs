@@ -67,6 +67,7 @@ internal sealed class PermitsSample(IGrainFactory grains, ReportStore reports, W
                 new("permits", language.L("View the permits"), $"{caller.BaseUrl}/console/permits"),
                 new("check", language.L("Check the permit"), caller.BaseUrl + check),
                 new("alerts", language.L("View alerts"), $"{caller.BaseUrl}/console/permits/alerts"),
+                new("overview", language.L("View the figures"), $"{caller.BaseUrl}/console/permits/overview"),
             ]
         );
     }

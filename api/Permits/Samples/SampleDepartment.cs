@@ -2,12 +2,17 @@ using Actors.Api.Samples;
 
 namespace Actors.Api.Permits;
 
-/// <summary>A department with dossiers that fill the alerts, the reports and the weekly figures.</summary>
+/// <summary>A department with a year of dossiers, which fill the alerts, the reports and the overview.</summary>
 /// <remarks>The dossiers have no number and no address, so they grant no permit and cause no email.</remarks>
-/// <param name="Size">The number of decisions in its quietest month.</param>
+/// <param name="Size">The number of decisions that it has in every month.</param>
 internal sealed record SampleDepartment(DossierGroup Group, int Size, DateTimeOffset CreatedAt)
 {
     private const int ReportedMonths = 3;
+    private const int FirstDecisionDay = 2;
+    private const int DecisionDays = 25;
+
+    /// <summary>The decisions of each month beyond <see cref="Size"/>, oldest first. The last month is this one.</summary>
+    private static readonly int[] s_extraDecisions = [1, 2, 2, 4, 5, 7, 4, 1, 6, 5, 3, 4];
 
     private static readonly string[] s_nationalities = ["Canada", "Mali", "Vietnam"];
 
@@ -17,6 +22,8 @@ internal sealed record SampleDepartment(DossierGroup Group, int Size, DateTimeOf
         DossierState.Closed,
         DossierState.Refused,
         DossierState.Closed,
+        DossierState.Closed,
+        DossierState.Closed,
         DossierState.WithoutContinuation,
     ];
 
@@ -25,7 +32,7 @@ internal sealed record SampleDepartment(DossierGroup Group, int Size, DateTimeOf
         var language = samples.GetLanguage();
         return
         [
-            new(new(samples.DeriveId("north"), language.L("North (sample)")), Size: 3, samples.CreatedAt),
+            new(new(samples.DeriveId("north"), language.L("North (sample)")), Size: 5, samples.CreatedAt),
             new(new(samples.DeriveId("south"), language.L("South (sample)")), Size: 1, samples.CreatedAt),
         ];
     }
@@ -47,17 +54,23 @@ internal sealed record SampleDepartment(DossierGroup Group, int Size, DateTimeOf
             State = DossierState.Received,
             ReceivedAt = CreatedAt.AddDays(-18),
         };
-        yield return Decide(DossierState.Refused, CreatedAt.AddDays(-2)) with
+        yield return Decide(DossierState.Refused, CreatedAt.AddDays(-2), delay: 9) with
         {
             Messages = [new(IsOurs: false, yesterday, yesterday)],
         };
 
-        yield return Decide(DossierState.Closed, yesterday);
-        foreach (var (index, month) in ListMonths(calendar).Index())
+        // The rest of this month's decisions are still to come, so those dossiers are in the backlog.
+        var firstMonth = calendar.GetFirstDayOfMonth(CreatedAt).AddMonths(1 - s_extraDecisions.Length);
+        foreach (var (index, extra) in s_extraDecisions.Index())
         {
-            foreach (var state in s_decisions.Take(Size + index))
+            var count = Size + extra;
+            for (var turn = 0; turn < count; turn++)
             {
-                yield return Decide(state, calendar.GetStartOfDay(month.AddDays(14)));
+                var day = firstMonth.AddMonths(index).AddDays(FirstDecisionDay + (turn * DecisionDays / count));
+                var at = calendar.GetStartOfDay(day).AddHours(10);
+                yield return at < yesterday
+                    ? Decide(s_decisions[number % s_decisions.Length], at, delay: (3 * extra) + (number * 7 % 24) + 2)
+                    : Submit(yesterday.AddHours(-turn));
             }
         }
 
@@ -74,10 +87,10 @@ internal sealed record SampleDepartment(DossierGroup Group, int Size, DateTimeOf
             };
         }
 
-        Dossier Decide(DossierState state, DateTimeOffset at)
+        Dossier Decide(DossierState state, DateTimeOffset at, int delay)
         {
             var day = calendar.GetLocalDate(at);
-            var submitted = Submit(at.AddDays(-Size - number));
+            var submitted = Submit(at.AddDays(-delay));
             var months = number % 2 == 0 ? 2 : 9;
             return submitted with { State = state, ProcessedAt = at, Starts = day, Ends = day.AddMonths(months) };
         }

@@ -25,7 +25,7 @@ public sealed class FigureObserver(
     internal async Task RecordAsync(CancellationToken cancellationToken)
     {
         // Before there are dossiers or permits, a zero would be compared with the figures of the first import.
-        if (await register.HasDossiersAsync(cancellationToken))
+        if (await register.HasDossiersAsync(cancellationToken) && await HasHadRealDossierAsync(cancellationToken))
         {
             // Without news from the source, dossiers that have been decided there look stalled here.
             var isStale = await gaps.FindAsync(time.GetUtcNow() - s_maxSourceDelay, cancellationToken) is not null;
@@ -60,6 +60,11 @@ public sealed class FigureObserver(
         var observed = await figures.ReadObservedAsync(measure, day, cancellationToken);
         return observed.GetValueOrDefault("", Unknown) is Unknown ? null : observed;
     }
+
+    /// <summary>Samples do not begin the record. The first question spares a scan of all dossiers.</summary>
+    private async Task<bool> HasHadRealDossierAsync(CancellationToken cancellationToken) =>
+        (await figures.ReadObservedAsync(Measure.OpenAlerts, Today, cancellationToken)).Count > 0
+        || await figures.FindLastChangeAsync(cancellationToken) is not null;
 
     private async Task RecordAsync(
         Measure measure,

@@ -76,13 +76,16 @@ public sealed class FigureStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns when a dossier last arrived or changed, or null if there is none.</summary>
-    internal ValueTask<DateTimeOffset?> FindLastChangeAsync(CancellationToken cancellationToken) =>
-        tables.FindAsync<DateTimeOffset?>(
-            $"SELECT max(saved_at) FROM permit_case WHERE {IsDossierSql}",
+    /// <summary>Returns when a real dossier last arrived or changed, or null if there is none.</summary>
+    internal async Task<DateTimeOffset?> FindLastChangeAsync(CancellationToken cancellationToken)
+    {
+        var departments = await tables.ListAsync<LastChangeRow>(
+            $"SELECT group_id, max(saved_at) AS saved_at FROM permit_case WHERE {IsDossierSql} GROUP BY group_id",
             parameters: null,
             cancellationToken
         );
+        return departments.Where(row => !SampleIds.IsSample(row.GroupId)).Max(row => (DateTimeOffset?)row.SavedAt);
+    }
 
     /// <summary>Returns when each permit that staff have entered or imported since a time was issued.</summary>
     internal ValueTask<ImmutableArray<DateTimeOffset>> ListIssuesAsync(
@@ -159,6 +162,8 @@ public sealed class FigureStore(Tables tables)
             new { rows = ColumnTypes.ToJson(rows), onlyIf }
         );
     }
+
+    private sealed record LastChangeRow(string GroupId, DateTimeOffset SavedAt);
 
     private sealed record DecisionRow(string GroupId, int Month, DossierState State, int Amount)
     {

@@ -1,6 +1,7 @@
 using Actors.Api.Auth;
 using Actors.Api.Problems;
 using Actors.Api.Samples;
+using Actors.ApiKit.Simulation;
 using Actors.Organisations;
 
 namespace Actors.Platform.Tests.Operations;
@@ -86,6 +87,96 @@ public sealed class SampleDataTests
         foreach (var path in lists)
         {
             await admin.GetUntilAsync(path, page => (int)page["total"]! == 0);
+        }
+    }
+
+    [Fact]
+    public async Task Samples_WithAYearOfFiguresAndOutcomes_CountOnlyUntilThereIsRealData()
+    {
+        var clock = new HostClock(new DateTimeOffset(2027, 6, 14, 8, 0, 0, TimeSpan.Zero));
+        await using var portal = await WebhookReceiver.StartAsync();
+        await using var api = await ApiServer.StartAsync(
+            clock.AddTo,
+            "--Bbb:Servers:real:Url=http://127.0.0.1:1/bigbluebutton/",
+            "--Bbb:Servers:real:Secret=the-secret-of-a-real-server",
+            "--Webhooks:InternalHosts=127.0.0.1"
+        );
+        using var admin = api.CreateClient();
+        string[] events = ["meeting.outcome"];
+        await SendAsync(
+            HttpMethod.Post,
+            "/api/webhooks",
+            new
+            {
+                name = "Portal",
+                url = portal.Url,
+                email = "it@example.org",
+                events,
+            }
+        );
+
+        await SampleLinks.AddAsync(admin);
+        await clock.SettleAsync();
+
+        Assert.Equal(
+            ["Held 4", "Missed each other 1", "Host did not come 1", "Guest did not come 1", "Total 7"],
+            await ListOutcomesAsync()
+        );
+        Assert.All((await GetOverviewAsync())["months"]!.AsArray(), month =>
+            Assert.NotEqual(0, (int)month!["submitted"]!)
+        );
+        await clock.AdvanceAsync(TimeSpan.FromHours(20));
+        Assert.Equal(0, portal.UnreadCount);
+
+        var meeting = await SendAsync(
+            HttpMethod.Post,
+            "/api/meetings",
+            new
+            {
+                slug = "real",
+                idempotentId = "1",
+                name = "Advice",
+                start = "2027-06-20T09:00:00Z",
+            }
+        );
+        await SendAsync(HttpMethod.Post, $"/api/meetings/{meeting["id"]}/cancel", new { });
+        await SendAsync(
+            HttpMethod.Put,
+            "/api/dossiers/123-456789",
+            new SampleDossier().WithState("initiated", clock.GetUtcNow()).Json
+        );
+        await clock.SettleAsync();
+
+        Assert.Equal(["Cancelled 1", "Total 1"], await ListOutcomesAsync());
+        Assert.Equal("real", (string?)(await portal.WaitForNextWebhookAsync()).Data["slug"]);
+        Assert.Equal(1, (await GetOverviewAsync())["months"]!.AsArray().Sum(month => (int)month!["submitted"]!));
+
+        // A day on which there were only samples was not observed, so it has no number of open alerts.
+        Assert.Null(
+            (await GetOverviewAsync("?period=2027-06-14..2027-06-14"))["current"]!
+                .AsObject()
+                .Single(pair => pair.Key == "openAlerts")
+                .Value
+        );
+
+        async Task<JsonNode> SendAsync(HttpMethod method, string path, object body)
+        {
+            using var request = new HttpRequestMessage(method, path) { Content = JsonContent.Create(body) };
+            using var response = await admin.SendAsync(request, Cancellation);
+            var text = await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync(Cancellation);
+            return JsonNode.Parse(text.Length == 0 ? "{}" : text)!;
+        }
+
+        async Task<JsonNode> GetOverviewAsync(string query = "") =>
+            (await admin.GetFromJsonAsync<JsonNode>($"/api/permits/overview{query}", Cancellation))!;
+
+        async Task<IEnumerable<string>> ListOutcomesAsync()
+        {
+            var file = await admin.GetByteArrayAsync("/api/meetings.xlsx?language=en".ToUri(), Cancellation);
+            return Workbooks
+                .ReadRows(file)
+                .Where(row => row is [_, [>= '1' and <= '9', ..]])
+                .Select(row => string.Join(' ', row));
         }
     }
 
