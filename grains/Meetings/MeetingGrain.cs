@@ -371,7 +371,7 @@ internal sealed partial class MeetingGrain(
         var link = await Keys.FindLinkAsync(_saved.Links, key);
         if (link?.Revoked is null && (link?.Content.Role ?? await Keys.FindSharedRoleAsync(key)) is { } role)
         {
-            Observe(link, role, VisitKind.FailedJoin);
+            Observe(link, role, VisitKind.ReportedRefusal);
         }
     }
 
@@ -714,7 +714,8 @@ internal sealed partial class MeetingGrain(
     {
         // Read the meeting before awaiting, because an interleaved call can outlast its erasure.
         var meeting = _saved.Meeting;
-        return link.ToInfo(await Keys.DeriveLinkKeyAsync(link), meeting, Zone);
+        var isUnreached = _saved.Evidence?.IsUnreached(link) is true;
+        return link.ToInfo(await Keys.DeriveLinkKeyAsync(link), meeting, Zone) with { IsUnreached = isUnreached };
     }
 
     private async Task<MeetingInfo> ToInfoAsync(StoredMeeting meeting) =>

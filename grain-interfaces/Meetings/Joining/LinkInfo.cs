@@ -9,6 +9,7 @@ namespace Actors.Meetings;
 /// <param name="Declined">When the guest declined the current start, or null.</param>
 /// <param name="DeclinableUntil">Until when the guest can decline or take that back, or null if not at all.</param>
 /// <param name="CancellationReason">Why the meeting was cancelled, if the holder of this key may know.</param>
+/// <param name="IsUnreached">Whether the meeting is over, and the latest email did not leave in time.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.link")]
 public sealed record LinkInfo(
     LinkDefinition Content,
@@ -21,7 +22,8 @@ public sealed record LinkInfo(
     bool IsSpent,
     DateTimeOffset? Declined = null,
     DateTimeOffset? DeclinableUntil = null,
-    string? CancellationReason = null
+    string? CancellationReason = null,
+    bool IsUnreached = false
 )
 {
     /// <summary>Returns the link's number within its meeting, with which its key starts.</summary>

@@ -32,6 +32,21 @@ internal static class EmailRules
     /// <summary>A spent link would not work, and only staff decide to give its holder a new one.</summary>
     public static bool WantsReminder(StoredLink link) => link.Declined is null && !link.IsSpent();
 
+    /// <summary>Returns the numbers of the active links whose latest email is unsent, or left only after the start.</summary>
+    /// <remarks>An email that the queue no longer lists was finished long ago, and counts as sent.</remarks>
+    public static ImmutableArray<int> ListUnreached(
+        IEnumerable<StoredLink> links,
+        IEnumerable<InvitationMailStatus> mails,
+        MeetingHours hours
+    ) =>
+        [
+            .. from link in links
+            join mail in mails on $"{link.Number}" equals mail.LinkNumber
+            let wasLate = mail.SentAt > hours.Start && (link.Rescheduled ?? link.Invited) < hours.Start
+            where link.Revoked is null && (mail.State is not MailState.Sent || wasLate)
+            select link.Number,
+        ];
+
     /// <summary>Returns the link of a queued email's recipient, or null if the email is no longer true.</summary>
     public static StoredLink? FindRecipientIfCurrent(
         string mailId,
@@ -41,8 +56,16 @@ internal static class EmailRules
         DateTimeOffset now
     )
     {
-        return state.Links.Find(link => InvitationSender.IsLatest(mailId, meetingId, link) || IsCurrentReminder(link))
+        return state.Links.Find(link => IsCurrentInvitation(link) || IsCurrentReminder(link))
             ?? DeclineRules.FindHostIfCurrent(mailId, meetingId, state, zone, now);
+
+        bool IsCurrentInvitation(StoredLink link) =>
+            InvitationSender.IsLatest(mailId, meetingId, link) && !IsTooLate(link);
+
+        // Staff can still send an invitation on purpose after the end.
+        bool IsTooLate(StoredLink link) =>
+            state.Evidence?.IsUnreached(link) is true
+            && (link.Rescheduled ?? link.Invited) < MeetingHours.Of(state.GetMeeting(), zone).End;
 
         bool IsCurrentReminder(StoredLink link) =>
             mailId == InvitationSender.GetReminderId(meetingId, link.Number, link.Created, link.Sequence)

@@ -35,6 +35,9 @@ internal sealed record Invitation(
 
     public string? CancellationReason { get; init; }
 
+    /// <summary>Whether the meeting was moved. The recipient may know only an earlier date.</summary>
+    public bool WasMoved { get; init; }
+
     /// <summary>The subject with the guests, so that a host can tell appointments apart.</summary>
     public string Title => GuestNames.Length == 0 ? Content.Name : $"{Content.Name} – {GuestNames}";
 

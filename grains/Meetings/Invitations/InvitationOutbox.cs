@@ -100,6 +100,7 @@ internal sealed class InvitationOutbox(
                 : ""
         )
         {
+            WasMoved = link.Moves > 0,
             DeclineUrl = canDecline ? site + GuestLanguage.GetDeclinePath(meetingId, key, language) : null,
             CancellationReason = link.Revoked == meeting.Closed ? meeting.CancellationReason : null,
         };

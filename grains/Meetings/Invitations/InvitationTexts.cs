@@ -72,6 +72,11 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
 
         if (invitation.IsCancelled)
         {
+            if (invitation.WasMoved)
+            {
+                body.AddText(language.L("If you were given another date for this meeting, that is cancelled too."));
+            }
+
             return invitation.CancellationReason is { } reason
                 ? body.AddText(language.L("Reason: {reason}", reason))
                 : body;

@@ -26,7 +26,7 @@ internal sealed class MeetingReconciler(
             return state;
         }
 
-        state = await outcomes.CompleteEvidenceAsync(state);
+        state = await outcomes.CompleteEvidenceAsync(meetingId, state);
         await indexer.UpdateAsync(meetingId, state);
         state = await outcomes.AnnounceAsync(meetingId, state);
         state = await pushReminders.ReconcileAsync(meetingId, state);

@@ -9,6 +9,7 @@ namespace Actors.Meetings;
 /// <param name="IsIncomplete">Whether observations that mattered were erased, have expired or did not fit.</param>
 /// <param name="Announced">The outcome that the latest webhook event gave, or null.</param>
 /// <param name="Announcements">How many such events there were for the current hours.</param>
+/// <param name="Unreached">The numbers of the links whose latest email did not leave in time. Null until the end.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.evidence")]
 internal sealed record MeetingEvidence(
     ImmutableArray<Visit> Visits,
@@ -16,7 +17,8 @@ internal sealed record MeetingEvidence(
     bool? WasReachable = null,
     bool IsIncomplete = false,
     MeetingOutcome? Announced = null,
-    int Announcements = 0
+    int Announcements = 0,
+    ImmutableArray<int>? Unreached = null
 )
 {
     public const int MaxVisits = 1_000;
@@ -32,6 +34,17 @@ internal sealed record MeetingEvidence(
     /// <summary>Returns the evidence with one more sighting, or the same instance if that adds nothing.</summary>
     public MeetingEvidence Add(Visit sighting)
     {
+        if (sighting.Kind is VisitKind.ReportedRefusal)
+        {
+            // Anyone who has a link can report one, but BigBlueButton refuses only people whom Actors sends to it.
+            var wasSent = Visits.Any(visit =>
+                visit.Kind is VisitKind.Joined
+                && visit.IsBySamePerson(sighting)
+                && sighting.From - visit.Until <= MaxPause
+            );
+            return wasSent ? Add(sighting with { Kind = VisitKind.FailedJoin }) : this;
+        }
+
         // BigBlueButton can refuse a person whom Actors has just sent to it, and who therefore was not let in.
         var visits =
             sighting.Kind is VisitKind.FailedJoin
@@ -59,6 +72,8 @@ internal sealed record MeetingEvidence(
 
         return visits == Visits ? this : this with { Visits = visits };
     }
+
+    public bool IsUnreached(StoredLink link) => Unreached?.Contains(link.Number) is true;
 
     public MeetingEvidence Without(Predicate<Visit> match) => this with { Visits = Visits.RemoveAll(match) };
 
@@ -122,4 +137,7 @@ internal enum VisitKind
 
     /// <summary>A join failed because of BigBlueButton, or it was down while the person waited.</summary>
     FailedJoin = 2,
+
+    /// <summary>The browser says that BigBlueButton refused it. It is stored as a failed join, if it can be true.</summary>
+    ReportedRefusal = 3,
 }

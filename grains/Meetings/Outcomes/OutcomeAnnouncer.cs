@@ -5,6 +5,7 @@ namespace Actors.Meetings;
 /// <summary>Completes a meeting's evidence at its end, and queues the <c>meeting.outcome</c> webhook event.</summary>
 internal sealed class OutcomeAnnouncer(
     Tables tables,
+    MeetingList list,
     ConferenceMonitor monitor,
     IOptions<PublicOptions> organisation,
     TimeProvider time
@@ -16,8 +17,8 @@ internal sealed class OutcomeAnnouncer(
     /// <summary>A server's first poll can follow the creation of its first meeting by a moment.</summary>
     private static readonly TimeSpan s_firstPollAllowance = TimeSpan.FromSeconds(2);
 
-    /// <summary>Once the meeting has ended, adds whether it could be observed throughout.</summary>
-    public async Task<MeetingState> CompleteEvidenceAsync(MeetingState state)
+    /// <summary>Once the meeting has ended, adds whether it could be observed throughout, and who was not told of it.</summary>
+    public async Task<MeetingState> CompleteEvidenceAsync(Guid meetingId, MeetingState state)
     {
         var rules = GetRules(state);
         var evidence = rules.GetEvidence(time.GetUtcNow());
@@ -31,7 +32,12 @@ internal sealed class OutcomeAnnouncer(
         )
         {
             var from = new[] { rules.Hours.Start, meeting.Created + s_firstPollAllowance }.Max();
-            evidence = evidence with { WasReachable = server.ReachableSince <= from };
+            var mails = await list.ListInvitationStatusesAsync(meetingId, CancellationToken.None);
+            evidence = evidence with
+            {
+                WasReachable = server.ReachableSince <= from,
+                Unreached = EmailRules.ListUnreached(state.Links, mails, rules.Hours),
+            };
         }
 
         return ReferenceEquals(evidence, state.Evidence) ? state : state with { Evidence = evidence };

@@ -89,9 +89,10 @@ internal sealed class OutcomeRules(MeetingState state, TimeZoneInfo zone)
             return MeetingOutcome.Cancelled;
         }
 
-        // On a portal's own page, a guest without a personal link waits unseen.
+        // On a portal's own page, a guest without a personal link waits unseen. One whose email did not leave may
+        // not have known of the date.
         var seesHosts = _evidence.WasReachable is true;
-        var seesGuests = seesHosts && guests.Count > 0;
+        var seesGuests = seesHosts && guests.Count > 0 && !guests.Exists(_evidence.IsUnreached);
         return (Host: HasCome(MeetingRole.Agent), Guest: HasCome(MeetingRole.User)) switch
         {
             (Host: true, Guest: true) => MeetingOutcome.MissedEachOther,

@@ -198,7 +198,7 @@ public sealed class MeetingList(Tables tables)
         // sequence 10 counts as later than 9. Each link's latest email then comes first.
         var mails = await tables.ListAsync(
             """
-            SELECT id, state, last_error FROM mail WHERE id > @first AND id < @last
+            SELECT id, state, last_error, next_attempt_at AS finished_at FROM mail WHERE id > @first AND id < @last
             ORDER BY length(id) DESC, id DESC LIMIT 10000
             """,
             new { first = $"meeting-{meeting:N}-", last = $"meeting-{meeting:N}." },
@@ -209,7 +209,13 @@ public sealed class MeetingList(Tables tables)
             from row in mails
             let parts = row.Id.Split('>')
             where InvitationSender.FindSequence(parts[0]) is not null
-            select new InvitationMailStatus(parts[0].Split('-')[2], parts[1], row.State, row.LastError);
+            select new InvitationMailStatus(
+                parts[0].Split('-')[2],
+                parts[1],
+                row.State,
+                row.LastError,
+                row.State is MailState.Sent ? row.FinishedAt : null
+            );
         return [.. invitations.DistinctBy(mail => mail.LinkNumber)];
     }
 
@@ -254,5 +260,5 @@ public sealed class MeetingList(Tables tables)
             );
     }
 
-    private sealed record MailRow(string Id, MailState State, string? LastError);
+    private sealed record MailRow(string Id, MailState State, string? LastError, DateTimeOffset FinishedAt);
 }

@@ -10,7 +10,7 @@ public sealed class OutcomeTests(MeetingApi api)
 
     [Theory]
     [InlineData("portal/1.0", false, "hostDidNotCome", 1)]
-    [InlineData("curl/8.0", true, "noOneCame", 0)]
+    [InlineData("curl/8.0", true, "unknown", 0)]
     [InlineData("Mozilla/5.0 (compatible; Proofpoint)", false, "noOneCame", 0)]
     public async Task Link_TurnsARequestAwayForLackOfAHost_CountsUnlessItIsAScanner(
         string agent,
@@ -45,6 +45,23 @@ public sealed class OutcomeTests(MeetingApi api)
         }
 
         Assert.Equal("couldNotConnect", await CloseAsync(path));
+    }
+
+    [Fact]
+    public async Task Refusal_ReportedByAGuestWhoNeverJoined_IsNoEvidence()
+    {
+        var (path, link) = await CreateMeetingAsync(waitsForHost: false);
+        var attempt = Uri.EscapeDataString($"?slug=x&key={$"{link}".Split('/')[^2]}");
+        using var request = new HttpRequestMessage(
+            HttpMethod.Get,
+            $$"""/meeting/{{path.Split('/')[^1]}}/refused?errors=[{"key":"maxParticipantsReached"}]"""
+        );
+        request.Headers.Add("Cookie", $"actors-join={attempt}");
+
+        using var page = await api.AnonymousClient.SendAsync(request, Cancellation);
+
+        Assert.NotEqual(HttpStatusCode.NotFound, page.StatusCode);
+        Assert.Equal("noOneCame", await CloseAsync(path));
     }
 
     [Fact]

@@ -61,6 +61,9 @@ internal sealed class HeldLink(Topic topic, Person person, string id)
     /// <summary>Whether its holder has been promised an email about its current state.</summary>
     public bool IsAnnounced { get; set; }
 
+    /// <summary>Whether a meeting ended while the mail server was down, so that its invitation may be dropped.</summary>
+    public bool MayBeUninformed { get; set; }
+
     /// <summary>The UID in its emails, or null if none has arrived.</summary>
     public string? CalendarUid { get; set; }
 

@@ -181,6 +181,31 @@ public sealed class MeetingSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Outcome_InvitationStuckUntilAfterTheMeeting_BlamesNoGuestAndIsNotSent() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll)
+            StopMailServer()
+            Invite(Housing, Bob, ByEmail)
+            KeepAppointment(Housing, HostWaitsAlone)
+            Wait(AnHour)
+            StartMailServer()
+            """
+        );
+
+    [Fact]
+    public Task Cancellation_AfterAMoveThatWasNeverSent_CoversTheFirstDate() =>
+        ReplayAsync(
+            """
+            AdviceCentre(KeepsAll)
+            StopMailServer()
+            Move(Housing, InThreeDays)
+            Cancel(Housing)
+            StartMailServer()
+            """
+        );
+
+    [Fact]
     public Task Outcome_LinksUsedAgainDaysLater_Stays() =>
         ReplayAsync(
             """

@@ -10,6 +10,11 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
     /// <param name="wereDelayed">Whether the new emails have waited for the mail server.</param>
     public async Task CheckAsync(bool wereDelayed)
     {
+        if (wereDelayed || world.Mail.IsDown)
+        {
+            ExcuseLateInvitations();
+        }
+
         var emails = world.Mail.All.Skip(world.ReadEmails).ToList();
         world.ReadEmails += emails.Count;
         foreach (var email in emails.Where(email => !FollowUpInvariants.IsFollowUp(email)))
@@ -35,6 +40,18 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
 
     private static bool Says(Email email, string text) => email.Text.Contains(text, StringComparison.Ordinal);
 
+    private void ExcuseLateInvitations()
+    {
+        foreach (var link in world.Links.Where(link => link.IsActive && world.Announced.Contains(link.Topic)))
+        {
+            if (!world.Bookings[link.Topic].IsOpen || world.Bookings[link.Topic].End <= world.Now)
+            {
+                link.IsAnnounced = false;
+                link.MayBeUninformed = true;
+            }
+        }
+    }
+
     private void CheckEmail(Email email, bool wereDelayed)
     {
         Invariant.Holds("messages: an email has one calendar entry", email.CalendarEntries.Count == 1, $"{email}");
@@ -46,7 +63,8 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
         link?.CalendarUid ??= entry.Uid;
 
         // After an outage, an invitee gets only the latest email, which can be a cancellation (docs/how-to/meetings.md).
-        if (wereDelayed && entry.IsCancelled && link is null)
+        var mayBeUninformed = world.Links.Exists(held => held.MayBeUninformed && held.Person.GetEmail() == email.To);
+        if ((wereDelayed || mayBeUninformed) && entry.IsCancelled && link is null)
         {
             var hasEnded = world.Links.Exists(held => !held.IsActive && held.Person.GetEmail() == email.To);
             Invariant.Holds(IsTrue, hasEnded, $"{email}");
@@ -69,7 +87,10 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
         Invariant.Holds("messages: a link keeps its calendar entry", link.CalendarUid == entry.Uid, $"{email}");
         Invariant.Holds(
             "messages: an email refers only to what its recipient was told",
-            !isFirst || !email.Subject.StartsWith("Changed", StringComparison.Ordinal) || world.RestoredAt is not null,
+            !isFirst
+                || !email.Subject.StartsWith("Changed", StringComparison.Ordinal)
+                || world.RestoredAt is not null
+                || mayBeUninformed,
             $"{email}"
         );
         var booking = world.Bookings[link.Topic];
@@ -82,6 +103,17 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
         if (entry.IsCancelled)
         {
             Invariant.Holds(IsTrue, !link.IsActive && (link.IsAnnounced || wereDelayed), $"{link}: {email}");
+            var known = world
+                .Mail.All.SelectMany(sent => sent.CalendarEntries)
+                .LastOrDefault(sent => sent.Uid == entry.Uid && !sent.IsCancelled);
+            Invariant.Holds(
+                "messages: a cancellation covers the date that its recipient knows",
+                known is null
+                    || known.Start == entry.Start
+                    || Says(email, "another date")
+                    || world.RestoredAt is not null,
+                $"{known}: {email}"
+            );
             return;
         }
 
@@ -100,6 +132,14 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
             && Says(email, booking.Place)
             && Says(email, "may record") == booking.AllowsRecording;
         Invariant.Holds(IsTrue, isTrue, $"{link} for {booking.Subject} at {booking.Start:u}: {email}");
+        Invariant.Holds(
+            "messages: an outage does not invite anyone to a meeting that is over",
+            !wereDelayed
+                || world.Now < booking.End + World.Margin
+                || link.InvitedAt >= booking.End
+                || world.RestoredAt is not null,
+            $"{link} for {booking.Start:u}: {email}"
+        );
 
         foreach (
             var person in Enum.GetValues<Person>()

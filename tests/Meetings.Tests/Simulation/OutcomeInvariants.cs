@@ -57,7 +57,7 @@ internal sealed class OutcomeInvariants(CentreWorld world)
         }
     }
 
-    private static void CheckAbsence(Booking booking, string outcome, string evidence)
+    private void CheckAbsence(Booking booking, string outcome, string evidence)
     {
         var blamesGuest = outcome is "guestDidNotCome" or "noOneCame";
         var blamesHost = outcome is "hostDidNotCome" or "noOneCame";
@@ -68,9 +68,20 @@ internal sealed class OutcomeInvariants(CentreWorld world)
             evidence
         );
         Invariant.Holds(
+            "outcomes: a guest whose invitation never arrived is not called absent",
+            !blamesGuest || world.RestoredAt is not null || !world.Links.Exists(IsUninformedGuest),
+            evidence
+        );
+        Invariant.Holds(
             "outcomes: absence is claimed only for a time that Actors watched",
             !(blamesGuest || blamesHost) || booking.UnwatchedStart != booking.Start,
             evidence
         );
+
+        bool IsUninformedGuest(HeldLink link) =>
+            link is { IsActive: true, CalendarUid: null }
+            && link.Topic == booking.Topic
+            && link.Person.IsGuest()
+            && link.InvitedAt < booking.Start;
     }
 }

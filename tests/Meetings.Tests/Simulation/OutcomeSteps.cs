@@ -76,10 +76,11 @@ internal sealed record KeepAppointment(Topic Topic, Story Story) : MeetingStep(T
         }
 
         var meeting = await world.Staff.GetJsonAsync(booking.GetPath());
+        var mayBeUninformed = world.Mail.IsDown && (Story is Story.HostWaitsAlone or Story.NoOneComes);
         Invariant.Agree(
             "outcomes: staff read what became of the appointment",
             $"{Story}",
-            ("the history", Expected.GetCode()),
+            ("the history", mayBeUninformed && meeting.Text("outcome") is "unknown" ? "unknown" : Expected.GetCode()),
             ("the API", meeting.Text("outcome"))
         );
         await CheckWaitAsync(world, booking, lastWait);
