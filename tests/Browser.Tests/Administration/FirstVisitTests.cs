@@ -1,3 +1,4 @@
+using Actors.Browser.Tests.Printing;
 using Actors.Browser.Tests.Tallying;
 using static Microsoft.Playwright.Assertions;
 
@@ -13,7 +14,7 @@ public sealed class FirstVisitTests
     [Theory]
     [InlineData("en")]
     [InlineData("fr")]
-    public async Task Newcomer_WithTheFirstLink_TriesTheSampleEventAndRemovesIt(string language)
+    public async Task Newcomer_WithTheFirstLink_TriesTheSamplesAndRemovesThem(string language)
     {
         var words = Languages.Find(language)!;
         await using var api = await ApiProcess.StartWithoutTokenAsync(Cancellation);
@@ -47,16 +48,70 @@ public sealed class FirstVisitTests
         await desk.ClickAsync(words.L("Scanners"));
         await Expect(desk.Row(words.L("Your scanner"))).ToBeVisibleAsync();
         await SavePictureAsync(desk.Page, "scanners", language);
+        var size = desk.Page.ViewportSize!;
         await desk.Page.SetViewportSizeAsync(360, 740);
         await SavePictureAsync(desk.Page, "console-narrow", language);
 
         await desk.ClickAsync(words.L("Show all samples"));
+        await desk.Page.SetViewportSizeAsync(size.Width, size.Height);
+        await TryOtherModulesAsync(desk, words);
+
         await desk.ClickAsync(words.L("Remove sample data"));
         await desk
             .Page.GetByRole(AriaRole.Dialog)
             .GetByRole(AriaRole.Button, new() { Name = words.L("Remove sample data") })
             .ClickAsync();
         await Expect(desk.MainContent.GetByText(words.L("Add sample data"))).ToBeVisibleAsync();
+    }
+
+    /// <summary>Follows the links of the home page to a sample of each other module, and returns to it.</summary>
+    private static async Task TryOtherModulesAsync(ConsoleBrowser desk, Language words)
+    {
+        var home = desk.Page.Url;
+        var upload = await FindLinkAsync(words.L("Upload a file"));
+        var terminal = await FindLinkAsync(words.L("Open the terminal"));
+        var meetings = await FindLinkAsync(words.L("View past meetings"));
+        var delivery = await FindLinkAsync(words.L("View the delivery"));
+        var overview = await FindLinkAsync(words.L("View the figures"));
+
+        await PrintAsync(upload, terminal, words.Code);
+
+        await desk.Page.GotoAsync(meetings);
+        await Expect(desk.Row("Paul Girard")).ToContainTextAsync(words.P("meeting outcome", "Host did not come"));
+        await SavePictureAsync(desk.Page, "meeting-outcomes", words.Code);
+
+        await desk.Page.GotoAsync(delivery);
+        await Expect(desk.Row(words.L("Sample device"))).ToBeVisibleAsync();
+        await SavePictureAsync(desk.Page, "notification-delivery", words.Code);
+
+        await desk.Page.GotoAsync(overview);
+        await Expect(desk.Row(words.L("North (sample)"))).ToBeVisibleAsync();
+        await SavePictureAsync(desk.Page, "permit-overview", words.Code);
+        await desk.Page.GotoAsync(home);
+
+        async Task<string> FindLinkAsync(string name) =>
+            await desk
+                .MainContent.GetByRole(AriaRole.Link, new() { Name = name })
+                .EvaluateAsync<string>("link => link.href");
+    }
+
+    private static async Task PrintAsync(string uploadUrl, string terminalUrl, string language)
+    {
+        await using var phone = await Phone.CreateAsync();
+        await phone.OpenAsync(language, cameras: 0);
+        await phone.Page.GotoAsync(uploadUrl);
+        await Expect(phone.Page.Locator("#picker")).ToBeEnabledAsync();
+        var page = new PrintPage(phone);
+        await page.ChooseFilesAsync(("application.pdf", PdfBuilder.WithPageCount(2)));
+        var pin = await page.Pins.InnerTextAsync();
+        await SavePictureAsync(phone.Page, "print-pin", language);
+
+        await phone.Page.SetViewportSizeAsync(1280, 800);
+        await phone.Page.GotoAsync(terminalUrl);
+        await Expect(phone.Page.Locator("#connection")).ToHaveAttributeAsync("data-state", "connected");
+        await phone.Page.Keyboard.TypeAsync($"{pin}\n");
+        await Expect(phone.Page.Locator("#tray-sheets img")).ToHaveCountAsync(2);
+        await SavePictureAsync(phone.Page, "print-terminal", language);
     }
 
     /// <summary>Opens a ticket on a phone, and returns the text of the QR code in its PDF.</summary>
