@@ -196,9 +196,12 @@ export const isLinkRejection = (reply: ApiFailure): boolean =>
 
 export async function fetchReaderConfiguration(reader: string): Promise<ApiReply<StoredReader>> {
   const sentAt = Date.now() / 1000;
-  return request(`/pointage/configuration?uuid=${reader}`, (body) =>
-    parseReaderConfiguration(body, (sentAt + Date.now() / 1000) / 2),
-  );
+  return request(`/pointage/configuration?uuid=${reader}`, (body) => {
+    const duration = Date.now() / 1000 - sentAt;
+    // The timeout does not run while the phone sleeps. Half of the sleep would count as an error of its clock.
+    if (duration < 0 || duration * 1000 > defaultTimeoutMs) return null;
+    return parseReaderConfiguration(body, sentAt + duration / 2);
+  });
 }
 
 export const fetchReadersLastSeen = (reader: string): Promise<ApiReply<ReaderLastSeen[]>> =>

@@ -3,6 +3,8 @@ import { DeviceClock } from '../../src/reader/device-clock';
 import { parseRules } from '../../src/shared/admission/parsing';
 import { estimateApiTime, getClockOrigin } from '../../src/shared/clock';
 import type { StoredReader } from '../../src/shared/database';
+import { fetchReaderConfiguration } from '../../src/shared/reader-api';
+import { createRecord } from '../../src/shared/tally/records';
 import { localData } from '../../src/ui/site-data';
 import { north, scanOf, storedReader } from '../kit/readers';
 import { createScanner, type Scanner } from '../kit/scanner';
@@ -70,6 +72,33 @@ it.each([
   setDeviceTime(jump);
   const reader = clock.applyJump(synced, jump);
   expect([clock.getState(reader), estimateApiTime(reader)]).toEqual([state, syncedAt + error]);
+});
+
+describe('a phone that sleeps overnight', () => {
+  it.each([0, 90, -hour])('dates its next scan correctly with an offset of %i seconds', (clockOffset) => {
+    setDeviceTime(-clockOffset);
+    const reader = { ...synced, clockOffset, clockOrigin: getClockOrigin() };
+    const clock = new DeviceClock(reader);
+    setDeviceTime(day - clockOffset);
+
+    const scan = createRecord(clock.applyJump(reader, clock.jumps.takeJumpSeconds()), 'seen', 'ticket');
+
+    expect([scan.time, scan.timestamp + clockOffset]).toEqual([syncedAt + day, syncedAt + day]);
+  });
+
+  it.each([
+    [1, 'ok'],
+    [day, 'unknown'],
+    [-hour, 'unknown'],
+  ])('takes the time in a response that it reads after %i seconds as %s', async (seconds, kind) => {
+    setDeviceTime(0);
+    vi.stubGlobal('fetch', () => {
+      setDeviceTime(seconds);
+      return Promise.resolve(Response.json({ reader: {}, campaign: {}, now: syncedAt }));
+    });
+
+    expect((await fetchReaderConfiguration(north)).kind).toBe(kind);
+  });
 });
 
 describe.each([true, false])('an offline scan (check-in: %s)', (tally) => {
