@@ -136,7 +136,12 @@ async function storeLoggedEvents(
   events: readonly LoggedEvent[],
   priority?: Priority,
 ): Promise<void> {
-  const rows = events.map((event) => ({ ...event, campaign: reader.campaign.slug }));
+  // The API shows a reader its own UUID. The other readers in this browser know it only by its public ID.
+  const rows = events.map((event) => ({
+    ...event,
+    campaign: reader.campaign.slug,
+    reader: event.reader === reader.uuid ? reader.id : event.reader,
+  }));
   await processInSteps(rows, (batch) => storeRows(db, reader, batch), priority);
 }
 
@@ -159,9 +164,9 @@ async function storeRow(
   row: TallyRecord,
 ): Promise<TallyRecord | null> {
   const known = await tally.get(row.event_uuid);
+  // Most rows arrive twice: as a push, and again with the next sync. The log has only one row for an ID.
+  if (known?.own === false && known.received !== undefined && known.received === row.received) return null;
   const isKnown = known && isSameEvent(reader, known, row) && !contradictsDoor(known, row.decision);
-  // Most rows arrive twice: as a push, and again with the next sync.
-  if (isKnown && !known.own && known.received !== undefined && known.received === row.received) return null;
   if (known && !isKnown && known.type !== 'refused') await moveToNewId(tally, known);
   const record = withIndexKeys(isKnown ? replaceWithRow(known, row) : row);
   await tally.put(record);

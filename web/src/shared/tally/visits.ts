@@ -38,11 +38,20 @@ export function mergeHistories(history: SnapshotHistory, stored: TallyRecord[]):
   for (const record of stored) {
     const row = merged.get(record.event_uuid);
     if (record.sent === 0) merged.set(record.event_uuid, record);
-    else if (row) merged.set(record.event_uuid, { ...record, ...row, own: record.own, awaited: undefined });
+    else if (row) merged.set(record.event_uuid, withSnapshotRow(record, row));
     else if (!precedesShortenedHistory(record, history)) merged.set(record.event_uuid, record);
   }
   return [...merged.values()];
 }
+
+/** An own event keeps its reader's UUID. Under another link in this browser, an undo would otherwise miss its target. */
+const withSnapshotRow = (record: TallyRecord, row: TallyRecord): TallyRecord => ({
+  ...record,
+  ...row,
+  own: record.own,
+  reader: record.own ? record.reader : row.reader,
+  awaited: undefined,
+});
 
 /**
  * A passage from before a history with the most entries changes no answer. Without its neighbours, it could look like a
