@@ -1,5 +1,6 @@
 import { L } from '../i18n';
 import { findCurrentSession, getZone, isWithin } from '../shared/admission/rules';
+import { needsSession } from '../shared/admission/walk-in-validity';
 import type { StoredCertificate } from '../shared/database';
 import { isStorageFull } from '../shared/database-connection';
 import { hasVisibleCharacter } from '../shared/names';
@@ -35,6 +36,7 @@ export class WalkInForm {
       void this.submit();
     });
     this.form.addEventListener('input', () => this.clearErrors());
+    this.form.addEventListener('change', () => this.renderSession());
   }
 
   /** Whether the reader may add walk-ins and check them in. */
@@ -68,17 +70,21 @@ export class WalkInForm {
     );
   }
 
+  private get selectedType(): string | null {
+    return this.form.querySelector<HTMLInputElement>(':checked')?.value ?? null;
+  }
+
   private renderSession(): void {
     const { reader, now } = this.session;
     const { rules, zone } = reader;
     const current = findCurrentSession(rules, now);
     const note = byId('walk-in-session');
-    note.hidden = !rules.sessions || isClockDoubt(this.session.clockState);
+    note.hidden = !needsSession(rules, this.selectedType) || isClockDoubt(this.session.clockState);
     setText(
       note,
       current
         ? describeSessionStart(current.start, { rules, zone, now })
-        : L('No session is running. This ticket will be valid for all sessions.'),
+        : L('This scanner finds no current session. The ticket will be valid for 12 hours.'),
     );
   }
 
@@ -109,7 +115,7 @@ export class WalkInForm {
         firstName: readLine(this.firstName),
         surname: readLine(this.surname),
         email: readLine(this.email) || null,
-        type: this.form.querySelector<HTMLInputElement>(':checked')?.value ?? null,
+        type: this.selectedType,
       };
       if (await this.warnOfNamesake(`${walkIn.firstName} ${walkIn.surname}`.trim())) return;
       const certificate = await this.session.addWalkIn(walkIn);

@@ -158,6 +158,19 @@ describe('a phone', () => {
     expect(send.mock.calls[0]?.[1]?.body).toContain('"sessionId":"running"');
   });
 
+  it.each([
+    ['leaves the session to the API after the last one that it knows', [-day], undefined],
+    ['states that no session runs between two that it knows', [-day, day], null],
+  ])('%s', async (_, starts, sessionId) => {
+    const sessions = starts.map((start) => createSlot(`at ${start}`, now + start));
+    const reader = { ...scanner.session.reader, rules: parseRules({ hasSessions: true, sessions }) };
+    const details = { certificate: past, firstName: 'Ada', surname: '', email: null, type: null };
+
+    await recordWalkIn(scanner.db, reader, details);
+
+    expect((await scanner.db.getAll('walkIns')).map((walkIn) => walkIn.sessionId)).toEqual([sessionId]);
+  });
+
   it('warns that a walk-in has overbooked the session', async () => {
     const details = { certificate: past, firstName: 'Ada', surname: '', email: null, type: null };
     const { db, session } = scanner;

@@ -167,7 +167,9 @@ internal sealed class ReaderConfiguration(
             Windows: DescribeWindows(type.Windows),
             Policy: type.Policy is { } policy ? WireNames.Format(policy) : null,
             type.Max,
-            WireNames.FormatWeekday(type.WeekStarts)
+            WireNames.FormatWeekday(type.WeekStarts),
+            type.IsPass,
+            type.ValidFor
         );
 
     private static DateTime[][]? DescribeWindows(TimeWindow[]? windows) =>

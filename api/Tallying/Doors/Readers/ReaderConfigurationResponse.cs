@@ -97,11 +97,15 @@ internal sealed record ConfiguredZone(
 );
 
 /// <summary>A ticket type, and when it is valid.</summary>
+/// <param name="IsPass">Whether these are cards or season passes. A walk-in's ticket then has no session.</param>
+/// <param name="ValidFor">How long a ticket lasts if it is issued without an end: either months or days.</param>
 internal sealed record ConfiguredTicketType(
     string? Name,
     string? Colour,
     DateTime[][]? Windows,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Policy = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Max = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? WeekStarts = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? WeekStarts = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsPass = false,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PassPeriod? ValidFor = null
 );

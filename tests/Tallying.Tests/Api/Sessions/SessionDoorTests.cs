@@ -36,6 +36,17 @@ public sealed class SessionDoorTests(SharedApiFactory api) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Configuration_SaysWhichTypesArePassesAndHowLongTheyLast()
+    {
+        await _campaign.PutAsync("/ticket-types/season", new { isPass = true, validFor = new { months = 3 } });
+
+        var type = (await _door.GetAsync("configuration"))["rules"]!["types"]!["season"]!;
+
+        Assert.True((bool?)type["isPass"]);
+        Assert.Equal(3, (int?)type["validFor"]!["months"]);
+    }
+
+    [Fact]
     public async Task Configuration_ListsOnlyTheNearbySessions()
     {
         await AddSessionAsync(days: 14);

@@ -1,4 +1,4 @@
-import { weekdays, type Zone } from './rules';
+import { weekdays, type PassPeriod, type Zone } from './rules';
 
 const secondsPerDay = 86_400;
 
@@ -78,6 +78,16 @@ export function getDayEndAfter(time: number, timeZone: string, dayEnds: string):
     const end = toUnixTime(day * secondsPerDay + toSeconds(dayEnds), timeZone);
     if (end > time) return end;
   }
+}
+
+/** Returns the end of a pass whose first day contains `time`, by the same rule as `PassPeriods` in C#. */
+export function getPassEnd(time: number, timeZone: string, { months, days }: PassPeriod): number {
+  const first = new Date(getLocalDay(time, timeZone) * secondsPerDay * 1000);
+  const year = first.getUTCFullYear();
+  const month = first.getUTCMonth() + months;
+  // A month that is too short to have the first day's number is included whole.
+  const sameDayLater = Math.min(Date.UTC(year, month, first.getUTCDate()), Date.UTC(year, month + 1));
+  return toUnixTime(sameDayLater / 1000 + days * secondsPerDay, timeZone);
 }
 
 function toSeconds(timeOfDay: string): number {

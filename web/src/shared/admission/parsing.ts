@@ -15,6 +15,7 @@ import {
   policies,
   weekdays,
   type EventSession,
+  type PassPeriod,
   type Policy,
   type Rules,
   type TimeWindow,
@@ -36,11 +37,18 @@ export function parseRules(value: unknown): Rules {
       policy: policies.find((policy) => policy === type.policy) ?? null,
       max: asNumberOrNull(type.max),
       weekStarts: weekdays.find((day) => day === type.weekStarts),
+      ...(type.isPass === true && { isPass: true }),
+      ...(isJsonObject(type.validFor) && { validFor: parsePassPeriod(type.validFor) }),
     })),
     ...(value.hasSessions === true && { hasSessions: true }),
     ...(Array.isArray(value.sessions) && { sessions: asObjectList(value.sessions).map(parseSession) }),
   };
 }
+
+const parsePassPeriod = ({ months, days }: JsonObject): PassPeriod => ({
+  months: asNumberOrNull(months) ?? 0,
+  days: asNumberOrNull(days) ?? 0,
+});
 
 const parseSession = (session: JsonObject): EventSession => ({
   id: asString(session.id),

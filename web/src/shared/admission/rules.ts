@@ -50,6 +50,15 @@ export interface TicketType {
   readonly policy?: Policy | null;
   readonly max?: number | null;
   readonly weekStarts?: Weekday | undefined;
+  /** Whether these are cards or season passes, which are for many sessions. */
+  readonly isPass?: true;
+  /** How long a ticket lasts if it is issued without an end. */
+  readonly validFor?: PassPeriod;
+}
+
+export interface PassPeriod {
+  readonly months: number;
+  readonly days: number;
 }
 
 /** One date or time slot of an event. Times are Unix seconds. */

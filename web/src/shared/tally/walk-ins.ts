@@ -3,7 +3,8 @@
  * in at once. The ticket's scans are neither uploaded nor shared until the API has issued it, because the API would log
  * them as scans of an unknown ticket.
  */
-import { findCurrentSession } from '../admission/rules';
+import { findCurrentSession, type Rules } from '../admission/rules';
+import { getWalkInValidity } from '../admission/walk-in-validity';
 import { estimateApiTime } from '../clock';
 import type { ActorsDb, PendingWalkIn, StoredCertificate, StoredReader } from '../database';
 import { postWalkIns, type ApiReply, type FullSession, type WalkInOutcome } from '../reader-api';
@@ -20,16 +21,14 @@ export async function recordWalkIn(
   reader: StoredReader,
   details: WalkInDetails,
 ): Promise<StoredCertificate> {
-  const session = findCurrentSession(reader.rules, estimateApiTime(reader));
-  const choice = reader.rules.sessions && { sessionId: session?.id ?? null };
+  const now = estimateApiTime(reader);
+  const sessionId = chooseSession(reader.rules, now);
   const certificate: StoredCertificate = {
     certificate: details.certificate,
     campaign: reader.campaign.slug,
     type: details.type,
     revoked: false,
-    sessionId: session?.id,
-    validityStart: session?.validityStart ?? null,
-    validityEnd: session?.validityEnd ?? null,
+    ...getWalkInValidity(reader.rules, details.type, now),
     version: 0,
     data: writeHolder(details),
     dataVersion: 0,
@@ -41,11 +40,17 @@ export async function recordWalkIn(
   await Promise.all([
     tx
       .objectStore('walkIns')
-      .add({ ...details, ...choice, timestamp: Date.now() / 1000, reader: reader.uuid }),
+      .add({ ...details, sessionId, timestamp: Date.now() / 1000, reader: reader.uuid }),
     tx.objectStore('certificates').add(certificate),
     tx.done,
   ]);
   return certificate;
+}
+
+/** A phone that has been offline for days may have passed the last session that it knows. The API then chooses. */
+function chooseSession(rules: Rules, now: number): PendingWalkIn['sessionId'] {
+  if (!rules.sessions?.some(({ end }) => end > now)) return undefined;
+  return findCurrentSession(rules, now)?.id ?? null;
 }
 
 /** Queues the revocation of a walk-in's ticket, whether or not the API has issued it. */
