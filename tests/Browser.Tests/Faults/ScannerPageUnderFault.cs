@@ -98,6 +98,8 @@ public abstract class ScannerPageUnderFault : PageUnderFault
                 break;
             case Fault.SignInExpired:
                 await Campaign.RevokeReaderAsync(Link, Cancellation);
+                // A scan before the page knows would stay unsent, and the page would ask to reopen the scanner.
+                await Expect(Page.Locator("#app")).ToBeHiddenAsync();
                 break;
             default:
                 await base.BreakAsync(fault);

@@ -180,6 +180,33 @@ public sealed class DoorTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task NewLink_WhileAClosedReaderHasUnsentScans_SaysSoAndSendsThemOnceItIsReopened()
+    {
+        var (_, code) = await _campaign.AddCertificateAsync("Ada Lovelace", Cancellation);
+        await _phone.OpenAsync("en-GB", cameras: 0);
+        await _readerPage.OpenAsync(_readerUrl);
+        await _readerPage.WaitUntilSynchronisedAsync();
+        await _phone.Browser.SetOfflineAsync(true);
+        await _readerPage.ExpectTextAsync("#link", "Offline");
+        await _readerPage.ScanAsync(code, "admitted");
+        await _campaign.RevokeReaderAsync(_readerUrl, Cancellation);
+        await _phone.Browser.SetOfflineAsync(false);
+        await _readerPage.ExpectTextAsync("#opening-text", "reopen this scanner");
+
+        await _readerPage.OpenAsync(await _campaign.AddReaderAsync("Porte sud", Cancellation));
+        await _readerPage.ExpectTextAsync("#notices", "earlier link (“Porte nord”). Ask the organiser to reopen");
+        await _readerPage.ExpectTextAsync("#pending", "1 scan to sync");
+        await _readerPage.SaveScreenshotAsync("earlier-link");
+
+        using var staff = _api.CreateClient();
+        var route = $"/api/campaigns/{_readerUrl.Segments[^3]}readers/{_readerUrl.Segments[^1]}/reopen";
+        using var reopened = await staff.PostAsync(new Uri(route, UriKind.Relative), null, Cancellation);
+        reopened.EnsureSuccessStatusCode();
+        await Expect(Page.Locator("#pending")).ToHaveTextAsync("All scans sent", new() { Timeout = 90_000 });
+        Assert.Equal("first", Assert.Single(await _campaign.ReadEventsAsync(Cancellation)).GetOutcome());
+    }
+
+    [Fact]
     public async Task HandScanner_AtAReaderThatHasExpired_RecordsNothing()
     {
         var (_, code) = await _campaign.AddCertificateAsync("Ada Lovelace", Cancellation);

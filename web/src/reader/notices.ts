@@ -17,6 +17,7 @@ const noticeLevels = {
   'badge-sent': 'info',
   undone: 'info',
   evicted: 'error',
+  'earlier-link': 'warning',
   conflict: 'warning',
   incomplete: 'warning',
   doors: 'warning',

@@ -56,6 +56,7 @@ import {
 import { AttendeeSearch } from './attendee-search';
 import { ConnectivityTracker } from './connectivity-tracker';
 import { DeviceClock, isClockDoubt, type ClockState } from './device-clock';
+import { EarlierLinks } from './earlier-links';
 import { ScanEvaluator } from './scan-evaluator';
 import type { BarcodeProblem, ShortCodeProblem } from './scan-result';
 import { isInMemory } from './storage';
@@ -108,6 +109,7 @@ export class ReaderSession {
   private readonly hub: ReconnectingHub;
   private readonly synchroniser: Synchroniser;
   private readonly clock: DeviceClock;
+  private readonly earlierLinks = new EarlierLinks(() => this.reader);
   private pendingClockCorrection: Promise<unknown> = Promise.resolve();
   private needsConfigurationRefresh = false;
   private isHubConnected = false;
@@ -218,17 +220,22 @@ export class ReaderSession {
 
   /**
    * Returns the sync state, the number of unsent scans and the occupancy. The occupancy also counts the scans
-   * that have not reached the API yet.
+   * that have not reached the API yet. `pending` counts this reader's outbox, and `unsent` all that this device has
+   * yet to send for the campaign.
    */
   async loadStatus() {
     const db = await openDatabase();
-    const [cursor, pending, openQuestions, occupancy] = await Promise.all([
+    const [cursor, pending, openQuestions, occupancy, earlierLinks] = await Promise.all([
       loadCursor(db, this.reader.uuid),
       countPending(db, this.reader.uuid),
       countOpenQuestions(db, this.reader.uuid),
       loadOccupancy(db, this.reader, this.now),
+      this.earlierLinks.listWithUnsentScans(db),
     ]);
-    return { cursor, pending, openQuestions, occupancy, isComplete: !isIncomplete(this.reader, cursor) };
+    const ownUnsent = pending + this.evaluator.unsavedScans.countUnsent();
+    const unsent = earlierLinks.reduce((sum, link) => sum + link.pending, ownUnsent);
+    const isComplete = !isIncomplete(this.reader, cursor);
+    return { cursor, pending, unsent, earlierLinks, openQuestions, occupancy, isComplete };
   }
 
   /** Returns whether there are unsent events or open questions. */
@@ -507,8 +514,9 @@ export class ReaderSession {
 
   private async syncAndPrune(): Promise<SyncResult> {
     const result = await this.syncScansAndCertificates();
-    // Delete data only while the API is reachable, which is when it can be downloaded again if needed.
     const isApiReachable = result.kind === 'synced' || result.kind === 'refused';
+    if (isApiReachable) await this.earlierLinks.upload(await openDatabase());
+    // Delete data only while the API is reachable, which is when it can be downloaded again if needed.
     // A wrong clock would make recent data look old.
     if (
       isApiReachable &&

@@ -41,7 +41,7 @@ export class StartScreen {
 
   /** Renders the texts in the current language. */
   render(): void {
-    const { title = '', text } = describeState(this.state);
+    const { title = '', text } = describeState(this.state, this.unsentCount > 0);
     setText(byId('opening-title'), title);
     const deviceTime = 'deviceTime' in this.state ? this.state.deviceTime : null;
     setText(
@@ -70,12 +70,19 @@ function moveLanguageSwitch(parent: HTMLElement): void {
   if (languageSwitch.parentElement !== parent) parent.append(languageSwitch);
 }
 
-function explainRejection(code: string): string {
+function explainRejection(code: string, hasUnsentScans: boolean): string {
   const cause = describeApiError(code);
-  return code === 'reader_expired' ? `${cause} ${L('Ask the organiser for a new link.')}` : cause;
+  if (code !== 'reader_expired') return cause;
+  const remedy = hasUnsentScans
+    ? L('Ask the organiser to reopen this scanner. A new link cannot send its scans.')
+    : L('Ask the organiser for a new link.');
+  return `${cause} ${remedy}`;
 }
 
-function describeState(state: StartScreenState): { readonly title?: string; readonly text: string } {
+function describeState(
+  state: StartScreenState,
+  hasUnsentScans: boolean,
+): { readonly title?: string; readonly text: string } {
   switch (state.kind) {
     case 'loading':
       return { text: L('Opening the scanner…') };
@@ -91,7 +98,12 @@ function describeState(state: StartScreenState): { readonly title?: string; read
     case 'expired':
       return {
         title: L('Scanner link expired'),
-        text: L('Expired: {time}. Ask the organiser for a new link.', { time: formatEnd(state.time) }),
+        text: hasUnsentScans
+          ? L(
+              'Expired: {time}. Ask the organiser to reopen this scanner. A new link cannot send its scans.',
+              { time: formatEnd(state.time) },
+            )
+          : L('Expired: {time}. Ask the organiser for a new link.', { time: formatEnd(state.time) }),
       };
     case 'early':
       return {
@@ -99,7 +111,7 @@ function describeState(state: StartScreenState): { readonly title?: string; read
         text: L('Scanning starts: {time}', { time: formatTime(state.time) }),
       };
     case 'refused':
-      return { title: L('Scanner unavailable'), text: explainRejection(state.code) };
+      return { title: L('Scanner unavailable'), text: explainRejection(state.code, hasUnsentScans) };
     case 'offline':
       return {
         title: L('No internet connection'),

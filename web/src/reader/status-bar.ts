@@ -3,7 +3,8 @@ import { getLastFullSync } from '../shared/tally/cursors';
 import { byId, setIcon, setPageTitle, setText } from '../ui/dom';
 import type { Connectivity } from './connectivity-tracker';
 import { isClockDoubt } from './device-clock';
-import { notices } from './notices';
+import type { EarlierLink } from './earlier-links';
+import { notices, showDismissibleNotice } from './notices';
 import { getOfflineProgress, type ServiceWorkerState } from './offline-readiness';
 import type { ReaderSession, SessionStatus } from './reader-session';
 import { getZoneName } from './refusal-texts';
@@ -24,6 +25,7 @@ export class StatusBar {
   private readonly root = byId('status-line');
   private readonly progressBar = byId<HTMLProgressElement>('download-progress');
   private wasPreparing = false;
+  private earlierLinkAdvice = '';
   private becameReadyAt = Number.NEGATIVE_INFINITY;
 
   constructor(
@@ -41,6 +43,7 @@ export class StatusBar {
     const progress = getOfflineProgress(downloadProgress, status.isComplete, this.getServiceWorkerState());
     this.renderReadiness(status, progress);
     this.renderSync(status);
+    this.renderEarlierLinks(status);
     const { icon, text } = this.summarise(status, progress, occupancy);
     this.root.dataset.trouble = String(icon !== 'online');
     setIcon(byId('status-icon'), icon);
@@ -58,8 +61,8 @@ export class StatusBar {
   private summarise(status: SessionStatus, progress: number | null, occupancy: string): Summary {
     const connectivity = this.session.connectivity.status;
     const state = describeConnectivity(connectivity);
-    const unsent = N('{count} to sync', '{count} to sync', status.pending);
-    const stateAndUnsent = status.pending > 0 ? `${state} · ${unsent}` : state;
+    const unsent = N('{count} to sync', '{count} to sync', status.unsent);
+    const stateAndUnsent = status.unsent > 0 ? `${state} · ${unsent}` : state;
     if (this.session.isStorageFull) return { icon: 'alert', text: `${state} · ${L('Storage full')}` };
     if (isClockDoubt(this.session.clockState))
       return { icon: 'alert', text: `${state} · ${L('Check the clock')}` };
@@ -68,7 +71,8 @@ export class StatusBar {
       const percent = getNumberFormat(getLanguage(), { style: 'percent' }).format(progress);
       return { icon: 'online', text: L('Downloading… {percent}', { percent }) };
     }
-    if (status.cursor.refusal) return { icon: 'alert', text: stateAndUnsent };
+    if (status.cursor.refusal || status.earlierLinks.length > 0)
+      return { icon: 'alert', text: stateAndUnsent };
     const { isRunning } = this.session.syncLoop;
     if (!status.isComplete && isRunning) return { icon: 'online', text: L('Downloading…') };
     if (!status.isComplete) return { icon: 'alert', text: L('Data incomplete') };
@@ -107,12 +111,12 @@ export class StatusBar {
 
   private renderSync(status: SessionStatus): void {
     const { reader, connectivity, syncLoop } = this.session;
-    const { pending, isComplete } = status;
+    const { unsent, isComplete } = status;
     setText(byId('link'), describeConnectivity(connectivity.status));
-    byId('pending').hidden = !reader.tally;
+    byId('pending').hidden = !reader.tally && unsent === 0;
     setText(
       byId('pending'),
-      pending > 0 ? N('{count} scan to sync', '{count} scans to sync', pending) : L('All scans sent'),
+      unsent > 0 ? N('{count} scan to sync', '{count} scans to sync', unsent) : L('All scans sent'),
     );
     const age = this.getSyncAge(status);
     this.root.dataset.stale = String(age === null || (this.isStale(age) && !syncLoop.isRunning));
@@ -121,6 +125,18 @@ export class StatusBar {
     notices.toggle('incomplete', !isComplete && connectivity.status !== 'online', {
       text: () => L('Data incomplete: connect to the internet'),
     });
+  }
+
+  /** The notice can be dismissed, because the organiser may be away. The details keep the advice. */
+  private renderEarlierLinks({ earlierLinks }: SessionStatus): void {
+    const rejected = earlierLinks.find(({ refusal }) => refusal);
+    const advice = rejected ? describeRejectedLink(rejected) : '';
+    if (advice === this.earlierLinkAdvice) return;
+    this.earlierLinkAdvice = advice;
+    byId('earlier-link').hidden = !rejected;
+    setText(byId('earlier-link'), advice);
+    if (rejected) showDismissibleNotice('earlier-link', () => describeRejectedLink(rejected));
+    else notices.hide('earlier-link');
   }
 
   /** Returns the seconds since the phone last had all scans and revocations, or null if that is unknown. */
@@ -148,6 +164,15 @@ export class StatusBar {
       ? L('Data incomplete: downloading…')
       : L('Data incomplete: connect to the internet');
   }
+}
+
+function describeRejectedLink({ name, refusal }: EarlierLink): string {
+  const cause = L('This device has unsent scans from an earlier link (“{name}”).', { name });
+  const remedy =
+    refusal === 'reader_expired'
+      ? L('Ask the organiser to reopen that scanner. This page will then send them.')
+      : L('That link cannot send them. Tell the organiser.');
+  return `${cause} ${remedy}`;
 }
 
 function describeConnectivity(connectivity: Connectivity): string {

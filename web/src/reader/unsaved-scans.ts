@@ -110,6 +110,10 @@ export class UnsavedScans {
     }
   }
 
+  countUnsent(): number {
+    return this.list().filter(({ sent, event_uuid }) => sent === 0 && !this.uploaded.has(event_uuid)).length;
+  }
+
   /** See `isRepeat`. */
   isRepeat(certificate: string): boolean {
     const now = estimateApiTime(this.getReader());
