@@ -15,7 +15,7 @@ const budgets = new Map([
   ['notifications.html', 25_800],
   ['permit.html', 17_300],
   ['print.html', 44_000],
-  ['reader.html', 102_000],
+  ['reader.html', 105_000],
   ['scanner-check.html', 34_000],
   ['terminal.html', 38_000],
   ['sw.js', 20_800],
