@@ -194,6 +194,8 @@ public sealed class DoorTests : IAsyncLifetime
         await _readerPage.ExpectTextAsync("#opening-text", "reopen this scanner");
 
         await _readerPage.OpenAsync(await _campaign.AddReaderAsync("Porte sud", Cancellation));
+        await _readerPage.WaitUntilReadyForOfflineUseAsync();
+        await Expect(Page.Locator("#sync")).ToHaveAttributeAsync("aria-busy", "false");
         await _readerPage.ExpectTextAsync("#notices", "earlier link (“Porte nord”). Ask the organiser to reopen");
         await _readerPage.ExpectTextAsync("#pending", "1 scan to sync");
         await _readerPage.SaveScreenshotAsync("earlier-link");
