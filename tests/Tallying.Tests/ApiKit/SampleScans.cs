@@ -43,10 +43,10 @@ internal sealed class SampleScans(IStorageHarness storage)
         );
 
     /// <summary>Records a replacement and moves the passages, as <see cref="TicketReplacementGrain"/> does.</summary>
-    public async Task MoveAsync(Guid lost, Guid replacement)
+    public async Task MoveAsync(Guid lost, Guid replacement, bool isTransfer = false)
     {
         var passages = storage.GetService<PassageStore>();
-        await storage.ContinueTicketAsync(lost, replacement);
+        await storage.ContinueTicketAsync(lost, replacement, isTransfer);
         List<PassageMoves.Step> steps;
         do
         {

@@ -377,7 +377,9 @@ public sealed class AttendanceStore(Tables tables)
         var page = await tables.PageAsync<OpenConflict>(list, query, new { campaign }, cancellationToken);
         var duplicates = page.Items.Where(item => item.Reason == ScanAnswer.Duplicate).Select(item => item.EventId);
         var earlierEntries = await new EarlierEntryReader(tables).ReadAsync(duplicates, cancellationToken);
-        return page.Select(WithCurrentEarlierEntry);
+        var names = await new ScannedHolderReader(tables, this).ReadNamesAsync(page.Items, cancellationToken);
+        return page.Select(WithCurrentEarlierEntry)
+            .Select(conflict => conflict with { Name = names.GetValueOrDefault(conflict.EventId, conflict.Name) });
 
         OpenConflict WithCurrentEarlierEntry(OpenConflict conflict) =>
             earlierEntries.GetValueOrDefault(conflict.EventId) is { } earlier
