@@ -62,7 +62,7 @@ internal sealed class AttendeeService(
         return await store.IsEmailUndeliveredAsync(attendee.Certificate.Id, cancellationToken);
     }
 
-    /// <summary>Lists an attendee's scans, newest first.</summary>
+    /// <summary>Lists an attendee's scans, newest first, whenever they were uploaded.</summary>
     public async Task<ListPage<ScanLine>> ListScansAsync(
         Caller caller,
         string slug,
@@ -76,9 +76,10 @@ internal sealed class AttendeeService(
         var transferred = await store.ListTransferredAsync(person.Certificate.Id, cancellationToken);
         return person
             .Rows.Where(row => row.Scan.Campaign == slug && !IsBookkeeping(row, person.History))
+            .Select(row => ToScanLine(row, person.History, period, transferred))
+            .OrderBy(line => line.HappenedAt)
             .Reverse()
-            .Page(query, row => $"{row.Scan.ReaderName} {row.Scan.Gate}")
-            .Select(row => ToScanLine(row, person.History, period, transferred));
+            .Page(query, line => $"{line.ReaderName} {line.Gate}");
     }
 
     /// <summary>

@@ -32,4 +32,9 @@ public sealed record ScanLine(
     string? Answer,
     IReadOnlyList<string>? Override,
     bool Transferred = false
-);
+)
+{
+    /// <summary>When it was done. A move, and an undo by staff, carry the time of the scan that they refer to.</summary>
+    internal DateTimeOffset HappenedAt =>
+        this is { Type: "moved" } or { Type: "undo", ReaderName: "" } ? ReceivedTime : Time;
+}
