@@ -16,6 +16,7 @@ internal sealed partial class ReaderGrain(
     ReaderGossip gossip,
     SyncProcessor sync,
     SpeedMonitor speed,
+    DeviceTracker devices,
     LocalScanGateway gateway,
     TimeProvider time,
     ILogger<ReaderGrain> logger
@@ -52,6 +53,7 @@ internal sealed partial class ReaderGrain(
         if (state.RecordExists)
         {
             ApplyState(state.State);
+            devices.BeginLoad(_reader!);
             await RepairReaderListAsync();
         }
     }
@@ -183,7 +185,7 @@ internal sealed partial class ReaderGrain(
 
         if (!command.Relayed)
         {
-            gossip.RecordContact(new ReaderContact(Id, _reader!.Name, now, _unsentScanCount));
+            RecordContact(now);
         }
 
         ImmutableArray<ScanResult> results = [];
@@ -205,6 +207,7 @@ internal sealed partial class ReaderGrain(
             );
         }
 
+        await TrackDeviceAsync(command, results, now);
         if (command.Unsent is { } notInBatch)
         {
             // Unconfirmed scans stay queued on the page, so count them as unsent too.
@@ -212,7 +215,7 @@ internal sealed partial class ReaderGrain(
             if (_unsentScanCount != unsent)
             {
                 _unsentScanCount = unsent;
-                gossip.RecordContact(new ReaderContact(Id, _reader!.Name, time.GetUtcNow(), _unsentScanCount));
+                RecordContact(time.GetUtcNow());
             }
         }
 
@@ -277,7 +280,7 @@ internal sealed partial class ReaderGrain(
         }
         else
         {
-            gossip.RecordContact(new ReaderContact(Id, reader.Name, time.GetUtcNow(), _unsentScanCount));
+            RecordContact(time.GetUtcNow());
             await gossip.WatchAsync(subscription, knownActivationId);
         }
 
@@ -288,6 +291,30 @@ internal sealed partial class ReaderGrain(
     {
         _watchers.Remove(subscription);
         return _reader is null ? Task.CompletedTask : gossip.UnwatchAsync(subscription);
+    }
+
+    private void RecordContact(DateTimeOffset now) =>
+        gossip.RecordContact(new ReaderContact(Id, _reader!.Name, now, _unsentScanCount, devices.LastDevice));
+
+    private async ValueTask TrackDeviceAsync(SyncScans command, ImmutableArray<ScanResult> results, DateTimeOffset now)
+    {
+        // An open page syncs regularly, so a scan need not wait for this, unless it can end a warning.
+        if (
+            command is not { Relayed: false, Device: { } device }
+            || (!results.IsEmpty && !DeviceTracker.IsAwaited(_reader!, device))
+        )
+        {
+            return;
+        }
+
+        var hasSentAll = command is { More: false, Unsent: null or 0 } && results.All(result => result.IsConfirmed);
+        var next = await devices.TrackAsync(_reader!, device, hasSentAll, now);
+        RecordContact(now);
+        if (!ReferenceEquals(next, _reader))
+        {
+            await StoreAsync(next);
+            await this.WriteOrDeactivateAsync(UpdateReaderListAsync);
+        }
     }
 
     private async Task StoreAsync(ReaderInfo next)

@@ -53,6 +53,7 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddSingleton<CampaignRecords>();
         services.AddSingleton<ErasureRepeater>();
         services.AddTransient<SpeedMonitor>();
+        services.AddTransient<DeviceTracker>();
         services.AddTransient<OccupancyTracker>();
         services.AddTransient<LifecycleTracker>();
         services.AddSingleton<WalkInIssuer>();

@@ -14,7 +14,7 @@ namespace Actors.Tallying;
 /// <param name="ReaderTime">The time of the scan by the reader's clock.</param>
 /// <param name="Offset">The silo's clock minus the reader's clock, or zero if the reader sent no current time.</param>
 /// <param name="NotBefore">
-/// The earliest allowed value of <paramref name="Time"/>. This is the time of the reader's last complete sync or, if
+/// The earliest allowed value of <paramref name="Time"/>. This is the time of the device's last complete sync or, if
 /// there was none, the time when the reader was created.
 /// </param>
 /// <param name="Offline">Whether the reader page decided the scan locally, without a response from the API.</param>

@@ -36,7 +36,11 @@ public sealed class RecoveringReader(HttpClient client, string uuid)
     }
 
     public Task WaitForReceiptAsync() =>
-        Poll.UntilAsync(async () => (await SyncAsync())["receipt"] is not null, Cancellation);
+        Poll.UntilAsync(
+            async () =>
+                await SyncAsync() is var data && data["receipt"] is not null && data["events"]!.AsArray().Count > 0,
+            Cancellation
+        );
 
     /// <summary>Asks whether a ticket may enter, and returns the answer.</summary>
     public async Task<string> AskAsync(string certificate)

@@ -123,6 +123,56 @@ public sealed class ReaderTests(SharedCluster shared) : IClassFixture<SharedClus
     }
 
     [Fact]
+    public async Task Sync_AfterAnotherDeviceUsedTheLink_IsLimitedByTheDevicesOwnLastSync()
+    {
+        await using var world = await shared.CreateWorldAsync();
+        var reader = await world.CreateReaderAsync();
+        world.AdvanceSeconds(600);
+        var syncedAt = world.Now;
+        var honest = world.CreateScan(Guid.NewGuid(), syncedAt.AddHours(1));
+        var backdated = world.CreateScan(Guid.NewGuid(), syncedAt.AddSeconds(-60));
+        world.Advance(TimeSpan.FromHours(3));
+        await world.SyncAsync(reader);
+
+        await world
+            .GetReaderGrain(reader)
+            .SyncAsync(
+                new SyncScans([honest, backdated], world.Now, DeviceSyncedAt: syncedAt),
+                TestContext.Current.CancellationToken
+            );
+
+        Assert.Equal([syncedAt, honest.ReaderTime], (await world.ReadScanLogAsync()).Select(e => e.Time).Order());
+    }
+
+    [Fact]
+    public async Task Sync_OfAnotherDeviceAfterARestart_AwaitsTheFirstUntilItHasSentAll()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        var reader = await world.CreateReaderAsync();
+        var (phone, computer) = (Guid.NewGuid(), Guid.NewGuid());
+        var seenAt = world.Now;
+        await world
+            .Cluster.Services.GetRequiredService<CampaignStore>()
+            .SaveContactsAsync(world.Slug, [new ReaderContact(reader, "", seenAt, Device: phone)]);
+        await world.Cluster.RestartAsync();
+        world.Advance(TimeSpan.FromDays(2));
+
+        AwaitedDevice[] expected = [new(phone, new TimeWindow(seenAt, world.Now), WasInUse: false)];
+        Assert.Equal(expected, await SyncAsync(computer, unsent: 0));
+        Assert.Equal(expected, await SyncAsync(phone, unsent: 2));
+        Assert.Empty(await SyncAsync(phone, unsent: 0, world.CreateScan(Guid.NewGuid())));
+        Assert.Empty(await SyncAsync(computer, unsent: 0));
+
+        async Task<AwaitedDevice[]> SyncAsync(Guid device, int unsent, params ScanReport[] scans)
+        {
+            var grain = world.GetReaderGrain(reader);
+            var command = new SyncScans([.. scans], world.Now, Unsent: unsent, Device: device);
+            await grain.SyncAsync(command, TestContext.Current.CancellationToken);
+            return (await grain.GetAsync())!.AwaitedDevices ?? [];
+        }
+    }
+
+    [Fact]
     public async Task Sync_SplitIntoBatches_KeepsTheScanTimes()
     {
         await using var world = await shared.CreateWorldAsync();

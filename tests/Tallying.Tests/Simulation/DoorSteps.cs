@@ -163,6 +163,15 @@ internal sealed record UndoScan(Person Person) : TicketStep(Person)
     {
         var passage = world.Doors.FindLast(ticket)!;
         var scans = await world.Staff.ListAsync($"{url}/scans");
+        var times = scans
+            .Where(line => line.Text("type") is "seen" or "exit")
+            .Select(line => line.Time("time"))
+            .ToList();
+        Invariant.Holds(
+            "views: an attendee's history is in the order of the scans",
+            times.SequenceEqual(times.OrderDescending()),
+            string.Join(", ", times)
+        );
         var scan = scans.Find(line =>
             line.Flag("canUndo") && line.Time("time")!.Value.ToUnixTimeSeconds() == passage.At.ToUnixTimeSeconds()
         );
@@ -214,6 +223,19 @@ internal sealed record Upload : Step<FairWorld>
         // ADR 95 lets an entry that is reported late take its place again.
         world.Places.MayOverbook = true;
         return Outcome.Done;
+    }
+}
+
+/// <summary>The organiser opens the offline scanner's link on a computer, and scans nothing.</summary>
+[Step("doors", "POST /pointage", Weight = 20)]
+internal sealed record OpenLinkElsewhere : Step<FairWorld>
+{
+    protected override bool IsPossibleIn(FairWorld world) => world.Doors.Backlog.Count > 0;
+
+    protected override async Task<Outcome> RunInAsync(FairWorld world)
+    {
+        await world.Doors.SyncAsNewDeviceAsync();
+        return Outcome.NoEffect;
     }
 }
 

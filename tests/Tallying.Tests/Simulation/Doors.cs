@@ -26,6 +26,7 @@ internal sealed class Doors(FairWorld world)
     private const string Figures = "views: list, roll and figures count the same people";
 
     private List<Passage> _backedUp = [];
+    private string _offlineReceipt = "";
 
     /// <summary>The credential of the supervisor's scanner, which is always online.</summary>
     public string Online { get; private set; } = "";
@@ -57,11 +58,19 @@ internal sealed class Doors(FairWorld world)
             }
         );
         Offline = await CreateAsync(new { name = "Back", direction = "both" });
+        _offlineReceipt = await SyncAsNewDeviceAsync();
 
         async Task<string> CreateAsync(object reader) =>
             (await world.Staff.PostAsync($"{FairWorld.Event}/readers", reader)).Required().Json.Text("url").Split('/')[
                 ^1
             ];
+    }
+
+    /// <summary>Opens the offline scanner's link on a device that has never had it, and returns its receipt.</summary>
+    public async Task<string> SyncAsNewDeviceAsync()
+    {
+        var reply = await world.Public.PostAsync($"/pointage/?uuid={Offline}", new { protocol = 2, receipt = "" });
+        return reply.Required().Json["data"]!.Text("receipt");
     }
 
     public Passage Create(TicketView ticket, bool isExit) =>
@@ -102,9 +111,25 @@ internal sealed class Doors(FairWorld world)
                 protocol = 2,
                 now = world.Now.ToUnixTimeSeconds(),
                 events,
+                receipt = reader == Offline ? _offlineReceipt : null,
             }
         );
-        return reply.Required().Json["data"]!["outcomes"]![$"{passages[^1].Event}"]!.Text("answer");
+        var data = reply.Required().Json["data"]!;
+        if (reader == Offline)
+        {
+            _offlineReceipt = (string?)data["receipt"] ?? _offlineReceipt;
+            foreach (var passage in passages)
+            {
+                var stored = (double?)data["outcomes"]![$"{passage.Event}"]!["timestamp"];
+                Invariant.Holds(
+                    "check-in: an offline scan keeps its time",
+                    stored is null || Math.Abs(stored.Value - passage.At.ToUnixTimeSeconds()) < 2,
+                    $"{passage} was stored at {stored}."
+                );
+            }
+        }
+
+        return data["outcomes"]![$"{passages[^1].Event}"]!.Text("answer");
     }
 
     public void OnBackedUp() => _backedUp = [.. Passages];

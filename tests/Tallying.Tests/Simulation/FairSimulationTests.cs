@@ -141,6 +141,22 @@ public sealed class FairSimulationTests : SimulationTests
         );
 
     [Fact]
+    public Task Upload_AfterTheLinkWasOpenedElsewhere_KeepsTheScansTimeAndItsPlaceInTheHistory() =>
+        ReplayAsync(
+            """
+            Fair(Overnight, DoorsOpen, Empty, NightlyCheckOut)
+            AddRegular(Ada)
+            CheckInOffline(Ada)
+            Wait(AnHour)
+            CheckIn(Ada, Scanner)
+            OpenLinkElsewhere()
+            Wait(AnHour)
+            Upload()
+            UndoScan(Ada)
+            """
+        );
+
+    [Fact]
     public Task CheckIn_AfterTheNightlyCheckOut_EndsWithThatNight() =>
         ReplayAsync(
             """

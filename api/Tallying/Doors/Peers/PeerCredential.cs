@@ -50,10 +50,10 @@ internal sealed record PeerCredential(
     }
 
     /// <summary>
-    /// Verifies relayed scans and returns the valid ones, each with its reader's public ID. A scan is valid if its
+    /// Verifies relayed scans and returns the valid ones, each with its phone's pass. A scan is valid if its
     /// signature matches the public key in its phone's pass, and it was made before that pass expired.
     /// </summary>
-    public static List<(Guid Reader, ScanReport Scan)> VerifyScans(
+    public static List<(PeerCredential Pass, ScanReport Scan)> VerifyScans(
         IEnumerable<PeerCredential> passes,
         IEnumerable<SignedPayload?> scans
     )
@@ -62,7 +62,7 @@ internal sealed record PeerCredential(
             .OfType<SignedPayload>()
             .Select(static signed => (Signed: signed, Parsed: ReadScan(signed.Text)))
             .ToLookup(static scan => scan.Parsed?.Phone);
-        var verified = new List<(Guid, ScanReport)>();
+        var verified = new List<(PeerCredential, ScanReport)>();
         foreach (var pass in passes)
         {
             using var key = SignedPayload.ImportKey(pass.Key)!;
@@ -71,7 +71,7 @@ internal sealed record PeerCredential(
                 var report = candidate.Parsed!.Value.Scan;
                 if (Times.ToUnixSeconds(report.ReaderTime) < pass.Expires && candidate.Signed.IsSignedBy(key))
                 {
-                    verified.Add((pass.Reader, report));
+                    verified.Add((pass, report));
                 }
             }
         }

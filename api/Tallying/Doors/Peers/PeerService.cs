@@ -117,9 +117,11 @@ internal sealed class PeerService(
                 ReaderNow: null,
                 PageSize: 0,
                 HasMoreScans: true,
-                IsRelayed: true
+                IsRelayed: true,
+                // A phone renews its pass while it is online, so the pass stands in for its receipt.
+                DeviceSyncedAt: Times.FromUnixSeconds((double)batch.Key.Pass.Issued)
             );
-            var outcome = readers.TryGetValue(batch.Key.Reader, out var reader)
+            var outcome = readers.TryGetValue(batch.Key.Pass.Reader, out var reader)
                 ? await sync.RelayAsync(reader, request, cancellationToken)
                 : new SyncOutcome(ReaderStatus.Unknown, []);
             var confirmed = outcome
@@ -161,29 +163,29 @@ internal sealed class PeerService(
     }
 
     /// <summary>
-    /// Splits scans into batches of one reader each, ordered so that each certificate's scans are processed in time
-    /// order. For example, if readers A, B and A scanned a certificate in turn, there are three batches.
+    /// Splits scans into batches of one phone each, ordered so that each certificate's scans are processed in time
+    /// order. For example, if phones A, B and A scanned a certificate in turn, there are three batches.
     /// </summary>
     /// <remarks>
     /// Any order gives the same check-in state. However, a scan that arrives in order needs no read, and does not open
     /// a conflict that the next batch closes again.
     /// </remarks>
-    private static IEnumerable<IGrouping<(int Round, Guid Reader), ScanReport>> CreateBatches(
-        IEnumerable<(Guid Reader, ScanReport Scan)> scans
+    private static IEnumerable<IGrouping<(int Round, PeerCredential Pass), ScanReport>> CreateBatches(
+        IEnumerable<(PeerCredential Pass, ScanReport Scan)> scans
     )
     {
-        var lastBatches = new Dictionary<Guid, (int Round, Guid Reader)>();
-        var assigned = new List<((int Round, Guid Reader) Batch, ScanReport Scan)>();
-        foreach (var (reader, scan) in scans.OrderBy(item => item.Scan.ReaderTime))
+        var lastBatches = new Dictionary<Guid, (int Round, PeerCredential Pass)>();
+        var assigned = new List<((int Round, PeerCredential Pass) Batch, ScanReport Scan)>();
+        foreach (var (pass, scan) in scans.OrderBy(item => item.Scan.ReaderTime))
         {
             var round = 0;
             if (lastBatches.TryGetValue(scan.CertificateId, out var previous))
             {
-                round = previous.Reader == reader ? previous.Round : previous.Round + 1;
+                round = previous.Pass == pass ? previous.Round : previous.Round + 1;
             }
 
-            lastBatches[scan.CertificateId] = (round, reader);
-            assigned.Add(((round, reader), scan));
+            lastBatches[scan.CertificateId] = (round, pass);
+            assigned.Add(((round, pass), scan));
         }
 
         return assigned.GroupBy(item => item.Batch, item => item.Scan).OrderBy(batch => batch.Key.Round);

@@ -1,8 +1,8 @@
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>
-/// Recovers lost scans (ADR 67). It names the database's epoch, checks and issues receipts, and selects the resent
-/// scans that the log lacks.
+/// Recovers lost scans (ADR 67). It names the database's epoch, checks receipts, and selects the resent scans that
+/// the log lacks.
 /// </summary>
 internal sealed partial class ScanRecovery(
     EpochStore epochs,
@@ -20,23 +20,12 @@ internal sealed partial class ScanRecovery(
     /// <summary>The ID of the database's epoch, or null if this process has not read it yet.</summary>
     public Guid? CurrentEpoch => epochs.Current?.Id;
 
-    /// <remarks>A reorder event has no row of its own.</remarks>
-    public static LogReceipt? CreateReceipt(SyncOutcome outcome) =>
-        outcome.Events?.Events.LastOrDefault(logged => logged.Type != TallyEventType.Reorder) is { } newest
-            ? new LogReceipt(newest.EventId, newest.ReceivedAt)
-            : null;
-
-    /// <returns>The secret that signs the reader's receipts, or null if the check was not possible.</returns>
-    public async Task<CertificateSecret?> TryCheckReceiptAsync(
-        string campaign,
-        string text,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Returns the secret that signs a campaign's receipts, or null if it is unavailable.</summary>
+    public async ValueTask<CertificateSecret?> TryGetSecretAsync(string campaign, CancellationToken cancellationToken)
     {
         try
         {
-            return await CheckReceiptAsync(campaign, text, cancellationToken)
-                .WaitAsync(s_receiptTimeout, time, cancellationToken);
+            return await secrets.FindAsync(campaign).AsTask().WaitAsync(s_receiptTimeout, time, cancellationToken);
         }
         catch (Exception exception) when (Outages.IsOutage(exception))
         {
@@ -44,27 +33,34 @@ internal sealed partial class ScanRecovery(
         }
     }
 
-    private async Task<CertificateSecret?> CheckReceiptAsync(
+    /// <summary>Starts an epoch if the log lacks the receipt's event. Returns whether the check was possible.</summary>
+    public async Task<bool> TryCheckReceiptAsync(
         string campaign,
-        string text,
+        LogReceipt receipt,
         CancellationToken cancellationToken
     )
     {
-        if (await secrets.FindAsync(campaign) is not { } secret)
+        try
         {
-            return null;
+            await CheckReceiptAsync(campaign, receipt, cancellationToken)
+                .WaitAsync(s_receiptTimeout, time, cancellationToken);
+            return true;
         }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            return false;
+        }
+    }
 
+    private async Task CheckReceiptAsync(string campaign, LogReceipt receipt, CancellationToken cancellationToken)
+    {
         if (
-            LogReceipt.Parse(text, secret) is { } receipt
-            && await IsLostAsync(receipt, cancellationToken)
+            await IsLostAsync(receipt, cancellationToken)
             && await epochs.ReportMissingWriteAsync(receipt.ReceivedAt, cancellationToken)
         )
         {
             LogScanMissing(campaign, receipt.ReceivedAt);
         }
-
-        return secret;
     }
 
     /// <remarks>

@@ -18,6 +18,8 @@ namespace Actors.Api.Tallying.Doors;
 /// <param name="Receipt">
 /// The client's last <see cref="LogReceipt"/>. It is empty if the client has none yet, and null if it wants none.
 /// </param>
+/// <param name="Device">See <see cref="SyncScans.Device"/>.</param>
+/// <param name="DeviceSyncedAt">See <see cref="SyncScans.DeviceSyncedAt"/>.</param>
 internal sealed record SyncRequest(
     ImmutableArray<ScanReport> Scans,
     long AfterPosition,
@@ -30,7 +32,9 @@ internal sealed record SyncRequest(
     bool SupportsZones = false,
     IReadOnlyDictionary<int, string>? Barcodes = null,
     bool IsResent = false,
-    string? Receipt = null
+    string? Receipt = null,
+    Guid? Device = null,
+    DateTimeOffset? DeviceSyncedAt = null
 )
 {
     /// <summary>The maximum number of scans in one request.</summary>

@@ -77,12 +77,11 @@ internal sealed class TallySync(
     )
     {
         var startedAt = time.GetTimestamp() - (long)(alreadyWaited.TotalSeconds * time.TimestampFrequency);
-
-        // A receipt that could not be checked must not be replaced, because it may be the only evidence of a loss.
-        CertificateSecret? secret = null;
-        if (request.Receipt is { } receipt && await FindCampaignAsync(readerId, cancellationToken) is { } campaign)
+        var arrivedAt = time.GetUtcNow();
+        var (receipt, secret) = await ReadReceiptAsync(readerId, request, cancellationToken);
+        if (receipt is not null)
         {
-            secret = await recovery.TryCheckReceiptAsync(campaign, receipt, cancellationToken);
+            request = request with { Device = receipt.Device, DeviceSyncedAt = receipt.SyncedAt };
         }
 
         // Read the epoch before the scans are stored. The client must not take them for safe in a later epoch.
@@ -102,7 +101,7 @@ internal sealed class TallySync(
         return new SyncReply(
             outcome,
             epoch,
-            secret is null ? null : ScanRecovery.CreateReceipt(outcome)?.Format(secret)
+            secret is null ? null : LogReceipt.Renew(receipt, request, outcome, arrivedAt).Format(secret, readerId)
         );
     }
 
@@ -135,6 +134,31 @@ internal sealed class TallySync(
         }
 
         return scans[..length];
+    }
+
+    /// <summary>Returns the request's valid receipt, and the secret for the next one if one is to be issued.</summary>
+    private async ValueTask<(LogReceipt? Receipt, CertificateSecret? Secret)> ReadReceiptAsync(
+        Guid readerId,
+        SyncRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        if (request.Receipt is not { } text || await FindCampaignAsync(readerId, cancellationToken) is not { } campaign)
+        {
+            return default;
+        }
+
+        if (await recovery.TryGetSecretAsync(campaign, cancellationToken) is not { } secret)
+        {
+            // Without its receipt, a backlog could be stored with wrong times. Unlike a door, it can wait.
+            var isBacklog = text.Length > 0 && !request.Scans.IsEmpty && !IsDoorWaiting(request);
+            return isBacklog ? throw new DependencyUnavailableException("The receipt could not be read.") : default;
+        }
+
+        // A receipt that could not be checked must not be replaced, because it may be the only evidence of a loss.
+        var receipt = LogReceipt.Parse(text, secret, readerId);
+        var mayReplace = receipt is null || await recovery.TryCheckReceiptAsync(campaign, receipt, cancellationToken);
+        return (receipt, mayReplace ? secret : null);
     }
 
     private void ReportHealth(Guid readerId, SyncRequest request, SyncOutcome outcome)
@@ -178,7 +202,9 @@ internal sealed class TallySync(
                 request.HasMoreScans || !remaining.IsEmpty,
                 remaining.IsEmpty ? request.ToEventQuery() : null,
                 request.UnsentScanCount + remaining.Length,
-                request.IsRelayed
+                request.IsRelayed,
+                request.Device,
+                request.DeviceSyncedAt
             );
             var batch = new ScanBatch((part, deadline) => router.SyncAsync(readerId, part, deadline), command, time);
             var outcome =

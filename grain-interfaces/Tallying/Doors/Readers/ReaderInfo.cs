@@ -35,6 +35,7 @@ namespace Actors.Tallying;
 /// The zones of a reader that serves several. Saving null keeps the stored zones, provided that they include the
 /// default zone.
 /// </param>
+/// <param name="AwaitedDevices">The devices that may still hold scans, oldest first, or null. Set by the grain.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
 public sealed record ReaderInfo(
     string Campaign,
@@ -56,7 +57,8 @@ public sealed record ReaderInfo(
     bool? WalkIns = null,
     NameSearch NameSearch = NameSearch.OnlyWithRoster,
     DateTimeOffset? ValidityChangedAt = null,
-    string[]? Zones = null
+    string[]? Zones = null,
+    AwaitedDevice[]? AwaitedDevices = null
 )
 {
     [JsonIgnore]

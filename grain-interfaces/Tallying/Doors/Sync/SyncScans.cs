@@ -12,6 +12,11 @@ namespace Actors.Tallying;
 /// Whether another reader's phone uploaded the scans on this reader's behalf, or they are being sent again. Such a batch
 /// does not update this reader's last sync time.
 /// </param>
+/// <param name="Device">The ID in the sending device's receipt, or null if it has none.</param>
+/// <param name="DeviceSyncedAt">
+/// When the device that made the scans last had nothing to upload, according to a statement that the API signed. Null
+/// if it has none.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.sync-scans")]
 public sealed record SyncScans(
     ImmutableArray<ScanReport> Events,
@@ -19,5 +24,7 @@ public sealed record SyncScans(
     bool More = false,
     ListEvents? List = null,
     int? Unsent = null,
-    bool Relayed = false
+    bool Relayed = false,
+    Guid? Device = null,
+    DateTimeOffset? DeviceSyncedAt = null
 );

@@ -73,6 +73,7 @@ public static class ReaderRules
         {
             PastDirections = DirectionRules.GetPastDirectionsAfterSave(stored?.AsOf(now), reader.Direction, now),
             CreatedAt = stored is null ? GetCreationTime(reader, now) : stored.CreatedAt,
+            AwaitedDevices = stored?.AwaitedDevices,
             Supervisor = reader.Supervisor ?? stored?.Supervisor,
             WalkIns = reader.Tally ? walkIns : null,
             ValidityChangedAt = GetValidityChangedAt(stored, reader, now),

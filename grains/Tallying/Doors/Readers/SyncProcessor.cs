@@ -81,7 +81,7 @@ internal sealed class SyncProcessor(
                 return ReceivedScan.Create(reader, report, now, offset, notBefore) with { Loss = loss };
             }
 
-            var earliest = GetEarliestTime(reader, tracker, report, lastSync, now);
+            var earliest = GetEarliestTime(reader, tracker, report, lastSync, command.DeviceSyncedAt, now);
             return ReceivedScan.Create(reader, report, now, offset, earliest);
         }
     }
@@ -149,10 +149,17 @@ internal sealed class SyncProcessor(
         LastSyncTracker tracker,
         ScanReport report,
         DateTimeOffset? lastSync,
+        DateTimeOffset? deviceSyncedAt,
         DateTimeOffset now
     )
     {
         var synced = report is { Offline: true, Answer: not null } ? tracker.LastFinishedSyncAt : lastSync;
+        if (deviceSyncedAt < synced)
+        {
+            // The later sync was another device's, and says nothing about the scans that this one still held.
+            synced = deviceSyncedAt;
+        }
+
         var createdAt = reader.CreatedAt?.IsMisdated(now) is true ? null : reader.CreatedAt;
         return synced is null || synced.Value.IsMisdated(now) || synced < createdAt ? createdAt : synced;
     }

@@ -2,7 +2,7 @@ namespace Actors.Tallying.Doors;
 
 /// <summary>
 /// Corrects scan times for the error of the reader's clock, which is measured when the scans are uploaded. A corrected
-/// time is never before the reader's last sync or after the upload. A wrong clock therefore cannot backdate a scan.
+/// time is never before the device's last sync or after the upload. A wrong clock therefore cannot backdate a scan.
 /// </summary>
 internal static class TimeCorrection
 {

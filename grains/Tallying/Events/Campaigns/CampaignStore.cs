@@ -6,7 +6,7 @@ namespace Actors.Tallying.Events;
 /// </summary>
 public sealed class CampaignStore(Tables tables)
 {
-    private const string ContactColumns = "reader uuid, seen_at bigint, unsent int";
+    private const string ContactColumns = "reader uuid, seen_at bigint, unsent int, device uuid";
 
     private static readonly JsonStateSerializer s_serializer = new();
 
@@ -153,9 +153,10 @@ public sealed class CampaignStore(Tables tables)
     internal async Task SaveContactsAsync(string campaign, IEnumerable<ReaderContact> contacts) =>
         await tables.WriteAsync(
             $"""
-            INSERT INTO tally_contact (campaign, reader, seen_at, unsent)
+            INSERT INTO tally_contact (campaign, reader, seen_at, unsent, device)
             SELECT @campaign, item.* FROM {tables.JsonRowsSql("@contacts", ContactColumns)} WHERE true
-            ON CONFLICT (campaign, reader) DO UPDATE SET seen_at = excluded.seen_at, unsent = excluded.unsent
+            ON CONFLICT (campaign, reader) DO UPDATE SET seen_at = excluded.seen_at, unsent = excluded.unsent,
+              device = coalesce(excluded.device, tally_contact.device)
             WHERE tally_contact.seen_at <= excluded.seen_at
             """,
             new
@@ -167,6 +168,7 @@ public sealed class CampaignStore(Tables tables)
                         contact.Reader,
                         SeenAt = ColumnTypes.ToTicks(contact.At),
                         contact.Unsent,
+                        contact.Device,
                     })
                 ),
             },
@@ -179,13 +181,24 @@ public sealed class CampaignStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            "SELECT reader, seen_at, unsent FROM tally_contact WHERE campaign = @campaign",
+            "SELECT reader, seen_at, unsent, device FROM tally_contact WHERE campaign = @campaign",
             new { campaign },
-            (ContactRow row) => new ReaderContact(row.Reader, "", row.SeenAt, row.Unsent),
+            (ContactRow row) => row.ToContact(),
             cancellationToken
         );
 
-    private sealed record ContactRow(Guid Reader, DateTimeOffset SeenAt, int? Unsent);
+    internal ValueTask<ReaderContact?> FindContactAsync(string campaign, Guid reader) =>
+        tables.FindAsync(
+            "SELECT reader, seen_at, unsent, device FROM tally_contact WHERE campaign = @campaign AND reader = @reader",
+            new { campaign, reader },
+            (ContactRow row) => row.ToContact(),
+            CancellationToken.None
+        );
+
+    private sealed record ContactRow(Guid Reader, DateTimeOffset SeenAt, int? Unsent, Guid? Device)
+    {
+        public ReaderContact ToContact() => new(Reader, "", SeenAt, Unsent, Device);
+    }
 
     private sealed record ReaderRow(Guid Reader, string Settings)
     {

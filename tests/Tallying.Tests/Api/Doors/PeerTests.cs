@@ -270,6 +270,24 @@ public sealed class PeerTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task Relay_AfterAnotherDeviceSyncedWithTheLink_KeepsTheTimesSinceThePass()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var north = await SimulatedPhone.CreateWithOldReaderAsync(campaign, "Nord", ReaderDirection.Entry);
+        var issued = (double)ParsePayload(north.PeerCredential)["issued"]!;
+        var honest = north.Sign(await campaign.NewCertificateAsync(), issued + 0.0001);
+        var backdated = north.Sign(await campaign.NewCertificateAsync(), issued - 3600);
+        await campaign.SyncAsync(north.Reader, new { });
+
+        await north.RelayAsync([north.PeerCredential], [honest, backdated]);
+
+        var logged = (await campaign.SyncAsync(north.Reader, new { }))["events"]!.AsArray();
+        var times = logged.Select(row => (double)row!["timestamp"]!).Order().ToList();
+        Assert.Equal(issued, times[0], tolerance: 0.00002);
+        Assert.Equal(issued + 0.0001, times[1], tolerance: 0.00002);
+    }
+
+    [Fact]
     public async Task Relay_ScanOlderThanItsReader_IsClampedToTheReadersCreationTime()
     {
         using var campaign = await api.NewCampaignAsync();

@@ -278,7 +278,7 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
     {
         var (campaigns, contact) = (
             Storage.GetService<CampaignStore>(),
-            new ReaderContact(Guid.NewGuid(), "", Storage.Clock.GetUtcNow(), Unsent: 3)
+            new ReaderContact(Guid.NewGuid(), "", Storage.Clock.GetUtcNow(), Unsent: 3, Guid.NewGuid())
         );
         var reader = new ReaderInfo(
             "expo",
@@ -293,7 +293,9 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
         await campaigns.PutReaderAsync(reader, version: 1, Cancellation);
         await campaigns.SaveContactsAsync("expo", [contact]);
         await campaigns.SaveContactsAsync("expo", [contact with { At = contact.At.AddSeconds(-1), Unsent = null }]);
+        await campaigns.SaveContactsAsync("expo", [contact with { Device = null }]);
 
+        Assert.Equal(contact, await campaigns.FindContactAsync("expo", contact.Reader));
         Assert.Equal(contact.Reader, Assert.Single(await campaigns.ListReadersAsync("expo", Cancellation)).Id);
         Assert.Empty(await campaigns.ListReadersAsync("gala", Cancellation));
         Assert.Equal(contact, Assert.Single(await campaigns.ListContactsAsync("expo", Cancellation)));
