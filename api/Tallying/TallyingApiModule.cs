@@ -94,6 +94,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<BulkActionClient>();
         services.AddSingleton<AttendeeBulkService>();
         services.AddSingleton<ReaderService>();
+        services.AddSingleton<AwaitedScannerService>();
         services.TryAddSingleton<IReaderBadgePrinting, NoBadgePrinting>();
         services.AddSingleton(new OfflinePage(Grains.Product, "/reader.html"));
         services.AddSingleton(new OfflinePage(Grains.Product, "/scanner-check.html"));

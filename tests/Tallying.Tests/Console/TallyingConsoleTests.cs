@@ -143,7 +143,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await campaign.ScanAsync();
         await campaign.ScanAsync(offline: true);
         await using var page = await host.OpenPageAsync("/console/campaigns/conflict", "fr");
-        await page.RefreshUntilAsync(() => page.ShowsText("billet utilisé deux fois"));
+        await page.RefreshUntilAsync(() => page.ShowsText("une entrée de trop"));
 
         await page.ClickAsync("Résoudre");
 

@@ -47,11 +47,14 @@ public sealed record ReaderLine(
     string NameSearch = "none"
 )
 {
+    /// <inheritdoc cref="ReaderInfo.AwaitedDevices"/>
+    internal IReadOnlyList<AwaitedDevice> AwaitedDevices { get; init; } = [];
+
     /// <summary>Returns whether the phone may have scans of an event that it has yet to upload.</summary>
     internal bool MayHoldScans(TimeWindow eventSpan, DateTimeOffset now) =>
         Status switch
         {
-            "online" => Unsent > 0,
+            "online" or "ended" => Unsent > 0,
             "offline" => Unsent > 0 || (now >= eventSpan.From && !(LastSeen >= eventSpan.Until)),
             _ => false,
         };

@@ -18,7 +18,7 @@ public sealed class ReaderService(
     /// <summary>
     /// How long a reader is shown as online after its last request. An open page syncs every 30 seconds.
     /// </summary>
-    private static readonly TimeSpan s_onlineThreshold = TimeSpan.FromSeconds(45);
+    internal static TimeSpan OnlineThreshold { get; } = TimeSpan.FromSeconds(45);
 
     /// <summary>Lists the readers by name. Those with a speed warning come first, and expired ones last.</summary>
     public async Task<ListPage<ReaderLine>> ListReadersAsync(
@@ -332,7 +332,7 @@ public sealed class ReaderService(
             ReaderStatus.Early => "early",
             ReaderStatus.NotTallying => "verifying",
             _ when seen is null => "unused",
-            _ when now - seen < s_onlineThreshold => "online",
+            _ when now - seen < OnlineThreshold => "online",
             _ => "offline",
         };
         return new ReaderLine(
@@ -357,6 +357,9 @@ public sealed class ReaderService(
             reader.ReadableMetadata,
             reader.OfflineRoster,
             NameSearch: WireNames.Format(reader.NameSearch)
-        );
+        )
+        {
+            AwaitedDevices = reader.AwaitedDevices ?? [],
+        };
     }
 }

@@ -57,6 +57,7 @@ public sealed class EventOverviewTests
     [InlineData("offline", 0, 3, true)]
     [InlineData("offline", 0, 1, false)]
     [InlineData("online", 5, 0, true)]
+    [InlineData("ended", 5, 3, true)]
     [InlineData("online", 0, 0, false)]
     public void MayHoldScans_TwoHoursAfterTheEvent_FollowsTheLastSync(
         string status,
