@@ -1,5 +1,3 @@
-using Actors.ApiKit.Simulation;
-
 namespace Actors.Permits.Tests.Api;
 
 public sealed class LateSourceCheckTests
