@@ -7,6 +7,8 @@ internal sealed record SessionSelection(IReadOnlyList<EventSession> Sessions, bo
     /// <summary>A longer session belongs to each of its days. A shorter one belongs to the day of its start.</summary>
     private static readonly TimeSpan s_longestNight = TimeSpan.FromDays(1);
 
+    private static readonly TimeSpan s_neighbourReach = 2 * AttendanceRules.MaxEntryDistance;
+
     /// <summary>When a day's entries begin, if a session of the day before makes that differ from the day's start.</summary>
     public DateTimeOffset? DayFrom { get; init; }
 
@@ -24,12 +26,18 @@ internal sealed record SessionSelection(IReadOnlyList<EventSession> Sessions, bo
             ? new(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch)
             : new(sessions.Min(session => session.Start), sessions.Max(session => session.End));
 
+    /// <summary>Returns the time in which sessions can bear on some days.</summary>
+    /// <remarks>A neighbour decides where a session's entries end, and a night reaches into the next day.</remarks>
+    public static TimeWindow GetSurroundings(TimeWindow days) => Widen(days, s_neighbourReach + s_longestNight);
+
     /// <summary>Returns null if the filter has neither a day nor a session, or the event has no sessions.</summary>
+    /// <param name="known">The sessions of the filter's <see cref="GetSurroundings"/> or more, or null to read them.</param>
     public static async Task<SessionSelection?> ReadAsync(
         Tables tables,
         string campaign,
         AttendeeFilter filter,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        IReadOnlyList<EventSession>? known = null
     )
     {
         if (!filter.Rules.Event.HasSessions || filter is { Day: null, SessionId: null })
@@ -52,11 +60,11 @@ internal sealed record SessionSelection(IReadOnlyList<EventSession> Sessions, bo
             return new(only, HasTicketsWithoutSession: false);
         }
 
-        // A neighbour decides where a session's entries end, and a night reaches into the next day.
         var period = filter.Day is null ? GetSpan(only) : filter.GetPeriod(filter.Rules.Zones[0]);
-        var reach = (2 * AttendanceRules.MaxEntryDistance) + (filter.Day is null ? TimeSpan.Zero : s_longestNight);
-        var around = new TimeWindow(period.From - reach, period.Until + reach);
-        var nearby = await store.ListAsync(campaign, around, EventSession.MaxPerCampaign, cancellationToken);
+        var around = filter.Day is null ? Widen(period, s_neighbourReach) : GetSurroundings(period);
+        var nearby = known is null
+            ? await store.ListAsync(campaign, around, EventSession.MaxPerCampaign, cancellationToken)
+            : [.. known.Where(session => session.Start < around.Until && around.From < session.End)];
         var rules = new AttendanceRules(filter.Rules, nearby);
         var selection = filter.Day is null ? new(only, hasOthers) : SelectDay(rules, period, filter);
         return filter.SessionId is null
@@ -89,6 +97,8 @@ internal sealed record SessionSelection(IReadOnlyList<EventSession> Sessions, bo
             DayUntil = nights.Max(session => (DateTimeOffset?)rules.GetEntryWindow(session).Until),
         };
     }
+
+    private static TimeWindow Widen(TimeWindow window, TimeSpan by) => new(window.From - by, window.Until + by);
 
     private static bool IsLong(EventSession session) => session.End - session.Start > s_longestNight;
 }

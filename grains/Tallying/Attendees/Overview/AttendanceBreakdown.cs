@@ -121,6 +121,12 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         CancellationToken cancellationToken
     )
     {
+        if (filter.SessionId is { } sessionId)
+        {
+            days = await KeepDaysOfSessionAsync(days, sessionId, cancellationToken);
+        }
+
+        var sessions = await ListSessionsIfDenseAsync(days, cancellationToken);
         var counts = new List<AttendanceCount>();
         foreach (var zone in filter.Zones)
         {
@@ -136,7 +142,14 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
                 {
                     SessionId = filter.SessionId,
                 };
-                var sql = await AttendeeFilterSql.CreateAsync(tables, campaign, narrowed, cancellationToken);
+                var selection = await SessionSelection.ReadAsync(
+                    tables,
+                    campaign,
+                    narrowed,
+                    cancellationToken,
+                    sessions
+                );
+                var sql = new AttendeeFilterSql(tables, campaign, narrowed, selection);
                 var rows = await tables.ListAsync(
                     $"""
                     SELECT a.ticket_type, count(*) AS expected, count(*) FILTER (WHERE {sql.HasEntered}) AS came,
@@ -153,6 +166,61 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         }
 
         return [.. counts.Take(MaxCounts)];
+    }
+
+    /// <summary>Leaves out the days that are near neither a session nor an entry of one of its tickets.</summary>
+    private async Task<List<DateOnly>> KeepDaysOfSessionAsync(
+        List<DateOnly> days,
+        Guid sessionId,
+        CancellationToken cancellationToken
+    )
+    {
+        var store = new EventSessionStore(tables);
+        if (await store.FindAsync(campaign, sessionId, cancellationToken) is not { } session)
+        {
+            return days;
+        }
+
+        // A ticket can have entered on another day, for example before its session was moved.
+        var entries = await tables.ListAsync<EntrySpan>(
+            """
+            SELECT min(time) AS earliest, max(time) AS latest FROM tally_entry WHERE certificate IN (
+              SELECT certificate FROM tally_attendee WHERE campaign = @campaign AND session_id = @sessionId)
+            """,
+            new { campaign, sessionId },
+            cancellationToken
+        );
+        var from = new[] { session.Start, entries[0].Earliest }.Min();
+        var until = new[] { session.End, entries[0].Latest }.Max();
+        return days.FindAll(day => GetSurroundings(day, day) is var near && near.From <= until && from <= near.Until);
+    }
+
+    /// <summary>Neighbouring days need mostly the same sessions, so those are read once. Returns null for other days.</summary>
+    private async Task<IReadOnlyList<EventSession>?> ListSessionsIfDenseAsync(
+        List<DateOnly> days,
+        CancellationToken cancellationToken
+    )
+    {
+        if (days.Count < 2 || days[^1].DayNumber - days[0].DayNumber > 2 * days.Count)
+        {
+            return null;
+        }
+
+        var around = GetSurroundings(days[0], days[^1]);
+        return await new EventSessionStore(tables).ListAsync(
+            campaign,
+            around,
+            EventSession.MaxPerCampaign,
+            cancellationToken
+        );
+    }
+
+    private TimeWindow GetSurroundings(DateOnly first, DateOnly last)
+    {
+        var zone = filter.Rules.Zones[0];
+        return SessionSelection.GetSurroundings(
+            new(ZoneDays.GetPeriod(filter.Rules, zone, first).From, ZoneDays.GetPeriod(filter.Rules, zone, last).Until)
+        );
     }
 
     /// <summary>Returns the attendees who had a ticket for a period but no entries left, and did not come.</summary>
@@ -251,6 +319,8 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
             },
             cancellationToken
         );
+
+    private sealed record EntrySpan(DateTimeOffset? Earliest, DateTimeOffset? Latest);
 
     private sealed record TypeRow(string? TicketType, long Expected, long Came, long NoShows);
 
