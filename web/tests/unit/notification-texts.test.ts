@@ -26,7 +26,8 @@ describe('describeSubscriptionError', () => {
 
   it.each([
     [400, 'Notification settings could not be changed (No).'],
-    [429, 'Notification settings could not be changed (No). Try again in a moment.'],
+    // The reason for this status already says how long to wait.
+    [429, 'Notification settings could not be changed (No).'],
     [503, 'The service is unavailable. The fault is on our side. Try again in a minute.'],
   ])('suggests another try after the status %i only if it can help', async (status, expected) => {
     vi.stubGlobal('fetch', () => Promise.resolve(new Response('{"detail":"No."}', { status })));
