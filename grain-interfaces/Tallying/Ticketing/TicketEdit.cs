@@ -18,6 +18,7 @@ namespace Actors.Tallying;
 /// <param name="Pass">The exact state of the pass. The end of validity is then saved as stated.</param>
 /// <param name="Origin">Whether the edit is a decision, which the undo of an earlier import keeps.</param>
 /// <param name="Scope">What a ticket without a session is for. A ticket with a session has no scope.</param>
+/// <param name="IssuedAt">When a door handed out a new ticket, if that was earlier. A pass's period starts then.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-edit")]
 public sealed record TicketEdit(
     string? Type = null,
@@ -34,7 +35,8 @@ public sealed record TicketEdit(
     Guid? SessionId = null,
     Pass? Pass = null,
     EditOrigin Origin = EditOrigin.Decision,
-    SessionScope? Scope = null
+    SessionScope? Scope = null,
+    DateTimeOffset? IssuedAt = null
 )
 {
     public const int MaxNoteLength = 200;

@@ -32,6 +32,21 @@ public sealed class PassRulesTests
         Assert.Equal(end, End);
     }
 
+    [Fact]
+    public void Save_WalkInThatAPhoneUploadsDaysLater_CountsItsPeriodFromTheVisit()
+    {
+        var walkIn = new IssueWalkIn("pool", Guid.NewGuid(), "Ada", Email: null, "week", false, false)
+        {
+            VisitedAt = _now,
+        };
+        _now = _now.AddDays(4);
+
+        var edit = WalkInIssuer.Describe(walkIn, sessionId: null, needsSession: false, _now);
+        _card = Save(CertificateEdits.CreateBlank(Guid.NewGuid(), "pool"), edit);
+
+        Assert.Equal("2027-03-21T23:00:00Z", End);
+    }
+
     [Theory]
     [InlineData(5, "2027-05-14T22:00:00Z")]
     [InlineData(77, "2027-06-30T22:00:00Z")]

@@ -18,7 +18,13 @@ internal sealed class WalkInIssuer(
     /// <summary>Returns the walk-in's ticket. If it lacks a needed session, it is valid only for the visit.</summary>
     public static TicketEdit Describe(IssueWalkIn command, Guid? sessionId, bool needsSession, DateTimeOffset now)
     {
-        var edit = new TicketEdit(command.Type, Name: command.Name, Email: command.Email, SessionId: sessionId);
+        var edit = new TicketEdit(
+            command.Type,
+            Name: command.Name,
+            Email: command.Email,
+            SessionId: sessionId,
+            IssuedAt: command.VisitedAt
+        );
         var end = (command.VisitedAt ?? now).AddHours(IssueWalkIn.HoursWithoutSession);
         return needsSession && sessionId is null ? edit with { Validity = new(Start: null, end) } : edit;
     }

@@ -43,7 +43,7 @@ public static class PassPeriods
 
         if (restarts && end is null && period is not null)
         {
-            pass = Start(pass, period, next.ValidityStart, rules, now);
+            pass = Start(pass, period, next.ValidityStart, rules, edit.IssuedAt ?? now);
             end = pass.End;
         }
 
