@@ -28,6 +28,8 @@ public sealed class UnsentScansConsoleTests(ConsoleHost host)
         await AddClosedAsync("Synced afterwards", seenHoursAgo: 40, closedHoursAgo: 1);
         await AddClosedAsync("Closed beforehand", seenHoursAgo: 60, closedHoursAgo: 50);
         await AddClosedAsync("Closed while online", seenHoursAgo: 47, closedHoursAgo: 47);
+        await AddClosedAsync("Put away and closed", seenHoursAgo: 47, closedHoursAgo: 46.9);
+        await AddClosedAsync("Lost long ago", seenHoursAgo: 1_010, closedHoursAgo: 990, unsent: 2);
         await AddClosedAsync("Closed long ago", seenHoursAgo: 1_010, closedHoursAgo: 990);
 
         await ExpectWarningAsync(
@@ -79,7 +81,7 @@ public sealed class UnsentScansConsoleTests(ConsoleHost host)
     private ReaderInfo CreateScanner(string name) =>
         new(_slug, name, [], Tally: true, OfflineRoster: false, null, null, Id: Guid.NewGuid());
 
-    private Task<Guid> AddClosedAsync(string name, int seenHoursAgo, int closedHoursAgo, int unsent = 0) =>
+    private Task<Guid> AddClosedAsync(string name, int seenHoursAgo, double closedHoursAgo, int unsent = 0) =>
         AddScannerAsync(
             CreateScanner(name) with
             {

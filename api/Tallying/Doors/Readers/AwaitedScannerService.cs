@@ -17,6 +17,9 @@ internal sealed class AwaitedScannerService(
     /// </summary>
     private static readonly TimeSpan s_maxSuspicion = TimeSpan.FromDays(30);
 
+    /// <summary>A phone that had sent everything is usually just put away before its scanner is closed.</summary>
+    private static readonly TimeSpan s_timeToPackUp = TimeSpan.FromMinutes(15);
+
     public async Task<IReadOnlyList<AwaitedScanner>> ListAsync(
         Caller caller,
         string slug,
@@ -31,6 +34,11 @@ internal sealed class AwaitedScannerService(
         foreach (var scanner in scanners)
         {
             var isClosed = scanner.Status is "ended";
+            if (isClosed && now - scanner.ValidityEnd > s_maxSuspicion)
+            {
+                continue;
+            }
+
             if (scanner.MayHoldScans(span, now) || await MayHaveScannedAsync(GetSilenceBeforeClosing(scanner)))
             {
                 awaited.Add(new(scanner.Name, isClosed, IsOtherDevice: false));
@@ -71,7 +79,7 @@ internal sealed class AwaitedScannerService(
     /// <summary>Returns from when until when a closed scanner was offline, or null if it was not.</summary>
     private static TimeWindow? GetSilenceBeforeClosing(ReaderLine scanner) =>
         scanner is { Status: "ended", Tally: true, LastSeen: { } seenAt, ValidityEnd: { } closedAt }
-        && closedAt - seenAt >= ReaderService.OnlineThreshold
+        && closedAt - seenAt >= (scanner.Unsent == 0 ? s_timeToPackUp : ReaderService.OnlineThreshold)
             ? new TimeWindow(seenAt, closedAt)
             : null;
 
