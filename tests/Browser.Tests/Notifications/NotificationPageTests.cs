@@ -55,7 +55,7 @@ public sealed class NotificationPageTests
         await Expect(page.Locator("#list-title")).ToHaveTextAsync("1 nouvelle notification");
         await Expect(page.Locator("#items h3")).ToHaveTextAsync(["Votre permis est prêt"]);
         Assert.Equal("(1) Notifications · Actors", await page.TitleAsync());
-        await Expect(details).ToContainTextAsync("dernière réception");
+        await Expect(details).ToContainTextAsync("dernier envoi");
         await Expect(rename).ToBeFocusedAsync();
         await page.Locator("#device-items").GetByRole(AriaRole.Button, new() { Name = "Envoyer un test" }).ClickAsync();
         await DeliverAsync(phone, push, await portal.PushService.WaitForNextMessageAsync(Cancellation), shown =>

@@ -90,7 +90,7 @@ public sealed class OfflineTests
 
         await api.StopAsync();
         await page.TypeShortCodeAsync(code);
-        await page.ExpectTextAsync("#code-error", "nécessite une connexion");
+        await page.ExpectTextAsync("#code-error", "nécessite le serveur");
         await page.SaveScreenshotAsync("typed-code-offline");
     }
 
