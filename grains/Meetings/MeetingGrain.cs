@@ -714,7 +714,7 @@ internal sealed partial class MeetingGrain(
     {
         // Read the meeting before awaiting, because an interleaved call can outlast its erasure.
         var meeting = _saved.Meeting;
-        var isUnreached = _saved.Evidence?.IsUnreached(link) is true;
+        var isUnreached = EmailRules.HasMissedMeeting(_saved, link, Zone);
         return link.ToInfo(await Keys.DeriveLinkKeyAsync(link), meeting, Zone) with { IsUnreached = isUnreached };
     }
 

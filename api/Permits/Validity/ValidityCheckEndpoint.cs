@@ -84,7 +84,7 @@ internal static class ValidityCheckEndpoint
         return Results.Ok(ManualPermits.IsKey(found.Key) ? answer : await WithGapAsync(answer));
 
         async Task<PermitCheckResponse> WithGapAsync(PermitCheckResponse response) =>
-            await gaps.FindAsync(http.RequestAborted) is { } gap
+            await gaps.FindOutageAsync(http.RequestAborted) is { } gap
                 ? response with
                 {
                     MayBeOutdated = true,

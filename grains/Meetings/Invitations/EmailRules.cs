@@ -47,6 +47,12 @@ internal static class EmailRules
             select link.Number,
         ];
 
+    /// <summary>Returns whether a link's latest email did not leave in time. Staff can send another after the end.</summary>
+    public static bool HasMissedMeeting(MeetingState state, StoredLink link, TimeZoneInfo zone) =>
+        state is { Meeting: { } meeting, Evidence: { } evidence }
+        && evidence.IsUnreached(link)
+        && (link.Rescheduled ?? link.Invited) < MeetingHours.Of(meeting, zone).End;
+
     /// <summary>Returns the link of a queued email's recipient, or null if the email is no longer true.</summary>
     public static StoredLink? FindRecipientIfCurrent(
         string mailId,
@@ -60,12 +66,7 @@ internal static class EmailRules
             ?? DeclineRules.FindHostIfCurrent(mailId, meetingId, state, zone, now);
 
         bool IsCurrentInvitation(StoredLink link) =>
-            InvitationSender.IsLatest(mailId, meetingId, link) && !IsTooLate(link);
-
-        // Staff can still send an invitation on purpose after the end.
-        bool IsTooLate(StoredLink link) =>
-            state.Evidence?.IsUnreached(link) is true
-            && (link.Rescheduled ?? link.Invited) < MeetingHours.Of(state.GetMeeting(), zone).End;
+            InvitationSender.IsLatest(mailId, meetingId, link) && !HasMissedMeeting(state, link, zone);
 
         bool IsCurrentReminder(StoredLink link) =>
             mailId == InvitationSender.GetReminderId(meetingId, link.Number, link.Created, link.Sequence)

@@ -74,7 +74,9 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
         {
             if (invitation.WasMoved)
             {
-                body.AddText(language.L("If you were given another date for this meeting, that is cancelled too."));
+                body.AddText(
+                    language.L("If you were given another date for this meeting, that date is cancelled too.")
+                );
             }
 
             return invitation.CancellationReason is { } reason

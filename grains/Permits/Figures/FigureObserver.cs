@@ -17,9 +17,6 @@ public sealed class FigureObserver(
     /// <summary>Recorded under the empty ID, in place of a number that would mislead.</summary>
     private const long Unknown = -1;
 
-    /// <summary>Over a day, because an office may read its source only with the nightly alert check.</summary>
-    private static readonly TimeSpan s_maxSourceDelay = TimeSpan.FromHours(26);
-
     private DateOnly Today => calendar.GetLocalDate(time.GetUtcNow());
 
     internal async Task RecordAsync(CancellationToken cancellationToken)
@@ -28,7 +25,7 @@ public sealed class FigureObserver(
         if (await register.HasDossiersAsync(cancellationToken) && await HasHadRealDossierAsync(cancellationToken))
         {
             // Without news from the source, dossiers that have been decided there look stalled here.
-            var isStale = await gaps.FindAsync(time.GetUtcNow() - s_maxSourceDelay, cancellationToken) is not null;
+            var isStale = await gaps.FindOutageAsync(cancellationToken) is not null;
             var open = isStale
                 ? new Dictionary<string, long> { [""] = Unknown }
                 : await CountAsync(Measure.OpenAlerts, cancellationToken);

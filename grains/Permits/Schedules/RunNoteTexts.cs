@@ -39,7 +39,7 @@ public static class RunNoteTexts
             ),
             RunNote.RecordsSkipped => Translatable(
                 "Some records of the source could not be read, so a decision may be missing. Your administrator "
-                    + "finds the reason in the log."
+                    + "can find the reason in the log."
             ),
             _ => Verbatim(stored),
         };

@@ -6,6 +6,13 @@ public sealed class SourceGaps(DossierSynchronizer synchronizer, WorkCalendar ca
     /// <summary>The source is read every hour by default, so one or two failed runs are no gap yet.</summary>
     private static readonly TimeSpan s_tolerance = TimeSpan.FromHours(3);
 
+    /// <summary>Over a day, because an office may read its source only with the nightly alert check.</summary>
+    private static readonly TimeSpan s_maxRoutineDelay = TimeSpan.FromHours(26);
+
+    /// <summary>Returns only a gap that no schedule explains, and therefore must be an outage.</summary>
+    public Task<DataGap?> FindOutageAsync(CancellationToken cancellationToken) =>
+        FindAsync(time.GetUtcNow() - s_maxRoutineDelay, cancellationToken);
+
     /// <summary>Returns null if there is no source, or if it has answered recently.</summary>
     public Task<DataGap?> FindAsync(CancellationToken cancellationToken) =>
         FindAsync(time.GetUtcNow() - s_tolerance, cancellationToken);

@@ -22,7 +22,9 @@ public sealed class LateSourceCheckTests
 
         var failedAt = clock.GetUtcNow();
         kinto.InterceptRequest = (_, _) => Task.FromResult(true);
-        await clock.AdvanceAsync(TimeSpan.FromHours(5));
+        await clock.AdvanceAsync(TimeSpan.FromHours(20));
+        Assert.Null((await CheckAsync())["may_be_outdated"]);
+        await clock.AdvanceAsync(TimeSpan.FromHours(7));
 
         var answer = await CheckAsync();
         Assert.Equal(("invalid", true), ((string?)answer["status"], (bool?)answer["may_be_outdated"]));

@@ -32,7 +32,7 @@ export function describeCheckResult(outcome: CheckResult, query: PermitQuery, at
   const texts = describeOutcome(outcome, query, at);
   if (!('outdated' in outcome) || !outcome.outdated || texts.isSample) return texts;
   const warning = L(
-    'The office’s latest decisions have not reached this service yet, so this result may be out of date.',
+    'The office’s latest decisions may not have reached this service yet, so this result may be out of date.',
   );
   return { ...texts, explanation: `${texts.explanation} ${warning}`, asOf: outcome.outdated.since };
 }
