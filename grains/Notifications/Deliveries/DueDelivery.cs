@@ -2,7 +2,7 @@ namespace Actors.Notifications;
 
 /// <summary>A delivery that is ready to send, with its serialized content and its number of attempts so far.</summary>
 /// <param name="SentAt">When the message was due. A long fan-out queues its deliveries later.</param>
-/// <param name="IsStopped">Whether its sender has stopped the message. The delivery has then expired.</param>
+/// <param name="IsStopped">Whether the message was stopped. The delivery then expires without an attempt.</param>
 internal sealed record DueDelivery(
     QueuedDelivery Delivery,
     ReadOnlyMemory<byte> Content,

@@ -37,7 +37,7 @@ internal static class DossierUpdateRules
     public static bool DiffersOnlyInOrigin(Dossier stored, Dossier incoming) =>
         stored.Origin != incoming.Origin && DossierCodec.AreSame(stored with { Origin = incoming.Origin }, incoming);
 
-    /// <summary>Returns whether a version that is no later has lost the dossier's state, or all answers of its form.</summary>
+    /// <summary>Returns whether the incoming dossier is not newer, and lacks its state or all its form's answers.</summary>
     /// <remarks>Any other difference is accepted, because the same version is read again when the mapping changes.</remarks>
     private static bool IsDamagedCopy(Dossier stored, Dossier incoming)
     {

@@ -98,7 +98,7 @@ public abstract class ScannerPageUnderFault : PageUnderFault
                 break;
             case Fault.SignInExpired:
                 await Campaign.RevokeReaderAsync(Link, Cancellation);
-                // A scan before the page knows would stay unsent, and the page would ask to reopen the scanner.
+                // Wait until the page shows that the scanner is closed. An earlier scan would stay unsent.
                 await Expect(Page.Locator("#app")).ToBeHiddenAsync();
                 break;
             default:
