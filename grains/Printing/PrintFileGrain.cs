@@ -116,7 +116,7 @@ internal sealed class PrintFileGrain(
             file.Terminal == terminal
             && now - file.TakenAt < s_deduplicationWindow
             && file.TakenOptions == effective.File.Options
-            && await terminalGrain.MayExpectDownloadAsync(file.StoredName);
+            && await terminalGrain.IsExpectingDownloadAsync(file.StoredName);
         if (!isRetry)
         {
             await CancelReplacedJobsAsync(file.Id);

@@ -29,9 +29,6 @@ internal sealed partial class TerminalGrain(
     private IGrainTimer? _cleanupTimer;
     private IGrainTimer? _deadlineTimer;
 
-    /// <summary>The file that the terminal last fetched by PIN, or null if this activation has seen none.</summary>
-    private (string StoredName, bool IsDownloaded)? _lastPinFetch;
-
     /// <summary>The interval at which jobs and commands are resent until the terminal confirms receipt.</summary>
     private static readonly TimeSpan s_redeliveryInterval = TimeSpan.FromSeconds(30);
 
@@ -223,14 +220,14 @@ internal sealed partial class TerminalGrain(
             CancelReasons.Replaced
         );
 
-    public Task<string> ExpectDownloadAsync(string storedName)
+    public async Task<string> ExpectDownloadAsync(string storedName)
     {
-        _lastPinFetch = (storedName, IsDownloaded: false);
-        return Task.FromResult(_terminal.GetDownloadName(storedName, print: Guid.Empty));
+        await StoreAsync(_terminal with { ExpectedDownload = WithdrawnFile.HashName(storedName) });
+        return _terminal.GetDownloadName(storedName, print: Guid.Empty);
     }
 
-    public Task<bool> MayExpectDownloadAsync(string storedName) =>
-        Task.FromResult(_lastPinFetch is null || _lastPinFetch == (storedName, false));
+    public Task<bool> IsExpectingDownloadAsync(string storedName) =>
+        Task.FromResult(_terminal.ExpectedDownload == WithdrawnFile.HashName(storedName));
 
     public async Task<bool> ForceCancelJobAsync(Guid job)
     {
@@ -285,7 +282,11 @@ internal sealed partial class TerminalGrain(
                 return false;
             }
 
-            _lastPinFetch = (DownloadNames.GetStoredName(storedName), IsDownloaded: true);
+            if (_terminal.ExpectedDownload is not null)
+            {
+                await StoreAsync(_terminal with { ExpectedDownload = null });
+            }
+
             return true;
         }
 

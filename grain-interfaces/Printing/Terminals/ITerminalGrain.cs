@@ -87,9 +87,9 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("expect-download"), Idempotent]
     Task<string> ExpectDownloadAsync(string storedName);
 
-    /// <summary>Returns whether the terminal's last fetch by PIN may be of this file, and not yet downloaded.</summary>
-    [Alias("may-expect-download"), Idempotent, ReadOnly]
-    Task<bool> MayExpectDownloadAsync(string storedName);
+    /// <summary>Returns whether the terminal's last fetch by PIN was of this file, which is not yet downloaded.</summary>
+    [Alias("is-expecting-download"), Idempotent, ReadOnly]
+    Task<bool> IsExpectingDownloadAsync(string storedName);
 
     /// <summary>
     /// Cancels a job, even if the terminal has received it. If the terminal prints it anyway, the owner is not charged.

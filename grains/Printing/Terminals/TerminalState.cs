@@ -94,6 +94,13 @@ internal sealed record TerminalState
     [Id(11)]
     public Guid? UnlockId { get; init; }
 
+    /// <summary>
+    /// The hashed name of the file that the terminal has fetched by PIN and not yet downloaded, or null. It decides
+    /// whether the next fetch is charged, so it must survive a restart.
+    /// </summary>
+    [Id(12)]
+    public Guid? ExpectedDownload { get; init; }
+
     /// <summary>Returns a copy in which arrays left uninitialized by deserialization are empty.</summary>
     public TerminalState WithInitializedArrays() =>
         this with

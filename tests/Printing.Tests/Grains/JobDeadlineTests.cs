@@ -158,20 +158,21 @@ public sealed class JobDeadlineTests(SharedCluster shared)
     }
 
     [Theory]
-    [InlineData(false, 1)]
-    [InlineData(true, 2)]
-    public async Task Pin_TypedAgainWithinAMinute_IsARetryOnlyBeforeTheDownload(bool isDownloaded, int charges)
+    [MemberData(nameof(Variants))]
+    public async Task Pin_TypedAgainWithinAMinute_IsARetryOnlyBeforeTheDownload(bool isDownloaded, bool crashes)
     {
-        await StartAsync(isKiosk: false, crashes: false);
+        await StartAsync(isKiosk: false, crashes);
         var fetched = await _world.File.FetchForPrintingAsync(_world.TerminalId);
+        await CrashIfWantedAsync();
         if (isDownloaded)
         {
             await _world.Terminal.TryMarkFileDownloadedAsync(fetched.File!.StoredName!);
+            await CrashIfWantedAsync();
         }
 
         await _world.File.FetchForPrintingAsync(_world.TerminalId);
 
-        Assert.Equal((charges * Sheets, 0), await ReadAccountAsync());
+        Assert.Equal((isDownloaded ? 2 * Sheets : Sheets, 0), await ReadAccountAsync());
     }
 
     [Fact]

@@ -135,4 +135,16 @@ public sealed class PrintSimulationTests : SimulationTests
             AnswerRefundRequest(BobsForm, Grants: true)
             """
         );
+
+    [Fact]
+    public Task Pin_TypedAgainAfterARestart_CountsAgainstTheLimit() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, SixADay)
+            TypePin(BobsForm, Windows)
+            ScanCode(BobsForm, Windows)
+            Deactivate()
+            TypePin(BobsForm, Windows)
+            """
+        );
 }
