@@ -146,13 +146,19 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     [Fact]
     public async Task Converter_AsASystemdService_ConvertsAndIsIsolatedFromTheHost()
     {
-        await using var guide = machine.OpenGuide("deploy/README.md");
+        const string GuidePath = "deploy/README.md";
+        const string Section = "Photos and office files";
+        const string InstallCommand = "apt-get install ";
+        await using var guide = machine.OpenGuide(GuidePath);
+
         // The container has no network, so download the guide's packages beforehand.
-        await machine.InstallPackagesAsync(
-            "--download-only fonts-liberation2 fonts-crosextra-carlito fonts-crosextra-caladea "
-                + "fonts-noto-core fonts-noto-cjk fonts-symbola libheif-examples"
-        );
-        await guide.RunSectionAsync("Photos and office files", Cancellation);
+        var install = new MarkdownFile(GuidePath)
+            .CommandBlocks.Single(block => block.Sections.Contains(Section))
+            .Commands.Replace("\\\n", "", StringComparison.Ordinal)
+            .Split('\n')
+            .Single(command => command.StartsWith(InstallCommand, StringComparison.Ordinal));
+        await machine.InstallPackagesAsync($"--download-only {install[InstallCommand.Length..]}");
+        await guide.RunSectionAsync(Section, Cancellation);
 
         await guide.RunCommandsAsync(
             $$"""
