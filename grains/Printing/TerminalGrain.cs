@@ -332,6 +332,9 @@ internal sealed partial class TerminalGrain(
         else if (progress.State != found.Progress.State || job.HasBegun() != found.HasBegun() || hasPrinterChanged)
         {
             await StoreAndPropagateAsync(reported.ReplaceItem(job));
+
+            // A job that stops before its first sheet is waiting again, and its visitor may have left already.
+            await CancelOverdueJobsAsync();
         }
         else
         {

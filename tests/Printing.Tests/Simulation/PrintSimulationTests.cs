@@ -147,4 +147,17 @@ public sealed class PrintSimulationTests : SimulationTests
             TypePin(BobsForm, Windows)
             """
         );
+
+    [Fact]
+    public Task NoPaper_ReportedAfterTheVisitorHasLeft_CancelsTheJobAtOnce() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, TwelveAMonth)
+            ScanCode(AdasThesis, Kiosk)
+            WorkOnJob(Taken)
+            Wait(AnHour)
+            TypePin(AdasThesis, Kiosk)
+            WorkOnJob(NoPaper)
+            """
+        );
 }
