@@ -5,6 +5,9 @@ internal static class PrintingRestoreKinds
 {
     private const string IsRemovedMemberSql = "id NOT IN (SELECT id FROM replaced.print_member)";
 
+    /// <summary>Marks a printer link that a restore has revoked. Any other new surname only follows its member's.</summary>
+    private const string RevokedSurname = "REVOKED LINK";
+
     private static readonly ComparedTable s_members = new("print_member", "id");
     private static readonly ComparedTable s_printers = new("print_printer", "id", "surname, mail");
     private static readonly ComparedTable s_terminals = ComparedTable.ForState(TerminalState.Name);
@@ -59,9 +62,10 @@ internal static class PrintingRestoreKinds
             "revoked-printers",
             Translatable("revoked printer links"),
             s_printers,
-            """
-            UPDATE print_printer SET surname = 'REVOKED LINK', used_at = 0
-            WHERE (id, surname) NOT IN (SELECT id, surname FROM replaced.print_printer)
+            $"""
+            UPDATE print_printer SET surname = '{RevokedSurname}', used_at = 0
+            WHERE surname <> '{RevokedSurname}'
+              AND id NOT IN (SELECT id FROM replaced.print_printer WHERE surname <> '{RevokedSurname}')
             """
         ) with
         {

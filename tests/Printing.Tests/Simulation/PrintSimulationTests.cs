@@ -160,4 +160,29 @@ public sealed class PrintSimulationTests : SimulationTests
             WorkOnJob(NoPaper)
             """
         );
+
+    [Fact]
+    public Task Restore_AfterAMemberIsRenamed_KeepsTheirPrinter() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, TwelveAMonth)
+            CreatePrinter(Bob)
+            BackUp()
+            ImportMembers(Everyone, ChangeNothing, Bob, OtherSurname)
+            Restore()
+            """
+        );
+
+    [Fact]
+    public Task Restore_Twice_KeepsAPrinterRevoked() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, TwelveAMonth)
+            CreatePrinter(Bob)
+            BackUp()
+            RevokePrinter(Bob)
+            Restore()
+            Restore()
+            """
+        );
 }
