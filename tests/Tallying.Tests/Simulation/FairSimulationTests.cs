@@ -340,4 +340,16 @@ public sealed class FairSimulationTests : SimulationTests
             ChangeSession(Cleo, Third)
             """
         );
+
+    [Fact]
+    public Task UndoImport_AfterATickInTheRegister_KeepsTheAttendee() =>
+        ReplayAsync(
+            """
+            Fair(NoSessions, DoorsOpen, Empty, DefaultRules)
+            WaitUntil(JustAfter, NextBoundary)
+            Import(Dan, First, Usual)
+            TickDate(Dan, Third)
+            UndoImport()
+            """
+        );
 }

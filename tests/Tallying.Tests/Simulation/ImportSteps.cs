@@ -114,13 +114,14 @@ internal sealed record UndoImport : Step<FairWorld>
         return Outcome.Done;
     }
 
-    /// <summary>Scans and emails are obstacles. So is a new code, which changes none of the values.</summary>
+    /// <summary>Scans, ticks and emails are obstacles. So is a new code, which changes none of the values.</summary>
     private static void CheckReason(FairWorld world, string importId, TicketView? ticket, string reason)
     {
         var codes = world.Views.Tickets.FindAll(other => other.Chain == ticket?.Chain);
         var wasScanned = ticket is not null && world.Doors.FindLast(ticket) is not null;
+        var wasTicked = ticket is not null && world.Attendance.FindTick(ticket) is not null;
         var wasMailed = world.Mail.IsDown || codes.Exists(code => world.Inboxes.TicketLinks.ContainsKey(code.Id));
-        if (wasScanned || wasMailed || codes.Count > 1 || reason is "erased" or "unscheduled")
+        if (wasScanned || wasTicked || wasMailed || codes.Count > 1 || reason is "erased" or "unscheduled")
         {
             world.KeptByUndo.UnionWith(codes.Select(code => $"{code.Owner}"));
         }

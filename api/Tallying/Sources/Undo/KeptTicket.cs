@@ -31,7 +31,7 @@ public sealed record KeptTicket(Guid CertificateId, string Name, string Reason, 
     internal static LocalizableText Describe(UndoOutcome reason) =>
         reason switch
         {
-            UndoOutcome.Scanned => Translatable("Scanned since the import"),
+            UndoOutcome.Scanned => Translatable("Scanned or ticked in the register since the import"),
             UndoOutcome.Mailed => Translatable("Emailed since the import"),
             UndoOutcome.Erased => Translatable("Erased since the import"),
             UndoOutcome.Unscheduled => Translatable("Its date was called off or deleted"),

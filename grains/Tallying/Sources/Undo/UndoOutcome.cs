@@ -10,6 +10,8 @@ public enum UndoOutcome
 
     /// <summary>The holder of a ticket that the import revoked or transferred gets a new code.</summary>
     Reissued,
+
+    /// <summary>The ticket was scanned, or its holder was ticked in the register.</summary>
     Scanned,
     Mailed,
     Edited,
