@@ -41,7 +41,8 @@ internal sealed record KeepAppointment(Topic Topic, Story Story) : MeetingStep(T
     {
         var isAhead = world.Now < booking.Start.AddMinutes(-12) && booking.Start < world.Now.AddHours(2);
         var isUntouched = booking.Attendees.IsEmpty && !booking.MayBeHeld && booking.Minutes == Booking.FirstMinutes;
-        var hasPeople = world.GetActiveLinks(Topic, Person.Ada).Any() && world.GetActiveLinks(Topic, Person.Hugo).Any();
+        var isGuestExpected = world.GetActiveLinks(Topic, Person.Ada).Any(link => !link.Answer.IsDeclined);
+        var hasPeople = isGuestExpected && world.GetActiveLinks(Topic, Person.Hugo).Any();
         var staysHost = world.Team.GetValueOrDefault(Person.Hugo)?.RoleEndsAt > booking.End;
         return booking.IsOpen
             && isAhead
