@@ -228,7 +228,8 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         conference.UserIds["Noor"] = "w_1";
         conference.Participants.Enqueue(("Noor", "VIEWER"));
         await using var page = await host.OpenPageAsync("/console/meetings?show=all");
-        await page.ClickAsync("Restarted");
+        await page.RefreshUntilAsync(() => page.ShowsText("A guest is waiting."));
+        await page.ClickAsync("Restarted", within: "Restarted");
         await page.RefreshUntilAsync(() => page.ShowsText("Noor") && page.ShowsText("End conference"));
 
         await page.ClickAsync("End conference");
@@ -236,6 +237,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.SubmitAsync();
 
         await page.RefreshUntilAsync(() => page.GetDefinitionValue("Status") == "Outcome unknown");
+        await page.RefreshUntilAsync(() => page.GetTexts("#alerts section").Length == 0);
         Assert.Null(Assert.Single(await host.ListItemsAsync("/api/meetings?search=restarted"))["closed"]);
     }
 
