@@ -1,4 +1,4 @@
-import { L } from '../i18n';
+// Vite's configuration imports this file for the manifests, so it must not import the pages' translations.
 
 /**
  * The formats that have several file extensions. For any other format, such as `pdf`, the name is the
@@ -11,7 +11,20 @@ const extensionsByFormat: Readonly<Record<string, readonly string[]>> = {
   csv: ['csv', 'tsv'],
 };
 const photoFormats = ['jpeg', 'png', 'heic', 'webp', 'tiff', 'gif'];
-const officeFormats = ['docx', 'doc', 'odt', 'xlsx', 'xls', 'ods', 'pptx', 'ppt', 'odp', 'rtf', 'txt', 'csv'];
+export const officeFormats = [
+  'docx',
+  'doc',
+  'odt',
+  'xlsx',
+  'xls',
+  'ods',
+  'pptx',
+  'ppt',
+  'odp',
+  'rtf',
+  'txt',
+  'csv',
+];
 
 export const allFormats = ['pdf', ...photoFormats, ...officeFormats];
 
@@ -54,16 +67,4 @@ export async function sniffPhotoFormat(file: Blob): Promise<string | null> {
     // The file is unreadable, which its upload will report.
     return null;
   }
-}
-
-export const joinFormatNames = (formats: readonly string[]): string => formats.join(', ').toUpperCase();
-
-/** Names the kinds of files if the usual formats of each are accepted. A refused file gets the whole list. */
-export function summariseFormats(formats: readonly string[]): string {
-  if (!['pdf', 'jpeg', 'png'].every((format) => formats.includes(format))) return joinFormatNames(formats);
-  if (officeFormats.every((format) => formats.includes(format)))
-    return L('PDFs, photos and office documents');
-  return officeFormats.some((format) => formats.includes(format))
-    ? joinFormatNames(formats)
-    : L('PDFs and photos');
 }

@@ -1,7 +1,7 @@
 import { isBlocked, isDailyLimit, parseSheetsLeft } from '../printing/quota-messages';
 import type { ApiResult, ErrorResponse } from '../ui/http';
 import { findOutage, getNetworkOutage } from '../ui/outage';
-import { joinFormatNames } from './formats';
+import { joinFormatNames } from './format-names';
 import type { Problem, ProblemKey, ProblemValues } from './problem-messages';
 
 /**
