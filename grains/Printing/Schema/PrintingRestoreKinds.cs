@@ -5,7 +5,10 @@ internal static class PrintingRestoreKinds
 {
     private const string IsRemovedMemberSql = "id NOT IN (SELECT id FROM replaced.print_member)";
 
-    /// <summary>Marks a printer link that a restore has revoked. Any other new surname only follows its member's.</summary>
+    /// <summary>
+    /// A restore revokes a printer link by giving it this surname. A link whose surname has changed in any other way
+    /// belongs to a renamed member, and stays valid.
+    /// </summary>
     private const string RevokedSurname = "REVOKED LINK";
 
     private static readonly ComparedTable s_members = new("print_member", "id");

@@ -114,7 +114,7 @@ internal sealed record UndoImport : Step<FairWorld>
         return Outcome.Done;
     }
 
-    /// <summary>Scans, ticks and emails are obstacles. So is a new code, which changes none of the values.</summary>
+    /// <summary>An undo may keep a ticket that was scanned, ticked in the register, emailed or given a new code.</summary>
     private static void CheckReason(FairWorld world, string importId, TicketView? ticket, string reason)
     {
         var codes = world.Views.Tickets.FindAll(other => other.Chain == ticket?.Chain);
