@@ -51,6 +51,8 @@ function signWithClientSecret(token) {
 
 const provider = new Provider(issuer, {
   interactions: { policy },
+  // The library's dispatcher refuses loopback addresses, and the site that receives back-channel logouts has one.
+  fetch: (url, options) => fetch(url, new URL(url).origin === site ? { ...options, dispatcher: undefined } : options),
   clients: [
     {
       client_id: 'actors',
