@@ -7,7 +7,9 @@ export default defineConfig(
   { ignores: ['node_modules/', 'dist/'] },
   {
     files: ['build/**/*.mjs', 'tests/**'],
-    languageOptions: { globals: { Buffer: 'readonly', console: 'readonly', process: 'readonly' } },
+    languageOptions: {
+      globals: { Buffer: 'readonly', console: 'readonly', process: 'readonly', URL: 'readonly' },
+    },
   },
   js.configs.recommended,
   ...tseslint.configs.recommendedTypeChecked,

@@ -99,7 +99,7 @@ export class Preview {
       const pageCount = pdf.numPages;
       const pages = Array.from({ length: pageCount }, (_, i) => i + 1);
       this.annotated = { numbers: await findAnnotatedPages(pdf, pages), pageCount };
-      if (pdf !== this.pdf) await pdf.destroy();
+      if (pdf !== this.pdf) await pdf.loadingTask.destroy();
     } catch {
       // pdf.js cannot parse the file, so there is no preview for the paper to differ from.
     }
@@ -131,7 +131,7 @@ export class Preview {
     this.pdf = null;
     this.firstPage = 1;
     this.grid.replaceChildren();
-    await pdf?.destroy();
+    await pdf?.loadingTask.destroy();
   }
 
   private scrollByPages(by: number): void {

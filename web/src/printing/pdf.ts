@@ -21,7 +21,6 @@ export async function openPdf(data: Uint8Array): Promise<PDFDocumentProxy> {
   );
   return getDocument({
     data,
-    isEvalSupported: false,
     enableXfa: false,
     cMapUrl: '/pdfjs/cmaps/',
     cMapPacked: true,

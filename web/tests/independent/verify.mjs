@@ -50,8 +50,8 @@ export async function verify(text, keySet) {
 async function verifyEs256({ toBeVerified, signature, key, algorithm }) {
   if (algorithm !== SignatureAlgorithm.ES256) throw new Error('the algorithm is not ES256');
   const es256 = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
-  const publicKey = await subtle.importKey('raw', key.publicKey, es256, false, ['verify']);
-  return subtle.verify(es256, publicKey, signature, toBeVerified);
+  const publicKey = await subtle.importKey('raw', Uint8Array.from(key.publicKey), es256, false, ['verify']);
+  return subtle.verify(es256, publicKey, Uint8Array.from(signature), Uint8Array.from(toBeVerified));
 }
 
 /** Maps become objects, bytes become hexadecimal. @param {unknown} value @returns {unknown} */

@@ -1,12 +1,11 @@
 // Encodes barcodes for the browser tests: node write-barcodes.mjs <format> <text> [<format> <text> …]
 // Prints one line per barcode: a JSON array with one string per row of modules, in which # is a dark module.
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { prepareZXingModule, writeBarcode } from 'zxing-wasm/writer';
 
 // By default, the library downloads its WebAssembly file.
-const wasmPath = createRequire(import.meta.url).resolve('zxing-wasm/writer/zxing_writer.wasm');
-prepareZXingModule({ overrides: { wasmBinary: readFileSync(wasmPath) } });
+const wasm = readFileSync(new URL(import.meta.resolve('zxing-wasm/writer/zxing_writer.wasm')));
+prepareZXingModule({ overrides: { wasmBinary: Uint8Array.from(wasm).buffer } });
 
 const parameters = process.argv.slice(2);
 while (parameters.length > 0) {

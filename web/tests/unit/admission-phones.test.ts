@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { fold, getVisit, type Visit } from '../../src/shared/admission/fold';
 import { parseRules } from '../../src/shared/admission/parsing';
@@ -91,44 +91,38 @@ describe('Admission on phones', { timeout: 300_000 }, () => {
       wait: fc.constantFrom(0, 1, 3600),
     });
     const steps = fc.array(step, { minLength: 10, maxLength: 25 });
-    const property = fc.asyncProperty(
-      zone,
-      zone,
-      steps,
-      fc.boolean(),
-      async (main, vip, history, endsOffline) => {
-        const rules = parseRules({ timeZone: 'Europe/Paris', zones: { main, vip } });
-        const { door, phones } = await openVenue(rules, ['main', 'main', 'main', 'vip']);
-        const scans: string[] = [];
-        for (const { action, phone: index, pick, wait } of history) {
-          passTime(wait);
-          const phone = phones[index]!;
-          if (action === 'entry' || action === 'exit')
-            scans.push((await phone.scan(certificate, action)).event_uuid);
-          if (action === 'undo') await recordUndo(phone.db, phone.reader, scans[pick % scans.length] ?? '');
-          // Allow for scans that were dated a few milliseconds ahead, which a link would cap at their reception.
-          if (action === 'link') passTime(1);
-          if (action === 'link') await forward(phones[pick % 4]!, phone);
-          if (action === 'sync') await syncReader(phone.db, phone.reader);
-          if (action === 'push')
-            await applyPush(phone.db, phone.reader, { events: door.log.slice(pick % 5).reverse() });
-        }
+    const property = fc.property(zone, zone, steps, fc.boolean(), async (main, vip, history, endsOffline) => {
+      const rules = parseRules({ timeZone: 'Europe/Paris', zones: { main, vip } });
+      const { door, phones } = await openVenue(rules, ['main', 'main', 'main', 'vip']);
+      const scans: string[] = [];
+      for (const { action, phone: index, pick, wait } of history) {
+        passTime(wait);
+        const phone = phones[index]!;
+        if (action === 'entry' || action === 'exit')
+          scans.push((await phone.scan(certificate, action)).event_uuid);
+        if (action === 'undo') await recordUndo(phone.db, phone.reader, scans[pick % scans.length] ?? '');
+        // Allow for scans that were dated a few milliseconds ahead, which a link would cap at their reception.
+        if (action === 'link') passTime(1);
+        if (action === 'link') await forward(phones[pick % 4]!, phone);
+        if (action === 'sync') await syncReader(phone.db, phone.reader);
+        if (action === 'push')
+          await applyPush(phone.db, phone.reader, { events: door.log.slice(pick % 5).reverse() });
+      }
 
-        passTime(1);
-        if (endsOffline) {
-          for (const to of phones) for (const from of phones.toReversed()) await forward(from, to);
-        } else {
-          for (const phone of [...phones, ...phones]) await syncReader(phone.db, phone.reader);
-        }
-        const conflicts = await Promise.all(phones.slice(0, 3).map(listConflicts));
-        for (const each of conflicts) expect(each.sort()).toEqual(conflicts[0]!.sort());
-        for (const id of ['main', 'vip']) {
-          const visits = await Promise.all(phones.map((phone) => loadVisit(phone, certificate, id)));
-          const expected = endsOffline ? visits[0]! : getVisit(fold(door.log.map(toAdmissionEvent)), id);
-          for (const visit of visits) expect(summarise(visit)).toEqual(summarise(expected));
-        }
-      },
-    );
+      passTime(1);
+      if (endsOffline) {
+        for (const to of phones) for (const from of phones.toReversed()) await forward(from, to);
+      } else {
+        for (const phone of [...phones, ...phones]) await syncReader(phone.db, phone.reader);
+      }
+      const conflicts = await Promise.all(phones.slice(0, 3).map(listConflicts));
+      for (const each of conflicts) expect(each.sort()).toEqual(conflicts[0]!.sort());
+      for (const id of ['main', 'vip']) {
+        const visits = await Promise.all(phones.map((phone) => loadVisit(phone, certificate, id)));
+        const expected = endsOffline ? visits[0]! : getVisit(fold(door.log.map(toAdmissionEvent)), id);
+        for (const visit of visits) expect(summarise(visit)).toEqual(summarise(expected));
+      }
+    });
     await fc.assert(property, { numRuns: 15, endOnFailure: true });
   });
 
@@ -147,7 +141,10 @@ describe('Admission on phones', { timeout: 300_000 }, () => {
 
   it('40 people come and go through four offline doors, and all get the right answer afterwards', async () => {
     const { phones } = await openVenue(parseRules({}), ['main', 'main', 'main', 'main']);
-    const routes = fc.sample(fc.array(fc.nat(3), { minLength: 1, maxLength: 4 }), { numRuns: 40, seed: 39 });
+    const routes = await fc.sample(fc.array(fc.nat(3), { minLength: 1, maxLength: 4 }), {
+      numRuns: 40,
+      seed: 39,
+    });
     const people = routes.map((doors) => ({ ticket: crypto.randomUUID(), doors, isInside: false }));
     for (let round = 0; round < 4; round++) {
       for (const person of people.filter(({ doors }) => doors.length > round)) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { getDayEndAfter } from '../../src/shared/admission/days';
 import { decide } from '../../src/shared/admission/decide';
@@ -143,22 +143,22 @@ function countExcess(
 }
 
 describe('Admission properties', () => {
-  it('any order and repetition of delivery gives one state', () => {
+  it('any order and repetition of delivery gives one state', async () => {
     const histories = fc.tuple(rulesArbitrary, stepsArbitrary, fc.oneof(fc.constant([]), cardVersions));
     const deliveries = histories.chain(([rules, steps, versions]) => {
       const events = play(rules, steps, versions);
       const repeated = [...events, ...events.filter((_, index) => index % 3 === 0)];
       return fc.tuple(fc.constant(events), fc.shuffledSubarray(repeated, { minLength: repeated.length }));
     });
-    fc.assert(
+    await fc.assert(
       fc.property(deliveries, ([events, delivered]) => {
         expect(fold(delivered)).toEqual(fold(events));
       }),
     );
   });
 
-  it('online, no policy is exceeded and no entry is refused without need', () => {
-    fc.assert(
+  it('online, no policy is exceeded and no entry is refused without need', async () => {
+    await fc.assert(
       fc.property(rulesArbitrary, stepsArbitrary, (rules, steps) => {
         const scans = steps
           .filter(({ type }) => type !== 'undo')
@@ -175,8 +175,8 @@ describe('Admission properties', () => {
     );
   });
 
-  it('online, a card enters exactly while it is valid and has entries left', () => {
-    fc.assert(
+  it('online, a card enters exactly while it is valid and has entries left', async () => {
+    await fc.assert(
       fc.property(rulesArbitrary, stepsArbitrary, cardVersions, (rules, steps, versions) => {
         const online = steps.map((step) => ({ ...step, zone: 'main' as const, isOnline: true }));
         const events = play(rules, online, versions);
@@ -195,8 +195,8 @@ describe('Admission properties', () => {
     );
   });
 
-  it('every excess is exactly one conflict', () => {
-    fc.assert(
+  it('every excess is exactly one conflict', async () => {
+    await fc.assert(
       fc.property(rulesArbitrary, stepsArbitrary, (rules, steps) => {
         const events = play(rules, steps);
         const { conflicts } = fold(events);
@@ -208,7 +208,7 @@ describe('Admission properties', () => {
     );
   });
 
-  it('a day ends once, in any time zone', () => {
+  it('a day ends once, in any time zone', async () => {
     const clockChanges = fc.constantFrom(
       ['Europe/Paris', '2026-03-29'],
       ['Europe/Paris', '2026-10-25'],
@@ -238,6 +238,6 @@ describe('Admission properties', () => {
         }
       },
     );
-    fc.assert(property, { numRuns: 60 });
+    await fc.assert(property, { numRuns: 60 });
   });
 });

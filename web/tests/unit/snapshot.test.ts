@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Synchroniser } from '../../src/reader/synchroniser';
 import { decide } from '../../src/shared/admission/decide';
@@ -280,7 +280,7 @@ it('gives the same answer as the whole log, wherever the snapshot was taken', as
     target: fc.nat(),
   });
   const steps = fc.array(step, { maxLength: 40, size: 'max' });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.constantFrom(...policies),
     steps,
     fc.nat(),
