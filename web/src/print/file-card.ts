@@ -55,7 +55,7 @@ export class FileCard {
     this.twoSidedCheckbox = this.findElement('[name=two-sided]');
     this.shortEdgeCheckbox = this.findElement('[name=short-edge]');
     this.colourCheckbox = this.findElement('[name=colour]');
-    this.preview = new Preview(this.element, file);
+    this.preview = new Preview(this.element, file, () => this.show());
     this.missingPrints = new MissingPrintsView(
       this.findElement('.missing-prints'),
       file.missingPrints,
@@ -198,7 +198,7 @@ export class FileCard {
       sheetCount === null ? L('Print options') : N('{count} sheet', '{count} sheets', sheetCount);
     const sides = this.file.effectiveOptions.twoSided ? L('Double-sided') : L('Single-sided');
     this.setElementText('.summary-text', `${sheets} · ${sides}`);
-    const hasHiddenPreview = this.file.needsApproval && !this.isExpanded;
+    const hasHiddenPreview = this.file.needsApproval && !this.isExpanded && this.preview.isAvailable;
     this.setElementText('summary .link', hasHiddenPreview ? L('Show preview') : L('Change'));
     for (const part of this.element.querySelectorAll<HTMLElement>('[for^=pages], [id^=pages]'))
       part.hidden = this.file.isSinglePage && document.activeElement !== this.pagesField;
@@ -246,7 +246,8 @@ export class FileCard {
 
   private describePhase(): string {
     const { phase, progress, needsApproval, format, optionsError, releasedSheets } = this.file;
-    if (needsApproval) return this.isExpanded ? L('This is how it will look on A4.') : '';
+    const { isAvailable: hasPreview } = this.preview;
+    if (needsApproval) return this.isExpanded && hasPreview ? L('This is how it will look on A4.') : '';
     if (optionsError && this.isWaitingForTerminal)
       return L('Not saved. The PIN still prints with the previous options.');
     if (releasedSheets > 0)
@@ -255,7 +256,7 @@ export class FileCard {
         'Staff have released {count} extra sheets for this file.',
         releasedSheets,
       );
-    if (phase === 'checking' && format !== 'pdf') return L('Preparing the preview…');
+    if (phase === 'checking' && format !== 'pdf' && hasPreview) return L('Preparing the preview…');
     if (phase === 'checking') return L('Checking your file…');
     if (phase === 'waiting') return L('Waiting to upload');
     const percent = getNumberFormat(getLanguage(), { style: 'percent' }).format(progress);

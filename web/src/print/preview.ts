@@ -3,7 +3,7 @@ import { L } from '../i18n';
 import { findAnnotatedPages } from '../printing/annotations';
 import { formatRanges } from '../printing/page-ranges';
 import { expandPageRange } from '../printing/pages';
-import { openPdf, renderPage } from '../printing/pdf';
+import { canOpenPdfs, openPdf, renderPage } from '../printing/pdf';
 import { button, create, setText } from '../ui/dom';
 import type { FileUpload } from './file-upload';
 import { describeAnnotationRisk, type AnnotatedPages } from './terminal-printer';
@@ -29,7 +29,7 @@ export class Preview {
   private readonly nextButton: HTMLElement;
   private firstPage = 1;
   private isOpen = false;
-  private hasFailed = false;
+  private hasFailed = !canOpenPdfs;
   private pdf: PDFDocumentProxy | null = null;
   private annotated: AnnotatedPages | null = null;
   private isInspectionQueued = false;
@@ -37,6 +37,7 @@ export class Preview {
   constructor(
     card: HTMLElement,
     private readonly file: FileUpload,
+    private readonly onAvailabilityChange: () => void,
   ) {
     const findElement = (selector: string) => card.querySelector<HTMLElement>(selector)!;
     this.helpText = findElement('.preview-help');
@@ -46,6 +47,11 @@ export class Preview {
     this.nextButton = findElement('[name=later]');
     this.previousButton.addEventListener('click', () => this.scrollByPages(-thumbnailsPerView));
     this.nextButton.addEventListener('click', () => this.scrollByPages(thumbnailsPerView));
+  }
+
+  /** False if the browser is too old for pdf.js, or the file could not be opened. */
+  get isAvailable(): boolean {
+    return !this.hasFailed;
   }
 
   open(): void {
@@ -107,12 +113,14 @@ export class Preview {
   }
 
   private async openFile(): Promise<PDFDocumentProxy | null> {
+    if (!canOpenPdfs) return null;
     const content = await this.file.loadPdfBytes();
     return content && openPdf(content);
   }
 
   private async load(): Promise<void> {
-    if (!this.isOpen || this.pdf) return;
+    if (!canOpenPdfs || !this.isOpen || this.pdf) return;
+    const hadFailed = this.hasFailed;
     try {
       const content = await this.file.loadPdfBytes();
       this.pdf = content && this.isOpen ? await openPdf(content) : null;
@@ -121,6 +129,7 @@ export class Preview {
       // pdf.js cannot parse every file that the API accepts.
       this.hasFailed = true;
     }
+    if (this.hasFailed !== hadFailed) this.onAvailabilityChange();
     this.show();
     await this.drawThumbnails();
     if (this.file.needsApproval) this.grid.closest('li')?.scrollIntoView({ block: 'start' });

@@ -4,14 +4,23 @@ const pointsPerInch = 72;
 /** The maximum canvas area. A larger canvas may be rejected by the browser or exhaust a phone's memory. */
 const maxPixels = 16_000_000;
 
+/** The oldest browsers for which `canOpenPdfs` is true. */
+export const oldestPdfBrowsers = { chrome: '126', firefox: '126', safari: '18' };
+
 /**
- * Opens a PDF, loading pdf.js on first use. Rejects if the file is unreadable.
+ * Whether this browser is recent enough for pdf.js, which needs Chrome 125 or Safari 18. `URL.parse` came with
+ * `oldestPdfBrowsers`, so the check needs neither the user agent string nor a download of the library.
+ */
+export const canOpenPdfs = 'parse' in URL;
+
+/**
+ * Opens a PDF, loading pdf.js on first use. Rejects if the file is unreadable. Check `canOpenPdfs` first.
  *
  * Both the library and its worker must be the legacy build. The default build calls functions such as
  * `Map.getOrInsertComputed`, which Safari has only since 26.2.
  *
- * Read ADR 141 before you change the version of pdf.js, or use it for more than reading pages and drawing them
- * on a canvas.
+ * The files come from strangers, so use pdf.js only to read pages and draw them on a canvas: without its viewer,
+ * scripts in PDFs or XFA forms.
  */
 export async function openPdf(data: Uint8Array): Promise<PDFDocumentProxy> {
   const { getDocument, GlobalWorkerOptions } = await import('pdfjs-dist/legacy/build/pdf.mjs');

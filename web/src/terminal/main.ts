@@ -3,6 +3,7 @@ import { getLanguage, L } from '../i18n';
 import { isRightToLeft } from '../i18n/bidi';
 import { getOfferedLanguages, preloadCatalogs, setLanguage, setUpLanguage } from '../i18n/page';
 import type { PrintConfiguration } from '../printing/jobs';
+import { canOpenPdfs } from '../printing/pdf';
 import { isBlocked, isDailyLimit, parseSheetsLeft } from '../printing/quota-messages';
 import { request, getUntilSuccessful, sleep } from '../ui/http';
 import { button, byId, setPageTitle, setText } from '../ui/dom';
@@ -15,7 +16,12 @@ import { PinView } from './pin-view';
 import { PrintFailure } from './print-job';
 import { isFinal, PrintedJobs } from './printed-jobs';
 import { QrView } from './qr-view';
-import { describeConnection, describeStoppedPrinter, describeTerminalOutage } from './status-messages';
+import {
+  describeConnection,
+  describeOldBrowser,
+  describeStoppedPrinter,
+  describeTerminalOutage,
+} from './status-messages';
 import { StatusView } from './status-view';
 import {
   getErrorCode,
@@ -128,7 +134,10 @@ function renderConnection(): void {
   const { outage } = notice;
   let state: string = connectionState;
   let message = describeConnection(connectionState);
-  if (outage !== null) {
+  if (!canOpenPdfs) {
+    state = 'old-browser';
+    message = describeOldBrowser();
+  } else if (outage !== null) {
     state = 'outage';
     message = describeTerminalOutage(outage);
   } else if (connectionState === 'connected' && printerFault !== null) {
@@ -319,7 +328,11 @@ async function runPairing(hash: string): Promise<TerminalIdentity> {
 async function run(): Promise<void> {
   render();
   const { hash } = location;
-  const identity = resolveIdentity() ?? (await runPairing(hash));
+  // This also takes the token out of the address bar, so it comes before the check of the browser.
+  const knownIdentity = resolveIdentity();
+  // Every job is opened with pdf.js, even for CUPS. A terminal that never connects is sent no job.
+  if (!canOpenPdfs) return;
+  const identity = knownIdentity ?? (await runPairing(hash));
   terminalName = identity.name;
   render();
   startTerminal(identity, await getUntilSuccessful<PrintConfiguration>(configurationUrl, retryDelayMs));

@@ -1,5 +1,6 @@
 import { L, N } from '../i18n';
 import { describePrintFault } from '../printing/fault-messages';
+import { oldestPdfBrowsers } from '../printing/pdf';
 import { describeCause, type Outage } from '../ui/outage';
 import type { ConnectionState, ProgressReport } from './terminal-hub';
 
@@ -22,6 +23,14 @@ export function describeConnection(state: ConnectionState): string {
 /** A visitor cannot check the terminal's connection, so the remedy differs from that on a phone. */
 export const describeTerminalOutage = (outage: Outage): string =>
   `${describeCause(outage)} ${L('Tell a member of staff if this lasts.')}`;
+
+export function describeOldBrowser(): string {
+  const cause = L(
+    'This terminal cannot print, because its browser is too old. It needs Chrome {chrome}, Firefox {firefox}, Safari {safari} or newer.',
+    oldestPdfBrowsers,
+  );
+  return `${cause} ${L('Please tell a member of staff.')}`;
+}
 
 export function describeProgress({ state, sheet, of: total, reason = '' }: ProgressReport): string {
   switch (state) {
