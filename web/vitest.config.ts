@@ -19,6 +19,8 @@ export default defineConfig({
     pool: 'threads',
     // The default leaves one core idle, which is half of a two-core machine.
     maxWorkers: '100%',
+    // Node.js loads these modules itself, so their parsed catalogs outlive the reset between test files.
+    server: { deps: { external: [/\/build\/translations\//] } },
     projects: [
       // Starting a worker takes longer than most files. The setup file resets what a file can leave behind.
       {
