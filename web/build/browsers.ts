@@ -1,4 +1,4 @@
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { readCatalogs } from './translations/catalog.mjs';
 
@@ -12,7 +12,7 @@ export const buildTarget = [
   `firefox${oldest.firefox}`,
 ];
 
-const repositoryRoot = fileURLToPath(new URL('../..', import.meta.url));
+const repositoryRoot = join(import.meta.dirname, '../..');
 const scannerPages = ['/reader.html', '/scanner-check.html'];
 
 /**

@@ -1,5 +1,5 @@
 // Writes the console's icon sprite, with only the Lucide icons that the API's code names. It fails on an unknown name.
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { icons as lucide } from '@iconify-json/lucide';
 
@@ -9,8 +9,7 @@ const iconUse = /(?:<Icon\s[^>]*?Name="|\sIcon="|Icons\.Named\(")([a-z0-9-]+)"/g
 
 /** @type {Map<string, string>} */
 const symbols = new Map();
-const files = readdirSync(sourceFolder, { recursive: true, encoding: 'utf8' });
-for (const file of files.filter((name) => /\.(razor|cs)$/.test(name)).sort()) {
+for (const file of globSync('**/*.{cs,razor}', { cwd: sourceFolder }).sort()) {
   for (const [, name = ''] of readFileSync(join(sourceFolder, file), 'utf8').matchAll(iconUse)) {
     const icon = lucide.icons[lucide.aliases?.[name]?.parent ?? name];
     if (icon) {

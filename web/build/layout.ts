@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { icons as lucide } from '@iconify-json/lucide';
 import type { Plugin } from 'vite';
 
 /** The API fills in the `{{…}}` placeholders when it serves a page (see api/Platform/Pages/PageTemplate.cs). */
@@ -57,11 +57,7 @@ export function layout(): Plugin {
 }
 
 function renderIcon(name: string): string {
-  const lucide = createRequire(import.meta.url)('@iconify-json/lucide/icons.json') as {
-    icons: Record<string, { body: string } | undefined>;
-    aliases: Record<string, { parent: string } | undefined>;
-  };
-  const body = lucide.icons[lucide.aliases[name]?.parent ?? name]?.body;
+  const body = lucide.icons[lucide.aliases?.[name]?.parent ?? name]?.body;
   if (body === undefined) throw new Error(`Lucide has no icon "${name}". See https://lucide.dev/icons.`);
   // base.css sets these for all icons.
   const shapes = body.replace(/ (fill="none"|stroke(-[a-z]+)?="[^"]*")/g, '').replace(/^<g>(.*)<\/g>$/, '$1');

@@ -1,10 +1,10 @@
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { getAcceptedTypes, allFormats } from '../src/print/formats.ts';
 import { readCatalogs } from './translations/catalog.mjs';
 import { getKey } from './translations/extract.mjs';
 
-const repositoryRoot = fileURLToPath(new URL('../..', import.meta.url));
+const repositoryRoot = join(import.meta.dirname, '../..');
 
 /**
  * Emits one web app manifest per language, making the print page installable and a share target. The API adds the

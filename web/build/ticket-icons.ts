@@ -1,4 +1,4 @@
-import { createRequire } from 'node:module';
+import { icons as lucide } from '@iconify-json/lucide';
 import type { Plugin } from 'vite';
 
 /** The Lucide icons that the ticket and event pages show with SpriteIcon.razor. */
@@ -10,9 +10,6 @@ export function ticketIcons(): Plugin {
     name: 'actors-ticket-icons',
     apply: 'build',
     generateBundle() {
-      const lucide = createRequire(import.meta.url)('@iconify-json/lucide/icons.json') as {
-        icons: Record<string, { body: string } | undefined>;
-      };
       const symbols = names.map((name) => {
         const body = lucide.icons[name]?.body ?? this.error(`Lucide has no icon "${name}".`);
         return `<symbol id="${name}" viewBox="0 0 24 24">${body}</symbol>`;

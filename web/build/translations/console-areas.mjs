@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { parsePathList } from './public-texts.mjs';
 
@@ -13,9 +13,7 @@ import { parsePathList } from './public-texts.mjs';
 export function findConsoleTexts(root, messages, areas) {
   if (areas.includes('console')) return messages;
   const read = (/** @type {string} */ file) => readFileSync(join(root, file), 'utf8');
-  const components = readdirSync(join(root, 'api'), { recursive: true, encoding: 'utf8' })
-    .map((name) => `api/${name.replaceAll(sep, '/')}`)
-    .filter((file) => file.endsWith('.razor'));
+  const components = globSync('api/**/*.razor', { cwd: root }).map((file) => file.replaceAll(sep, '/'));
   return areas.flatMap((area) =>
     selectAreaTexts(messages, area, read(`locales/${area.replace('/', '-')}.txt`), components, read),
   );

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 
 /**
@@ -13,7 +13,13 @@ import { join, sep } from 'node:path';
  * @typedef {{ messages: Message[], problems: Problem[] }} Extraction
  */
 
-const sourceFolders = ['infrastructure', 'grains', 'silo', 'api', 'web/src'];
+const sourcePatterns = [
+  '{infrastructure,grains,silo,api}/**/*.{cs,razor}',
+  '{infrastructure,grains,silo,api}/**/Templates/**/*.{html,txt}',
+  'web/src/**/*.ts',
+  'web/{*,src/ui/*}.html',
+  'web/build/*.ts',
+];
 
 /** The literal arguments with which each translation function starts. */
 const functions = /** @type {Record<string, ('context' | 'english' | 'plural')[]>} */ ({
@@ -53,19 +59,7 @@ export const getKey = (/** @type {{ context?: string | undefined, english: strin
  * @returns {Extraction}
  */
 export function extractAll(root) {
-  const list = (/** @type {string} */ folder, /** @type {boolean} */ recursive) =>
-    readdirSync(join(root, folder), { recursive, encoding: 'utf8' }).map(
-      (name) => `${folder}/${name.replaceAll(sep, '/')}`,
-    );
-  const files = [
-    ...sourceFolders
-      .flatMap((folder) => list(folder, true))
-      .filter((file) => /\.(cs|razor|ts)$|\/Templates\/.*\.(html|txt)$/.test(file))
-      .filter((file) => !file.startsWith('api/wwwroot/')),
-    ...list('web', false).filter((file) => file.endsWith('.html')),
-    ...list('web/src/ui', false).filter((file) => file.endsWith('.html')),
-    ...list('web/build', false).filter((file) => file.endsWith('.ts')),
-  ];
+  const files = globSync(sourcePatterns, { cwd: root }).map((file) => file.replaceAll(sep, '/'));
   const results = files.sort().map((file) => extract(file, readFileSync(join(root, file), 'utf8')));
   return {
     messages: results.flatMap((result) => result.messages),

@@ -4,8 +4,7 @@
 // keys.json is a JWK set. Prints {"text","keyId","claims"} with the CWT claims by number, or prints the error
 // and exits with code 1.
 import { subtle } from 'node:crypto';
-import { readFileSync, realpathSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
+import { readFileSync } from 'node:fs';
 import { cborDecode, CoseKey, RegisteredCwtHeaderClaimKey, Sign1, SignatureAlgorithm } from '@owf/cose';
 import { decode as decodeBase45 } from 'base45';
 import jsqr from 'jsqr';
@@ -58,12 +57,12 @@ async function verifyEs256({ toBeVerified, signature, key, algorithm }) {
 function plain(value) {
   if (value instanceof Map) return Object.fromEntries([...value].map(([key, entry]) => [key, plain(entry)]));
   if (Array.isArray(value)) return value.map(plain);
-  if (value instanceof Uint8Array) return Buffer.from(value).toString('hex');
+  if (value instanceof Uint8Array) return value.toHex();
   // Integers of more than 32 bits, such as dates after 2106, are decoded as bigint, which JSON rejects.
   return typeof value === 'bigint' ? Number(value) : value;
 }
 
-if (process.argv[1] && import.meta.url === pathToFileURL(realpathSync(process.argv[1])).href) {
+if (import.meta.main) {
   const [, , picture, keys] = process.argv;
   if (!picture || !keys) throw new Error('usage: verify.mjs code.png keys.json');
   try {

@@ -23,6 +23,9 @@ const locks = {
 
 Object.defineProperty(globalThis, 'navigator', { value: { onLine: true, locks }, configurable: true });
 
+// Node.js warns when its own `localStorage` is read. The tests that need one supply a fake.
+Reflect.deleteProperty(globalThis, 'localStorage');
+
 const realTimers = { setTimeout, setInterval };
 const timers: NodeJS.Timeout[] = [];
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CborTag, decodeCbor } from '../../src/shared/cbor';
 
-const hex = (text: string) => new Uint8Array(Buffer.from(text, 'hex'));
+const hex = (text: string) => Uint8Array.fromHex(text);
 
 describe('decodeCbor', () => {
   // RFC 8949, appendix A

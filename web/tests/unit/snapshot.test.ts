@@ -309,8 +309,8 @@ it('gives the same answer as the whole log, wherever the snapshot was taken', as
 
 it('takes no step of background work while a scan is being answered', async () => {
   const order: string[] = [];
-  let finishScan = () => {};
-  const scan = runWithPriority(() => new Promise<void>((resolve) => (finishScan = resolve)));
+  const { promise: scanFinished, resolve: finishScan } = Promise.withResolvers<void>();
+  const scan = runWithPriority(() => scanFinished);
   const background = processInSteps([1], () => Promise.resolve(order.push('background')));
   await processInSteps([1], () => Promise.resolve(order.push('for the scan')), { isForScan: true });
   order.push('answer');
