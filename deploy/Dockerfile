@@ -4,9 +4,9 @@
 #   docker build -f deploy/Dockerfile --target converter -t actors-converter .
 
 # The base image can be any Linux with glibc, libstdc++, OpenSSL, CA certificates, tzdata and bash.
-ARG BASE_IMAGE=mcr.microsoft.com/dotnet/runtime-deps:10.0
-ARG SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0
-ARG NODE_IMAGE=docker.io/library/node:22-slim
+ARG BASE_IMAGE=mcr.microsoft.com/dotnet/runtime-deps:11.0
+ARG SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:11.0
+ARG NODE_IMAGE=docker.io/library/node:26-slim
 ARG DEBIAN_IMAGE=docker.io/library/debian:13-slim
 
 # The converter opens untrusted files, so run it without a network. Its argument is a socket path or a port.

@@ -32,7 +32,7 @@ jobs:
           global-json-file: global.json
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - run: dotnet test
 
   # Every change runs the gate. The nightly run, or one that is started by hand, runs .ci/run --full.
@@ -59,7 +59,7 @@ jobs:
           global-json-file: global.json
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
         if: github.event_name == 'push' || github.event_name == 'pull_request'
@@ -105,7 +105,7 @@ jobs:
           global-json-file: global.json
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends postgresql
       - run: tests/simulate.sh 300
       - run: tests/simulate.sh --postgres 30

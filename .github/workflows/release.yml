@@ -26,7 +26,7 @@ jobs:
           global-json-file: global.json
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - run: npm --prefix web ci && npm --prefix web run translations:complete
       - run: deploy/release.sh
       - run: tests/smoke-test.sh artifacts/release/actors-*-linux-x64.tar.gz

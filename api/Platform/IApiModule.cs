@@ -30,8 +30,8 @@ public interface IApiModule
 
     /// <summary>Registers the module's services, and its contributions to the platform's pages and routes.</summary>
     /// <remarks>
-    /// Call <c>AddValidation()</c> here, and nowhere else in the project. Its generator sees only the endpoints of the
-    /// calling assembly, and only public request types.
+    /// Call <c>AddValidation()</c> here. Its generator sees only the endpoints of the calling assembly, and only
+    /// public request types.
     /// </remarks>
     void AddServices(IServiceCollection services);
 

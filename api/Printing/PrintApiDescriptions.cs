@@ -25,7 +25,7 @@ internal static class PrintApiDescriptions
             (operation, _, _) =>
             {
                 var response = operation.Responses![status.ToString(CultureInfo.InvariantCulture)];
-                var json = response.Content![MediaTypeNames.Application.Json];
+                var json = (OpenApiMediaType)response.Content![MediaTypeNames.Application.Json];
                 json.Schema = new OpenApiSchema { AnyOf = [json.Schema!, createSchema()] };
                 return Task.CompletedTask;
             }

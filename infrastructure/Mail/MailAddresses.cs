@@ -17,7 +17,6 @@ public static partial class MailAddresses
     private static readonly ParserOptions s_strictParserOptions = new()
     {
         AddressParserComplianceMode = RfcComplianceMode.Strict,
-        AllowAddressesWithoutDomain = false,
         AllowUnquotedCommasInAddresses = false,
     };
 
@@ -77,8 +76,7 @@ public static partial class MailAddresses
             address.Length <= MaxLength
             && address.All(c => c is > ' ' and < '\x7F' and not ('<' or '>' or '\\' or '"'));
 
-        // Check that MimeKit parses the address without changing it. MimeKit decodes punycode domains, so ask for the
-        // encoded form before comparing.
+        // Check that MimeKit parses the address without changing it.
         var parsed = isSafe ? TryParseMailbox(address)?.GetAddress(idnEncode: true) : null;
         return address.Equals(parsed, StringComparison.OrdinalIgnoreCase) ? party with { Address = address } : null;
     }

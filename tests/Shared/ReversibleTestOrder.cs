@@ -1,7 +1,7 @@
 using Xunit.Sdk;
 using Xunit.v3;
 
-[assembly: TestCaseOrderer(typeof(Actors.ApiKit.ReversibleTestOrder))]
+[assembly: TestMethodOrderer<ReversibleTestOrder>]
 
 namespace Actors.ApiKit;
 
@@ -9,12 +9,14 @@ namespace Actors.ApiKit;
 /// Runs the tests of a class in xunit's usual order, or in the opposite order if <c>ACTORS_REVERSE_TESTS</c> is set.
 /// Tests that share a host must pass in both.
 /// </summary>
-internal sealed class ReversibleTestOrder : ITestCaseOrderer
+internal sealed class ReversibleTestOrder : ITestMethodOrderer
 {
-    public IReadOnlyCollection<TTestCase> OrderTestCases<TTestCase>(IReadOnlyCollection<TTestCase> testCases)
-        where TTestCase : notnull, ITestCase
+    public IReadOnlyCollection<TTestMethod?> OrderTestMethods<TTestMethod>(
+        IReadOnlyCollection<TTestMethod?> testMethods
+    )
+        where TTestMethod : notnull, ITestMethod
     {
-        var usual = DefaultTestCaseOrderer.Instance.OrderTestCases(testCases);
+        var usual = DefaultTestMethodOrderer.Instance.OrderTestMethods(testMethods);
         return Environment.GetEnvironmentVariable("ACTORS_REVERSE_TESTS") is null ? usual : [.. usual.Reverse()];
     }
 }

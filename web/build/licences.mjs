@@ -29,10 +29,7 @@ const allowedLicences = new Set([
  * The licences of packages that declare no SPDX expression, according to a maintainer who has read their terms.
  * An entry covers one version, because the next one can have other terms in the same file or at the same URL.
  */
-const reviewedLicences = new Map([
-  ['NGettext@0.6.3', 'MIT'],
-  ['SQLite@3.55.0', 'blessing'],
-]);
+const reviewedLicences = new Map([['SQLite@3.55.0', 'blessing']]);
 
 const thisFile = 'web/build/licences.mjs';
 

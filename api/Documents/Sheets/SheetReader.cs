@@ -1,10 +1,7 @@
-using System.Buffers;
-using System.IO.Pipelines;
 using System.Text.RegularExpressions;
 using Actors.Importing;
 using Actors.Spreadsheets;
 using CsvHelper;
-using CsvHelper.Configuration;
 using ExcelDataReader;
 
 namespace Actors.Api.Importing;
@@ -211,41 +208,39 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
             throw new SheetException(SheetError.Unreadable);
         }
 
-        // Choose the delimiter that occurs in the most lines. CsvHelper's own detection needs the delimiter in every
-        // line, so it fails on files with title rows.
+        // Choose the delimiter that occurs in the most lines. CsvHelper's own detection prefers the more frequent of
+        // two that are in every line, and so splits "Curie, Marie, Dr;marie@example.org" at the commas.
         var sample = QuotedTextRegex().Replace(start, "").Split('\r', '\n');
         var delimiter = "\t;,".MaxBy(character =>
             sample.Count(line => line.Contains(character, StringComparison.Ordinal))
         );
         foreach (var line in utf8.Span.SplitAny("\r\n"u8))
         {
-            EnsureWithinLimit(utf8.Span[line].Count((byte)delimiter) < MaxColumns);
+            var bytes = utf8.Span[line];
+            EnsureWithinLimit(bytes.Length <= MaxRowBytes && bytes.Count((byte)delimiter) < MaxColumns);
         }
 
-        var bytes = PipeReader.Create(new ReadOnlySequence<byte>(utf8)).AsStream();
-        using var limited = new RecordLimitStream(bytes, MaxRowBytes);
-        using var csv = new CsvParser(
-            new StreamReader(limited),
-            new CsvConfiguration(CultureInfo.InvariantCulture)
-            {
-                Delimiter = $"{delimiter}",
-                IgnoreBlankLines = false,
-                BadDataFound = RejectUnclosedQuote,
-            }
-        );
+        var format = new CsvReaderOptions
+        {
+            Separator = delimiter,
+            HasHeader = false,
+            SkipEmptyLines = false,
+            MaxRecordSize = MaxRowBytes,
+        };
+        // CsvHelper limits the size of a record only if it reads from a stream.
+        using var csv = CsvReader.Create(new ReadOnlyMemoryStream(utf8), format);
         var rows = new List<SheetRow>();
         try
         {
             while (csv.Read())
             {
-                limited.EndRecord();
-                AddRow(rows, csv.Row, [.. csv.Record!.Select(cell => CsvFormulas.Unescape(cell))], RowMark.None);
+                AddRow(rows, (int)csv.RowNumber, ReadCells(csv), RowMark.None);
             }
         }
-        catch (RecordTooLongException) when (csv.RawRow > csv.Row)
+        catch (CsvFormatException exception)
         {
-            // A row that is too long and spans several lines is probably caused by an unclosed quotation mark.
-            throw CreateUnclosedQuoteException(csv.Row);
+            // No line is too long, so a record that is too long probably begins with an unclosed quotation mark.
+            throw CreateUnclosedQuoteException(exception.RecordNumber);
         }
 
         ReadOnlySpan<byte> spacedDelimiter = [(byte)delimiter, (byte)' '];
@@ -257,15 +252,28 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
     /// Throws if a CSV field has an unclosed quotation mark, which would merge the following rows into it. A stray
     /// quotation mark in a single-line field is accepted as text.
     /// </summary>
-    private static void RejectUnclosedQuote(BadDataFoundArgs bad)
+    private static string[] ReadCells(CsvReader csv)
     {
-        if (bad.Field.AsSpan().ContainsAny('\r', '\n'))
+        EnsureWithinLimit(csv.FieldCount <= MaxColumns);
+        var cells = new string[csv.FieldCount];
+        for (var i = 0; i < cells.Length; i++)
         {
-            throw CreateUnclosedQuoteException(bad.Context.Parser!.Row);
+            var raw = csv.GetRawSpan(i);
+            var isMalformed = raw is not [(byte)'"', .. var inner, (byte)'"'] || HasLoneQuote(inner);
+            if (isMalformed && raw.ContainsAny("\r\n"u8))
+            {
+                throw CreateUnclosedQuoteException(csv.RowNumber);
+            }
+
+            cells[i] = CsvFormulas.Unescape(csv.GetString(i));
         }
+
+        return cells;
     }
 
-    private static SheetException CreateUnclosedQuoteException(int line) =>
+    private static bool HasLoneQuote(ReadOnlySpan<byte> text) => text.Count((byte)'"') != 2 * text.Count("\"\""u8);
+
+    private static SheetException CreateUnclosedQuoteException(long line) =>
         new(
             SheetError.Unreadable,
             Translatable("A quotation mark in line {line} is not closed. Remove it and choose the file again.", line)

@@ -13,6 +13,8 @@ namespace Actors.Api.Importing;
 internal sealed partial class WorkbookInspector
 {
     private const string RelationshipsNamespace = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+    private const string StrictRelationshipsNamespace = "http://purl.oclc.org/ooxml/officeDocument/relationships";
+    private const string WorkbookZipEntry = "xl/workbook.xml";
     private const int MaxUnpackedBytes = 128 << 20;
     public const int MaxSheets = 30;
 
@@ -57,7 +59,7 @@ internal sealed partial class WorkbookInspector
     private WorkbookInspector() { }
 
     /// <summary>Scans a workbook and enforces the limits.</summary>
-    /// <exception cref="SheetException">The workbook exceeds a limit.</exception>
+    /// <exception cref="SheetException">The workbook exceeds a limit, or cannot be inspected.</exception>
     /// <exception cref="RecordTooLongException">A single XML node exceeds its limit.</exception>
     /// <exception cref="InvalidDataException">The file is not a zip archive.</exception>
     public static WorkbookInspector Inspect(Stream file)
@@ -76,6 +78,8 @@ internal sealed partial class WorkbookInspector
         {
             scan.InspectZipEntry(entry);
         }
+
+        EnsureInspectable(scan._outlinesByZipEntry.ContainsKey(WorkbookZipEntry));
 
         // Reject sheets that share a zip entry. ExcelDataReader would parse that entry once per sheet, but the size
         // checks above count it only once.
@@ -104,7 +108,8 @@ internal sealed partial class WorkbookInspector
             using var limited = new RecordLimitStream(content, MaxNodeBytes);
             using var xml = XmlReader.Create(limited);
             xml.MoveToContent();
-            if (xml.LocalName is not ("workbook" or "worksheet" or "sst" or "styleSheet" or "Relationships"))
+            var isRelationships = _currentZipEntry.EndsWith(".rels", StringComparison.OrdinalIgnoreCase);
+            if (!isRelationships && xml.LocalName is not ("workbook" or "worksheet" or "sst" or "styleSheet"))
             {
                 // Skip comments, charts, pivot caches and the like, which ExcelDataReader does not read.
                 return;
@@ -153,12 +158,15 @@ internal sealed partial class WorkbookInspector
         SheetReader.EnsureWithinLimit(xml.Depth <= MaxDepth);
         switch (xml.LocalName)
         {
-            case "sheet" when IsCurrentZipEntry("xl/workbook.xml"):
-                _sheetIds.Add(xml.GetAttribute("id", RelationshipsNamespace) ?? "");
+            case "sheet" when IsCurrentZipEntry(WorkbookZipEntry):
+                var id =
+                    xml.GetAttribute("id", RelationshipsNamespace)
+                    ?? xml.GetAttribute("id", StrictRelationshipsNamespace);
+                _sheetIds.Add(id ?? "");
                 SheetReader.EnsureWithinLimit(_sheetIds.Count <= MaxSheets);
                 break;
-            case "Relationship" when IsCurrentZipEntry("xl/_rels/workbook.xml.rels"):
-                _zipEntriesById[xml.GetAttribute("Id") ?? ""] = ToZipEntryName(xml.GetAttribute("Target") ?? "");
+            case "Relationship":
+                InspectRelationship(xml);
                 break;
             case "xf" or "font" or "numFmt" or "col" or "mergeCell":
                 _formatCount++;
@@ -191,6 +199,33 @@ internal sealed partial class WorkbookInspector
         }
     }
 
+    private void InspectRelationship(XmlReader xml)
+    {
+        var kind = xml.GetAttribute("Type")?.Split('/')[^1];
+        var target = xml.GetAttribute("Target") ?? "";
+        if (IsCurrentZipEntry("_rels/.rels") && kind is "officeDocument")
+        {
+            EnsureInspectable(target.TrimStart('/').Equals(WorkbookZipEntry, StringComparison.OrdinalIgnoreCase));
+        }
+        else if (IsCurrentZipEntry("xl/_rels/workbook.xml.rels") && kind is "worksheet" or "styles" or "sharedStrings")
+        {
+            EnsureInspectable(!target.EndsWith(".bin", StringComparison.OrdinalIgnoreCase));
+            _zipEntriesById[xml.GetAttribute("Id") ?? ""] = ToZipEntryName(target);
+        }
+    }
+
+    /// <summary>
+    /// ExcelDataReader also reads binary parts (XLSB) and a workbook in another folder. This class does not, so their
+    /// hidden rows would be imported, and no limit would apply.
+    /// </summary>
+    private static void EnsureInspectable(bool isInspectable)
+    {
+        if (!isInspectable)
+        {
+            throw new SheetException(SheetError.Unreadable);
+        }
+    }
+
     private bool IsTotalOfRowsAbove(string formula) =>
         TotalFormulaRegex().Match(formula) is { Success: true } match
         && long.TryParse(match.Groups["last"].Value, CultureInfo.InvariantCulture, out var lastRow)
@@ -203,13 +238,16 @@ internal sealed partial class WorkbookInspector
     private static partial Regex TotalFormulaRegex();
 
     private static bool IsSpreadsheetElement(XmlReader xml, int depth) =>
-        xml.Depth == depth && xml.NamespaceURI == "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
+        xml.Depth == depth
+        && xml.NamespaceURI
+            is "http://schemas.openxmlformats.org/spreadsheetml/2006/main"
+                or "http://purl.oclc.org/ooxml/spreadsheetml/main";
 
     /// <summary>
     /// Converts a path in the workbook's <c>.rels</c> file to a zip entry name, as ExcelDataReader does.
     /// </summary>
     private static string ToZipEntryName(string target) =>
-        target.StartsWith("/xl/", StringComparison.OrdinalIgnoreCase) ? target[1..] : $"xl/{target}";
+        target.StartsWith('/') ? target[1..] : $"xl/{target}";
 
     private bool IsCurrentZipEntry(string name) => _currentZipEntry.Equals(name, StringComparison.OrdinalIgnoreCase);
 
@@ -227,7 +265,7 @@ internal sealed partial class WorkbookInspector
 
     private void StartCell(string? reference)
     {
-        _columnNumber = ParseColumn(reference) ?? _columnNumber + 1;
+        _columnNumber = ParseColumn(reference?.ToUpperInvariant()) ?? _columnNumber + 1;
         _cellsInRow++;
         SheetReader.EnsureWithinLimit(_columnNumber <= MaxColumn && _cellsInRow <= MaxColumn);
     }

@@ -48,6 +48,9 @@ public static partial class HttpPipeline
         services.AddResponseCompression(compression =>
         {
             compression.EnableForHttps = true;
+            // The default prefers Zstandard, which takes five times Brotli's memory for each open response.
+            compression.Providers.Add<BrotliCompressionProvider>();
+            compression.Providers.Add<GzipCompressionProvider>();
             compression.MimeTypes =
             [
                 .. ResponseCompressionDefaults.MimeTypes,

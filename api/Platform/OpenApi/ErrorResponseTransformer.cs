@@ -26,7 +26,7 @@ internal sealed class ErrorResponseTransformer : IOpenApiOperationTransformer, I
         foreach (var status in declared.Union(common).Where(status => status >= 400).ToList())
         {
             var key = status.ToString(CultureInfo.InvariantCulture);
-            var content = responses.GetValueOrDefault(key)?.Content ?? new Dictionary<string, OpenApiMediaType>();
+            var content = responses.GetValueOrDefault(key)?.Content ?? new Dictionary<string, IOpenApiMediaType>();
 
             // ProducesProblem declares ASP.NET Core's schema. Any other body that the route declares stays.
             var isProblem = content.Remove(MediaTypeNames.Application.ProblemJson) || content.Count == 0;
@@ -35,7 +35,7 @@ internal sealed class ErrorResponseTransformer : IOpenApiOperationTransformer, I
                 var mediaType = format is null
                     ? MediaTypeNames.Application.ProblemJson
                     : MediaTypeNames.Application.Json;
-                content.TryAdd(mediaType, new() { Schema = AddSchema(context, format, status) });
+                content.TryAdd(mediaType, new OpenApiMediaType { Schema = AddSchema(context, format, status) });
             }
 
             responses[key] = new OpenApiResponse

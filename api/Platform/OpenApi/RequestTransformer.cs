@@ -86,7 +86,7 @@ internal sealed class RequestTransformer : IOpenApiOperationTransformer
     /// <summary>An optional body is described as "null or T", for which generators create a wrapper type.</summary>
     private static void UnwrapOptionalBody(OpenApiOperation operation)
     {
-        foreach (var content in operation.RequestBody?.Content?.Values ?? [])
+        foreach (var content in operation.RequestBody?.Content?.Values.OfType<OpenApiMediaType>() ?? [])
         {
             if (content.Schema?.OneOf is [{ Type: JsonSchemaType.Null }, var body])
             {
@@ -100,10 +100,10 @@ internal sealed class RequestTransformer : IOpenApiOperationTransformer
         operation.RequestBody ??= new OpenApiRequestBody
         {
             Required = true,
-            Content = new Dictionary<string, OpenApiMediaType>(),
+            Content = new Dictionary<string, IOpenApiMediaType>(),
         };
         var content = operation.RequestBody.Content!;
-        content.TryAdd(mediaType, new());
-        return content[mediaType];
+        content.TryAdd(mediaType, new OpenApiMediaType());
+        return (OpenApiMediaType)content[mediaType];
     }
 }

@@ -42,9 +42,9 @@ internal sealed class SuccessResponseTransformer : IOpenApiOperationTransformer
     {
         responses.TryAdd("200", new OpenApiResponse { Description = "OK" });
         var response = (OpenApiResponse)responses["200"];
-        response.Content ??= new Dictionary<string, OpenApiMediaType>();
-        response.Content.TryAdd(mediaType, new());
-        return response.Content[mediaType];
+        response.Content ??= new Dictionary<string, IOpenApiMediaType>();
+        response.Content.TryAdd(mediaType, new OpenApiMediaType());
+        return (OpenApiMediaType)response.Content[mediaType];
     }
 
     private static void RequireLocation(OpenApiResponses responses, string status, string description)

@@ -53,7 +53,7 @@ internal sealed class IppDocumentReceiver(PrinterService printers, PrinterStore 
             try
             {
                 await using var document = File.OpenRead(spool.Path);
-                await using var content = new BoundStream(document, file.Start, file.End, leaveOpen: true);
+                await using var content = new BoundedStream(document, file.Start, file.End, leaveOpen: true);
                 await StoreFileAsync(fileJob, content, upload, cancellationToken);
             }
             catch

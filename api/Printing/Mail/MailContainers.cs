@@ -45,33 +45,30 @@ internal static class MailContainers
     {
         try
         {
-            if (kind is MailContainerKind.Tnef)
-            {
-                return new TnefPart { Content = part.Content }
-                    .ConvertToMessage()
-                    .Body;
-            }
-
             using var content = new MemoryStream();
             part.Content!.DecodeTo(content, cancellationToken);
             content.Position = 0;
             return kind switch
             {
                 MailContainerKind.Email => MimeMessage.Load(content, cancellationToken).Body,
+                MailContainerKind.Tnef => OpenTnef(content, cancellationToken),
                 MailContainerKind.Signed => OpenSigned(part, content.ToArray(), cancellationToken),
                 _ => MimeEntity.Load(content, cancellationToken),
             };
-        }
-        catch (OutOfMemoryException) when (kind is MailContainerKind.Tnef)
-        {
-            // The parser allocates whatever length winmail.dat declares.
-            return null;
         }
         catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
         {
             // The parsers report damaged input with many exception types.
             return null;
         }
+    }
+
+    private static MimeEntity? OpenTnef(Stream content, CancellationToken cancellationToken)
+    {
+        using var reader = new TnefReader(content) { ComplianceLogger = new TruncationGuard() };
+        using var tnef = TnefMessage.Load(reader, cancellationToken);
+        var conversion = new TnefConversionOptions { GenerateCalendar = false };
+        return tnef.ConvertToMime(conversion, cancellationToken).Message.Body;
     }
 
     /// <remarks>The signature is not verified, because the sender is authenticated by the mail provider.</remarks>
@@ -97,5 +94,17 @@ internal static class MailContainers
         var head = new byte[TnefSignature.Length];
         var length = content.ReadAtLeast(head, head.Length, throwOnEndOfStream: false);
         return head.AsSpan(0, length).SequenceEqual(TnefSignature);
+    }
+
+    /// <summary>MimeKit would return what is left of an attachment as if it were the whole file.</summary>
+    private sealed class TruncationGuard : ITnefComplianceLogger
+    {
+        public void Log(in TnefComplianceIssue issue)
+        {
+            if (issue.Violation is TnefComplianceViolation.TruncatedStream)
+            {
+                throw new InvalidDataException(issue.Description);
+            }
+        }
     }
 }

@@ -1,5 +1,4 @@
 using MimeKit;
-using MimeKit.Cryptography;
 
 namespace Actors.Api.Printing;
 
@@ -70,7 +69,7 @@ internal sealed class MailUnpacker
 
         switch (entity)
         {
-            case MultipartEncrypted:
+            case Multipart when entity.ContentType.IsMimeType("multipart", "encrypted"):
                 Omit(MailOmissionReason.Encrypted, entity);
                 break;
             case Multipart multipart:

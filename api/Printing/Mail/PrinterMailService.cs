@@ -31,7 +31,7 @@ internal sealed class PrinterMailService(
             return null;
         }
 
-        return MailboxAddress.Parse(MailAddresses.Parse(lower).Address).Address;
+        return MailboxAddress.DecodeAddrspec(MailAddresses.Parse(lower).Address);
     }
 
     /// <summary>Returns the printer's mail settings, or null when no mailbox is configured.</summary>

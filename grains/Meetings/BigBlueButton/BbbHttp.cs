@@ -12,7 +12,7 @@ public sealed class BbbHttp(OutboundConnections outbound, IOptions<MeetingOption
     private readonly HttpClient _http = new(
         outbound.CreateHandler(handler =>
         {
-            handler.AutomaticDecompression = DecompressionMethods.GZip;
+            handler.AutomaticDecompression = DecompressionMethods.All;
             handler.MaxConnectionsPerServer = 16;
         })
     )
@@ -89,8 +89,9 @@ public sealed class BbbHttp(OutboundConnections outbound, IOptions<MeetingOption
         {
             throw new IOException("The request to the BigBlueButton server timed out.", exception);
         }
-        catch (InvalidDataException exception)
+        catch (Exception exception) when (exception is InvalidDataException or InvalidOperationException)
         {
+            // Brotli throws the second, and the other decoders the first.
             throw new IOException("The BigBlueButton server's response cannot be decompressed.", exception);
         }
         catch (HttpRequestException exception)

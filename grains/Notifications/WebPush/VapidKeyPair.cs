@@ -6,6 +6,10 @@ namespace Actors.Notifications;
 /// <summary>The key pair that identifies this installation to push services (RFC 8292, section 2).</summary>
 public sealed class VapidKeyPair(string publicKey, string privateKey)
 {
+    private static readonly byte[] s_curveOrder = Convert.FromHexString(
+        "FFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551"
+    );
+
     /// <summary>The uncompressed P-256 point: 65 bytes, encoded as base64url.</summary>
     public string PublicKey => publicKey;
 
@@ -28,7 +32,7 @@ public sealed class VapidKeyPair(string publicKey, string privateKey)
         [NotNullWhen(false)] out string? error
     )
     {
-        pair = Decode(privateKey) is { Length: 32 } secret ? FromPrivateKey(secret) : null;
+        pair = Decode(privateKey) is { } secret ? FromPrivateKey(secret) : null;
         if (pair is null)
         {
             error = "Push:PrivateKey must be a key of P-256: 32 bytes as base64url. Generate a pair with api -- vapid.";
@@ -59,6 +63,12 @@ public sealed class VapidKeyPair(string publicKey, string privateKey)
     /// <summary>Derives the key pair from a private key, or returns null if the key is invalid.</summary>
     internal static VapidKeyPair? FromPrivateKey(byte[] secret)
     {
+        // With OpenSSL, .NET derives a public key from a scalar that is out of range (SEC 1, section 3.2.1).
+        if (secret.Length != s_curveOrder.Length || secret.AsSpan().SequenceCompareTo(s_curveOrder) >= 0)
+        {
+            return null;
+        }
+
         try
         {
             using var key = ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = secret });

@@ -21,7 +21,7 @@ internal sealed class SourceHttpClient(OutboundConnections outbound, TimeProvide
     private static readonly TimeSpan s_baseRetryDelay = TimeSpan.FromSeconds(1);
 
     private readonly HttpClient _http = new(
-        outbound.CreateHandler(handler => handler.AutomaticDecompression = DecompressionMethods.GZip)
+        outbound.CreateHandler(handler => handler.AutomaticDecompression = DecompressionMethods.All)
     )
     {
         Timeout = Timeout.InfiniteTimeSpan,
@@ -124,9 +124,10 @@ internal sealed class SourceHttpClient(OutboundConnections outbound, TimeProvide
         }
         catch (Exception exception)
             when (exception is not DossierSourceException
-                && exception is HttpRequestException or IOException or InvalidDataException or JsonException
+                && exception is HttpRequestException or IOException or InvalidDataException or InvalidOperationException or JsonException
             )
         {
+            // Invalid Brotli data throws InvalidOperationException.
             // A timeout closes the connection, which can surface as an I/O error.
             cancellationToken.ThrowIfCancellationRequested();
             throw new DossierSourceException(CodedText.Encode(request.Errors.Truncated), exception);

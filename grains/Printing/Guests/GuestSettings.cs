@@ -14,8 +14,7 @@ public sealed record GuestSettings(
 {
     public const int MaxSheets = 100_000;
 
-    // The validation generator of SDK 10.0.100 would follow a static property for ever.
-    public static readonly GuestSettings Default = new(
+    public static GuestSettings Default { get; } = new(
         IsEnabled: false,
         SheetsPerDevice: 10,
         SheetsPerAddress: 200,

@@ -23,7 +23,6 @@ internal static class ConnectionPoolerCheck
         var settings = new NpgsqlConnectionStringBuilder(options.ConnectionString)
         {
             Pooling = false,
-            Multiplexing = false,
             Enlist = false,
             MaxAutoPrepare = 0,
             Timeout = options.ConnectTimeoutSeconds,

@@ -97,7 +97,6 @@ internal static partial class PostgresSetup
         settings.AutoPrepareMinUsages = 2;
         // Each command runs as one implicit transaction and leaves no session state that would need a reset.
         settings.NoResetOnClose = true;
-        settings.Multiplexing = false;
         settings.Enlist = false;
         settings.IncludeErrorDetail = false;
         settings.PersistSecurityInfo = false;

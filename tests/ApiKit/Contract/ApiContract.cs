@@ -98,14 +98,14 @@ public sealed class ApiContract(ApiDocument own, ApiDocument foreign)
             return null;
         }
 
-        var body = await ReadJsonAsync(response.Content, cancellationToken);
-        return document.FindMismatch(schema, body) is { } mismatch
-            ? $"{mismatch} Body: {string.Concat($"{body?.ToJsonString()}".Take(500))}"
+        using var body = await ReadJsonAsync(response.Content, cancellationToken);
+        return document.FindMismatch(schema, body.RootElement) is { } mismatch
+            ? $"{mismatch} Body: {string.Concat(body.RootElement.GetRawText().Take(500))}"
             : null;
     }
 
     /// <remarks>The content is buffered, so the test can read it again.</remarks>
-    private static async Task<JsonNode?> ReadJsonAsync(HttpContent content, CancellationToken cancellationToken)
+    private static async Task<JsonDocument> ReadJsonAsync(HttpContent content, CancellationToken cancellationToken)
     {
         using var bytes = new MemoryStream(await content.ReadAsByteArrayAsync(cancellationToken));
         await using Stream json = content.Headers.ContentEncoding.FirstOrDefault() switch
@@ -114,7 +114,7 @@ public sealed class ApiContract(ApiDocument own, ApiDocument foreign)
             "gzip" => new GZipStream(bytes, CompressionMode.Decompress),
             _ => bytes,
         };
-        return await JsonNode.ParseAsync(json, documentOptions: s_parsing, cancellationToken: cancellationToken);
+        return await JsonDocument.ParseAsync(json, s_parsing, cancellationToken);
     }
 
     private string? CheckLocation(JsonNode declared, HttpRequestMessage request, HttpResponseMessage response)

@@ -7,11 +7,13 @@ public sealed class ApiDocument
 {
     private const string SchemaPrefix = "#/components/schemas/";
 
-    private readonly EvaluationOptions _options = new()
+    private static readonly EvaluationOptions s_verdict = new() { RequireFormatValidation = true };
+    private static readonly EvaluationOptions s_details = new()
     {
-        EvaluateAs = SpecVersion.Draft202012,
         RequireFormatValidation = true,
+        OutputFormat = OutputFormat.Hierarchical,
     };
+
     private readonly Dictionary<JsonNode, JsonSchema> _compiled = [];
     private readonly Lock _lock = new();
 
@@ -37,27 +39,23 @@ public sealed class ApiDocument
             : schema;
 
     /// <summary>Returns how a value contradicts one of this document's schemas, or null if it is valid.</summary>
-    public string? FindMismatch(JsonNode schema, JsonNode? value)
+    public string? FindMismatch(JsonNode schema, JsonElement value)
     {
-        // The library builds its constraints during evaluation, which is not thread-safe.
+        JsonSchema compiled;
         lock (_lock)
         {
-            var compiled = Compile(schema);
-            _options.OutputFormat = OutputFormat.Flag;
-            if (compiled.Evaluate(value, _options).IsValid)
-            {
-                return null;
-            }
-
-            _options.OutputFormat = OutputFormat.Hierarchical;
-            return string.Join(" ", Describe(compiled.Evaluate(value, _options)).Take(5));
+            compiled = Compile(schema);
         }
+
+        return compiled.Evaluate(value, s_verdict).IsValid
+            ? null
+            : string.Join(" ", Describe(compiled.Evaluate(value, s_details)).Take(5));
     }
 
     private static IEnumerable<string> Describe(EvaluationResults result) =>
-        (result.Errors?.Values ?? [])
-            .Select(error => $"At '{result.InstanceLocation}': {error}.")
-            .Concat(result.Details.Where(detail => !detail.IsValid).SelectMany(Describe));
+        (result.Errors ?? [])
+            .Select(error => $"At '{result.InstanceLocation}': {error.Value}.")
+            .Concat((result.Details ?? []).Where(detail => !detail.IsValid).SelectMany(Describe));
 
     private JsonSchema Compile(JsonNode schema)
     {
@@ -69,7 +67,8 @@ public sealed class ApiDocument
             var standalone = target.DeepClone();
             standalone["$defs"] = definitions;
             compiled = JsonSchema.FromText(
-                standalone.ToJsonString().Replace(SchemaPrefix, "#/$defs/", StringComparison.Ordinal)
+                standalone.ToJsonString().Replace(SchemaPrefix, "#/$defs/", StringComparison.Ordinal),
+                new BuildOptions { Dialect = Dialect.Draft202012, SchemaRegistry = new() }
             );
             _compiled[target] = compiled;
         }

@@ -17,8 +17,11 @@ public sealed class BbbHttpTests
     public Task Get_TooManyAttributes_ThrowsIOException() =>
         AssertRejectedAsync($"<a {string.Concat(Enumerable.Range(0, 150_000).Select(index => $"a{index}='' "))}/>");
 
-    [Fact]
-    public Task Get_InvalidCompression_ThrowsIOException() => AssertRejectedAsync("", "gzip");
+    [Theory]
+    [InlineData("gzip")]
+    [InlineData("br")]
+    [InlineData("zstd")]
+    public Task Get_InvalidCompression_ThrowsIOException(string encoding) => AssertRejectedAsync("", encoding);
 
     private static async Task AssertRejectedAsync(string content, string encoding = "identity")
     {

@@ -104,6 +104,9 @@ public sealed class VapidKeysTests
     [InlineData("%%%", "Push:PrivateKey must be a key of P-256")]
     [InlineData("AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA", "Push:PrivateKey must be a key of P-256")]
     [InlineData("__________________________________________8", "Push:PrivateKey must be a key of P-256")]
+    // The order of the curve, and one more, which equals the valid key 1 modulo the order.
+    [InlineData("_____wAAAAD__________7zm-q2nF56E87nKwvxjJVE", "Push:PrivateKey must be a key of P-256")]
+    [InlineData("_____wAAAAD__________7zm-q2nF56E87nKwvxjJVI", "Push:PrivateKey must be a key of P-256")]
     public void Validate_MalformedPrivateKey_NamesTheSetting(string key, string problem) =>
         Assert.StartsWith(
             problem,

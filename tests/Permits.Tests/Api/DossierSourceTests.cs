@@ -56,6 +56,8 @@ public sealed class DossierSourceTests(PermitApi api) : IClassFixture<PermitApi>
     [Theory]
     [InlineData("""{"data":{},"\ud800":1}""", "")]
     [InlineData("This is not compressed.", "gzip")]
+    [InlineData("This is not compressed.", "br")]
+    [InlineData("This is not compressed.", "zstd")]
     public async Task Test_UnreadableResponse_IsExplained(string body, string encoding)
     {
         await using var source = await DemarcheDouble.StartAsync();

@@ -104,6 +104,29 @@ public sealed class MailUnpackerTests
     }
 
     [Fact]
+    public void Unpack_PgpMessage_IsReportedAsEncrypted()
+    {
+        var email = Mix(
+            "Content-Type: application/pgp-encrypted\n\nVersion: 1",
+            Attach("application/octet-stream", "encrypted.asc", [1])
+        );
+
+        Assert.Equal("Encrypted document", Describe(email.Replace("/mixed", "/encrypted", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData(int.MaxValue)]
+    [InlineData(1_000)]
+    public void Unpack_WinmailThatIsShorterThanItDeclares_IsUnreadable(int missingBytes)
+    {
+        var winmail = WinmailBuilder.Create(("ticket.pdf", s_pdf));
+        var lengthAt = winmail.Length - sizeof(ushort) - s_pdf.Length - sizeof(int);
+        BitConverter.TryWriteBytes(winmail.AsSpan(lengthAt), Math.Max(missingBytes, missingBytes + s_pdf.Length));
+
+        Assert.Equal("Unreadable winmail.dat", Describe(Mix(Attach("application/ms-tnef", "winmail.dat", winmail))));
+    }
+
+    [Fact]
     public void Unpack_MoreDocumentsThanAccepted_NamesTheRest()
     {
         var files = Enumerable.Range(1, 11).Select(number => Attach("application/pdf", $"{number}.pdf", s_pdf));

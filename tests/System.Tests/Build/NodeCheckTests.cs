@@ -13,8 +13,8 @@ public sealed class NodeCheckTests : IDisposable
     [Theory]
     [InlineData("node", NotInstalled)]
     [InlineData("npm", NotInstalled)]
-    [InlineData("node", "echo v18.20.4")]
-    [InlineData("node", "echo v22.11.0")]
+    [InlineData("node", "echo v8.17.0")]
+    [InlineData("node", "echo v25.9.0")]
     public async Task Run_WithoutASupportedNode_StopsWithOneSentence(string program, string script)
     {
         var (code, output) = await _checkout.RunAsync(
@@ -30,7 +30,7 @@ public sealed class NodeCheckTests : IDisposable
 
         Assert.NotEqual(0, code);
         var error = Assert.Single(output.Split('\n'), line => line.Contains(": error", StringComparison.Ordinal));
-        Assert.Contains("install Node.js 22.12 or newer", error, StringComparison.Ordinal);
+        Assert.Contains("install Node.js 26 or newer", error, StringComparison.Ordinal);
         Assert.DoesNotContain("step 2 of 2", output, StringComparison.Ordinal);
     }
 }

@@ -106,6 +106,20 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
         Assert.Equal(lastLine, (int)report["certificates"]![1]!["line"]!);
     }
 
+    [Theory]
+    [InlineData("data.name\nLovelace; Ada\nHopper; Grace\n")]
+    [InlineData("\r\ndata.name;note\r\nLovelace, Ada, Lady;\r\nHopper, Grace, Dr;\r\n")]
+    [InlineData("data.name\tnote\nA|B|C\t\nD|E|F\t")]
+    public async Task Csv_WithOtherSeparatorsInItsValues_UsesThatOfTheHeader(string csv)
+    {
+        using var campaign = await api.NewCampaignAsync();
+
+        var report = await PostBatchAndReadReportAsync(campaign, "text/csv", csv);
+
+        Assert.Equal(2, report["certificates"]!.AsArray().Count);
+        Assert.Empty(report["refused"]!.AsArray());
+    }
+
     [Fact]
     public async Task Csv_WithQuotesAndEmptyFields_IsRead()
     {

@@ -1,6 +1,5 @@
 using Actors.Spreadsheets;
 using CsvHelper;
-using CsvHelper.Configuration;
 using SpreadCheetah;
 using SpreadCheetah.Styling;
 using SpreadCheetah.Worksheets;
@@ -105,6 +104,18 @@ internal sealed class AttendanceFile(
         return delimiter is ";" or "\t" ? delimiter : ",";
     }
 
+    /// <summary>Creates a writer of CSV for Excel, which leaves the stream open.</summary>
+    public static CsvWriter CreateCsvWriter(Stream output, Language language)
+    {
+        var format = new CsvWriterOptions
+        {
+            Separator = GetCsvDelimiter(language)[0],
+            Quoting = CsvQuoting.Always,
+            WriteByteOrderMark = true,
+        };
+        return CsvWriter.Create(output, format, leaveOpen: true);
+    }
+
     public void Dispose()
     {
         attendees.Dispose();
@@ -142,12 +153,7 @@ internal sealed class AttendanceFile(
         CancellationToken cancellationToken
     )
     {
-        var format = new CsvConfiguration(CultureInfo.InvariantCulture)
-        {
-            Delimiter = GetCsvDelimiter(language),
-            ShouldQuote = static _ => true,
-        };
-        await using var csv = new CsvWriter(new StreamWriter(output, Encoding.UTF8, leaveOpen: true), format);
+        await using var csv = CreateCsvWriter(output, language);
         await foreach (var row in rows.WithCancellation(cancellationToken))
         {
             foreach (var value in row)
@@ -156,7 +162,7 @@ internal sealed class AttendanceFile(
                 csv.WriteField(CsvFormulas.Escape(text));
             }
 
-            await csv.NextRecordAsync();
+            await csv.EndRecordAsync(cancellationToken);
         }
     }
 

@@ -1,5 +1,4 @@
 using CsvHelper;
-using CsvHelper.Configuration;
 
 namespace Actors.Api.Tallying.Privacy;
 
@@ -47,13 +46,8 @@ internal static class LostTicketEndpoints
 
     private static byte[] FormatCsv(IEnumerable<LostTicket> tickets, Language language)
     {
-        var format = new CsvConfiguration(CultureInfo.InvariantCulture)
-        {
-            Delimiter = AttendanceFile.GetCsvDelimiter(language),
-            ShouldQuote = static _ => true,
-        };
         using var output = new MemoryStream();
-        using (var csv = new CsvWriter(new StreamWriter(output, Encoding.UTF8, leaveOpen: true), format))
+        using (var csv = AttendanceFile.CreateCsvWriter(output, language))
         {
             WriteRow(
                 csv,
@@ -80,6 +74,6 @@ internal static class LostTicketEndpoints
             csv.WriteField(CsvFormulas.Escape(value));
         }
 
-        csv.NextRecord();
+        csv.EndRecord();
     }
 }

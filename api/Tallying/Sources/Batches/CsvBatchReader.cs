@@ -1,6 +1,6 @@
+using System.IO.Pipelines;
 using System.Runtime.CompilerServices;
 using CsvHelper;
-using CsvHelper.Configuration;
 
 namespace Actors.Api.Tallying.Sources;
 
@@ -14,6 +14,7 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
     private const string DataPrefix = "data.";
     private const string MetadataPrefix = "metadata.";
     private const int MaxFieldLength = 16_384;
+    private const int HeaderSampleBytes = 1_024;
 
     private static readonly string[] s_standardColumns =
     [
@@ -27,33 +28,28 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
         "sessionId",
         "sessions",
     ];
-    private static readonly CsvConfiguration s_format = new(CultureInfo.InvariantCulture)
-    {
-        DetectDelimiter = true,
-        DetectDelimiterValues = [",", ";", "\t"],
-    };
 
     public async IAsyncEnumerable<BatchRow> ReadAsync(
         Stream body,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        await using var limited = new CsvRowSizeFilter(body);
-        // Read the body as Latin-1, which preserves every byte. Each field is then decoded with the real character set,
-        // so an encoding error rejects only one row.
-        using var text = new StreamReader(
-            limited,
-            Encoding.Latin1,
-            detectEncodingFromByteOrderMarks: false,
-            leaveOpen: true
-        );
-        using var csv = new CsvParser(text, s_format, leaveOpen: true);
+        var limited = PipeReader.Create(new CsvRowSizeFilter(body));
+        var format = new CsvReaderOptions
+        {
+            Separator = await DetectSeparatorAsync(limited, cancellationToken),
+            HasHeader = false,
+            MalformedData = CsvMalformedDataHandling.Throw,
+            TrackLineNumbers = true,
+        };
+        await using var csv = CsvReader.Create(limited.AsStream(), format);
         string[]? header = null;
         while (true)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var (fields, fatalError) = await ReadRecordAsync(csv);
-            var isReadable = fields is null || TryDecode(fields);
+            var (hasRecord, line, fatalError) = await ReadRecordAsync(csv, cancellationToken);
+            var fields = hasRecord ? Decode(csv) : null;
+            var isReadable = !hasRecord || fields is not null;
             if (header is null)
             {
                 fields = fields?.Select(NormalizeColumn).ToArray();
@@ -62,11 +58,11 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
 
             if (fatalError is not null)
             {
-                yield return BatchRow.Invalid(GetLineNumber(csv), fatalError, BatchRow.MalformedErrorCode);
+                yield return BatchRow.Invalid(line, fatalError, BatchRow.MalformedErrorCode);
                 yield break;
             }
 
-            if (fields is null)
+            if (!hasRecord)
             {
                 yield break;
             }
@@ -77,38 +73,54 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
                 continue;
             }
 
-            yield return isReadable
-                ? ParseRow(header, fields, GetLineNumber(csv))
-                : BatchRow.Invalid(GetLineNumber(csv), Charset.UnreadableMessage);
+            yield return fields is null
+                ? BatchRow.Invalid(line, Charset.UnreadableMessage)
+                : ParseRow(header, fields, line);
         }
     }
 
-    private static async ValueTask<(string[]? Fields, LocalizableText? Error)> ReadRecordAsync(CsvParser csv)
+    /// <summary>Looks only at the header row, because a value in a single column can contain any separator.</summary>
+    private static async Task<char> DetectSeparatorAsync(PipeReader body, CancellationToken cancellationToken)
+    {
+        var start = (await body.ReadAtLeastAsync(HeaderSampleBytes, cancellationToken)).Buffer;
+        var header = Encoding.Latin1.GetString(start).TrimStart('\r', '\n').Split(['\r', '\n'], 2)[0];
+        body.AdvanceTo(start.Start);
+        using var csv = CsvReader.FromText(header, new() { SeparatorCandidates = ",;\t" });
+        return csv.Separator;
+    }
+
+    /// <returns>The line is the one on which the record starts. A quoted field can span several lines.</returns>
+    private static async ValueTask<(bool HasRecord, int Line, LocalizableText? Error)> ReadRecordAsync(
+        CsvReader csv,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            var hasRecord = await csv.ReadAsync();
-            return (hasRecord ? csv.Record : null, null);
+            return await csv.ReadAsync(cancellationToken) ? (true, (int)csv.LineNumber, null) : (false, 1, null);
         }
-        catch (BadDataException)
+        catch (CsvFormatException exception)
         {
-            return (null, Translatable("The CSV cannot be read from this line on: a quotation mark is misplaced."));
+            var error = Translatable("The CSV cannot be read from this line on: a quotation mark is misplaced.");
+            return (false, (int)exception.LineNumber, error);
         }
     }
 
-    private bool TryDecode(string[] fields)
+    /// <summary>Decodes the current record, so that an encoding error rejects only that row. Returns null then.</summary>
+    private string[]? Decode(CsvReader csv)
     {
+        var fields = new string[csv.FieldCount];
         for (var i = 0; i < fields.Length; i++)
         {
-            if (!charset.TryConvertToUtf8(Encoding.Latin1.GetBytes(fields[i]), out var text))
+            if (!charset.TryConvertToUtf8(csv.GetSpan(i).ToArray(), out var text))
             {
-                return false;
+                return null;
             }
 
             fields[i] = Encoding.UTF8.GetString(text.Span);
         }
 
-        return true;
+        return fields;
     }
 
     /// <summary>
@@ -119,10 +131,6 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
         name.Trim().Split('.', 2) is [var kind, var key]
             ? $"{kind.ToLowerInvariant()}.{key}"
             : Array.Find(s_standardColumns, column => NameKey.AreSame(column, name)) ?? name;
-
-    /// <summary>Returns the line on which the current record starts. A quoted field can span several lines.</summary>
-    private static int GetLineNumber(CsvParser csv) =>
-        Math.Max(1, csv.RawRow - csv.RawRecord.TrimEnd('\n').Count(c => c == '\n'));
 
     /// <summary>Returns the error in the header row, or null if it is valid.</summary>
     private static LocalizableText? ValidateHeader(string[]? header)

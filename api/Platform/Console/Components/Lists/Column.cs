@@ -1,16 +1,25 @@
 using Microsoft.AspNetCore.Components;
-using Microsoft.AspNetCore.Components.QuickGrid;
-using Microsoft.AspNetCore.Components.Rendering;
 
 namespace Actors.Api.StaffConsole.Components;
 
-/// <summary>
-/// A column of a DataTable. Set its CSS class to <c>number</c> if it holds numbers, or to <c>buttons</c> if it holds
-/// buttons.
-/// </summary>
-public sealed class Column<TRow> : TemplateColumn<TRow>
+/// <summary>Describes a column to the surrounding <see cref="ColumnTable{TRow}"/>, which renders it.</summary>
+public sealed class Column<TRow> : ComponentBase
 {
     private bool _isShown;
+
+    [Parameter]
+    public string? Title { get; set; }
+
+    /// <summary>The CSS class: <c>number</c> if the column holds numbers, or <c>buttons</c> if it holds buttons.</summary>
+    [Parameter]
+    public string? Class { get; set; }
+
+    /// <summary>The content of the header cell, for a column that has no title.</summary>
+    [Parameter]
+    public RenderFragment? Header { get; set; }
+
+    [Parameter]
+    public RenderFragment<TRow>? ChildContent { get; set; }
 
     /// <summary>
     /// The value of <see cref="ListQuery.Sort"/> that sorts by this column, or null if the column is not sortable.
@@ -26,42 +35,15 @@ public sealed class Column<TRow> : TemplateColumn<TRow>
     public Func<TRow, bool>? HasValue { get; set; }
 
     [CascadingParameter]
-    private DataTable<TRow> Table { get; set; } = null!;
+    private ColumnTable<TRow> Table { get; set; } = null!;
 
-    /// <summary>Gives the grid the order that the table has restored.</summary>
-    protected override void OnInitialized()
+    /// <remarks>Blazor calls this each time the table renders, because <see cref="ChildContent"/> is a delegate.</remarks>
+    protected override void OnParametersSet()
     {
-        if (Sort is not null && Sort == Table.Query.Sort)
-        {
-            IsDefaultSortColumn = true;
-            InitialSortDirection = Table.Query.Descending ? SortDirection.Descending : SortDirection.Ascending;
-            _isShown = true;
-        }
-    }
-
-    protected override bool IsSortableByDefault() => Sort is not null;
-
-    /// <summary>A column joins its grid by rendering.</summary>
-    protected override void BuildRenderTree(RenderTreeBuilder __builder)
-    {
-        _isShown = _isShown || HasValue is null || Table.VisibleRows.Any(HasValue);
+        _isShown = _isShown || HasValue is null || Table.IsSortedBy(this) || Table.Rows.Any(HasValue);
         if (_isShown)
         {
-            base.BuildRenderTree(__builder);
+            Table.Add(this);
         }
-    }
-
-    /// <summary>
-    /// Renders a cell with the column title in its <c>data-title</c> attribute. Narrow screens show each row as a card,
-    /// and use that attribute to label the value.
-    /// </summary>
-    protected override void CellContent(RenderTreeBuilder builder, TRow item)
-    {
-        builder.OpenElement(0, "div");
-        builder.AddAttribute(1, "data-title", Title);
-        builder.OpenElement(2, "div");
-        builder.AddContent(3, ChildContent(item));
-        builder.CloseElement();
-        builder.CloseElement();
     }
 }
