@@ -42,7 +42,7 @@ rm "$lib/libcoreclrtraceptprovider.so"
 
 find "$root" -type d -exec chmod 755 {} + -o -type f -exec chmod 644 {} +
 chmod 755 "$lib"/{Actors.Api,Actors.Silo,createdump,convert.sh,deploy/systemd/*} "$doc/deploy/kiosk/actors-kiosk"
-install "$here"/{postinst,prerm,postrm} "$root/DEBIAN"
+install "$here"/{preinst,postinst,prerm,postrm} "$root/DEBIAN"
 
 # dpkg-shlibdeps cannot do this for another architecture.
 glibc=$(readelf --version-info "$lib"/*.so "$lib/Actors.Api" | grep -oP 'GLIBC_\K[0-9.]+' | sort -V | tail -n 1)
