@@ -40,8 +40,9 @@ updates:
         patterns: ["*"]
         update-types: [minor, patch]
     ignore:
-      # See ADR 141.
-      - dependency-name: pdfjs-dist
+      # It follows "engines".
+      - dependency-name: "@types/node"
+        update-types: ["version-update:semver-major"]
 
   - package-ecosystem: github-actions
     directory: /

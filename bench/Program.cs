@@ -220,7 +220,7 @@ Scenario[] scenarios =
     ),
     new(
         "cold-start",
-        "time from process start to the first response; memory when idle (argument: idle minutes, default 6)",
+        "time and CPU time from process start to the first response; memory when idle (argument: idle minutes, default 6)",
         ColdStart.RunAsync
     ),
     new("log", "scan log rows stored per second by in-process callers, on SQLite and on PostgreSQL", _ =>

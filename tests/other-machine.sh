@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
-# Runs the README's two commands on a copy of HEAD, as another person's machine would. Needs Linux and micromamba.
-#   tests/other-machine.sh                  Node.js 26 and all conditions
-#   tests/other-machine.sh 22 future proxy  Node.js 22 and only these conditions
+# Runs the README's two commands on a copy of HEAD, as another person's machine would. Needs Linux.
+#   tests/other-machine.sh               all conditions
+#   tests/other-machine.sh future proxy  only these
 # The conditions:
-#   oldest-sdk  the oldest SDK that global.json allows, with CI=true
 #   future      the date is 18 months ahead (needs libfaketime)
 #   many-cores  .NET sees 16 processors
 #   proxy       the proxy variables name a closed port, once the packages are restored
@@ -15,16 +14,12 @@ cd "$(dirname "$0")/.."
 fail() { echo "other-machine: $*" >&2; exit 1; }
 has() { [[ " $conditions " == *" $1 "* ]]; }
 
-all="oldest-sdk future many-cores proxy"
-# shellcheck disable=SC2086 # Each word is a condition.
-[ $# -gt 0 ] || set -- 26 $all
-node_version=$1
-conditions=${*:2}
-[[ $node_version == [0-9]* ]] || fail "the first argument is a version of Node.js, such as 22."
+all="future many-cores proxy"
+conditions=${*:-$all}
 for condition in $conditions; do
     [[ " $all " == *" $condition "* ]] || fail "there is no condition '$condition'. Choose from: $all"
 done
-hash micromamba curl || fail "install micromamba and curl."
+hash curl || fail "install curl."
 if has future; then
     faketime=$(compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1') || fail "install libfaketime."
 fi
@@ -40,15 +35,7 @@ clean_up() {
 trap clean_up EXIT
 set -m
 
-tools=("nodejs=$node_version")
-if has oldest-sdk; then
-    tools+=("dotnet-sdk=$(sed -n 's/.*"version": "\(.*\)".*/\1/p' global.json)" dotnet-aspnetcore)
-    export CI=true DOTNET_ROOT=$work/tools/lib/dotnet
-    PATH=$DOTNET_ROOT:$PATH
-fi
-micromamba create --quiet --yes --prefix "$work/tools" --channel conda-forge "${tools[@]}"
-export PATH=$work/tools/bin:$PATH TZ=Pacific/Chatham MSBUILDDISABLENODEREUSE=1
-hash -r
+export TZ=Pacific/Chatham MSBUILDDISABLENODEREUSE=1
 
 node tests/node/advisory-feed.mjs "$work/NuGet.Config" >/dev/null &
 until [ -s "$work/NuGet.Config" ]; do sleep 1; done
@@ -74,7 +61,7 @@ if has proxy; then
     export {http,https,all}_proxy=http://127.0.0.1:9 {HTTP,HTTPS,ALL}_PROXY=http://127.0.0.1:9
     unset no_proxy NO_PROXY
 fi
-echo "SDK $(dotnet --version), Node.js $(node --version), $(date +%F), conditions: ${conditions:-none}"
+echo "SDK $(dotnet --version), Node.js $(node --version), $(date +%F), conditions: $conditions"
 
 dotnet run --project api >"$work/run.log" 2>&1 </dev/null &
 actors=$!

@@ -23,9 +23,6 @@ fi
 
 status=0
 for module in "${modules[@]}"; do
-    # One search is one test, so it may take longer than the limit for a test that hangs.
-    dotnet test "tests/$module.Tests" --filter Search_ManySeeds --logger "console;verbosity=detailed" \
-        -p:VSTestBlameHang=false -p:VSTestBlameHangTimeout= -p:VSTestBlameHangDumpType= |
-        grep -v -E '^(Actors is at|Staff sign in at|To create the administrator)' || status=1
+    dotnet test "tests/$module.Tests" --filter Search_ManySeeds --output Detailed --show-stdout All || status=1
 done
 exit $status

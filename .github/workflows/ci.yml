@@ -76,7 +76,7 @@ jobs:
           name: test-results
           path: artifacts/test-results
 
-  # The README's two commands, with the oldest SDK, the newest Node.js, a later date and an advisory.
+  # The README's two commands, with a later date, many processors, a dead proxy and an advisory.
   other-machine:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -85,9 +85,12 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/setup-dotnet@v5
         with:
-          init-shell: none
+          global-json-file: global.json
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - run: sudo apt-get update && sudo apt-get install --yes libfaketime
       - run: tests/other-machine.sh
 

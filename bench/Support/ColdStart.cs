@@ -1,7 +1,7 @@
 namespace Actors.Bench.Support;
 
 /// <summary>
-/// Measures the time from process start to the first response, and the idle memory. If <c>ACTORS_BASELINE</c> names the
+/// Measures the time and CPU time until a process responds, and its idle memory. If <c>ACTORS_BASELINE</c> names the
 /// published programs of another commit, the two versions take turns.
 /// </summary>
 internal sealed class ColdStart(string name, ApiProcess api)
@@ -10,6 +10,7 @@ internal sealed class ColdStart(string name, ApiProcess api)
     private const int DefaultIdleMinutes = 6;
 
     private readonly LatencySamples _starts = new();
+    private readonly List<double> _cpuMilliseconds = [];
 
     /// <param name="arguments">Optionally, the number of idle minutes.</param>
     public static async Task RunAsync(string[] arguments)
@@ -44,11 +45,16 @@ internal sealed class ColdStart(string name, ApiProcess api)
         var startedAt = Stopwatch.GetTimestamp();
         await api.RestartAsync(CancellationToken.None);
         _starts.AddElapsedSince(startedAt);
+        using var process = Process.GetProcessById(api.ProcessId);
+        _cpuMilliseconds.Add(process.TotalProcessorTime.TotalMilliseconds);
         await api.KillAsync();
     }
 
     private void PrintStartTime() =>
-        Console.WriteLine($"{name, -12} start to /readyz: median {_starts.Percentile(0.5):0} ms (polled every 50 ms)");
+        Console.WriteLine(
+            $"{name, -12} start to /readyz: median {_starts.Percentile(0.5):0} ms (polled every 50 ms), "
+                + $"CPU time {LatencySamples.From(_cpuMilliseconds).Percentile(0.5):0} ms"
+        );
 
     private async Task WatchIdleAsync(int minutes)
     {

@@ -98,7 +98,7 @@ public static class MailMessages
         var disposition = attachment.ContentId is null ? ContentDisposition.Attachment : ContentDisposition.Inline;
         return new MimePart(contentType)
         {
-            Content = new MimeContent(new MemoryStream(attachment.Content.ToArray())),
+            Content = new MimeContent(new ReadOnlyMemoryStream(attachment.Content)),
             ContentTransferEncoding = ContentEncoding.Base64,
             ContentDisposition = new ContentDisposition(disposition),
             ContentId = attachment.ContentId,

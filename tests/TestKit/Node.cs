@@ -36,9 +36,8 @@ public static class Node
     {
         using var node = Start(script, arguments);
         await using var killing = cancellationToken.Register(() => node.Kill(entireProcessTree: true));
-        var output = node.StandardOutput.ReadToEndAsync(cancellationToken);
-        var errors = node.StandardError.ReadToEndAsync(cancellationToken);
+        var (output, errors) = await node.ReadAllTextAsync(cancellationToken);
         await node.WaitForExitAsync(cancellationToken);
-        return (node.ExitCode, (await output + await errors).Trim());
+        return (node.ExitCode, (output + errors).Trim());
     }
 }

@@ -108,7 +108,7 @@ public sealed class TextShaper(FontLibrary fonts, string language, bool isRightT
             }
             else if (character.Value is not ((>= 0x202A and <= 0x202E) or 0x2060))
             {
-                clean.Append(character.ToString());
+                clean.Append(character);
             }
         }
 

@@ -159,8 +159,7 @@ internal sealed partial class WorkbookInspector
         switch (xml.LocalName)
         {
             case "sheet" when IsCurrentZipEntry(WorkbookZipEntry):
-                var id =
-                    xml.GetAttribute("id", RelationshipsNamespace)
+                var id = xml.GetAttribute("id", RelationshipsNamespace)
                     ?? xml.GetAttribute("id", StrictRelationshipsNamespace);
                 _sheetIds.Add(id ?? "");
                 SheetReader.EnsureWithinLimit(_sheetIds.Count <= MaxSheets);
@@ -246,8 +245,7 @@ internal sealed partial class WorkbookInspector
     /// <summary>
     /// Converts a path in the workbook's <c>.rels</c> file to a zip entry name, as ExcelDataReader does.
     /// </summary>
-    private static string ToZipEntryName(string target) =>
-        target.StartsWith('/') ? target[1..] : $"xl/{target}";
+    private static string ToZipEntryName(string target) => target.StartsWith('/') ? target[1..] : $"xl/{target}";
 
     private bool IsCurrentZipEntry(string name) => _currentZipEntry.Equals(name, StringComparison.OrdinalIgnoreCase);
 

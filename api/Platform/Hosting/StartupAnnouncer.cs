@@ -61,7 +61,7 @@ internal sealed class StartupAnnouncer(
         lines.AddRange(local.Warnings.Select(warning => warning.ToString()));
 
         // Print everything in one write, so that log lines cannot appear in the middle.
-        await Console.Out.WriteLineAsync(string.Join(Environment.NewLine, lines));
+        await Console.Out.WriteLineAsync(string.Join(Environment.NewLine, lines), cancellationToken);
     }
 
     public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;

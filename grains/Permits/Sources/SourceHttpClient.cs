@@ -124,7 +124,12 @@ internal sealed class SourceHttpClient(OutboundConnections outbound, TimeProvide
         }
         catch (Exception exception)
             when (exception is not DossierSourceException
-                && exception is HttpRequestException or IOException or InvalidDataException or InvalidOperationException or JsonException
+                && exception
+                    is HttpRequestException
+                        or IOException
+                        or InvalidDataException
+                        or InvalidOperationException
+                        or JsonException
             )
         {
             // Invalid Brotli data throws InvalidOperationException.

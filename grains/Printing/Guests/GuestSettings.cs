@@ -14,10 +14,6 @@ public sealed record GuestSettings(
 {
     public const int MaxSheets = 100_000;
 
-    public static GuestSettings Default { get; } = new(
-        IsEnabled: false,
-        SheetsPerDevice: 10,
-        SheetsPerAddress: 200,
-        SheetsInTotal: 500
-    );
+    public static GuestSettings Default { get; } =
+        new(IsEnabled: false, SheetsPerDevice: 10, SheetsPerAddress: 200, SheetsInTotal: 500);
 }

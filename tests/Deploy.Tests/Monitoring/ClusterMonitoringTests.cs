@@ -27,7 +27,7 @@ public sealed class ClusterMonitoringTests
     {
         Prerequisites.Require(Prerequisite.Prometheus);
         await using var postgres = await PostgresServer.StartAsync();
-        await using var redis = await RedisServer.StartAsync(Cancellation);
+        await using var redis = await RedisServer.StartAsync(TestContext.Current.CancellationToken);
         await using var collector = await TraceCollector.StartAsync();
         await using var bbb = await BbbDouble.StartAsync();
         await using var mail = await MailServer.StartAsync();

@@ -31,6 +31,17 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
         Assert.False(response.Headers.Contains("Strict-Transport-Security"));
     }
 
+    [Fact]
+    public async Task Get_AcceptingEveryEncoding_IsCompressedWithBrotli()
+    {
+        using var client = api.CreateClient();
+        client.DefaultRequestHeaders.Add("Accept-Encoding", "gzip, deflate, br, zstd");
+
+        using var response = await client.GetAsync("/openapi/platform.json".ToUri(), Cancellation);
+
+        Assert.Equal(["br"], response.Content.Headers.ContentEncoding);
+    }
+
     [Theory]
     [InlineData("/")]
     [InlineData("/healthz")]

@@ -32,23 +32,11 @@ internal sealed class CommandLine : IDisposable
             start.Environment[name] = value;
         }
 
-        using var process = Process.Start(start)!;
-        var output = process.StandardOutput.ReadToEndAsync(Cancellation);
-        var errors = process.StandardError.ReadToEndAsync(Cancellation);
-        try
-        {
-            // Do not wait forever. If the program failed to reject invalid arguments, it would start the API and never
-            // exit.
-            await process
-                .WaitForExitAsync(Cancellation)
-                .WaitAsync(TimeSpan.FromMinutes(2), TimeProvider.System, Cancellation);
-        }
-        finally
-        {
-            process.Kill(entireProcessTree: true);
-        }
-
-        return (process.ExitCode, await output, await errors);
+        // If the program failed to reject invalid arguments, it would start the API and never exit.
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
+        timeout.CancelAfter(Poll.Timeout);
+        var run = await Process.RunAndCaptureTextAsync(start, timeout.Token);
+        return (run.ExitStatus.ExitCode, run.StandardOutput, run.StandardError);
     }
 
     public void Dispose() => Directory.Delete(Folder, recursive: true);

@@ -16,7 +16,9 @@ internal static class LastRelease
             source=$(mktemp -d)
             trap 'rm -rf "$source"' EXIT
             git archive {{Commit}} | tar -xC "$source"
-            dotnet build "$source/api" -v q -nodeReuse:false -p:BuildWeb=false -p:NuGetAudit=false \
+            # It is built by today's SDK, and runs on today's runtime.
+            rm "$source/global.json"
+            dotnet build "$source/api" -p:RollForward=Major -v q -nodeReuse:false -p:BuildWeb=false -p:NuGetAudit=false \
                 -p:DebugType=none -p:TreatWarningsAsErrors=false -p:RestoreLockedMode=false
             rm -rf '{{programs}}'
             mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot" '{{programs}}/Actors.Api'

@@ -71,7 +71,7 @@ internal sealed class PdfContentInspector(Structure document)
         try
         {
             var start = stream.Data[ZLibHeaderLength..Math.Min(stream.Data.Length, maxBytes)];
-            using var compressed = new MemoryStream(start.ToArray(), writable: false);
+            using var compressed = new ReadOnlyMemoryStream(start);
             using var plain = new DeflateStream(compressed, CompressionMode.Decompress);
             return plain.ReadAtLeast(s_buffer.AsSpan(0, maxBytes), maxBytes, throwOnEndOfStream: false);
         }

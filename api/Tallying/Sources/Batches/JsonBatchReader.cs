@@ -22,7 +22,7 @@ internal sealed class JsonBatchReader(TimeZoneInfo zone, Charset charset)
 
     private static readonly string[] s_knownProperties =
     [
-        .. JsonSerializerOptions.Web.GetTypeInfo(typeof(BatchCertificate)).Properties.Select(property => property.Name),
+        .. JsonSerializerOptions.Web.GetTypeInfo<BatchCertificate>().Properties.Select(property => property.Name),
     ];
 
     public async IAsyncEnumerable<BatchRow> ReadArrayAsync(

@@ -36,18 +36,17 @@ public sealed class SheetReaderTests
     [Fact]
     public void Read_StrictWorkbook_MarksTheSameRows()
     {
-        var strict = Rewrite(
-            xml =>
-                xml.Replace(
-                        "schemas.openxmlformats.org/spreadsheetml/2006",
-                        "purl.oclc.org/ooxml/spreadsheetml",
-                        StringComparison.Ordinal
-                    )
-                    .Replace(
-                        "schemas.openxmlformats.org/officeDocument/2006",
-                        "purl.oclc.org/ooxml/officeDocument",
-                        StringComparison.Ordinal
-                    )
+        var strict = Rewrite(xml =>
+            xml.Replace(
+                    "schemas.openxmlformats.org/spreadsheetml/2006",
+                    "purl.oclc.org/ooxml/spreadsheetml",
+                    StringComparison.Ordinal
+                )
+                .Replace(
+                    "schemas.openxmlformats.org/officeDocument/2006",
+                    "purl.oclc.org/ooxml/officeDocument",
+                    StringComparison.Ordinal
+                )
         );
 
         AssertSameAsTheSample(strict);
@@ -55,9 +54,7 @@ public sealed class SheetReaderTests
 
     [Fact]
     public void Read_WorkbookWithLowerCaseReferences_KeepsEveryColumn() =>
-        AssertSameAsTheSample(
-            Rewrite(xml => xml.Replace("<c r=\"B", "<c r=\"b", StringComparison.Ordinal))
-        );
+        AssertSameAsTheSample(Rewrite(xml => xml.Replace("<c r=\"B", "<c r=\"b", StringComparison.Ordinal)));
 
     [Theory]
     [InlineData("sheet1.xml", "sheet1.bin")]
