@@ -45,8 +45,7 @@ internal sealed class ColdStart(string name, ApiProcess api)
         var startedAt = Stopwatch.GetTimestamp();
         await api.RestartAsync(CancellationToken.None);
         _starts.AddElapsedSince(startedAt);
-        using var process = Process.GetProcessById(api.ProcessId);
-        _cpuMilliseconds.Add(process.TotalProcessorTime.TotalMilliseconds);
+        _cpuMilliseconds.Add(ProcessUsage.Read(api.ProcessId).CpuTime.TotalMilliseconds);
         await api.KillAsync();
     }
 

@@ -18,7 +18,8 @@ internal static class LastRelease
             git archive {{Commit}} | tar -xC "$source"
             # It is built by today's SDK, and runs on today's runtime.
             rm "$source/global.json"
-            dotnet build "$source/api" -p:RollForward=Major -v q -nodeReuse:false -p:BuildWeb=false -p:NuGetAudit=false \
+            dotnet build "$source/api" -p:RollForward=Major -p:UseAppHost=false -v q -nodeReuse:false \
+                -p:BuildWeb=false -p:NuGetAudit=false \
                 -p:DebugType=none -p:TreatWarningsAsErrors=false -p:RestoreLockedMode=false
             rm -rf '{{programs}}'
             mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot" '{{programs}}/Actors.Api'
