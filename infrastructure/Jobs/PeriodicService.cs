@@ -10,7 +10,7 @@ public abstract partial class PeriodicService(
     TimeProvider time,
     ILogger logger,
     TimeSpan? initialDelay = null
-) : BackgroundService
+) : BackgroundWorker
 {
     private const int FailuresBeforeReport = 3;
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMinutes(1);
@@ -56,7 +56,7 @@ public abstract partial class PeriodicService(
 
     private protected virtual Task OnTickAsync(CancellationToken cancellationToken) => RunOnceAsync(cancellationToken);
 
-    protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected sealed override async Task WorkAsync(CancellationToken stoppingToken)
     {
         WriteWaitTracker.MarkAsBackground();
         using var timer = new JobTimer(initialDelay ?? interval, interval, WakeSignals, time);

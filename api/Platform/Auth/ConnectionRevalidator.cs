@@ -13,7 +13,7 @@ public sealed partial class ConnectionRevalidator(
     OrganisationProvider organisation,
     TimeProvider time,
     ILogger<ConnectionRevalidator> logger
-) : BackgroundService
+) : BackgroundWorker
 {
     private const int MaxConcurrentChecks = 32;
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
@@ -29,7 +29,7 @@ public sealed partial class ConnectionRevalidator(
 
     public void Untrack(string connection) => _connections.TryRemove(connection, out _);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(s_interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))

@@ -1,9 +1,9 @@
 namespace Actors.Api.Hosting;
 
 /// <summary>Lets the modules fill their caches for /readyz during startup instead of during the first probe.</summary>
-internal sealed class ReadinessDetailLoader(IEnumerable<IReadinessDetail> details) : BackgroundService
+internal sealed class ReadinessDetailLoader(IEnumerable<IReadinessDetail> details) : BackgroundWorker
 {
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         var response = new ReadinessResponse("unready", []);
         Task loaded = Task.WhenAll(details.Select(detail => detail.AddToAsync(response)));

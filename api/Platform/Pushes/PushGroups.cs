@@ -7,7 +7,7 @@ namespace Actors.Api.Pushes;
 /// subscription. It is renewed regularly, because a grain forgets its subscriptions when it is deactivated.
 /// </summary>
 public sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer renewals, ILogger<PushGroups> logger)
-    : BackgroundService,
+    : BackgroundWorker,
         IPushObserver
 {
     private readonly Lock _lock = new();
@@ -93,7 +93,7 @@ public sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer
         return Task.CompletedTask;
     }
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+    protected override Task WorkAsync(CancellationToken stoppingToken) =>
         renewals.RunAsync(GetGroups, RenewAsync, stoppingToken);
 
     private PushGroup[] GetGroups()

@@ -20,7 +20,7 @@ internal sealed partial class TerminalConnections(
     IMeterFactory meters,
     TimeProvider time,
     ILogger<TerminalConnections> logger
-) : BackgroundService
+) : BackgroundWorker
 {
     /// <summary>
     /// How long a terminal may send nothing before its connection is closed. The timeout is long, because a terminal
@@ -104,7 +104,7 @@ internal sealed partial class TerminalConnections(
         _ = DeleteObserverLaterAsync(session);
     }
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override Task WorkAsync(CancellationToken stoppingToken)
     {
         meters
             .Create(PrintingInstruments.MeterName)

@@ -14,7 +14,7 @@ internal sealed partial class MailSender(
     SignalBus signals,
     TimeProvider time,
     ILogger<MailSender> logger
-) : BackgroundService
+) : BackgroundWorker
 {
     private const int BatchSize = 10;
 
@@ -31,7 +31,7 @@ internal sealed partial class MailSender(
     /// <summary>Whether the sender is waiting for an email to become due.</summary>
     internal bool IsIdle => _wakeUp.IsIdle;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         signals[MailQueue.SignalName].Raised += (_, _) => _wakeUp.Set();
 

@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Actors.Jobs;
 using Npgsql;
 
 namespace Actors.Storage;
@@ -7,7 +8,7 @@ namespace Actors.Storage;
 /// <remarks>
 /// NOTIFY is not part of the write that it announces, because it holds a server-wide lock during the commit.
 /// </remarks>
-internal sealed partial class PostgresSignalRelay : BackgroundService
+internal sealed partial class PostgresSignalRelay : BackgroundWorker
 {
     private const string ChannelName = "actors_signal";
 
@@ -34,7 +35,7 @@ internal sealed partial class PostgresSignalRelay : BackgroundService
     /// <summary>A signal is sent at once. Its repetitions within this time are merged and sent afterwards.</summary>
     public static TimeSpan MinInterval { get; } = TimeSpan.FromSeconds(1);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         WriteWaitTracker.MarkAsBackground();
         await Task.WhenAll(ListenAsync(stoppingToken), StartSendLoopsAsync(stoppingToken));

@@ -1,3 +1,5 @@
+using Actors.Jobs;
+
 namespace Actors.Silo.Telemetry;
 
 /// <summary>
@@ -8,9 +10,9 @@ public sealed partial class MembershipLog(
     IClusterMembershipService membership,
     IHostApplicationLifetime lifetime,
     ILogger<MembershipLog> logger
-) : BackgroundService
+) : BackgroundWorker
 {
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         await using var stopping = lifetime.ApplicationStopping.Register(LogStopping);
         var before = GetActiveSilos(membership.CurrentSnapshot);

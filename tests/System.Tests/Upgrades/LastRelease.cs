@@ -16,14 +16,14 @@ internal static class LastRelease
             source=$(mktemp -d)
             trap 'rm -rf "$source"' EXIT
             git archive {{Commit}} | tar -xC "$source"
-            # It is built by today's SDK, and runs on today's runtime.
+            # Today's SDK builds it, but it needs the .NET of its own time, which it therefore contains.
             rm "$source/global.json"
-            dotnet build "$source/api" -p:RollForward=Major -p:UseAppHost=false -v q -nodeReuse:false \
-                -p:BuildWeb=false -p:NuGetAudit=false \
-                -p:DebugType=none -p:TreatWarningsAsErrors=false -p:RestoreLockedMode=false
+            dotnet build "$source/api" --self-contained --use-current-runtime -v q -nodeReuse:false -p:BuildWeb=false \
+                -p:NuGetAudit=false -p:DebugType=none -p:TreatWarningsAsErrors=false -p:RestoreLockedMode=false
             rm -rf '{{programs}}'
-            mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot" '{{programs}}/Actors.Api'
-            mv "$source/artifacts/bin/Actors.Api/debug" '{{programs}}/Actors.Api/release'
+            mkdir -p '{{programs}}/Actors.Api'
+            mv "$source"/artifacts/bin/Actors.Api/debug* '{{programs}}/Actors.Api/release'
+            mkdir -p '{{programs}}/Actors.Api/release/wwwroot'
             # As in a release, the silo runs on the API's libraries.
             cp --remove-destination '{{programs}}'/Actors.Api/release/Actors.{Api,Silo}.deps.json
             ln -s Actors.Api '{{programs}}/Actors.Silo'

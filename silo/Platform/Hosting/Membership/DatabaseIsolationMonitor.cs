@@ -1,3 +1,4 @@
+using Actors.Jobs;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Actors.Silo.Hosting;
@@ -20,7 +21,7 @@ internal sealed partial class DatabaseIsolationMonitor(
     IOptions<ClusterOptions> options,
     IHostApplicationLifetime lifetime,
     ILogger<DatabaseIsolationMonitor> logger
-) : BackgroundService, IHealthCheck
+) : BackgroundWorker, IHealthCheck
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_idleDelay = TimeSpan.FromSeconds(10);
@@ -51,7 +52,7 @@ internal sealed partial class DatabaseIsolationMonitor(
                 : HealthCheckResult.Unhealthy("The database is unreachable.")
         );
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         var isolation = new IsolationTimer(options.Value.FailureTimeout, TimeProvider.System);
         Task? ping = null;
