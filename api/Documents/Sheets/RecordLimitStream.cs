@@ -1,8 +1,8 @@
 namespace Actors.Api.Importing;
 
 /// <summary>
-/// A stream that throws when one record, such as a CSV row, a JSON element or an XML node, exceeds a size limit. It
-/// protects parsers that would buffer a record of any size.
+/// A stream that throws when one record, such as an XML node, exceeds a size limit. It protects parsers that would
+/// buffer a record of any size.
 /// </summary>
 /// <remarks>
 /// Bytes that the parser reads ahead count towards the current record, so the limit must be generous.

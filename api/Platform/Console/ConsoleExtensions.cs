@@ -62,6 +62,8 @@ internal static class ConsoleExtensions
             {
                 server.DisableWebSocketCompression = true;
                 server.ContentSecurityFrameAncestorsPolicy = null;
+                // A circuit belongs to the sign-in session that opened it, so no request may give it another identity.
+                server.ConfigureConnection = connection => connection.EnableAuthenticationRefresh = false;
             })
             .WithMetadata(new RequiresSession())
             .RequireAuthorization()
