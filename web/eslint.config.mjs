@@ -50,5 +50,10 @@ export default defineConfig(
       ],
     },
   },
+  // A change to the product must not change what a released step does.
+  {
+    files: ['src/migrations/steps/**'],
+    rules: { 'no-restricted-imports': ['error', { patterns: ['../*'] }] },
+  },
   { files: ['**/*.mjs'], ...tseslint.configs.disableTypeChecked },
 );

@@ -9,7 +9,7 @@ const outDir = '../api/wwwroot';
  * imports and the page's texts in its largest language, but not other dynamic imports.
  */
 const budgets = new Map([
-  ['index.html', 11_400],
+  ['index.html', 13_100],
   ['meeting.html', 16_900],
   ['news.html', 19_800],
   ['notifications.html', 25_800],
@@ -18,7 +18,7 @@ const budgets = new Map([
   ['reader.html', 105_000],
   ['scanner-check.html', 34_000],
   ['terminal.html', 38_000],
-  ['sw.js', 20_800],
+  ['sw.js', 24_600],
 ]);
 /** The budget of a page that is not listed above. */
 const otherPage = 25_000;

@@ -1,11 +1,13 @@
-import { listReaders } from '../shared/database';
+import { openWithoutUpgrade, type StoredReader } from '../shared/database';
 import { byId } from '../ui/dom';
 import { registerServiceWorker } from '../ui/service-worker';
+
+type SavedScanner = Pick<StoredReader, 'uuid' | 'name' | 'campaign' | 'openedAt'>;
 
 /** Lists the scanners that were opened on this device, and keeps them available offline. */
 export async function showSavedScanners(): Promise<void> {
   registerServiceWorker({ onOfflineReady: () => {}, onUpdate: () => {} }).catch(console.error);
-  const items = (await listReaders()).map((reader) => {
+  const items = (await listSavedScanners()).map((reader) => {
     const item = document.importNode(byId<HTMLTemplateElement>('known-scanner').content, true);
     const link = item.querySelector('a')!;
     link.textContent = reader.name;
@@ -15,4 +17,15 @@ export async function showSavedScanners(): Promise<void> {
   });
   byId('known-list').replaceChildren(...items);
   byId('known').hidden = items.length === 0;
+}
+
+/**
+ * Reads the database without upgrading it. This page comes from the network, so it can be newer than the scanner's
+ * page in the service worker's cache, which must still be able to use the database.
+ */
+export async function listSavedScanners(): Promise<SavedScanner[]> {
+  const db = await openWithoutUpgrade();
+  if (!db) return [];
+  const scanners = (await db.getAll('readers').finally(() => db.close())) as SavedScanner[];
+  return scanners.sort((a, b) => b.openedAt - a.openedAt);
 }

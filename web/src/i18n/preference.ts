@@ -1,3 +1,5 @@
+import { takeLanguageFromLocalStorage } from '../migrations/saved-language';
+
 /**
  * The cookie that stores the chosen language. The API and the console also read it
  * (api/Platform/Pages/RequestLanguage.cs).
@@ -11,6 +13,8 @@ const queryParameter = 'language';
  * saved choice, and the browser's languages.
  */
 export function getPreferredLanguages(): string[] {
+  const converted = takeLanguageFromLocalStorage();
+  if (converted && readCookie() === null) writeCookie(converted);
   return [
     new URLSearchParams(location.search).get(queryParameter),
     readCookie(),
@@ -24,7 +28,7 @@ export function getPreferredLanguages(): string[] {
 export function saveLanguage(code: string): void {
   // `?language=` would override the saved choice after a reload.
   removeLanguageFromUrl();
-  document.cookie = `${cookieName}=${code}; path=/; max-age=${cookieLifetimeSeconds}; samesite=lax`;
+  writeCookie(code);
 }
 
 /**
@@ -48,6 +52,10 @@ function removeLanguageFromUrl(): void {
   if (!url.searchParams.has(queryParameter)) return;
   url.searchParams.delete(queryParameter);
   history.replaceState(history.state, '', url);
+}
+
+function writeCookie(code: string): void {
+  document.cookie = `${cookieName}=${code}; path=/; max-age=${cookieLifetimeSeconds}; samesite=lax`;
 }
 
 function readCookie(): string | null {

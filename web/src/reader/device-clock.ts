@@ -26,10 +26,6 @@ const toleranceSeconds = 120;
 const maxPlausibleAgeSeconds = 8 * 86_400;
 const confirmedTimeKey = 'actors.confirmed-time';
 
-/** Returns the last time that the API supplied, in Unix seconds. The real time cannot be earlier. */
-export const getLastKnownTime = (reader: StoredReader): number =>
-  reader.configuredAt ?? reader.openedAt + reader.clockOffset;
-
 /** Follows the changes of the device clock, and judges whether answers may rely on it. */
 export class DeviceClock {
   readonly jumps = new ClockJumpDetector();
@@ -43,7 +39,7 @@ export class DeviceClock {
 
   getState(reader: StoredReader): ClockState {
     if (this.wasMeasured && this.ignoredJumps.length === 0) return 'measured';
-    return findDoubt(estimateApiTime(reader), getLastKnownTime(reader)) ?? 'plausible';
+    return findDoubt(estimateApiTime(reader), reader.configuredAt) ?? 'plausible';
   }
 
   /** Call it when the API has supplied the time. */
@@ -74,7 +70,7 @@ export class DeviceClock {
     const state = this.getState(reader);
     const isOffsetSuspect =
       state === 'behind' || (state === 'ahead' && reader.clockOffset > maxPlausibleAgeSeconds);
-    const isDevicePlausible = findDoubt(Date.now() / 1000, getLastKnownTime(reader)) === null;
+    const isDevicePlausible = findDoubt(Date.now() / 1000, reader.configuredAt) === null;
     return isOffsetSuspect && isDevicePlausible ? withOffset(reader, 0) : reader;
   }
 }
@@ -82,7 +78,6 @@ export class DeviceClock {
 export const withOffset = (reader: StoredReader, clockOffset: number): StoredReader => ({
   ...reader,
   clockOffset,
-  configuredAt: getLastKnownTime(reader),
 });
 
 function findDoubt(time: number, lastKnownTime: number): ClockDoubt | null {

@@ -32,6 +32,9 @@ const isFromStoredCopy = Boolean(navigator.serviceWorker?.controller);
 /** Whether this scanner is being opened for the first time on this device. Null until the database answers. */
 let isNewScanner: boolean | null = null;
 let applyUpdate: (() => void) | null = null;
+let offeredUpdate: (() => void) | null = null;
+/** Whether a newer page has upgraded the database. This page can then store no scan. */
+let isOutdated = false;
 
 function main(): void {
   const address = parseReaderPath(location.pathname);
@@ -48,12 +51,21 @@ function main(): void {
     installationOffer.listen();
     onDatabaseTrouble((trouble) => {
       if (trouble === 'blocked') showDatabaseErrorNotice();
+      else if (trouble === 'newer') stopOutdatedPage();
       else if (trouble === 'full') session?.handleFullStorage();
       else void reopenDatabase(reloadWithDirection).then(resumeAfterStorageLoss).catch(console.error);
     });
     void openReader(address.reader);
     void installForOfflineUse();
   }
+}
+
+function stopOutdatedPage(): void {
+  if (isOutdated) return;
+  isOutdated = true;
+  controller?.stopScanning();
+  startScreen.show({ kind: 'outdated' });
+  offerUpdate();
 }
 
 /** Reloads the page. The history entry keeps the direction, because session storage ends with the storage process. */
@@ -95,11 +107,12 @@ async function installForOfflineUse(): Promise<void> {
   }
 }
 
-/** Asks before it updates the page. A scanner that has never been used has no queue, and updates at once. */
+/** Asks before it updates the page. A scanner that is outdated or was never used has no queue, and updates at once. */
 function offerUpdate(): void {
   const apply = applyUpdate;
-  if (!apply || isNewScanner === null) return;
-  applyUpdate = null;
+  if (apply && isOutdated) return apply();
+  if (!apply || isNewScanner === null || apply === offeredUpdate) return;
+  offeredUpdate = apply;
   if (isNewScanner && isFromStoredCopy && !controller?.hasBeenUsed) return apply();
   notices.show('update', {
     text: () => L('Update available. Reload when there is no queue.'),
@@ -121,6 +134,7 @@ async function openReader(uuid: string): Promise<void> {
     else waitForNetwork(uuid, reply.kind === 'offline' ? 'offline' : 'silent');
   } catch (error) {
     console.error(error);
+    if (isOutdated) return;
     isNewScanner ??= false;
     offerUpdate();
     startScreen.show({ kind: isStorageFull(error) ? 'storage-full' : 'storage' });
@@ -162,7 +176,7 @@ async function startReader(reader: StoredReader, mayBeOutdated: boolean): Promis
  * expired, is not valid yet, or was rejected by the API.
  */
 async function onSessionChanged(): Promise<void> {
-  if (!session || !controller) return;
+  if (!session || !controller || isOutdated) return;
   await session.correctForClockJump();
   const { reader, readerRejection, clockState, now } = session;
   const validity = getValidityAt(reader, now);

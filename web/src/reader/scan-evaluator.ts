@@ -42,7 +42,7 @@ import {
   type Scan,
 } from '../shared/tally/scans';
 import { computeVisit, readVisitRecords } from '../shared/tally/visits';
-import { getLastKnownTime, isClockDoubt, withOffset, type ClockState } from './device-clock';
+import { isClockDoubt, withOffset, type ClockState } from './device-clock';
 import { InterruptedScan } from './interrupted-scan';
 import type {
   BarcodeProblem,
@@ -376,9 +376,7 @@ export class ScanEvaluator {
   /** While the clock is in doubt, the answers that do not depend on it are given as of the last known time. */
   private get readerForLocalAnswer(): StoredReader {
     const { reader, clockState } = this.session;
-    return isClockDoubt(clockState)
-      ? withOffset(reader, getLastKnownTime(reader) - Date.now() / 1000)
-      : reader;
+    return isClockDoubt(clockState) ? withOffset(reader, reader.configuredAt - Date.now() / 1000) : reader;
   }
 
   private reliesOnClock({ attempt, certificate, zone }: CheckedCertificate): boolean {
@@ -386,7 +384,7 @@ export class ScanEvaluator {
     const isBarred = certificate.revoked || certificate.blocked === true;
     const isRefusedAnyway = isBarred && attempt.direction === 'entry' && attempt.override.length === 0;
     if (clockState === 'measured' || isRefusedAnyway) return false;
-    return dependsOnTime(reader.rules, certificate, zone, getLastKnownTime(reader));
+    return dependsOnTime(reader.rules, certificate, zone, reader.configuredAt);
   }
 
   private async decideLocally(db: ActorsDb, stored: CheckedCertificate): Promise<ScanResult> {

@@ -12,6 +12,8 @@ import { formatEnd, formatTime } from './time-format';
 
 type StartScreenState =
   | { readonly kind: 'loading' | 'insecure' | 'unknown' | 'offline' | 'silent' | 'storage' | 'storage-full' }
+  /** A newer page has upgraded the database. */
+  | { readonly kind: 'outdated' }
   /** `time` is when the reader expired or becomes valid. `deviceTime` is set if only the device clock says so. */
   | { readonly kind: 'expired' | 'early'; readonly time: number; readonly deviceTime: number | null }
   /** The reader is not valid at `time`, which comes from a doubtful clock. */
@@ -121,6 +123,13 @@ function describeState(
       return { title: L('No response'), text: describeSilence() };
     case 'clock':
       return { title: L('Check the clock'), text: describeClockDoubt(state.doubt, state.time) };
+    case 'outdated':
+      return {
+        title: L('Scanner needs an update'),
+        text: L(
+          'A newer version of the scanner has run on this device. Your scans are kept. Go online and try again.',
+        ),
+      };
     case 'storage-full':
       return { title: L('Storage full'), text: describeFullStorage() };
     case 'storage':

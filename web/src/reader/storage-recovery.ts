@@ -14,7 +14,7 @@ let unusedFrame: HTMLIFrameElement | null = null;
  * Opens a database through a new frame, which WebKit connects to the new storage process. Unlike a reload, this
  * keeps the camera, the sound and the links to other phones.
  */
-export function openThroughNewFrame(name: string, version?: number): IDBOpenDBRequest {
+export function openThroughNewFrame(name: string, version: number): IDBOpenDBRequest {
   unusedFrame?.remove();
   const frame = document.createElement('iframe');
   frame.hidden = true;

@@ -1,6 +1,11 @@
 import { L } from '../i18n';
 import { openDatabase, runWithDatabase, setFallbackOpener, type ActorsDb } from '../shared/database';
-import { ignoreFullStorage, isStorageFull, isStorageProcessLost } from '../shared/database-connection';
+import {
+  ignoreFullStorage,
+  isDatabaseNewer,
+  isStorageFull,
+  isStorageProcessLost,
+} from '../shared/database-connection';
 import { localData } from '../ui/site-data';
 import { notices, showDismissibleNotice } from './notices';
 import { openThroughNewFrame } from './storage-recovery';
@@ -20,7 +25,7 @@ export async function openStorage(): Promise<ActorsDb> {
     return await openDatabase();
   } catch (error) {
     console.warn(error);
-    if (isStorageFull(error)) throw error;
+    if (isStorageFull(error) || isDatabaseNewer(error)) throw error;
     // A database existed before and may hold unsent scans. Retry it instead of hiding it behind an empty one.
     // While the storage process is down, local storage may look empty too.
     if (localData.getItem(localMarkerKey) !== null || isStorageProcessLost(error)) return openDatabase();

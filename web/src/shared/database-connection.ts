@@ -1,24 +1,19 @@
-import { wrap, type DBSchema, type IDBPDatabase, type IDBPTransaction } from 'idb';
+import { wrap, type DBSchema, type IDBPDatabase } from 'idb';
+import type { UpgradeTransaction } from '../migrations/steps/step';
 
 /**
  * - `blocked`: an older page prevents the upgrade of the database.
+ * - `newer`: a newer page has upgraded the database, so this page must not use it.
  * - `terminated`: the browser closed the connection.
  * - `full`: a write failed for lack of space.
  */
-export type DatabaseTrouble = 'blocked' | 'terminated' | 'full';
+export type DatabaseTrouble = 'blocked' | 'newer' | 'terminated' | 'full';
 
 /** Starts opening a database, like `indexedDB.open`. */
-export type DatabaseOpener = (name: string, version?: number) => IDBOpenDBRequest;
-
-/** Has no schema, because the database is not in its current form yet. */
-export type UpgradeTransaction = IDBPTransaction<unknown, string[], 'versionchange'>;
+export type DatabaseOpener = (name: string, version: number) => IDBOpenDBRequest;
 
 /** Creates or converts the database. It may await only requests of `tx`, which otherwise commits early. */
-type Upgrade<Schema extends DBSchema> = (
-  db: IDBPDatabase<Schema>,
-  tx: UpgradeTransaction,
-  oldVersion: number,
-) => Promise<void>;
+type Upgrade = (tx: UpgradeTransaction, oldVersion: number) => Promise<void>;
 
 /** Some versions of Safari never answer a request to open a database. */
 const openTimeoutMs = 15_000;
@@ -38,7 +33,7 @@ export class DatabaseConnection<Schema extends DBSchema> {
   constructor(
     private readonly name: string,
     private readonly version: number,
-    private readonly upgrade: Upgrade<Schema>,
+    private readonly upgrade: Upgrade,
   ) {}
 
   open(): Promise<IDBPDatabase<Schema>> {
@@ -46,6 +41,7 @@ export class DatabaseConnection<Schema extends DBSchema> {
       (db) => (this.current = db),
       (error: unknown) => {
         this.opening = null;
+        if (isDatabaseNewer(error)) this.onTrouble('newer');
         throw error;
       },
     );
@@ -96,35 +92,25 @@ export class DatabaseConnection<Schema extends DBSchema> {
 
   private async openWithFallback(): Promise<IDBPDatabase<Schema>> {
     try {
-      return await this.openNewestVersion((name, version) => indexedDB.open(name, version));
+      return await this.connect(indexedDB.open(this.name, this.version));
     } catch (error) {
       if (!this.fallbackOpener || !isStorageProcessLost(error)) throw error;
-      return this.openNewestVersion(this.fallbackOpener).catch((fallbackError: unknown) => {
+      try {
+        return await this.connect(this.fallbackOpener(this.name, this.version));
+      } catch (fallbackError) {
         console.warn(fallbackError);
-        throw error;
-      });
-    }
-  }
-
-  private async openNewestVersion(opener: DatabaseOpener): Promise<IDBPDatabase<Schema>> {
-    try {
-      return await this.connect(opener(this.name, this.version));
-    } catch (error) {
-      // A newer page has upgraded the database. Upgrades are additive, so this page can keep scanning.
-      if (getErrorName(error) !== 'VersionError') throw error;
-      return this.connect(opener(this.name));
+        throw isDatabaseNewer(fallbackError) ? fallbackError : error;
+      }
     }
   }
 
   private async connect(request: IDBOpenDBRequest): Promise<IDBPDatabase<Schema>> {
     request.addEventListener('blocked', () => this.onTrouble('blocked'));
     request.addEventListener('upgradeneeded', ({ oldVersion }) => {
-      const [db, tx] = [wrap(request.result), wrap(request.transaction!)] as unknown as Parameters<
-        Upgrade<Schema>
-      >;
+      const tx = wrap(request.transaction!) as unknown as UpgradeTransaction;
       // The request to open the database reports a failure.
       tx.done.catch(() => {});
-      this.upgrade(db, tx, oldVersion).catch((error: unknown) => {
+      this.upgrade(tx, oldVersion).catch((error: unknown) => {
         console.warn(error);
         // Leave the database as it was. A failed request has already aborted the transaction.
         if (request.transaction && !tx.error) tx.abort();
@@ -146,6 +132,9 @@ export class DatabaseConnection<Schema extends DBSchema> {
 
 /** Returns whether a write failed for lack of space. Its transaction has then not been committed. */
 export const isStorageFull = (error: unknown): boolean => getErrorName(error) === 'QuotaExceededError';
+
+/** Returns whether opening failed because the database has a later version than this page knows. */
+export const isDatabaseNewer = (error: unknown): boolean => getErrorName(error) === 'VersionError';
 
 /** Handles the failure of a write that the scanner can do without. `onTrouble` reports the full storage. */
 export function ignoreFullStorage(error: unknown): void {

@@ -1,4 +1,5 @@
-import type { DBSchema, IDBPDatabase, IDBPObjectStore, StoreNames } from 'idb';
+import { openDB, type DBSchema, type IDBPDatabase, type IDBPObjectStore, type StoreNames } from 'idb';
+import { databaseVersion, upgradeDatabase } from '../migrations/chain';
 import type { Answer, OverridableRefusal } from './admission/answers';
 import type { Rules, Ticket } from './admission/rules';
 import type { Terms } from './admission/terms';
@@ -198,8 +199,8 @@ export interface StoredReader {
   readonly clockOrigin?: number;
   /** When the configuration was last downloaded, by the device clock. */
   readonly openedAt: number;
-  /** The same moment by the API clock. Older pages did not store it. */
-  readonly configuredAt?: number;
+  /** The same moment by the API clock. The real time cannot be earlier. */
+  readonly configuredAt: number;
 }
 
 /** A reader's download progress. Times are Unix seconds (API clock). */
@@ -211,7 +212,7 @@ export interface StoredCursor {
         readonly id: string;
         readonly kind: string;
         readonly entryLimit: number;
-        readonly storedAt?: number;
+        readonly storedAt: number;
         readonly isOutdated?: boolean;
       }
     | undefined;
@@ -313,7 +314,7 @@ export interface PendingWalkIn {
   readonly type: string | null;
   /** The session at the time of the visit, or null if there was none. If it is missing, the API chooses. */
   readonly sessionId?: string | null | undefined;
-  /** The time of the visit by the phone's clock, in Unix seconds. Older pages did not store it. */
+  /** The time of the visit by the phone's clock, in Unix seconds. A cancellation needs none. */
   readonly timestamp?: number | undefined;
   /** Whether the operator has taken the walk-in back, so that the API revokes its ticket. */
   readonly cancelled?: boolean;
@@ -370,61 +371,8 @@ export type Store<
 
 export const databaseName = 'actors';
 
-/**
- * A change to the stored form needs a new version, with a conversion in `connection`. It must not remove a store or an
- * index, because another tab or the service worker's cache may still have the previous page.
- */
-const databaseVersion = 7;
-
-/** The version of the last release. An older database is from Actors 1.0.0, and starts empty. */
-const oldestKeptVersion = 7;
-
-function createStores(db: ActorsDb): void {
-  const tally = db.createObjectStore('pointage', { keyPath: 'event_uuid' });
-  tally.createIndex('certificate_uuid', 'certificate_uuid');
-  tally.createIndex('event_uuid', 'event_uuid', { unique: true });
-  tally.createIndex('sent', 'sent');
-  tally.createIndex('outbox', ['reader', 'sent']);
-  tally.createIndex('settled', ['sent', 'time']);
-  tally.createIndex('campaign', 'campaign');
-  tally.createIndex('unshared', 'unshared');
-  tally.createIndex('passages', ['certificate_uuid', 'zone', 'passage', 'time']);
-  tally.createIndex('related', 'related');
-  tally.createIndex('questions', ['reader', 'questionExpiresAt']);
-  tally.createIndex('occupancyChanges', 'occupancyChanges', { multiEntry: true });
-  tally.createIndex('discardAt', 'discardAt');
-  tally.createIndex('review', ['reviewIn', 'time']);
-  tally.createIndex('recent', ['scannedBy', 'time']);
-
-  const peerScans = db.createObjectStore('peerScans', { keyPath: ['phone', 'number'] });
-  peerScans.createIndex('due', ['campaign', 'due']);
-  peerScans.createIndex('time', 'time');
-
-  const certificates = db.createObjectStore('certificates', { keyPath: 'certificate' });
-  certificates.createIndex('campaign', 'campaign');
-  certificates.createIndex('barcodes', 'aliases.barcodes', { multiEntry: true });
-  certificates.createIndex('booking', 'aliases.booking');
-
-  db.createObjectStore('phones', { keyPath: 'phone' }).createIndex('campaign', 'campaign');
-  db.createObjectStore('readers', { keyPath: 'uuid' });
-  db.createObjectStore('cursors', { keyPath: 'reader' });
-  db.createObjectStore('snapshotHeaders');
-  db.createObjectStore('snapshotPages');
-  db.createObjectStore('walkIns', { keyPath: 'certificate' }).createIndex('reader', 'reader');
-  db.createObjectStore('meta');
-}
-
-const connection = new DatabaseConnection<ActorsSchema>(
-  databaseName,
-  databaseVersion,
-  (db, _, oldVersion) => {
-    if (oldVersion < oldestKeptVersion) {
-      for (const name of [...db.objectStoreNames]) db.deleteObjectStore(name);
-      createStores(db);
-    }
-    return Promise.resolve();
-  },
-);
+/** A change to a store, an index or the form of a value needs a step in `migrations`. */
+const connection = new DatabaseConnection<ActorsSchema>(databaseName, databaseVersion, upgradeDatabase);
 
 export function onDatabaseTrouble(listener: (trouble: DatabaseTrouble) => void): void {
   connection.onTrouble = listener;
@@ -438,6 +386,23 @@ export function setFallbackOpener(opener: DatabaseOpener): void {
 export const openDatabase = (): Promise<ActorsDb> => connection.open();
 
 export const closeDatabase = (): Promise<void> => connection.close();
+
+/** Opens the database in the version that it has, or returns null if there is none. The caller must close it. */
+export async function openWithoutUpgrade(): Promise<IDBPDatabase | null> {
+  let isMissing = false;
+  try {
+    return await openDB(databaseName, undefined, {
+      upgrade(_db, _oldVersion, _newVersion, tx) {
+        isMissing = true;
+        tx.done.catch(() => {});
+        tx.abort();
+      },
+    });
+  } catch (error) {
+    if (isMissing) return null;
+    throw error;
+  }
+}
 
 /** Runs `work`, which must be safe to repeat, and retries it if the connection is lost meanwhile. */
 export const runWithDatabase = <T>(work: (db: ActorsDb) => Promise<T>, open = openDatabase): Promise<T> =>

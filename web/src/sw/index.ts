@@ -4,7 +4,8 @@ import {
   parseReaderPath,
   skipWaitingMessage,
 } from '../shared/worker-bridge';
-import { listReaders, openDatabase } from '../shared/database';
+import { databaseVersion } from '../migrations/chain';
+import { listReaders, openDatabase, openWithoutUpgrade } from '../shared/database';
 import { hasScansToRelay } from '../shared/relay';
 import { syncReader } from '../shared/sync';
 import { countPending } from '../shared/tally/outbox';
@@ -39,7 +40,7 @@ self.addEventListener('install', (event) => {
 });
 
 self.addEventListener('activate', (event) =>
-  event.waitUntil(Promise.all([dropOldCaches(), self.clients.claim()])),
+  event.waitUntil(Promise.all([dropOldCaches(), self.clients.claim().then(reloadOutdatedScanners)])),
 );
 
 self.addEventListener('message', (event) => {
@@ -86,6 +87,20 @@ async function precache(): Promise<void> {
 async function dropOldCaches(): Promise<void> {
   const old = (await caches.keys()).filter((name) => name.startsWith(cacheNamePrefix) && name !== cacheName);
   await Promise.all(old.map((name) => caches.delete(name)));
+}
+
+/**
+ * Reloads the open scanner pages if the database is about to be upgraded. A page that stayed open in another tab could
+ * go on writing values in the form that the upgrade has converted.
+ */
+async function reloadOutdatedScanners(): Promise<void> {
+  const db = await openWithoutUpgrade();
+  db?.close();
+  if (!db || db.version >= databaseVersion) return;
+  for (const client of await self.clients.matchAll({ type: 'window' })) {
+    // Do not wait for it, because a navigation waits for the end of the activation.
+    if (parseReaderPath(new URL(client.url).pathname)) client.navigate(client.url).catch(console.warn);
+  }
 }
 
 const getCachedResponse = async (path: string): Promise<Response | undefined> =>

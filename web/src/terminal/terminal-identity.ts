@@ -30,7 +30,7 @@ export function forgetIdentity(): void {
   history.replaceState(null, '');
 }
 
-function loadIdentity(): TerminalIdentity | null {
+export function loadIdentity(): TerminalIdentity | null {
   try {
     const stored = JSON.parse(localData.getItem(storageKey) ?? 'null') as TerminalIdentity | null;
     return typeof stored?.token === 'string' ? stored : null;

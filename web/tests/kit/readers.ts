@@ -38,6 +38,7 @@ export function storedReader(uuid: string, name: string, keys: readonly SigningK
     keys,
     clockOffset: 0,
     openedAt: 0,
+    configuredAt: 0,
   };
 }
 

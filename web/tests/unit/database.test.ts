@@ -1,13 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import {
-  closeDatabase,
-  databaseName,
-  openDatabase,
-  type ActorsDb,
-  type TallyRecord,
-} from '../../src/shared/database';
+import { openDatabase, type ActorsDb, type TallyRecord } from '../../src/shared/database';
 import { loadCursor, updateCursor } from '../../src/shared/tally/cursors';
-import { countPending } from '../../src/shared/tally/outbox';
 import { refusalRetentionSeconds } from '../../src/shared/tally/records';
 import { deleteOldData } from '../../src/shared/tally/retention';
 import { freshDatabase, north, record, scanOf, storedReader } from '../kit/readers';
@@ -76,25 +69,5 @@ describe('deleteOldData', () => {
     expect(await db.getAllKeys('pointage')).toEqual(['unsent']);
     expect(await db.count('certificates')).toBe(0);
     expect(await loadCursor(db, north)).toEqual({ reader: north, lastSync: null, refusal });
-  });
-});
-
-describe('a database with a newer schema version', () => {
-  it('still takes scans from a page that was not reloaded yet', async () => {
-    const version = db.version + 1;
-    await closeDatabase();
-    await new Promise<void>((resolve, reject) => {
-      const request = indexedDB.open(databaseName, version);
-      request.onerror = reject;
-      request.onsuccess = () => {
-        request.result.close();
-        resolve();
-      };
-    });
-    db = await openDatabase();
-    await store(record({ event_uuid: 'scanned' }));
-    expect(db.version).toBe(version);
-    expect(await countPending(db, north)).toBe(1);
-    await closeDatabase();
   });
 });

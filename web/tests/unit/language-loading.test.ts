@@ -25,6 +25,20 @@ it('prefers the language in the URL to the saved one, and that to those of the b
   expect(getPreferredLanguages()).toEqual(['fr', 'en', 'de']);
 });
 
+it.each([
+  ['', 'ru'],
+  ['actors-language=en', 'en'],
+])('moves a language from local storage to the cookie, unless that has one: "%s"', (cookie, expected) => {
+  const storage = createStorage();
+  storage.setItem('actors.print.language', 'ru');
+  vi.stubGlobal('localStorage', storage);
+  vi.stubGlobal('location', { search: '' });
+  vi.stubGlobal('document', { cookie });
+  vi.stubGlobal('navigator', { languages: ['de'] });
+  expect(getPreferredLanguages()).toEqual([expected, 'de']);
+  expect(storage.getItem('actors.print.language')).toBeNull();
+});
+
 it('keeps the language and says so if another cannot be downloaded, until the next choice', async () => {
   const reported: string[] = [];
   let validity = '';

@@ -21,7 +21,7 @@ export type DownloadResult = 'stored' | 'offline' | 'failed';
 
 export function needsSnapshot(reader: StoredReader, cursor: StoredCursor): boolean {
   if (!cursor.snapshot || isSnapshotOutdated(reader, cursor)) return true;
-  const age = estimateApiTime(reader) - (cursor.snapshot.storedAt ?? 0);
+  const age = estimateApiTime(reader) - cursor.snapshot.storedAt;
   return reader.rules.sessions !== undefined && age > maxAgeWithSessionsSeconds;
 }
 
