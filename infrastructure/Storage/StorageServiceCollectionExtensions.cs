@@ -23,8 +23,13 @@ public static class StorageServiceCollectionExtensions
         services.TryAddSingleton(TimeProvider.System);
         return services
             .AddSingleton(provider =>
-                SqliteDatabase.Open(dataPath, [.. provider.GetServices<ModuleSchema>()], exclusive, beforeUpgrade: () =>
-                    PrepareUpgrade(provider, exclusive)
+                SqliteDatabase.Open(
+                    dataPath,
+                    [.. provider.GetServices<ModuleSchema>()],
+                    exclusive,
+                    exclusive
+                        ? CreateUpgrader(provider, Path.Combine(dataPath, FolderFileStore.DefaultFolderName))
+                        : null
                 )
             )
             .AddSingleton(provider => new StorageHealth(provider.GetService<ILogger<StorageHealth>>()))
@@ -55,7 +60,7 @@ public static class StorageServiceCollectionExtensions
     /// <param name="connectionString">An Npgsql connection string, such as <c>Host=…;Database=…;Username=…</c>.</param>
     /// <param name="dataPath">This process's own data folder, in which incoming uploads are spooled.</param>
     /// <param name="cluster">See <see cref="PostgresOptions.Cluster"/>.</param>
-    /// <param name="canUpgrade">See <see cref="PostgresOptions.CanUpgrade"/>.</param>
+    /// <param name="canUpgrade">Whether a database of an older version is upgraded, or else refused.</param>
     public static IServiceCollection AddPostgresStorage(
         this IServiceCollection services,
         string connectionString,
@@ -72,7 +77,7 @@ public static class StorageServiceCollectionExtensions
                     ConnectionString = connectionString,
                     Modules = [.. provider.GetServices<ModuleSchema>()],
                     Cluster = cluster,
-                    CanUpgrade = canUpgrade,
+                    Upgrader = canUpgrade ? CreateUpgrader(provider, defaultUploadFolder: null) : null,
                     StartupTimeout = TimeSpan.FromMinutes(1),
                     StoppingToken = provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default,
                     OnReplaced = () => ProcessShutdown.Begin(provider.GetService<IHostApplicationLifetime>()),
@@ -127,15 +132,15 @@ public static class StorageServiceCollectionExtensions
             .AddSingleton<UpgradeBackup>()
             .AddHostedService<NightlyBackup>();
 
-    private static void PrepareUpgrade(IServiceProvider provider, bool isServer)
-    {
-        if (!isServer)
+    private static Upgrader CreateUpgrader(IServiceProvider provider, string? defaultUploadFolder) =>
+        new([.. provider.GetServices<ModuleSchema>()], provider.GetRequiredService<TimeProvider>())
         {
-            throw UnsupportedVersions.CreateNotUpgradedException();
-        }
-
-        provider.GetService<UpgradeBackup>()?.Make();
-    }
+            Secrets = provider.GetService<SecretsOptions>() ?? new(),
+            UploadFolder = UploadStorage.Find(provider.GetServices<ModuleSchema>())?.GetFolder(provider)
+                ?? defaultUploadFolder,
+            Logger = provider.GetService<ILogger<Upgrader>>() ?? NullLogger<Upgrader>.Instance,
+            BackUp = _ => provider.GetService<UpgradeBackup>()?.Make(),
+        };
 
     private static UploadStorage GetUploads(IServiceProvider provider) =>
         UploadStorage.Find(provider.GetServices<ModuleSchema>())

@@ -1,4 +1,3 @@
-using Dapper;
 using Microsoft.Data.Sqlite;
 
 namespace Actors.Storage;
@@ -14,7 +13,7 @@ internal sealed class BackupSecrets(SecretsOptions options, string workFolder, s
     private string AuthorityKeyPath => Path.Combine(httpsFolder, "ca.key");
 
     /// <summary>Returns whether all secrets in a database are encrypted.</summary>
-    public static bool AreEncrypted(SqliteConnection database) => FindDataKey(database) is { IsComplete: true };
+    public static bool AreEncrypted(SqliteConnection database) => WrappedDataKey.Find(database) is { IsComplete: true };
 
     /// <summary>If the database has encrypted secrets, encrypts the authority's key too.</summary>
     /// <returns>False if the authority was left out instead, because no passphrase is set.</returns>
@@ -64,18 +63,9 @@ internal sealed class BackupSecrets(SecretsOptions options, string workFolder, s
         }
     }
 
-    private static WrappedDataKey? FindDataKey(SqliteConnection database)
-    {
-        var stored = database.ExecuteScalar<byte[]>(
-            "SELECT value FROM setting WHERE name = @name",
-            new { name = WrappedDataKey.SettingName }
-        );
-        return stored is null ? null : WrappedDataKey.Parse(stored);
-    }
-
     private WrappedDataKey? FindDataKey()
     {
         using var database = SqliteDatabase.Connect(Path.Combine(workFolder, SqliteDatabase.TablesFileName));
-        return FindDataKey(database);
+        return WrappedDataKey.Find(database);
     }
 }

@@ -1,5 +1,6 @@
 using System.Data;
 using System.Data.Common;
+using Actors.Migrations;
 using Dapper;
 using Microsoft.Data.Sqlite;
 using Npgsql;
@@ -168,10 +169,9 @@ public sealed class BackupService(
             }
 
             var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, _workFolder, cancellationToken);
-            ThrowIfUnpackedBackupIsUnsupported();
-            using (var unpacked = SqliteDatabase.Open(_workFolder, modules, exclusive: false))
+            WorkSecrets.CheckAndUnprotect();
+            using (var unpacked = OpenUnpackedBackup())
             {
-                WorkSecrets.CheckAndUnprotect();
                 using var tables = new SqliteTables(unpacked.TablesConnectionString, new StorageHealth());
                 await ConvertUploadsAsync(tables, cancellationToken);
             }
@@ -291,9 +291,9 @@ public sealed class BackupService(
     /// Throws if the database schema belongs to another program version. A backup must not migrate the schema, because
     /// running processes are still using it.
     /// </summary>
-    internal static void ThrowIfSchemaDiffers(DbConnection connection, IReadOnlyList<ModuleSchema> expected)
+    internal static void ThrowIfSchemaDiffers(DbConnection connection)
     {
-        if (!Schema.IsCurrent(connection, expected))
+        if (StoredFormat.Read(connection) is not { IsCurrent: true })
         {
             throw new InvalidDataException(
                 "The database was written by another version of this program, and was not modified. "
@@ -475,35 +475,22 @@ public sealed class BackupService(
         }
     }
 
-    private void ThrowIfUnpackedBackupIsUnsupported()
+    private Upgrader CreateUpgrader(string? uploads) =>
+        new(modules, time) { Secrets = Secrets, UploadFolder = uploads };
+
+    private SqliteDatabase OpenUnpackedBackup()
     {
         try
         {
-            Schema.NeedsUpgrade(
-                Path.Combine(_workFolder, SqliteDatabase.TablesFileName),
-                Path.Combine(_workFolder, SqliteDatabase.StateFileName),
-                modules
-            );
+            return SqliteDatabase.Open(_workFolder, modules, exclusive: false, CreateUpgrader(WorkUploadFolder));
         }
         catch (InvalidDataException exception)
         {
-            throw new InvalidDataException(
-                $"Nothing was restored. Restore this backup with the version that made it. {exception.Message}",
-                exception
-            );
+            throw new InvalidDataException($"Nothing was restored. {exception.Message}", exception);
         }
     }
 
-    /// <summary>Opens both database files in the work folder on one connection.</summary>
-    private SqliteConnection OpenWorkDatabase()
-    {
-        var connection = SqliteDatabase.Connect(Path.Combine(_workFolder, SqliteDatabase.TablesFileName));
-        connection.Execute(
-            "ATTACH DATABASE @file AS orleans",
-            new { file = Path.Combine(_workFolder, SqliteDatabase.StateFileName) }
-        );
-        return connection;
-    }
+    private SqliteConnection OpenWorkDatabase() => SqliteDatabase.ConnectToBoth(_workFolder);
 
     private BackupSummary CountContents(SqliteConnection copy, DateTimeOffset createdAt)
     {
@@ -542,7 +529,7 @@ public sealed class BackupService(
             throw new InvalidDataException("The database in ConnectionStrings:Actors contains no Actors data.");
         }
 
-        ThrowIfSchemaDiffers(postgres, modules);
+        ThrowIfSchemaDiffers(postgres);
         SqliteDatabase.Open(_workFolder, modules, exclusive: false).Dispose();
         using var copy = OpenWorkDatabase();
         new TableCopier(copy, postgres).CopyToSqlite(cancellationToken);
@@ -578,7 +565,7 @@ public sealed class BackupService(
             {
                 ConnectionString = settings.ConnectionString,
                 Modules = modules,
-                CanUpgrade = replace,
+                Upgrader = replace ? CreateUpgrader(_uploadFolder) : null,
                 CommandTimeoutSeconds = StatementTimeoutSeconds,
             }
         );

@@ -25,7 +25,7 @@ internal static class SqliteSnapshot
         using var watcher = SqliteDatabase.Connect(Path.Combine(dataPath, SqliteDatabase.StateFileName));
         if (modules is not null)
         {
-            BackupService.ThrowIfSchemaDiffers(tables, modules);
+            BackupService.ThrowIfSchemaDiffers(tables);
         }
 
         // A file truncated to zero bytes passes SQLite's integrity checks, so check that a known table exists.

@@ -6,7 +6,7 @@ public sealed record PostgresOptions
     /// <summary>An Npgsql connection string, such as <c>Host=…;Database=…;Username=…</c>.</summary>
     public required string ConnectionString { get; init; }
 
-    /// <summary>The modules whose tables are migrated along with those of the platform.</summary>
+    /// <summary>The modules whose tables are created along with those of the platform.</summary>
     public IReadOnlyList<ModuleSchema> Modules { get; init; } = [];
 
     public int MaxConnections { get; init; } = 8;
@@ -28,8 +28,8 @@ public sealed record PostgresOptions
     /// </summary>
     public int MigrationRetries { get; init; } = 15;
 
-    /// <summary>Whether a database of an older minor version is upgraded. If false, it is refused.</summary>
-    public bool CanUpgrade { get; init; }
+    /// <summary>Upgrades a database of an older minor version. Without it, such a database is refused.</summary>
+    internal Upgrader? Upgrader { get; init; }
 
     /// <summary>The first two numbers of this program's version. Only tests change it.</summary>
     internal Version MinorVersion { get; init; } =

@@ -1,81 +1,114 @@
+using System.Data;
+using Actors.Migrations;
 using Dapper;
 using Npgsql;
 
 namespace Actors.Storage;
 
-/// <summary>Migrates a cluster's database, and keeps processes of different minor versions apart (ADR 80).</summary>
+/// <summary>Creates or upgrades a cluster's database, and keeps processes of different minor versions apart (ADR 80).</summary>
 internal static class PostgresUpgrade
 {
-    /// <summary>Checks the stored version, and applies the pending scripts.</summary>
+    /// <summary>The pool's settings suit short requests, but an upgrade reads whole tables, and computes meanwhile.</summary>
+    private const string SessionSettings = """
+        SET statement_timeout = 0; SET idle_in_transaction_session_timeout = '5min';
+        RESET enable_seqscan; RESET enable_hashjoin; RESET enable_mergejoin;
+        SET work_mem = '32MB'; SET cursor_tuple_fraction = 1
+        """;
+
+    /// <summary>Checks the stored version, and gives the database today's tables.</summary>
     /// <param name="source">
     /// A pool that has another application name than <paramref name="applicationName"/>. Until a database is upgraded,
     /// every connection with the usual name then belongs to the older version.
     /// </param>
     /// <exception cref="InvalidDataException">The database belongs to another version. It was not modified.</exception>
-    /// <exception cref="DependencyUnavailableException">A script could not lock its tables.</exception>
+    /// <exception cref="DependencyUnavailableException">The upgrade could not lock a table, and was undone.</exception>
     public static void Run(NpgsqlDataSource source, PostgresOptions options, string applicationName)
     {
         using var connection = source.OpenConnection();
-        // Wait for the migration lock without a timeout. Another process may be migrating, which can take a long time
-        // when many processes start together. The lock outlasts the transaction, which restores the pool's timeouts.
+        connection.Execute(SessionSettings);
+
+        // Wait for the lock without a timeout, because another process may be upgrading. The lock outlasts the
+        // transaction, which restores the timeout for the locks of tables.
         connection.Execute(
-            $"""
-            BEGIN; SET LOCAL lock_timeout = 0; SET LOCAL statement_timeout = 0;
-            SELECT pg_advisory_lock({Schema.ApplicationId}); COMMIT
-            """,
+            $"BEGIN; SET LOCAL lock_timeout = 0; SELECT pg_advisory_lock({Schema.ApplicationId}); COMMIT",
             commandTimeout: 0
         );
         try
         {
-            UnsupportedVersions.ThrowIfBeforeLastRelease(connection);
-            var stored = ReadStoredVersion(connection);
-            if (stored is not null && stored != options.MinorVersion)
+            var format = StoredFormat.Read(connection);
+            if (format is null)
             {
-                ThrowUnlessUpgradeIsAllowed(connection, options, stored, applicationName);
+                using var transaction = connection.BeginTransaction();
+                Schema.CreateTables(connection, options.Modules);
+                WriteVersion(connection, options);
+                transaction.Commit();
             }
-
-            Schema.Upgrade(source, options.Modules);
-            if (stored != options.MinorVersion)
+            else if (!format.IsCurrent || ReadVersion(connection) != options.MinorVersion)
             {
-                // The new ID stops an older process that was disconnected just now. See DatabaseRestoreDetector.
-                connection.Execute(
-                    "UPDATE storage_generation SET version = @version, id = gen_random_uuid()",
-                    new { version = options.MinorVersion.ToString() }
-                );
+                Upgrade(connection, options, format, applicationName);
             }
+        }
+        catch (PostgresException exception) when (PostgresFailure.IsLockConflict(exception))
+        {
+            throw new DependencyUnavailableException(
+                "The upgrade needs a table that another transaction is using. Let any backup or long query finish.",
+                exception
+            );
         }
         finally
         {
-            connection.Execute($"SELECT pg_advisory_unlock({Schema.ApplicationId})");
+            if (connection.State is ConnectionState.Open)
+            {
+                connection.Execute($"SELECT pg_advisory_unlock({Schema.ApplicationId})");
+            }
         }
     }
 
-    /// <summary>Returns null until the first start has created all tables.</summary>
-    private static Version? ReadStoredVersion(NpgsqlConnection connection)
+    private static void Upgrade(
+        NpgsqlConnection connection,
+        PostgresOptions options,
+        StoredFormat format,
+        string applicationName
+    )
     {
-        var text = UnsupportedVersions.HasTable(connection, "storage_generation")
-            ? connection.QuerySingle<string?>("SELECT version FROM storage_generation")
-            : null;
-        return text is null ? null : Version.Parse(text);
+        var stored = format.IsCurrent ? ReadVersion(connection) ?? format.Release : format.Release;
+        if (stored > options.MinorVersion)
+        {
+            throw StoredFormat.CreateNewerException();
+        }
+
+        var upgrader = options.Upgrader ?? throw Upgrader.CreateNotUpgradedException();
+        ThrowIfInUse(connection, options, stored, applicationName);
+        if (format.IsCurrent)
+        {
+            WriteVersion(connection, options);
+            return;
+        }
+
+        var host = upgrader.Prepare(connection, format);
+        upgrader.Run(connection, format, host, beforeCommit: () => WriteVersion(connection, options));
+        connection.Execute("ANALYZE", commandTimeout: 0);
     }
 
-    private static void ThrowUnlessUpgradeIsAllowed(
+    private static Version? ReadVersion(NpgsqlConnection connection) =>
+        connection.QuerySingle<string?>("SELECT version FROM storage_generation") is { } text
+            ? Version.Parse(text)
+            : null;
+
+    /// <summary>The new ID stops an older process that was disconnected just now. See DatabaseRestoreDetector.</summary>
+    private static void WriteVersion(NpgsqlConnection connection, PostgresOptions options) =>
+        connection.Execute(
+            "UPDATE storage_generation SET version = @version, id = gen_random_uuid()",
+            new { version = options.MinorVersion.ToString() }
+        );
+
+    private static void ThrowIfInUse(
         NpgsqlConnection connection,
         PostgresOptions options,
         Version stored,
         string applicationName
     )
     {
-        if (stored > options.MinorVersion)
-        {
-            throw UnsupportedVersions.CreateNewerVersionException();
-        }
-
-        if (!options.CanUpgrade)
-        {
-            throw UnsupportedVersions.CreateNotUpgradedException();
-        }
-
         // Find processes by their application name, and silos with any name by their cluster lock.
         var connections = connection.ExecuteScalar<long>(
             $"""

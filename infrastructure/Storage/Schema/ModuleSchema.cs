@@ -3,12 +3,12 @@ using System.Reflection;
 namespace Actors.Storage;
 
 /// <summary>Describes a module's tables for migrations, backups and restores.</summary>
-/// <param name="Name">The prefix of the module's scripts, which are named <c>name-NNN-subject.sql</c>.</param>
-/// <param name="Assembly">The assembly that embeds the scripts under <c>schema/tables/</c>.</param>
+/// <param name="Name">The name of the script that creates the module's tables, without <c>.sql</c>.</param>
+/// <param name="Assembly">The assembly that embeds the script.</param>
 public sealed record ModuleSchema(string Name, Assembly Assembly)
 {
-    /// <summary>The steps of an upgrade that are written in C#.</summary>
-    public IReadOnlyList<RowConversion> Conversions { get; init; } = [];
+    /// <summary>What an upgrade can ask the module to derive again. They run in this order.</summary>
+    public IReadOnlyList<Rebuild> Rebuilds { get; init; } = [];
 
     /// <summary>Where the module keeps uploaded files. At most one module can have uploads.</summary>
     public UploadStorage? Uploads { get; init; }

@@ -1,3 +1,6 @@
+using System.Data.Common;
+using Dapper;
+
 namespace Actors.Storage;
 
 /// <summary>
@@ -21,6 +24,16 @@ internal sealed record WrappedDataKey(byte[] Salt, int Iterations, byte[] Cipher
     }
 
     public static WrappedDataKey Parse(byte[] stored) => ColumnTypes.FromJson<WrappedDataKey>(stored.AsSpan());
+
+    /// <summary>Reads the key of a database, or returns null if its secrets are stored in clear.</summary>
+    public static WrappedDataKey? Find(DbConnection database)
+    {
+        var stored = database.ExecuteScalar<byte[]>(
+            "SELECT value FROM setting WHERE name = @name",
+            new { name = SettingName }
+        );
+        return stored is null ? null : Parse(stored);
+    }
 
     public byte[] Serialize() => Encoding.UTF8.GetBytes(ColumnTypes.ToJson(this));
 

@@ -50,14 +50,12 @@ internal sealed class SqliteDatabase : IDisposable
 
     public string StateFile { get; }
 
-    /// <summary>Opens the database and applies pending schema migrations.</summary>
+    /// <summary>Opens the database, which it creates or upgrades if necessary.</summary>
     /// <param name="dataPath">The data folder. If it is missing, it is created with owner-only permissions.</param>
     /// <param name="exclusive">
     /// Whether to lock the folder. True for the API process. False for CLI commands, which may run alongside it.
     /// </param>
-    /// <param name="beforeUpgrade">
-    /// Called before the schema of an older version changes. It can throw to refuse.
-    /// </param>
+    /// <param name="upgrader">Upgrades an older format. Without it, such a folder is refused.</param>
     /// <exception cref="DataFolderInUseException">Another process has locked the folder.</exception>
     /// <exception cref="InvalidDataException">
     /// One of the two database files has been lost, or they belong to an unsupported version.
@@ -66,7 +64,7 @@ internal sealed class SqliteDatabase : IDisposable
         string dataPath,
         IReadOnlyList<ModuleSchema> modules,
         bool exclusive = true,
-        Action? beforeUpgrade = null
+        Upgrader? upgrader = null
     )
     {
         var database = new SqliteDatabase(OwnerOnlyFile.CreateFolder(Path.GetFullPath(dataPath)), exclusive);
@@ -79,15 +77,7 @@ internal sealed class SqliteDatabase : IDisposable
                 database.WriteProcessId();
             }
 
-            database.ThrowIfTablesFileLost();
-            if (Schema.NeedsUpgrade(database._tablesFile, database.StateFile, modules))
-            {
-                beforeUpgrade?.Invoke();
-            }
-
-            Schema.UpgradeTablesFile(database._tablesFile, modules);
-            database.ThrowIfStateFileLost();
-            Schema.UpgradeStateFile(database.StateFile);
+            new SqliteSchema(Path.GetFullPath(dataPath)).MakeCurrent(modules, upgrader);
             return database;
         }
         catch
@@ -113,6 +103,14 @@ internal sealed class SqliteDatabase : IDisposable
         );
         connection.Open();
         connection.Execute(FullFlushSql);
+        return connection;
+    }
+
+    /// <summary>Opens both files of a folder on one connection. The state file is attached as <c>orleans</c>.</summary>
+    public static SqliteConnection ConnectToBoth(string folder)
+    {
+        var connection = Connect(Path.Combine(folder, TablesFileName));
+        connection.Execute("ATTACH DATABASE @file AS orleans", new { file = Path.Combine(folder, StateFileName) });
         return connection;
     }
 
@@ -149,12 +147,6 @@ internal sealed class SqliteDatabase : IDisposable
 
     public static bool HasContent(string file) => new FileInfo(file) is { Exists: true, Length: > 0 };
 
-    private static InvalidDataException CreateLostFileException(string file) =>
-        new(
-            $"The database file {file} is missing or empty, but the data folder has been used. "
-                + "Put the file back, or run 'restore FILE --replace' with a backup. To start over, use a new folder."
-        );
-
     /// <summary>Writes the process ID to a separate file, because other processes cannot read the lock file.</summary>
     private void WriteProcessId()
     {
@@ -165,32 +157,6 @@ internal sealed class SqliteDatabase : IDisposable
         catch (IOException exception) when (Failures.IsDependencyUnavailable(exception))
         {
             // Only an error message needs the ID, so a full disk must not prevent the start.
-        }
-    }
-
-    /// <summary>
-    /// The tables file is created first, so the state file never exists without it. Another process may be creating
-    /// both right now, so the one that is created last is looked at first.
-    /// </summary>
-    private void ThrowIfTablesFileLost()
-    {
-        if (HasContent(StateFile) && !HasContent(_tablesFile))
-        {
-            throw CreateLostFileException(_tablesFile);
-        }
-    }
-
-    /// <summary>
-    /// The state file is also absent after an interrupted first start. A token tells the two cases apart: every
-    /// installation has one, and it is stored only after both files were created. Another process may be doing that
-    /// right now, so the token is looked at first.
-    /// </summary>
-    private void ThrowIfStateFileLost()
-    {
-        using var tables = Connect(_tablesFile);
-        if (tables.ExecuteScalar<bool>("SELECT EXISTS (SELECT 1 FROM api_token)") && !HasContent(StateFile))
-        {
-            throw CreateLostFileException(StateFile);
         }
     }
 

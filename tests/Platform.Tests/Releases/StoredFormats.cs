@@ -1,12 +1,11 @@
 using System.Collections;
 using System.Reflection;
-using System.Security.Cryptography;
 
 namespace Actors.Platform.Tests.Releases;
 
 /// <summary>
 /// Lists the names and formats on which stored data depends, as <c>key = value</c> lines: reminders,
-/// grain state, JSON columns, enum values and schema scripts.
+/// grain state, JSON columns and enum values.
 /// </summary>
 internal static class StoredFormats
 {
@@ -88,23 +87,6 @@ internal static class StoredFormats
             lines.Add($"enum {GetNameInModule(member.DeclaringType!)} {name}", $"{member.GetRawConstantValue()}");
         }
 
-        var scripts =
-            from assembly in s_productTypes.Select(type => type.Assembly).Distinct()
-            from name in assembly.GetManifestResourceNames()
-            where name.StartsWith("schema/", StringComparison.Ordinal)
-            select (assembly, name);
-        foreach (var (assembly, name) in scripts)
-        {
-            // The comments of a released script may change, but not its statements.
-            using var script = new StreamReader(assembly.GetManifestResourceStream(name)!);
-            var statements = script
-                .ReadToEnd()
-                .Split('\n')
-                .Where(line => !line.StartsWith("--", StringComparison.Ordinal));
-            var hash = SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', statements)));
-            lines.Add($"script {name}", Convert.ToHexStringLower(hash)[..16]);
-        }
-
         return lines;
     }
 
@@ -147,10 +129,7 @@ internal static class StoredFormats
             "reminder" => s_productTypes.First(grain =>
                 grain.IsSubclassOf(typeof(Grain)) && GetGrainType(grain) == words[1]
             ),
-            "enum" => s_productTypes.FirstOrDefault(type => type.IsEnum && GetNameInModule(type) == words[1]),
-            _ => ApiModules
-                .All.Select(module => module.Grains.GetType())
-                .FirstOrDefault(module => module.Assembly.GetManifestResourceInfo(words[1]) is not null),
+            _ => s_productTypes.FirstOrDefault(type => type.IsEnum && GetNameInModule(type) == words[1]),
         };
         return ProductAssemblies.FindModule(type?.FullName ?? "");
     }

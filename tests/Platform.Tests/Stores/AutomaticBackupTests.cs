@@ -243,13 +243,13 @@ public sealed class AutomaticBackupTests : IDisposable
     private static bool IsCurrent(Installation installation)
     {
         using var connection = installation.ConnectToSqlite();
-        return Schema.IsCurrent(connection, SiloModules.All.GetSchemas());
+        return Migrations.StoredFormat.Read(connection)!.IsCurrent;
     }
 
     private void CreateOlderSchema()
     {
         Start().Dispose();
-        Installation.WriteOlderJournal();
+        Installation.WriteOlderFormat();
     }
 
     private void Restart()

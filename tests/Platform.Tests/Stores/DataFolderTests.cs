@@ -89,11 +89,8 @@ public sealed class DataFolderTests : IDisposable
         "INSERT INTO SchemaVersions (ScriptName, Applied) VALUES ('999-later.sql', datetime())",
         "newer version"
     )]
-    [InlineData(
-        "UPDATE SchemaVersions SET ScriptName = replace(ScriptName, '-104-', '-001-')",
-        "Upgrade it to version 2.2.0 first"
-    )]
-    [InlineData("PRAGMA user_version=6", "1.0.0 or earlier")]
+    [InlineData("DELETE FROM SchemaVersions WHERE ScriptName >= '2.3/'", "written by different versions")]
+    [InlineData("UPDATE SchemaVersions SET ScriptName = 'tables/' || replace(ScriptName, '/', '-')", "first start")]
     public void Open_DatabaseOfAnotherProgramOrVersion_IsRejected(string change, string expected)
     {
         SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas()).Dispose();
@@ -113,32 +110,6 @@ public sealed class DataFolderTests : IDisposable
                 .Message,
             StringComparison.Ordinal
         );
-    }
-
-    [Fact]
-    public void Open_WithANewRowConversion_RunsItOnceAfterTheBaseline()
-    {
-        var runs = 0;
-        var conversion = new RowConversion("999-probe", tables =>
-        {
-            runs++;
-            return tables.UpdateAsync(
-                "log_head",
-                "name text",
-                "place bigint",
-                [new { Name = "certificates", Place = 7 }]
-            );
-        });
-        var schemas = SiloModules.All.GetSchemas();
-        SqliteDatabase.Open(DataPath, schemas).Dispose();
-        ModuleSchema[] next = [schemas[0] with { Conversions = [conversion] }, .. schemas.Skip(1)];
-
-        SqliteDatabase.Open(DataPath, next).Dispose();
-        SqliteDatabase.Open(DataPath, next).Dispose();
-
-        using var connection = new Installation(DataPath, Database: null).ConnectToSqlite();
-        using var query = new SqliteCommand("SELECT place FROM log_head WHERE name = 'certificates'", connection);
-        Assert.Equal((1, 7L), (runs, (long)query.ExecuteScalar()!));
     }
 
     [Fact]

@@ -119,7 +119,7 @@ public sealed class SqliteWithdrawalTests : WithdrawalConformance
     public async Task Restore_OverTheSchemaOfTheLastRelease_KeepsEveryWithdrawal()
     {
         var (installation, backup) = await CreateWithdrawnAsync();
-        installation.WriteOlderJournal();
+        installation.WriteOlderFormat();
 
         var report = (await installation.RestoreAsync(backup, replace: true)).Loss!.Report!;
 

@@ -1,5 +1,4 @@
 using Actors.Platform.Tests.Stores;
-using Actors.SystemTests.Upgrades;
 
 namespace Actors.SystemTests.Faults;
 

@@ -1,3 +1,4 @@
+using Actors.Migrations;
 using Dapper;
 using Npgsql;
 
@@ -6,8 +7,6 @@ namespace Actors.SystemTests.Storage;
 /// <summary>Runs a migration while another transaction has locked a table that it needs.</summary>
 public sealed class MigrationLockTests
 {
-    private const string Script = "postgres/cluster-001-baseline.sql";
-
     private readonly FirstEntryLogger _startupLogger = new();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -23,7 +22,7 @@ public sealed class MigrationLockTests
         await backup.ExecuteAsync("COMMIT");
 
         await migration;
-        Assert.Equal(1, await backup.ExecuteScalarAsync<long>("SELECT count(*) FROM storage_generation"));
+        Assert.True(StoredFormat.Read(backup)!.IsCurrent);
     }
 
     [Fact]
@@ -36,10 +35,10 @@ public sealed class MigrationLockTests
             MigrateAsync(options with { MigrationRetries = 0 })
         );
 
-        Assert.Matches($"{Script}.*Let any backup", exception.Message);
+        Assert.Contains("Let any backup", exception.Message, StringComparison.Ordinal);
+        Assert.Equal("2.2", StoredFormat.Read(backup)!.Release.ToString());
     }
 
-    /// <summary>Creates a database that lacks only the scripts of the cluster's tables.</summary>
     private static async Task<PostgresOptions> CreateOutdatedDatabaseAsync()
     {
         var server = await PostgresServer.GetSharedAsync();
@@ -47,19 +46,19 @@ public sealed class MigrationLockTests
         {
             ConnectionString = await server.CreateDatabaseAsync(),
             ConnectTimeoutSeconds = 60,
+            Upgrader = new(SiloModules.All.GetSchemas(), TimeProvider.System),
         };
-        await using var source = PostgresSetup.Open(options);
-        await using var connection = await source.OpenConnectionAsync(Cancellation);
-        await connection.ExecuteAsync(
-            $"""
-            DROP TABLE storage_generation, membership_copy;
-            DELETE FROM schemaversions WHERE scriptname LIKE 'postgres/cluster-%'
-            """
-        );
+        await using var connection = new NpgsqlConnection($"{options.ConnectionString};Pooling=false");
+        await connection.OpenAsync(Cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(Cancellation);
+        StoredFormat
+            .Before("2.3/")
+            .CreateTables(connection, new UpgradeHost(SecretCipher.None, null, TimeProvider.System));
+        await transaction.CommitAsync(Cancellation);
         return options;
     }
 
-    /// <summary>Returns a connection whose open transaction keeps every script from completing.</summary>
+    /// <summary>Returns a connection whose open transaction keeps the upgrade from completing.</summary>
     private static async Task<NpgsqlConnection> LockJournalAsync(PostgresOptions options)
     {
         var connection = new NpgsqlConnection($"{options.ConnectionString};Pooling=false");

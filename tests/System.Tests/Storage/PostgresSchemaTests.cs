@@ -1,3 +1,4 @@
+using Actors.Migrations;
 using Dapper;
 using Npgsql;
 
@@ -31,18 +32,7 @@ public sealed class PostgresSchemaTests
 
         Assert.Single(ids.Distinct());
         using var after = PostgresSetup.Open(options);
-        var scripts = options
-            .Modules.Select(module => module.Assembly)
-            .Append(typeof(PostgresOptions).Assembly)
-            .Distinct()
-            .SelectMany(assembly => assembly.GetManifestResourceNames())
-            .Count(name =>
-                name.StartsWith("schema/postgres/", StringComparison.Ordinal)
-                || name.StartsWith("schema/tables/", StringComparison.Ordinal)
-            );
-        scripts += options.Modules.Append(Schema.Platform).Sum(module => module.Conversions.Count);
-        Assert.Equal(scripts, QueryScalar<long>(after, "SELECT count(DISTINCT scriptname) FROM schemaversions"));
-        Assert.Equal(scripts, QueryScalar<long>(after, "SELECT count(*) FROM schemaversions"));
+        Assert.Equal(Chain.Steps.Length, QueryScalar<long>(after, "SELECT count(*) FROM schemaversions"));
     }
 
     [Fact]

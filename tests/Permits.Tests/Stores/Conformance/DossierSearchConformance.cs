@@ -150,7 +150,7 @@ public abstract class DossierSearchConformance<THarness> : StorageConformance<TH
     }
 
     [Fact]
-    public async Task Upgrade_FromVersion22_MakesDossiersAndAlertsSearchable_AndKeepsThemHandled()
+    public async Task Rebuild_AfterAnUpgrade_MakesDossiersAndAlertsSearchable_AndKeepsThemHandled()
     {
         var late = Create(1, DossierState.Received, Now) with { ReceivedAt = StartOf(9), Instructors = ["a@x.fr"] };
         await AddAsync(late, CreateAlert);

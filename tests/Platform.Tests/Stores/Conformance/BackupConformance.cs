@@ -123,7 +123,7 @@ public abstract class BackupConformance : IDisposable
         await serving
             .GetRequiredService<Tables>()
             .WriteAsync(
-                "DELETE FROM schemaversions WHERE scriptname LIKE 'tables/permits%'",
+                "DELETE FROM schemaversions WHERE scriptname LIKE '2.3/permits%'",
                 parameters: null,
                 Cancellation
             );

@@ -1,3 +1,4 @@
+using Actors.Migrations;
 using Dapper;
 using Microsoft.Data.Sqlite;
 
@@ -61,70 +62,38 @@ public sealed record Installation(string Folder, string? Database)
         return connection;
     }
 
-    /// <summary>Makes a SQLite database look like one of the last release, whose tables are the baselines.</summary>
-    /// <remarks>It moves the rows into new tables, so that a later script needs no line here.</remarks>
-    public void WriteOlderJournal()
+    /// <summary>Gives a SQLite database the tables of an earlier format.</summary>
+    /// <remarks>It moves the rows into new tables, so that a later step needs no line here.</remarks>
+    public void WriteOlderFormat()
     {
         using var connection = ConnectToSqlite();
         const string ListTablesSql = """
-            SELECT name FROM main.sqlite_schema
-            WHERE type = 'table' AND name NOT LIKE 'sqlite%' AND name <> 'SchemaVersions' COLLATE NOCASE
+            SELECT schema || '.' || name FROM pragma_table_list
+            WHERE schema <> 'temp' AND type = 'table' AND name NOT LIKE 'sqlite%' AND name <> 'schemaversions'
             """;
         using var transaction = connection.BeginTransaction();
         var newerTables = connection.Query<string>(ListTablesSql).ToList();
         foreach (var table in newerTables)
         {
-            connection.Execute(
-                $"CREATE TEMP TABLE newer_{table} AS SELECT * FROM main.{table}; DROP TABLE main.{table}"
-            );
+            connection.Execute($"CREATE TEMP TABLE \"newer {table}\" AS SELECT * FROM {table}; DROP TABLE {table}");
         }
 
-        foreach (var baseline in ReadBaselines())
-        {
-            connection.Execute(baseline);
-        }
-
+        StoredFormat.Before("2.3/").CreateTables(connection, new UpgradeHost(SecretCipher.None, null, Time));
         foreach (var table in connection.Query<string>(ListTablesSql).Intersect(newerTables, StringComparer.Ordinal))
         {
             var columns = connection.QuerySingle<string>(
                 """
-                SELECT group_concat(name) FROM pragma_table_info(@table)
-                WHERE name IN (SELECT name FROM pragma_table_info('newer_' || @table))
+                SELECT group_concat(name) FROM pragma_table_info(@name)
+                WHERE name IN (SELECT name FROM pragma_table_info('newer ' || @table))
                 """,
-                new { table }
+                new { table, name = table.Split('.')[1] }
             );
             connection.Execute(
-                $"DELETE FROM main.{table}; INSERT INTO main.{table} ({columns}) SELECT {columns} FROM newer_{table}"
+                $"DELETE FROM {table}; INSERT INTO {table} ({columns}) SELECT {columns} FROM \"newer {table}\""
             );
         }
 
-        connection.Execute("DELETE FROM main.schemaversions");
-        connection.Execute(
-            "INSERT INTO main.schemaversions (scriptname, applied) VALUES (@name, datetime())",
-            LastReleaseJournal.Steps.Select(name => new { name })
-        );
         transaction.Commit();
-    }
-
-    private static IEnumerable<string> ReadBaselines()
-    {
-        var resources =
-            from schema in SiloModules.All.GetSchemas().Prepend(Schema.Platform)
-            from name in schema.Assembly.GetManifestResourceNames()
-            where name.StartsWith($"schema/tables/{schema.Name}-", StringComparison.Ordinal)
-            where name.EndsWith("-baseline.sql", StringComparison.Ordinal)
-            select schema.Assembly.GetManifestResourceStream(name)!;
-        foreach (var resource in resources)
-        {
-            using var reader = new StreamReader(resource);
-            yield return new StringBuilder(reader.ReadToEnd())
-                .Replace("$id$", "integer PRIMARY KEY AUTOINCREMENT")
-                .Replace("$key$", "text")
-                .Replace("$uuid$", "blob")
-                .Replace("$bytes$", "blob")
-                .Replace("$json$", "text")
-                .ToString();
-        }
     }
 
     /// <summary>Overwrites the root page of a SQLite table with zeros. No process may be using the database.</summary>

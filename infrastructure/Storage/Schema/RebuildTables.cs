@@ -1,0 +1,43 @@
+using System.Data.Common;
+using Dapper;
+using Npgsql;
+
+namespace Actors.Storage;
+
+/// <summary>The database during a <see cref="Rebuild"/>, before <see cref="Tables"/> can be used.</summary>
+public sealed class RebuildTables
+{
+    private readonly DbConnection _connection;
+
+    static RebuildTables() => ColumnTypes.Register();
+
+    internal RebuildTables(DbConnection connection) => _connection = connection;
+
+    /// <summary>Returns the rows of a query, mapped as <see cref="Tables"/> describes.</summary>
+    public Task<ImmutableArray<T>> ListAsync<T>(string sql, object parameters) =>
+        _connection.QueryRowsAsync<T>(sql, parameters, CancellationToken.None);
+
+    public Task ExecuteAsync(string sql, object parameters) =>
+        _connection.ExecuteAsync(sql, parameters, commandTimeout: 0);
+
+    /// <summary>Updates existing rows with one statement, and skips those that already have the values.</summary>
+    /// <param name="key">The column that identifies a row, with its type, such as <c>id uuid</c>.</param>
+    /// <param name="columns">The columns to set, as for <see cref="Tables.JsonRowsSql"/>.</param>
+    public Task UpdateAsync<T>(string table, string key, string columns, IEnumerable<T> rows)
+    {
+        var keyName = Tables.GetColumnNames(key);
+        var names = Tables.GetColumnNames(columns).Split(", ");
+        var items = BuildJsonRowsSql($"{key}, {columns}");
+        var assignments = string.Join(", ", names.Select(name => $"{name} = item.{name}"));
+        var differs = string.Join(" OR ", names.Select(name => $"{table}.{name} IS DISTINCT FROM item.{name}"));
+        return _connection.ExecuteAsync(
+            $"UPDATE {table} SET {assignments} FROM {items} WHERE {table}.{keyName} = item.{keyName} AND ({differs})",
+            new { rows = ColumnTypes.ToJson(rows) }
+        );
+    }
+
+    private string BuildJsonRowsSql(string columns) =>
+        _connection is NpgsqlConnection
+            ? PostgresTables.BuildJsonRowsSql("@rows", columns)
+            : SqliteTables.BuildJsonRowsSql("@rows", columns);
+}

@@ -1,3 +1,0 @@
-using Actors.SystemTests.Upgrades;
-
-[assembly: LongestTests(nameof(UpgradeTests))]

@@ -1,0 +1,60 @@
+namespace Actors.SystemTests.Faults;
+
+/// <summary>Calls the API without the types of any one version. An error response fails the test.</summary>
+internal sealed class JsonClient(Uri address, string token) : IDisposable
+{
+    private static readonly string[] s_adminScopes = ["admin"];
+
+    public HttpClient Http { get; } =
+        new() { BaseAddress = address, DefaultRequestHeaders = { Authorization = new("Bearer", token) } };
+
+    public Uri Address => address;
+
+    public string Token => token;
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    /// <summary>Creates an API key in version 2.2.0. Unlike the admin token, it exists only in the database.</summary>
+    public static async Task<JsonClient> CreateWithNewApiKeyAsync(ApiProcess api)
+    {
+        using var admin = new JsonClient(api.BaseAddress, ApiProcess.AdminToken);
+        await admin.WaitUntilAvailableAsync("/api/tokens");
+        var key = await admin.PostAsync("/api/tokens", new { name = "portal", scopes = s_adminScopes });
+        return new JsonClient(api.BaseAddress, (string)key["token"]!);
+    }
+
+    public Task<JsonNode> GetAsync(string path) => SendAsync(HttpMethod.Get, path, body: null);
+
+    public Task<JsonNode> PostAsync(string path, object? body = null) => SendAsync(HttpMethod.Post, path, body);
+
+    public Task<JsonNode> PutAsync(string path, object body) => SendAsync(HttpMethod.Put, path, body);
+
+    public Task<JsonNode> PatchAsync(string path, object body) => SendAsync(HttpMethod.Patch, path, body);
+
+    public Task WaitUntilAvailableAsync(string path) =>
+        Poll.UntilAsync(
+            async () =>
+            {
+                using var response = await Http.GetAsync(path, Cancellation);
+                return response.IsSuccessStatusCode;
+            },
+            Cancellation,
+            $"{path} is available"
+        );
+
+    public void Dispose() => Http.Dispose();
+
+    private async Task<JsonNode> SendAsync(HttpMethod method, string path, object? body)
+    {
+        using var request = new HttpRequestMessage(method, path);
+        if (body is not null)
+        {
+            request.Content = body as HttpContent ?? JsonContent.Create(body);
+        }
+
+        using var response = await Http.SendAsync(request, Cancellation);
+        var text = await response.Content.ReadAsStringAsync(Cancellation);
+        Assert.True(response.IsSuccessStatusCode, $"{method} {path} returned {response.StatusCode}: {text}");
+        return text is "" ? new JsonObject() : JsonNode.Parse(text)!;
+    }
+}
