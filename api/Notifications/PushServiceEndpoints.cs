@@ -7,8 +7,6 @@ internal static class PushServiceEndpoints
 
     public static void MapPushServices(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/push-services", () => Results.Redirect("/console/notifications/services"))
-            .ExcludeFromDescription();
         app.MapGet("/api/push/services", ListAsync)
             .RequireScope(Scopes.ConsoleRead)
             .WithName("listPushServices")

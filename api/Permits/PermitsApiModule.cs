@@ -55,7 +55,6 @@ public sealed class PermitsApiModule : IApiModule
     public void MapEndpoints(IEndpointRouteBuilder app)
     {
         app.MapPage("/permit", "permit.html");
-        app.MapGet("/permits", () => Results.Redirect("/console/permits")).ExcludeFromDescription();
         var routes = app.MapGroup("").WithTags("Permits");
         routes.MapValidityCheck();
         routes.MapPermitRegister();

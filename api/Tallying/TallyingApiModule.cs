@@ -40,7 +40,6 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<BadgeRenderer>();
         services.AddSingleton<BadgeService>();
         services.AddSingleton<TicketMailService>();
-        services.KeepPublishedSchemaNames();
         services.AddSingleton<TicketLookup>();
         services.AddSingleton<SampleMailService>();
         services.AddSingleton<AudienceService>();

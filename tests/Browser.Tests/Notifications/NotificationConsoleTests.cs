@@ -127,7 +127,10 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
             }
         );
 
-        await using var desk = await ConsoleBrowser.OpenAsync(_portal.Api.BaseAddress, "/push-services");
+        await using var desk = await ConsoleBrowser.OpenAsync(
+            _portal.Api.BaseAddress,
+            "/console/notifications/services"
+        );
 
         var card = desk.MainContent.Locator("section.card").Filter(new() { HasText = service.Origin });
         await Expect(card).ToContainTextAsync("1 waiting, the oldest for");

@@ -11,7 +11,11 @@ public sealed class PermitsConsoleTests
     public async Task Staff_HandlesAlerts_SeesImportProblems_RunsASchedule_AndReadsReports()
     {
         await using var office = await PermitOfficeFixture.OpenAsync();
-        await using var desk = await ConsoleBrowser.OpenAsync(office.Api.BaseAddress, "/permits", locale: "fr-FR");
+        await using var desk = await ConsoleBrowser.OpenAsync(
+            office.Api.BaseAddress,
+            "/console/permits",
+            locale: "fr-FR"
+        );
         await Expect(desk.MainContent).ToContainTextAsync("Aucune autorisation pour l’instant");
         var lastMonth = new DateOnly(office.Today.Year, office.Today.Month, 1).AddDays(-5);
         var decided = new DateTimeOffset(lastMonth, new TimeOnly(10, 0), TimeSpan.Zero);
@@ -28,7 +32,7 @@ public sealed class PermitsConsoleTests
         await office.AddAcceptedDossierAsync(378403, s_paris, lastMonth, lastMonth.AddDays(200), decided);
 
         await EnterAndWithdrawPermitAsync(desk, office.Today);
-        await desk.Page.GotoAsync("/console/permits/problems");
+        await desk.Page.GotoAsync("/console/permits/dossiers?toCorrect=true");
         await Expect(desk.Row("123-378401")).ToContainTextAsync("La date de début manque");
         await Expect(desk.Row("123-378400")).ToContainTextAsync("Date de naissance");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-problems");

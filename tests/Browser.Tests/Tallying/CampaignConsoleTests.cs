@@ -161,7 +161,11 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         var south = await _campaign.AddReaderAsync("Paul", Cancellation, gate: "Sud", direction: "both");
         var (ada, _) = await _campaign.AddCertificateAsync("Ada Lovelace", Cancellation);
         var (grace, _) = await _campaign.AddCertificateAsync("Grace Hopper", Cancellation);
-        await using var desk = await ConsoleBrowser.OpenAsync(_api.BaseAddress, $"/campaign/{_slug}", locale: "fr-FR");
+        await using var desk = await ConsoleBrowser.OpenAsync(
+            _api.BaseAddress,
+            $"/console/campaigns/{_slug}",
+            locale: "fr-FR"
+        );
         await Expect(desk.DetailValue("Arrivés")).ToContainTextAsync("0 sur 2");
 
         await _campaign.ScanAsync(north, ada, Cancellation);

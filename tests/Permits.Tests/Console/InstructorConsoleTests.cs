@@ -110,7 +110,7 @@ public sealed class InstructorConsoleTests(ConsoleHost host)
     {
         await PutAsync(new SampleDossier().WithNumber(610_031).WithDates(new(2026, 3, 1), new(2026, 2, 1)));
 
-        await using var page = await host.OpenPageAsync("/console/permits/problems");
+        await using var page = await host.OpenPageAsync("/console/permits/dossiers?toCorrect=true");
 
         await page.WaitUntilAsync(() => page.ShowsText("123-610031"));
         page.ShouldHaveRow("123-610031", "The last day is before the first day");

@@ -5,10 +5,6 @@ internal static class StatisticsEndpoints
 {
     public static void MapStatistics(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/campaign/{slug}", (string slug) =>
-                Results.Redirect($"/console/campaigns/{Uri.EscapeDataString(slug)}")
-            )
-            .ExcludeFromDescription();
         var campaigns = app.MapGroup("/api/campaigns/{slug}")
             .WithTags("Campaigns")
             .RequireCampaignScope(TallyScopes.Read);

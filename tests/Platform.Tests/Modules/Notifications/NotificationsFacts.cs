@@ -46,7 +46,6 @@ internal sealed class NotificationsFacts : ModuleFacts
             anyone                    GET    /sample/device/{key}
             anyone                    POST   /sample/device/{key}/{id}/{verb}
             anyone                    GET    /notifications
-            anyone                    GET    /push-services
             user                      GET    /push/notifications/
             user                      POST   /push/notifications/{id}/ack
             user                      GET    /push/notifications/{id}/deliveries

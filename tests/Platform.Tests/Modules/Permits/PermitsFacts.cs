@@ -70,12 +70,10 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.read              GET    /console/permits/dossiers
             permits.lookup            GET    /console/permits/lookup
             permits.read              GET    /console/permits/options
-            permits.read              GET    /console/permits/problems
             permits.read              GET    /console/permits/reports
             permits.read              GET    /console/permits/schedules
             admin                     GET    /console/permits/source
             anyone                    GET    /permit
-            anyone                    GET    /permits
             """;
 
     public override (string Route, string Body)[] LastingChanges =>

@@ -156,7 +156,6 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.admin               POST   /api/campaigns/{slug}/zones/{zone}/reopen
             tally.read                GET    /api/campaigns/{slug}/zones/{zone}/roll
             tally.read                GET    /api/campaigns/{slug}/zones/{zone}/roll.pdf
-            anyone                    GET    /campaign/{slug}
             tally.read@any            GET    /console/campaigns
             tally.read                GET    /console/campaigns/{slug}
             tally.write               GET    /console/campaigns/{slug}/badges
