@@ -55,7 +55,7 @@ RUN --mount=type=cache,target=/root/.nuget/packages \
         -p:BuildWeb=false -p:RunAnalyzers=false \
     && rm -rf artifacts \
     && install LICENSE deploy/healthcheck /out \
-    && ln -s Actors.Api /out/actors && ln -s Actors.Api /out/api && ln -s Actors.Silo /out/silo \
+    && ln -s Actors.Api /out/actors && ln -s Actors.Silo /out/silo \
     && chmod -R a+rX /out
 
 # Both images share the same layers, so a machine pulls and stores them only once.
@@ -81,4 +81,4 @@ COPY --from=fonts /fonts /usr/share/fonts/opentype/noto
 ENV ASPNETCORE_HTTP_PORTS=8080
 EXPOSE 8080
 HEALTHCHECK --interval=5s --timeout=5s --start-period=3m CMD ["healthcheck"]
-ENTRYPOINT ["api"]
+ENTRYPOINT ["actors"]

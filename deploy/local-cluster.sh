@@ -5,7 +5,7 @@
 #   deploy/local-cluster.sh kill N     kills silo N with kill -9
 #   deploy/local-cluster.sh scale N    starts or stops silos so that silos 1 to N are running
 #   deploy/local-cluster.sh upgrade    rolls out the current build: silos, then API processes (or --servers-first)
-#   deploy/local-cluster.sh api ...    runs an api command, such as backup FILE, on this cluster's database
+#   deploy/local-cluster.sh api ...    runs actors with a command, such as backup FILE, on this cluster's database
 #   deploy/local-cluster.sh stop       stops everything except the database, for example before a restore
 #   deploy/local-cluster.sh down       stops everything and keeps the data for the next up
 # CLUSTER_DIR      the folder for all cluster files (default ./local-cluster)

@@ -44,7 +44,7 @@ if (connections.Actors is not { } database)
     return Exit.WithMessage(
         Exit.InvalidUsage,
         "A silo requires ConnectionStrings:Actors, the cluster's database. "
-            + "For a single-node installation, run only the api program, which hosts its own silo."
+            + "For a single-node installation, run only the program actors, which hosts its own silo."
     );
 }
 

@@ -5,7 +5,7 @@ using Actors.Silo.Hosting;
 
 namespace Actors.Api.Cli;
 
-/// <summary>Implements the commands <c>api backup FILE</c> and <c>api restore FILE</c>.</summary>
+/// <summary>Implements the commands <c>actors backup FILE</c> and <c>actors restore FILE</c>.</summary>
 internal static class BackupCommands
 {
     private const string StandardStreamArgument = "-";

@@ -3,7 +3,7 @@ using Actors.Privacy;
 
 namespace Actors.Api.Cli;
 
-/// <summary>Implements <c>api erasures FILE</c>, and the parts of <c>api restore</c> that concern erasures.</summary>
+/// <summary>Implements <c>actors erasures FILE</c>, and the parts of <c>restore</c> that concern erasures.</summary>
 internal static class ErasureCommands
 {
     private const string StandardOutputArgument = "-";

@@ -33,7 +33,7 @@ internal sealed class ComposeStack : IAsyncDisposable
             ["ACTORS_NAME=localhost", $"ACTORS_PASSWORD={Guid.NewGuid():N}"]
         );
         await RunAsync($"{Compose} up --build --wait");
-        var output = await RunAsync($"{Compose} exec -T api api token create --name operator --scope admin");
+        var output = await RunAsync($"{Compose} exec -T api actors token create --name operator --scope admin");
         Token = output.Split('\n').Single(line => line.StartsWith("act_", StringComparison.Ordinal));
         HostAddress = IPAddress.Parse(
             await RunAsync($"docker network inspect --format '{{{{(index .Subnets 0).Gateway}}}}' {Network}")

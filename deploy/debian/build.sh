@@ -34,7 +34,7 @@ install -D "$lib/deploy/systemd/actors.sysusers" "$root/usr/lib/sysusers.d/actor
 rm "$lib/deploy/systemd/actors.sysusers"
 install -D "$here/lintian-overrides" "$root/usr/share/lintian/overrides/actors"
 cp "$here/adopt-archive" "$lib/deploy/systemd"
-for command in actors api silo; do
+for command in actors silo; do
     ln -s ../lib/actors/deploy/systemd/actors-command "$root/usr/bin/$command"
 done
 # Only LTTng tracing loads this library, and it needs a version of LTTng that Debian no longer has.

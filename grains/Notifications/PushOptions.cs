@@ -78,7 +78,7 @@ public sealed class PushOptions : ISettings
         if (PublicKey is null != PrivateKey is null)
         {
             yield return "Push:PublicKey and Push:PrivateKey belong together: set both or neither. "
-                + "Generate a pair with api -- vapid.";
+                + "Generate a pair with actors vapid.";
         }
         else if (PublicKey is not null && !VapidKeyPair.TryParse(PublicKey, PrivateKey!, out _, out var error))
         {

@@ -35,7 +35,7 @@ public sealed class VapidKeyPair(string publicKey, string privateKey)
         pair = Decode(privateKey) is { } secret ? FromPrivateKey(secret) : null;
         if (pair is null)
         {
-            error = "Push:PrivateKey must be a key of P-256: 32 bytes as base64url. Generate a pair with api -- vapid.";
+            error = "Push:PrivateKey must be a key of P-256: 32 bytes as base64url. Generate a pair with actors vapid.";
             return false;
         }
 
@@ -46,7 +46,7 @@ public sealed class VapidKeyPair(string publicKey, string privateKey)
         {
             error =
                 "Push:PublicKey must be 65 bytes as base64url (an uncompressed P-256 point). "
-                + "Generate a pair with api -- vapid.";
+                + "Generate a pair with actors vapid.";
             return false;
         }
 

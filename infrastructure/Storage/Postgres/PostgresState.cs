@@ -1,7 +1,7 @@
 namespace Actors.Storage;
 
 /// <summary>What a process observed about the PostgreSQL server at one moment.</summary>
-/// <param name="Id">The database's ID, which <c>api restore</c> changes.</param>
+/// <param name="Id">The database's ID, which <c>actors restore</c> changes.</param>
 /// <param name="Counter">The generation, which is a count of process starts.</param>
 /// <param name="Origin">
 /// The system identifier and the object IDs of the database and of a table. Physical replicas share them, whereas

@@ -5,9 +5,9 @@ namespace Actors.Deploy.Tests.Documents;
 /// <summary>Installs the archive on a new machine for each test, and then the Debian package over it.</summary>
 public sealed class AdoptionTests : IAsyncLifetime
 {
-    /// <summary>The last version that had no package.</summary>
-    private const string Version2Commit = "80697d3c";
-    private const string Version2Folder = "artifacts/deploy-2.0.0";
+    /// <summary>The last commit whose archive had units with a dynamic user, and no package.</summary>
+    private const string DynamicUserCommit = "80697d3c";
+    private const string DynamicUserFolder = "artifacts/deploy-dynamic-user";
 
     private readonly BareMachine _machine = new();
 
@@ -18,10 +18,10 @@ public sealed class AdoptionTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _machine.DisposeAsync();
 
     [Fact]
-    public async Task Package_OverVersion2WithAnEditedUnit_KeepsDataSettingsAndScripts()
+    public async Task Package_OverADynamicUserWithAnEditedUnit_KeepsDataSettingsAndScripts()
     {
         await using var guide = _machine.OpenGuide("deploy/README.md");
-        await InstallAsVersion2Async(guide);
+        await InstallWithDynamicUserAsync(guide);
         await guide.RunCommandsAsync(
             """
             sed -i -e '/^ExecStart/s|$| \\\n  --urls http://localhost:6000|' -e '/^ProtectHome/d' \
@@ -31,6 +31,7 @@ public sealed class AdoptionTests : IAsyncLifetime
             echo Mail__From=secrets@example.org >>/etc/actors/secrets.env
             echo '{ "Public": { "Url": "https://etc.example.org" } }' >/etc/actors/appsettings.json
             echo '{ "Proxy": { "Known": "10.9.8.7" } }' >/opt/actors/appsettings.json
+            printf '#!/bin/sh\napi backup "$1/night.backup"\n' | install /dev/stdin /usr/local/sbin/actors-backup
             systemctl daemon-reload && systemctl enable actors-convert && systemctl restart actors
             """,
             Cancellation
@@ -65,11 +66,12 @@ public sealed class AdoptionTests : IAsyncLifetime
         );
         await AssertPackagedUnitRunsAsync(guide, "actors");
         await AssertPackagedUnitRunsAsync(guide, "actors-convert");
-        // The nightly script of version 2.0.0 does this.
         await guide.RunCommandsAsync(
             """
             install -d -m 700 /var/backups/actors
-            env -i PATH=/usr/local/sbin:/usr/bin:/bin api backup /var/backups/actors/night.backup
+            env -i PATH=/usr/local/sbin:/usr/bin:/bin actors-backup /var/backups/actors
+            test -s /var/backups/actors/night.backup
+            test -L /usr/local/sbin/api # fails
             find /var/lib/actors /srv/uploads/.spool ! -user actors | grep . # fails
             """,
             Cancellation
@@ -77,14 +79,14 @@ public sealed class AdoptionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Package_OverVersion2WithTheDataOnItsOwnDisk_LeavesTheDataThere()
+    public async Task Package_OverADynamicUserWithTheDataOnItsOwnDisk_LeavesTheDataThere()
     {
         await using var guide = _machine.OpenGuide("deploy/README.md");
         await guide.RunCommandsAsync(
             "install -d -m 700 /var/lib/private && mount -t tmpfs -o mode=700 disk /var/lib/private",
             Cancellation
         );
-        await InstallAsVersion2Async(guide);
+        await InstallWithDynamicUserAsync(guide);
         var door = new Door(guide, "localhost:5080");
         await door.CreateAsync();
         Assert.Equal("first", await door.ScanAsync());
@@ -128,17 +130,17 @@ public sealed class AdoptionTests : IAsyncLifetime
     }
 
     /// <summary>
-    /// Follows the guide of version 2.0.0, with its units and its command. The programs are the current ones, because
+    /// Follows the guide of that commit, with its units and its command. The programs are the current ones, because
     /// the system tests cover the upgrade of the data.
     /// </summary>
-    private static async Task InstallAsVersion2Async(Document guide)
+    private static async Task InstallWithDynamicUserAsync(Document guide)
     {
         await new Shell().RunAsync(
-            $"mkdir -p {Version2Folder} && git archive {Version2Commit}:deploy | tar -x -C {Version2Folder}",
+            $"mkdir -p {DynamicUserFolder} && git archive {DynamicUserCommit}:deploy | tar -xC {DynamicUserFolder}",
             Cancellation
         );
-        var install = new MarkdownFile($"{Version2Folder}/README.md").CommandBlocks[0].Commands;
-        var useOldFiles = $"cp /mnt/{Version2Folder}/systemd/* /opt/actors/deploy/systemd/\n";
+        var install = new MarkdownFile($"{DynamicUserFolder}/README.md").CommandBlocks[0].Commands;
+        var useOldFiles = $"cp /mnt/{DynamicUserFolder}/systemd/* /opt/actors/deploy/systemd/\n";
         await guide.RunCommandsAsync(
             install.Insert(install.IndexOf("cp /opt", StringComparison.Ordinal), useOldFiles),
             Cancellation

@@ -20,8 +20,8 @@ public sealed class BackupGuideTests
         await guide.RunCommandsAsync(
             $$$"""
             export GNUPGHOME=$PWD ACTORS=$ASPNETCORE_URLS CERT={{{Guid.NewGuid()}}} READER={{{Guid.NewGuid()}}}
-            AUTH="Authorization: Bearer $(api token create --name test --scope admin)"
-            api
+            AUTH="Authorization: Bearer $(actors token create --name test --scope admin)"
+            actors
             curl -H "$AUTH" -X PUT $ACTORS/api/campaigns/fair --json '{"name":"Fair"}'
             curl -H "$AUTH" $ACTORS/qrcode/fair/save-reader/$READER --json '{"enable_tallying":true}'
             curl -H "$AUTH" $ACTORS/qrcode/fair/save-certificate/$CERT --json '{"data":{"name":"Ada"}}'
@@ -43,7 +43,7 @@ public sealed class BackupGuideTests
         await guide.StopServersAsync(Cancellation);
         await guide.RunToEndAsync(Cancellation);
         await guide.RunCommandsAsync(
-            "export ConnectionStrings__Actors=$DATABASE\nsilo\napi\n"
+            "export ConnectionStrings__Actors=$DATABASE\nsilo\nactors\n"
                 + "curl --retry 60 --retry-delay 1 $ACTORS/readyz",
             Cancellation
         );

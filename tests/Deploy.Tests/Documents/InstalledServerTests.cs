@@ -65,9 +65,9 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             actors erasures erasures.json >/dev/null
             actors erasures erasures.json >/dev/null
             systemctl stop actors
-            api restore now.backup --replace --erasures=erasures.json >/dev/null
+            actors restore now.backup --replace --erasures=erasures.json >/dev/null
             echo damaged >erasures.json
-            api restore --replace /root/private/now.backup >restored.txt
+            actors restore --replace /root/private/now.backup >restored.txt
             grep -q 'could not be read' restored.txt
             find now.backup erasures.json ! -user root -o ! -perm 600
             find /var/lib/actors/ ! -user actors

@@ -106,7 +106,7 @@ public sealed class InstructorConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task DossiersToCorrect_AtTheirFormerAddress_ListReversedDates()
+    public async Task Dossiers_ToCorrect_ListReversedDates()
     {
         await PutAsync(new SampleDossier().WithNumber(610_031).WithDates(new(2026, 3, 1), new(2026, 2, 1)));
 

@@ -18,7 +18,7 @@ public sealed class DocumentTests : IDisposable
     [InlineData("echo 'open")]
     [InlineData("true # fails")]
     [InlineData("curl -d x $REFUSING")]
-    [InlineData("api() { return 2; }\napi --wrong setting")]
+    [InlineData("actors() { return 2; }\nactors --wrong setting")]
     [InlineData("echo one two\n```\n```text\ntwo…one")]
     [InlineData("echo '{\"err\":1}'\n```\n```json\n{\"err\":0}")]
     public async Task Run_BrokenBlock_FailsWithItsFileAndLine(string commands)
@@ -41,9 +41,9 @@ public sealed class DocumentTests : IDisposable
             """
             # First
             ```sh
-            api() { sh -c 'trap "echo stopped >end; exit" TERM; echo Actors is at home; while :; do sleep 0.1; done'; }
+            actors() { sh -c 'trap "echo stopped >end;exit" TERM; echo Actors is at home; while :;do sleep .1;done'; }
             NAME=example
-            api --urls x
+            actors --urls x
             ```
             # Second
             1. In a list:

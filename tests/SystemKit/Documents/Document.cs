@@ -3,8 +3,8 @@ using System.Diagnostics;
 namespace Actors.SystemKit;
 
 /// <summary>
-/// Runs the <c>sh</c> code blocks of a Markdown document in one bash session. In that session, <c>actors</c> (with
-/// its alias <c>api</c>) and <c>silo</c> run the built programs.
+/// Runs the <c>sh</c> code blocks of a Markdown document in one bash session. In that session, <c>actors</c> and
+/// <c>silo</c> run the built programs.
 /// </summary>
 /// <remarks>
 /// The test fails if a command fails, curl gets an HTTP error or a variable is unset. A command marked <c># fails</c>
@@ -176,7 +176,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
         );
         var api = QuoteForShell(Programs.GetAssemblyPath(Programs.Api));
         var silo = QuoteForShell(Programs.GetAssemblyPath(Programs.Silo));
-        var programs = $"_program actors {api}; _program api {api}; _program silo {silo}";
+        var programs = $"_program actors {api}; _program silo {silo}";
         var bash = Process.Start(
             new ProcessStartInfo("bash", ["-c", $"exec {BashCommand} 2>&1"])
             {

@@ -4,7 +4,7 @@ exec 2>&1 8>&1 9<&0
 set -Eeuo pipefail
 mkdir -p "${_state:?}"
 _servers=() _command=''
-_server='^([[:alnum:]_]+=("[^"]*"|[^ ]*) +)*(actors|api|silo|dotnet run --project api( --)?)( +--[[:alpha:]][^&|#]*)? *(#.*)?$'
+_server='^([[:alnum:]_]+=("[^"]*"|[^ ]*) +)*(actors|silo|dotnet run --project api( --)?)( +--[[:alpha:]][^&|#]*)? *(#.*)?$'
 
 # set -e alone ignores a failure in a "$(…)" that is used as an argument.
 trap ': >"$_state/failed"' ERR
