@@ -17,11 +17,15 @@ internal sealed class TerminalStatusCheck(PrinterFaults faults) : StatusCheck(or
     private static Finding DescribePrinterFault(PrinterFault fault)
     {
         var problem = (object?)PrinterFaultTexts.Find(fault.Problem) ?? fault.Problem;
+        var remedy =
+            fault.Problem is PrinterFaultTexts.OldLauncher
+                ? Translatable("Install the current launcher on the terminal, and restart it. See the kiosk guide.")
+                : Translatable("Check its printer. This warning disappears when the printer works again.");
         return Findings.Create(
             PrintingSubjects.Terminals,
             Warning,
             Translatable("The print terminal “{name}” reports a fault: {problem}.", fault.Name, problem),
-            Translatable("Check its printer. This warning disappears when the printer works again.")
+            remedy
         );
     }
 }

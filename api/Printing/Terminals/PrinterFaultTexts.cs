@@ -3,6 +3,9 @@ namespace Actors.Api.Printing;
 /// <summary>The names that staff see for why a job has stopped, failed or been cancelled.</summary>
 internal static class PrinterFaultTexts
 {
+    /// <summary>What a kiosk's page reports if its launcher must be replaced.</summary>
+    public const string OldLauncher = "launcher-too-old";
+
     /// <summary>Returns the name of a reason, or null if the reason is unknown.</summary>
     public static LocalizableText? Find(string reason) =>
         reason switch
@@ -22,6 +25,7 @@ internal static class PrinterFaultTexts
             "file-missing" => Translatable("file could not be fetched"),
             "file-unreadable" => Translatable("file unreadable"),
             "pages-missing" => Translatable("file lacks these pages"),
+            OldLauncher => Translatable("launcher (actors-kiosk) too old, takes no jobs"),
             CancelReasons.TerminalOffline => Translatable("terminal was offline"),
             CancelReasons.TimedOut => Translatable("did not begin in time"),
             CancelReasons.Replaced => Translatable("sent again"),

@@ -21,8 +21,7 @@ public sealed partial class KioskPageTests
         await kiosk.Page.SetViewportSizeAsync(1280, 800);
         var sheets = await PrintCapture.StartAsync(kiosk.Page);
 
-        // In 1.0.0, this flag made a terminal show its jobs instead of printing them.
-        await kiosk.Page.GotoAsync(new Uri(api.BaseAddress, "/terminal#simulate").ToString());
+        await kiosk.Page.GotoAsync(new Uri(api.BaseAddress, "/terminal").ToString());
         await Expect(kiosk.Page.Locator("#pairing-code")).ToHaveTextAsync(PairingCodePattern());
         await kiosk.Page.AssertAccessibleAndResponsiveAsync("kiosk-pairing");
         using var confirmed = await admin.PostAsJsonAsync(

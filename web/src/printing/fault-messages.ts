@@ -34,6 +34,8 @@ export function describePrintFault(reason: string): string {
       return L('The terminal could not read the file.');
     case 'pages-missing':
       return L('The selected pages are not in the file.');
+    case 'launcher-too-old':
+      return L('This terminal cannot print, because its launcher (actors-kiosk) is too old.');
     default:
       return L('The terminal reported an error ({reason}).', { reason });
   }

@@ -12,7 +12,7 @@ const millimetresPerPoint = 25.4 / 72;
 /** Prints PDFs with CUPS, through the launcher. */
 export class CupsPrinter {
   constructor(
-    private readonly launcher: Pick<Launcher, 'print' | 'canReplacePages'>,
+    private readonly launcher: Pick<Launcher, 'print'>,
     private readonly prepare = createRequest,
   ) {}
 
@@ -35,7 +35,7 @@ export class CupsPrinter {
           onSheet(total);
         };
         const data = await fetchFile(file);
-        const request = await this.prepare(data, file, job.isBadge === true, this.launcher.canReplacePages);
+        const request = await this.prepare(data, file, job.isBadge === true);
         await this.launcher.print(request, count, cancellation);
         // Not every printer counts its sheets.
         count(file.sheets);
@@ -51,7 +51,6 @@ async function createRequest(
   data: Uint8Array,
   { options }: JobFile,
   isBadge: boolean,
-  canReplacePages: boolean,
 ): Promise<LauncherRequest> {
   // Encode the file first, because pdf.js takes its buffer away.
   const encoded = toBase64(data);
@@ -61,7 +60,7 @@ async function createRequest(
     if (typeof pages === 'string') throw new PrintFailure('pages-missing');
     const { width, height } = (await pdf.getPage(pages[0]!)).getViewport({ scale: 1 });
     return {
-      ...(await chooseContent(pdf, encoded, pages, canReplacePages)),
+      ...(await chooseContent(pdf, encoded, pages)),
       copies: options.copies,
       twoSided: options.twoSided,
       shortEdge: options.shortEdge ?? false,
@@ -81,14 +80,12 @@ async function chooseContent(
   pdf: PDFDocumentProxy,
   original: string,
   pages: readonly number[],
-  canReplacePages: boolean,
 ): Promise<Pick<LauncherRequest, 'pdf' | 'pages' | 'replacements'>> {
   const annotated = await findAnnotatedPages(pdf, pages);
   if (annotated.length === 0) {
     const isWholeFile = pages.length === pdf.numPages && pages.every((page, index) => page === index + 1);
     return { pdf: original, pages: isWholeFile ? null : pages };
   }
-  if (!canReplacePages) return { pdf: toBase64(await renderAsPdf(pdf, pages)), pages: null };
   const replacements = { pdf: toBase64(await renderAsPdf(pdf, annotated)), pages: annotated };
   return { pdf: original, pages, replacements };
 }

@@ -4,6 +4,8 @@ import type { PrintedJobs } from './printed-jobs';
 
 /** The operations that the job queue depends on. */
 export interface QueueHandlers {
+  /** If false, jobs stay with the API, where their visitors can cancel them. Commands still run. */
+  readonly canPrint: () => Promise<boolean>;
   /** Tells the API that the terminal is taking a job or command. Returns false if it must not run. */
   readonly acknowledge: (id: string) => Promise<boolean>;
   readonly execute: (command: KioskCommand) => void;
@@ -71,6 +73,7 @@ export class JobQueue {
       this.currentItemId = item.id;
       this.currentCancellation = new AbortController();
       try {
+        if (!('command' in item) && !(await this.handlers.canPrint())) continue;
         if ((await this.handlers.acknowledge(item.id)) && !this.printedJobs.has(item.id))
           await this.runItem(item);
       } catch (error) {

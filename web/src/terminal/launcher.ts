@@ -16,7 +16,7 @@ export interface LauncherStatus {
     /** Null while CUPS can still print the job. */
     readonly outcome: 'done' | FailureReason | null;
   } | null;
-  /** Whether the launcher understands `replacements`. That of 2.2.0 ignores them. */
+  /** Whether the launcher understands `replacements`. One that does not would misprint forms. */
   readonly canReplacePages?: boolean;
 }
 
@@ -61,11 +61,18 @@ interface RunningJob {
 
 /** Hands files to the launcher, and follows each one to its outcome. */
 export class Launcher {
-  canReplacePages = false;
+  private settleSupport?: (isSupported: boolean) => void;
+  /** Settles when the launcher first reports. It cannot be replaced without a restart of the browser. */
+  private readonly support = new Promise<boolean>((resolve) => (this.settleSupport = resolve));
   private running: RunningJob | null = null;
   private jobCount = 0;
   /** Keeps job IDs apart from those that the launcher remembers from before a reload. */
   private readonly idPrefix = Date.now();
+
+  /** Waits for the launcher's first report, and returns whether it can print this page's requests. */
+  isSupported(): Promise<boolean> {
+    return this.support;
+  }
 
   /** Resolves when the file is printed. Otherwise, rejects when the file can no longer be printed. */
   print(
@@ -82,7 +89,7 @@ export class Launcher {
 
   /** Receives the launcher's status, and returns what the launcher must do next. */
   exchange({ printer, job, canReplacePages = false }: LauncherStatus): LauncherAnswer {
-    this.canReplacePages = canReplacePages;
+    this.settleSupport?.(canReplacePages);
     const running = this.running;
     if (running === null) return { jobId: null, request: null };
 

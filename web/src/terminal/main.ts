@@ -19,6 +19,7 @@ import { QrView } from './qr-view';
 import {
   describeConnection,
   describeOldBrowser,
+  describeOldLauncher,
   describeStoppedPrinter,
   describeTerminalOutage,
 } from './status-messages';
@@ -39,7 +40,7 @@ import {
   resolveIdentity,
   type TerminalIdentity,
 } from './terminal-identity';
-import { TerminalPrinter } from './terminal-printer';
+import { oldLauncherFault, TerminalPrinter } from './terminal-printer';
 
 const languageResetMs = 60_000;
 const retryDelayMs = 5_000;
@@ -137,6 +138,9 @@ function renderConnection(): void {
   if (!canOpenPdfs) {
     state = 'old-browser';
     message = describeOldBrowser();
+  } else if (printerFault === oldLauncherFault) {
+    state = 'old-launcher';
+    message = describeOldLauncher();
   } else if (outage !== null) {
     state = 'outage';
     message = describeTerminalOutage(outage);
@@ -179,6 +183,7 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
   const printedJobs = new PrintedJobs();
   const queue = new JobQueue(
     {
+      canPrint: () => printer.canPrint(),
       acknowledge: (id) => hub.acknowledge(id),
       execute: ({ command }) => {
         if (command !== 'reboot') return location.reload();

@@ -32,6 +32,9 @@ export function describeOldBrowser(): string {
   return `${cause} ${L('Please tell a member of staff.')}`;
 }
 
+export const describeOldLauncher = (): string =>
+  `${describePrintFault('launcher-too-old')} ${L('Please tell a member of staff.')}`;
+
 export function describeProgress({ state, sheet, of: total, reason = '' }: ProgressReport): string {
   switch (state) {
     case 'printing':

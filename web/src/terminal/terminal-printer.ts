@@ -8,6 +8,9 @@ import { findStopReason } from './stop-reasons';
 import type { JobFile, KioskJob, PrinterReport } from './terminal-hub';
 import { isSampleToken, type TerminalIdentity } from './terminal-identity';
 
+/** The fault of a terminal whose launcher must be replaced before it takes jobs. */
+export const oldLauncherFault = 'launcher-too-old';
+
 /**
  * Prints with CUPS if the launcher offers it, and otherwise through the browser or on the screen. Also answers
  * the launcher, which does what a web page cannot: it queries the printer and reboots the machine.
@@ -30,7 +33,9 @@ export class TerminalPrinter {
   /** Starts to report the printer's abilities and faults. */
   start(): void {
     window.actorsLauncher = (status) => {
-      if (status.printer !== null && !this.isSample) {
+      if (this.usesCups && !status.canReplacePages) {
+        this.onReport({ abilities: null, problem: oldLauncherFault });
+      } else if (status.printer !== null && !this.isSample) {
         const problem = findStopReason(status.printer.reasons);
         if (this.usesCups) this.onReport({ abilities: status.printer.abilities, problem });
         else this.reportWithoutCups(problem);
@@ -38,6 +43,10 @@ export class TerminalPrinter {
       return { ...this.launcher.exchange(status), reboot: this.isRebootRequested };
     };
     if (!this.usesCups) this.reportWithoutCups(null);
+  }
+
+  async canPrint(): Promise<boolean> {
+    return !this.usesCups || this.launcher.isSupported();
   }
 
   async print(

@@ -36,6 +36,18 @@ describe('Launcher', () => {
     return { launcher, cancellation, printing };
   }
 
+  it.each([
+    [{ canReplacePages: true }, true],
+    [{}, false],
+  ])('waits for the first report, and judges a launcher that says %j', async (abilities, expected) => {
+    const launcher = new Launcher();
+    const isSupported = launcher.isSupported();
+
+    launcher.exchange({ printer: null, job: null, ...abilities });
+
+    expect(await isSupported).toBe(expected);
+  });
+
   it('sends a request when the launcher is free, and until it has taken it', async () => {
     const { launcher, printing } = startJob();
     expect(launcher.exchange(status({ id: 'old', sheets: 0, outcome: null })).request).toBeNull();
@@ -66,29 +78,23 @@ describe('Launcher', () => {
 
 describe('CupsPrinter', () => {
   it.each([
-    ['3,1', true, [btoa('original'), [3, 1], undefined]],
-    ['3,1', undefined, [btoa('original'), [3, 1], undefined]],
-    ['', true, [btoa('original'), [1, 2, 3], { pdf: btoa('pictures of 2'), pages: [2] }]],
-    ['3,2', undefined, [btoa('pictures of 3,2'), null, undefined]],
-  ])(
-    'sends pages "%s" of a form to a launcher that can replace pages: %s',
-    async (pages, canReplacePages, expected) => {
-      const launcher = new Launcher();
-      launcher.exchange({ ...status(null), ...(canReplacePages && { canReplacePages }) });
-      const print = vi.spyOn(launcher, 'print').mockResolvedValue();
-      const file = { filename: 'f', name: 'f', sheets: 3, options: { pages, copies: 1, twoSided: false } };
+    ['3,1', [btoa('original'), [3, 1], undefined]],
+    ['', [btoa('original'), [1, 2, 3], { pdf: btoa('pictures of 2'), pages: [2] }]],
+  ])('replaces only the form among pages "%s"', async (pages, expected) => {
+    const launcher = new Launcher();
+    const print = vi.spyOn(launcher, 'print').mockResolvedValue();
+    const file = { filename: 'f', name: 'f', sheets: 3, options: { pages, copies: 1, twoSided: false } };
 
-      await new CupsPrinter(launcher).print(
-        { id: 'a', files: [file] },
-        () => Promise.resolve(new TextEncoder().encode('original')),
-        () => {},
-        new AbortController().signal,
-      );
+    await new CupsPrinter(launcher).print(
+      { id: 'a', files: [file] },
+      () => Promise.resolve(new TextEncoder().encode('original')),
+      () => {},
+      new AbortController().signal,
+    );
 
-      const [sent] = print.mock.calls[0]!;
-      expect([sent.pdf, sent.pages, sent.replacements]).toEqual(expected);
-    },
-  );
+    const [sent] = print.mock.calls[0]!;
+    expect([sent.pdf, sent.pages, sent.replacements]).toEqual(expected);
+  });
 
   it.each([
     [0, 3],
@@ -97,8 +103,7 @@ describe('CupsPrinter', () => {
   ])('counts the first file when the second is aborted after %i sheets', async (sheets, printed) => {
     const file = { filename: 'f', name: 'f', sheets: 3, options: { pages: '', copies: 1, twoSided: false } };
     let files = 0;
-    const launcher: Pick<Launcher, 'print' | 'canReplacePages'> = {
-      canReplacePages: true,
+    const launcher: Pick<Launcher, 'print'> = {
       print: (_request, onSheets) => {
         files++;
         if (files === 1) return Promise.resolve();

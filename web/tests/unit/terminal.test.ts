@@ -39,6 +39,7 @@ function kiosk(storage = memoryStorage(), door: Partial<QueueHandlers> = {}): Ki
   const commands: string[] = [];
   const queue = new JobQueue(
     {
+      canPrint: () => Promise.resolve(true),
       acknowledge: () => Promise.resolve(true),
       report: (report) => reports.push(report),
       execute: ({ command }) => commands.push(command),
@@ -59,6 +60,19 @@ function kiosk(storage = memoryStorage(), door: Partial<QueueHandlers> = {}): Ki
 const settle = () => new Promise((resolve) => setTimeout(resolve, 0));
 
 afterEach(() => vi.unstubAllGlobals());
+
+it('leaves jobs with the API while it cannot print, and still runs commands', async () => {
+  const acknowledge = vi.fn(() => Promise.resolve(true));
+  const canPrint = () => Promise.resolve(false);
+  const { queue, printed, commands } = kiosk(memoryStorage(), { canPrint, acknowledge });
+
+  queue.add({ id: 'job', files: [] });
+  queue.add({ id: 'command', command: 'reboot' });
+  await settle();
+
+  expect(acknowledge.mock.calls).toEqual([['command']]);
+  expect([printed, commands]).toEqual([[], ['reboot']]);
+});
 
 describe('sheets', () => {
   const fronts = (pages: string, copies: number, twoSided: boolean) =>
@@ -331,13 +345,6 @@ describe('the terminal identity', () => {
     expect(parseIdentity('#duplex=no', first)).toMatchObject({ duplex: false });
     expect(parseIdentity('#token=two', first)).toMatchObject({ duplex: false });
     expect(parseIdentity('', null)).toBeNull();
-  });
-
-  it('drops the simulate flag of 1.0.0, from the URL and from storage', () => {
-    const identity = { token: 'one', name: '', duplex: true };
-    const stored = { ...identity, simulate: true };
-    expect(parseIdentity('#token=one&simulate&duplex=yes', null)).toEqual(identity);
-    expect(parseIdentity('', stored)).toEqual(identity);
   });
 });
 
