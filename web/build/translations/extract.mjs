@@ -21,6 +21,9 @@ const sourcePatterns = [
   'web/build/*.ts',
 ];
 
+/** Operators keep their copies of the email templates, so the texts of every release stay in the catalogs. */
+const releasedTemplates = 'tests/samples/mail-templates/';
+
 /** The literal arguments with which each translation function starts. */
 const functions = /** @type {Record<string, ('context' | 'english' | 'plural')[]>} */ ({
   L: ['english'],
@@ -54,17 +57,36 @@ export const getKey = (/** @type {{ context?: string | undefined, english: strin
   message.context ? `${message.context}\u0004${message.english}` : message.english;
 
 /**
- * Extracts the texts of the whole product.
+ * Extracts the texts of the whole product, and those of its released email templates.
  * @param {string} root The repository's folder.
  * @returns {Extraction}
  */
 export function extractAll(root) {
-  const files = globSync(sourcePatterns, { cwd: root }).map((file) => file.replaceAll(sep, '/'));
+  const sources = extractFiles(root, sourcePatterns);
+  const inTemplates = new Set(sources.messages.filter(({ file }) => isTemplate(file)).map(getKey));
+  const released = extractFiles(root, [`${releasedTemplates}*/*`]).messages;
+  return {
+    messages: [...sources.messages, ...released.filter((message) => !inTemplates.has(getKey(message)))],
+    problems: sources.problems,
+  };
+}
+
+/**
+ * @param {string} root
+ * @param {string[]} patterns
+ * @returns {Extraction}
+ */
+function extractFiles(root, patterns) {
+  const files = globSync(patterns, { cwd: root }).map((file) => file.replaceAll(sep, '/'));
   const results = files.sort().map((file) => extract(file, readFileSync(join(root, file), 'utf8')));
   return {
     messages: results.flatMap((result) => result.messages),
     problems: results.flatMap((result) => result.problems),
   };
+}
+
+function isTemplate(/** @type {string} */ file) {
+  return file.includes('/Templates/') || file.startsWith(releasedTemplates);
 }
 
 /**
@@ -75,7 +97,7 @@ export function extractAll(root) {
  */
 export function extract(file, source) {
   const locate = (/** @type {number} */ index) => ({ file, line: source.slice(0, index).split('\n').length });
-  if (file.includes('/Templates/')) return extractLiquid(source, locate);
+  if (isTemplate(file)) return extractLiquid(source, locate);
   if (file.endsWith('.html')) return extractHtml(source, locate);
   return extractCalls(source, locate);
 }
