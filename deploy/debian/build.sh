@@ -10,7 +10,7 @@ case $platform in
     linux-arm64) architecture=arm64 ;;
     *) echo "There is no Debian package for $platform." >&2; exit 2 ;;
 esac
-# A tilde sorts 2.1.0~dev before 2.1.0. The file name has none, because GitHub would replace it.
+# A tilde sorts a ~dev version before its release. The file name has none, because GitHub would replace it.
 debian_version=${version/-/\~}
 
 root=$(mktemp -d)
