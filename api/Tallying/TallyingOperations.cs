@@ -14,6 +14,7 @@ internal static class TallyingOperations
         services.AddSingleton<StatusCheck, SessionStatusCheck>();
         services.AddSingleton<StatusCheck, ShopStatusCheck>();
         services.AddSingleton<StatusCheck, WalletStatusCheck>();
+        services.AddSingleton<IUnsyncedScanners, UnsyncedScanners>();
         services.AddSingleton(
             new FailingRequestText(
                 TallySync.ScansOperation,

@@ -243,14 +243,12 @@ public static partial class HttpPipeline
             https.Enabled ? MachineNames.Discover(https, publicUrl) : MachineNames.DiscoverPrivate()
         );
         services.AddSingleton(provider =>
-        {
-            var time = provider.GetRequiredService<TimeProvider>();
-            return new LocalCertificate(
-                LocalAuthority.FromDataFolder(provider.GetRequiredService<DataOptions>(), time),
-                provider.GetRequiredService<MachineNamesSource>(),
-                time
-            );
-        });
+            LocalAuthority.FromDataFolder(
+                provider.GetRequiredService<DataOptions>(),
+                provider.GetRequiredService<TimeProvider>()
+            )
+        );
+        services.AddSingleton<LocalCertificate>().AddSingleton<LocalAuthorityService>();
         services.AddSingleton<LocalNetwork>().AddHostedService(provider => provider.GetRequiredService<LocalNetwork>());
         services.AddSingleton<LocalNetworkService>();
     }

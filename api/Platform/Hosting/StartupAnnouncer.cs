@@ -16,6 +16,7 @@ internal sealed class StartupAnnouncer(
     HttpsOptions https,
     OrganisationProvider organisations,
     LocalCertificate certificate,
+    MachineNamesSource names,
     LocalNetwork network
 ) : IHostedLifecycleService
 {
@@ -96,12 +97,11 @@ internal sealed class StartupAnnouncer(
         // Create the certificate now instead of on the first connection. Its file then exists when the path is printed,
         // and any error stops the startup.
         _ = certificate.Current;
-        if (Array.Find(bindings, binding => binding.Scheme == "http") is not { } plain)
+        if (TrustEndpoints.FindPageUrl(bindings, names()) is not { } page)
         {
             return [$"Phones must trust the certificate {certificate.AuthorityPath} once."];
         }
 
-        var page = $"http://{GetReachableHost()}:{plain.Port}{TrustEndpoints.PagePath}";
         return
         [
             "",
@@ -126,7 +126,7 @@ internal sealed class StartupAnnouncer(
 
         if (https.Enabled && Array.Find(bindings, binding => binding.Scheme == "https") is { } secure)
         {
-            return $"https://{GetReachableHost()}:{secure.Port}";
+            return $"https://{names().ReachableHost}:{secure.Port}";
         }
 
         if (bindings.Length == 0)
@@ -140,14 +140,4 @@ internal sealed class StartupAnnouncer(
     }
 
     private static bool IsWildcard(BindingAddress binding) => binding.Host is "*" or "+" or "[::]" or "0.0.0.0";
-
-    private string GetReachableHost()
-    {
-        var host = MachineNames
-            .Discover(https, organisations.ConfiguredPublicUrl)
-            .ReachableAddresses.FirstOrDefault()
-            ?.ToString()
-            ?? "localhost";
-        return host.Contains(':', StringComparison.Ordinal) ? $"[{host}]" : host;
-    }
 }

@@ -19,6 +19,35 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
 
     private string KeyPath => Path.Combine(folder, "ca.key");
 
+    /// <summary>The certificate, without its key, of a replaced authority that phones may still trust.</summary>
+    private string ReplacedPath => Path.Combine(folder, "replaced.crt");
+
+    /// <summary>Returns the SHA-256 fingerprint, formatted as phones and browsers show it.</summary>
+    public static string GetFingerprint(X509Certificate2 certificate) =>
+        string.Join(':', certificate.GetCertHash(HashAlgorithmName.SHA256).Select(part => $"{part:X2}"));
+
+    /// <summary>Reads the folder, and creates nothing.</summary>
+    public AuthorityState ReadState() => new(FindBroadFingerprint(CertificatePath), FindBroadFingerprint(ReplacedPath));
+
+    /// <summary>Ends the current authority. <see cref="OpenOrCreate"/> then creates another.</summary>
+    public void Retire()
+    {
+        if (FindBroadFingerprint(CertificatePath) is not null)
+        {
+            File.Move(CertificatePath, ReplacedPath, overwrite: true);
+        }
+
+        File.Delete(CertificatePath);
+    }
+
+    public void ForgetReplaced()
+    {
+        if (File.Exists(ReplacedPath))
+        {
+            File.Delete(ReplacedPath);
+        }
+    }
+
     /// <summary>
     /// Loads the CA certificate. Creates a new one if it is missing or expires soon, or if its name constraints do not
     /// cover these host names and IP addresses.
@@ -84,9 +113,35 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
     private static X509EnhancedKeyUsageExtension CreateServerUsage() =>
         new([new Oid(ServerAuthentication)], critical: false);
 
+    /// <summary>Returns the fingerprint of the certificate in a file, if it can vouch for more than servers.</summary>
+    private static string? FindBroadFingerprint(string path)
+    {
+        if (!File.Exists(path))
+        {
+            return null;
+        }
+
+        try
+        {
+            using var authority = X509Certificate2.CreateFromPem(File.ReadAllText(path));
+            var usages = authority.Extensions.OfType<X509EnhancedKeyUsageExtension>().FirstOrDefault();
+            var isNarrow = usages?.EnhancedKeyUsages is [{ Value: ServerAuthentication }];
+            return isNarrow ? null : GetFingerprint(authority);
+        }
+        catch (Exception exception)
+            when (exception is IOException or UnauthorizedAccessException or CryptographicException)
+        {
+            // Such a file is not served either, and the attempt to serve it reports why.
+            return null;
+        }
+    }
+
     private X509Certificate2 Create(MachineNames names)
     {
         Directory.CreateDirectory(folder);
+
+        // Otherwise, a crash between the two writes below would leave the old certificate with the new key.
+        Retire();
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN=Actors on {Environment.MachineName}", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, true, 0, critical: true));

@@ -55,6 +55,25 @@ internal sealed class LocalCertificate(LocalAuthority authority, MachineNamesSou
         }
     }
 
+    /// <summary>Creates a new CA and certificate. Returns false if the CA's rights are narrow already.</summary>
+    public bool TryReplaceBroadAuthority()
+    {
+        lock (_lock)
+        {
+            if (authority.ReadState().Broad is null)
+            {
+                return false;
+            }
+
+            authority.Retire();
+
+            // If the renewal fails, the next check repeats it.
+            _certifiedNames = "";
+            RenewIfNeeded(time.GetUtcNow());
+            return true;
+        }
+    }
+
     public void Dispose() => _certificate?.Dispose();
 
     private void RenewIfNeeded(DateTimeOffset now)
@@ -73,8 +92,7 @@ internal sealed class LocalCertificate(LocalAuthority authority, MachineNamesSou
             // The old certificate is left to the garbage collector, because a TLS handshake may still be using it.
             _certificate = authority.IssueCertificate(signer, wanted);
             _certifiedNames = text;
-            var hash = signer.GetCertHash(HashAlgorithmName.SHA256);
-            _authorityFingerprint = string.Join(':', hash.Select(part => $"{part:X2}"));
+            _authorityFingerprint = LocalAuthority.GetFingerprint(signer);
         }
     }
 }

@@ -58,6 +58,15 @@ internal sealed record MachineNames(IReadOnlyList<string> DnsNames, IReadOnlyLis
     public IEnumerable<IPAddress> ReachableAddresses =>
         Addresses.Where(address => !IPAddress.IsLoopback(address)).OrderBy(address => address.AddressFamily);
 
+    /// <summary>The first of <see cref="ReachableAddresses"/>, as the host of a URL.</summary>
+    public string ReachableHost =>
+        ReachableAddresses.FirstOrDefault() switch
+        {
+            null => "localhost",
+            { AddressFamily: AddressFamily.InterNetworkV6 } address => $"[{address}]",
+            var address => address.ToString(),
+        };
+
     private static IEnumerable<IPAddress> GetInterfaceAddresses() =>
         NetworkInterface
             .GetAllNetworkInterfaces()

@@ -16,6 +16,12 @@ internal static class TrustEndpoints
         }
     }
 
+    /// <summary>Returns the page's URL for <c>--https</c>, or null if no port serves plain HTTP.</summary>
+    public static string? FindPageUrl(IEnumerable<BindingAddress> bindings, MachineNames names) =>
+        bindings.FirstOrDefault(binding => binding.Scheme == "http") is { } plain
+            ? $"http://{names.ReachableHost}:{plain.Port}{PagePath}"
+            : null;
+
     public static IResult GetCertificate(LocalCertificate certificate)
     {
         _ = certificate.Current;

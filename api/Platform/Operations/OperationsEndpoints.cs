@@ -13,6 +13,7 @@ public static class OperationsEndpoints
         services.AddSingleton<StatusCheck, ClockStatusCheck>().AddSingleton<DeviceClocks>();
         services.AddSingleton<StatusCheck, RequestStatusCheck>();
         services.AddSingleton<StatusCheck, CertificateStatusCheck>();
+        services.AddSingleton<StatusCheck, LocalAuthorityStatusCheck>();
         services.AddSingleton<StatusCheck, LocalNetworkStatusCheck>();
         services.AddSingleton<StatusCheck, EpochStatusCheck>();
         services.AddSingleton<StatusCheck, RedisStatusCheck>();

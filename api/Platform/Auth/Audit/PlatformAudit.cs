@@ -108,6 +108,14 @@ public static class PlatformAudit
         "platform.close_local_network",
         Translatable("Closed Actors to the local network")
     );
+    public static readonly AuditAction ReplaceAuthority = new(
+        "platform.replace_authority",
+        Translatable("Replaced the certificate authority")
+    );
+    public static readonly AuditAction ConfirmAuthorityRemoval = new(
+        "platform.confirm_authority_removal",
+        Translatable("Confirmed that phones no longer have the old certificate")
+    );
     public static readonly AuditAction SwitchModule = new(
         "platform.switch_module",
         Translatable("Switched a module on or off")

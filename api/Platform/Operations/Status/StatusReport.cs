@@ -49,6 +49,9 @@ public sealed record StatusReport(
     /// <summary>The TLS certificates that this process serves from files.</summary>
     internal IReadOnlyList<Https.CertificateState> Certificates { get; init; } = [];
 
+    /// <inheritdoc cref="Https.AuthorityState"/>
+    internal Https.AuthorityState Authority { get; init; } = new();
+
     /// <inheritdoc cref="LocalNetworkStatus.Warnings"/>
     internal IReadOnlyList<LocalizableText> LocalNetworkWarnings { get; init; } = [];
 
