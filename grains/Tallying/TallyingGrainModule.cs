@@ -9,6 +9,7 @@ public sealed class TallyingGrainModule : IGrainModule
     public ModuleSchema Schema { get; } =
         new("tallying", typeof(TallyingGrainModule).Assembly)
         {
+            Rebuilds = [AttendeeNameRebuild.Rebuild, TicketMailRebuilds.Names, TicketMailRebuilds.SentTimes],
             Withdrawals = TallyingRestoreKinds.Withdrawals,
             Losses = TallyingRestoreKinds.Losses,
         };

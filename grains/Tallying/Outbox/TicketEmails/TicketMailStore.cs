@@ -362,6 +362,8 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
             cancellationToken
         );
 
+    internal static string GetNameKey(CertificateInfo ticket) => ColumnText.Truncate(NameKey.From(ticket.Name));
+
     private static NewRow ToRow(CertificateInfo ticket, RequestOrigin origin)
     {
         var recipient = Recipients.GetKey(ticket.Recipient);
@@ -369,7 +371,7 @@ public sealed class TicketMailStore(Tables tables, TicketStore ticketStore, Time
         return new(
             ticket.Id,
             recipient,
-            ColumnText.Truncate(NameKey.From(ticket.Name)),
+            GetNameKey(ticket),
             Address: ticket.Recipient,
             State: isValid ? (int)OutboxState.Requested : (int)OutboxState.Failed,
             Error: isValid ? null : TicketMailStatus.InvalidAddressError,

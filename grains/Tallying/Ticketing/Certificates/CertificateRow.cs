@@ -121,6 +121,19 @@ public record CertificateRow : ReaderCertificateRow
             Lineage: TicketId is { } ticket ? new(ticket, HolderId!.Value, Ordinal!.Value) : null
         );
 
+    /// <summary>Returns null if the row is corrupt, so that a pass over all rows can continue.</summary>
+    public CertificateInfo? ToCertificateOrNull()
+    {
+        try
+        {
+            return ToCertificate();
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Returns the values of <see cref="OverwrittenColumnDefinitions"/>, and then the barcodes.</summary>
     public static object?[] ToColumnValues(CertificateInfo certificate, string code) =>
         [
