@@ -1,4 +1,3 @@
-using Actors.SystemTests.Upgrades;
 
 namespace Actors.SystemTests.Faults;
 

@@ -22,7 +22,7 @@ public sealed class SiloProcess : IAsyncDisposable
     /// </summary>
     private int _openStreamCount = 2;
 
-    private SiloProcess(string assemblyPath, string database, string[] arguments)
+    private SiloProcess(string assemblyPath, string database, string[] arguments, TimeSpan? clockOffset = null)
     {
         Prerequisites.RequireLinux();
         _folder = Directory.CreateTempSubdirectory("actors-silo-").FullName;
@@ -33,6 +33,11 @@ public sealed class SiloProcess : IAsyncDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
+        if (clockOffset is { } offset)
+        {
+            ShiftClock(start, offset);
+        }
+
         string[] all =
         [
             assemblyPath,
@@ -99,6 +104,10 @@ public sealed class SiloProcess : IAsyncDisposable
     /// <summary>Starts a silo without waiting for it.</summary>
     public static SiloProcess Start(string database, params string[] arguments) =>
         StartPublished(publishFolder: null, database, arguments);
+
+    /// <summary>Starts a silo whose clock differs from the machine's, without waiting for it.</summary>
+    public static SiloProcess StartWithClock(string database, TimeSpan offset, string[] arguments) =>
+        new(Programs.GetAssemblyPath(Programs.Silo), database, arguments, offset);
 
     /// <summary>Starts a silo from a folder such as <c>artifacts/publish</c>, without waiting for it.</summary>
     public static SiloProcess StartPublished(string? publishFolder, string database, params string[] arguments) =>
@@ -178,6 +187,15 @@ public sealed class SiloProcess : IAsyncDisposable
         await KillAsync();
         _process.Dispose();
         Directory.Delete(_folder, recursive: true);
+    }
+
+    private static void ShiftClock(ProcessStartInfo start, TimeSpan offset)
+    {
+        Prerequisites.Require(Prerequisite.FakeTime);
+        start.Environment["LD_PRELOAD"] = "/usr/$LIB/faketime/libfaketimeMT.so.1";
+        start.Environment["FAKETIME"] = offset.TotalSeconds.ToString("+0;-0", CultureInfo.InvariantCulture);
+        start.Environment["FAKETIME_DONT_FAKE_MONOTONIC"] = "1";
+        start.Environment["FAKETIME_FORCE_MONOTONIC_FIX"] = "0";
     }
 
     private async Task<int> ReadExitCodeAsync()

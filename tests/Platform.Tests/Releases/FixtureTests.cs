@@ -1,0 +1,44 @@
+using Actors.Platform.Tests.Stores;
+
+namespace Actors.Platform.Tests.Releases;
+
+/// <summary>Opens the data folder and the backup that each release wrote.</summary>
+public sealed class FixtureTests
+{
+    public static TheoryData<string> Folders => Fixture.ListFormats("embedded/folder.tar.gz");
+
+    public static TheoryData<string> Backups => Fixture.ListFormats("embedded/backup");
+
+    [Theory]
+    [MemberData(nameof(Folders))]
+    public async Task Start_OnTheFolderOfARelease_GivesItsAnswersFromTodaysTables(string format)
+    {
+        var fixture = new Fixture(format, Fixture.Embedded);
+        await using var api = fixture.CreateApi();
+        fixture.UnpackFolder(api.DataPath);
+
+        await fixture.AssertSameAnswersAsync(api, "folder");
+
+        using var empty = new TemporaryFolder();
+        SqliteDatabase.Open(empty.Path, SiloModules.All.GetSchemas()).Dispose();
+        new Installation(api.DataPath, Database: null).AssertSameSchemaAs(new(empty.Path, Database: null));
+    }
+
+    [Theory]
+    [MemberData(nameof(Backups))]
+    public async Task Restore_OfTheBackupOfARelease_GivesItsAnswers(string format)
+    {
+        var fixture = new Fixture(format, Fixture.Embedded);
+        await using var api = fixture.CreateApi();
+        var target = new Installation(api.DataPath, Database: null)
+        {
+            Secrets = fixture.Secrets,
+            Time = fixture.Clock,
+            IsPlannedMove = true,
+        };
+
+        await target.RestoreAsync(fixture.ReadBackup(), passphrase: fixture.Passphrase);
+
+        await fixture.AssertSameAnswersAsync(api, "backup");
+    }
+}
