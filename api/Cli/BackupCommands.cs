@@ -101,6 +101,7 @@ internal static class BackupCommands
             ReplacesOtherInstallation = parsed.GetValue(s_otherInstallationOption),
             UsesErasuresInBackup = !hasOwnList,
             DefaultPeriods = GetDefaultPeriods(),
+            ReportUpgrade = Console.Error.WriteLine,
             IsPlannedMove = parsed.GetValue(s_plannedMoveOption),
         };
         var isBackup = parsed.CommandResult.Command == Backup;

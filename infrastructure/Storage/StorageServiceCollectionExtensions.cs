@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Actors.Storage;
 
 /// <summary>Registers the SQLite or PostgreSQL database and the shared stores, such as tokens and mail.</summary>
-public static class StorageServiceCollectionExtensions
+public static partial class StorageServiceCollectionExtensions
 {
     /// <summary>Registers the embedded SQLite database. It is opened when the first store is resolved.</summary>
     /// <param name="exclusive">
@@ -27,9 +27,7 @@ public static class StorageServiceCollectionExtensions
                     dataPath,
                     [.. provider.GetServices<ModuleSchema>()],
                     exclusive,
-                    exclusive
-                        ? CreateUpgrader(provider, Path.Combine(dataPath, FolderFileStore.DefaultFolderName))
-                        : null
+                    exclusive ? CreateUpgrader(provider, dataPath, connectionString: null) : null
                 )
             )
             .AddSingleton(provider => new StorageHealth(provider.GetService<ILogger<StorageHealth>>()))
@@ -77,7 +75,7 @@ public static class StorageServiceCollectionExtensions
                     ConnectionString = connectionString,
                     Modules = [.. provider.GetServices<ModuleSchema>()],
                     Cluster = cluster,
-                    Upgrader = canUpgrade ? CreateUpgrader(provider, defaultUploadFolder: null) : null,
+                    Upgrader = canUpgrade ? CreateUpgrader(provider, dataPath, connectionString) : null,
                     StartupTimeout = TimeSpan.FromMinutes(1),
                     StoppingToken = provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default,
                     OnReplaced = () => ProcessShutdown.Begin(provider.GetService<IHostApplicationLifetime>()),
@@ -115,31 +113,52 @@ public static class StorageServiceCollectionExtensions
         services
             .AddSingleton<SqliteIntegrityCheck>()
             .AddHostedService(provider => provider.GetRequiredService<SqliteIntegrityCheck>())
-            .AddSingleton(provider => new BackupService(
-                [.. provider.GetServices<ModuleSchema>()],
-                provider.GetRequiredService<DataOptions>().FullPath,
-                connectionString: null,
-                UploadStorage.Find(provider.GetServices<ModuleSchema>())?.GetFolder(provider),
-                provider.GetRequiredService<BackupOptions>().Passphrase,
-                provider.GetRequiredService<TimeProvider>()
-            )
-            {
-                Secrets = provider.GetRequiredService<SecretsOptions>(),
-                KeyDerivationCost = provider.GetRequiredService<BackupOptions>().KeyDerivationCost,
-            })
+            .AddSingleton(provider => CreateBackupService(provider, connectionString: null))
             .AddSingleton<BackupFolder>()
             .AddSingleton<BackupMaker>()
-            .AddSingleton<UpgradeBackup>()
             .AddHostedService<NightlyBackup>();
 
-    private static Upgrader CreateUpgrader(IServiceProvider provider, string? defaultUploadFolder) =>
+    private static BackupService CreateBackupService(IServiceProvider provider, string? connectionString) =>
+        new(
+            [.. provider.GetServices<ModuleSchema>()],
+            provider.GetRequiredService<DataOptions>().FullPath,
+            connectionString,
+            UploadStorage.Find(provider.GetServices<ModuleSchema>())?.GetFolder(provider),
+            provider.GetRequiredService<BackupOptions>().Passphrase,
+            provider.GetRequiredService<TimeProvider>()
+        )
+        {
+            Secrets = provider.GetRequiredService<SecretsOptions>(),
+            KeyDerivationCost = provider.GetRequiredService<BackupOptions>().KeyDerivationCost,
+        };
+
+    /// <summary>PostgreSQL is backed up only if the operator has named a folder with room for it.</summary>
+    private static void BackUpBeforeUpgrade(IServiceProvider provider, string? connectionString)
+    {
+        var options = provider.GetService<BackupOptions>();
+        if (options is null || (connectionString is not null && string.IsNullOrWhiteSpace(options.Folder)))
+        {
+            return;
+        }
+
+        var service = CreateBackupService(provider, connectionString);
+        var folder = ActivatorUtilities.CreateInstance<BackupFolder>(provider);
+        using var maker = ActivatorUtilities.CreateInstance<BackupMaker>(provider, service, folder);
+        ActivatorUtilities.CreateInstance<UpgradeBackup>(provider, service, folder, maker).Make();
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Progress}")]
+    private static partial void LogUpgrade(ILogger logger, string progress);
+
+    private static Upgrader CreateUpgrader(IServiceProvider provider, string dataPath, string? connectionString) =>
         new([.. provider.GetServices<ModuleSchema>()], provider.GetRequiredService<TimeProvider>())
         {
             Secrets = provider.GetService<SecretsOptions>() ?? new(),
             UploadFolder = UploadStorage.Find(provider.GetServices<ModuleSchema>())?.GetFolder(provider)
-                ?? defaultUploadFolder,
-            Logger = provider.GetService<ILogger<Upgrader>>() ?? NullLogger<Upgrader>.Instance,
-            BackUp = _ => provider.GetService<UpgradeBackup>()?.Make(),
+                ?? (connectionString is null ? Path.Combine(dataPath, FolderFileStore.DefaultFolderName) : null),
+            Report = progress =>
+                LogUpgrade(provider.GetService<ILogger<Upgrader>>() ?? NullLogger<Upgrader>.Instance, progress),
+            BackUp = () => BackUpBeforeUpgrade(provider, connectionString),
         };
 
     private static UploadStorage GetUploads(IServiceProvider provider) =>

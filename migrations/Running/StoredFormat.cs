@@ -70,6 +70,27 @@ public sealed class StoredFormat
         return HasFormerJournal ? journal.All(FormerJournals.IsEntry) : journal.SetEquals([Applied[^1].Id]);
     }
 
+    /// <summary>
+    /// Returns a format that has the same tables on PostgreSQL and SQLite. Only the first does not, so it takes that one
+    /// to the next release, in the connection's open transaction.
+    /// </summary>
+    public StoredFormat MakeCopyable(DbConnection postgres, IUpgradeHost host)
+    {
+        if (!IsFirst)
+        {
+            return this;
+        }
+
+        var next = Before("1.0/");
+        var data = new StoredData(postgres, host);
+        foreach (var step in next.Applied)
+        {
+            step.Run(data);
+        }
+
+        return next;
+    }
+
     /// <summary>Creates this format's empty tables, into which a backup copies those of PostgreSQL.</summary>
     /// <param name="connection">An empty database. On SQLite, an empty <c>state.db</c> is attached as <c>orleans</c>.</param>
     public void CreateTables(DbConnection connection, IUpgradeHost host)

@@ -15,7 +15,6 @@ public static class KnownSettings
             .Add<AccountOptions>()
             .Add<AdminOptions>()
             .Add<AuditOptions>()
-            .Add<BackupOptions>()
             .Add<OidcOptions>()
             .AddValidation<OidcOptions>(oidc => oidc.ValidateRoles(AccessCatalog.Create(modules)))
             .Add<ConsoleSessionOptions>()

@@ -10,7 +10,8 @@ namespace Actors.Storage;
 
 /// <summary>The contents of <c>backup.json</c>, the first entry of a backup archive.</summary>
 /// <param name="Files">Maps the path of every other entry to its SHA-256 hash in hexadecimal.</param>
-internal sealed record BackupManifest(DateTimeOffset MadeAt, Dictionary<string, string> Files);
+/// <param name="Format">The release whose format the data has, for people. A restore reads it from the database.</param>
+internal sealed record BackupManifest(DateTimeOffset MadeAt, Dictionary<string, string> Files, string? Format = null);
 
 /// <summary>
 /// Reads and writes backup files. A backup is a data folder packed as tar.gz. With a passphrase, it is wrapped in an
@@ -46,6 +47,7 @@ internal static partial class BackupArchive
     public static void Write(
         string folder,
         DateTimeOffset createdAt,
+        Version format,
         Stream output,
         string? passphrase,
         int keyDerivationCost,
@@ -64,7 +66,8 @@ internal static partial class BackupArchive
                 path => path,
                 path => ComputeFileHash(Path.Combine(folder, path)),
                 StringComparer.Ordinal
-            )
+            ),
+            format.ToString()
         );
         OwnerOnlyFile.Write(Path.Combine(folder, ManifestName), JsonSerializer.SerializeToUtf8Bytes(manifest, s_json));
 

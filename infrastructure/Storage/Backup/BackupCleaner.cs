@@ -7,6 +7,14 @@ namespace Actors.Storage;
 /// <summary>Removes what a backup must not contain from its copy of the database.</summary>
 internal static class BackupCleaner
 {
+    private static readonly string[] s_transientTables =
+    [
+        "cluster_process",
+        "console_session",
+        "staff_link",
+        "staff_challenge",
+    ];
+
     /// <summary>
     /// Deletes process heartbeats, console sessions, one-time credentials and the parts of unfinished uploads. After a
     /// restore, the status page would otherwise report old processes as missing, users who had signed out would be
@@ -15,17 +23,15 @@ internal static class BackupCleaner
     /// </summary>
     public static void DeleteTransientRows(SqliteConnection copy, UploadStorage? uploads)
     {
-        copy.Execute(
-            """
-            DELETE FROM cluster_process;
-            DELETE FROM console_session;
-            DELETE FROM staff_link;
-            DELETE FROM staff_challenge
-            """
-        );
+        // The backup before an upgrade can have a format that lacks some of these.
+        foreach (var table in s_transientTables.Where(table => Schema.HasTable(copy, table)))
+        {
+            copy.Execute($"DELETE FROM {table}");
+        }
+
         var (sql, parameters) = SqlStatement.Join([MailStatements.DeleteByPrefix(StaffLink.MailIdPrefix)]);
         copy.Execute(sql, parameters);
-        if (uploads is not null)
+        if (uploads is not null && Schema.HasTable(copy, uploads.ChunkTable))
         {
             copy.Execute(
                 $"DELETE FROM {uploads.ChunkTable} WHERE name NOT IN (SELECT name FROM {uploads.ContentTable})"

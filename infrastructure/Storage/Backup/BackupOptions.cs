@@ -7,10 +7,13 @@ public sealed class BackupOptions : ISettings
 
     public static string Section => "Backup";
 
-    /// <summary>Whether the embedded database is backed up every night and before an upgrade. Default: true.</summary>
+    /// <summary>Whether the embedded database is backed up every night. Default: true.</summary>
     public bool Automatic { get; set; } = true;
 
-    /// <summary>Folder of the automatic backups, best on another disk. Default: backups in the data folder.</summary>
+    /// <summary>
+    /// Folder of the automatic backups, best on another disk. If it is set, PostgreSQL is backed up before an upgrade
+    /// too. Default: backups in the data folder.
+    /// </summary>
     [NotSecret]
     public string? Folder { get; set; }
 

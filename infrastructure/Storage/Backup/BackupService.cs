@@ -1,5 +1,3 @@
-using System.Data;
-using System.Data.Common;
 using Actors.Migrations;
 using Dapper;
 using Microsoft.Data.Sqlite;
@@ -22,10 +20,11 @@ public sealed class BackupService(
     TimeProvider time
 )
 {
+    internal const int StatementTimeoutSeconds = 3_600;
+
     private const string HttpsFolderName = "https";
     private const string WorkFolderName = "backup.work";
     private const string NotEmptyMessage = "already contains data. Restore into an empty one, or add --replace.";
-    private const int StatementTimeoutSeconds = 3_600;
 
     private readonly string _workFolder = Path.Combine(dataPath, WorkFolderName);
     private readonly UploadStorage? _uploads = UploadStorage.Find(modules);
@@ -59,6 +58,9 @@ public sealed class BackupService(
     /// <summary>The passphrase of the stored secrets. A restore needs it if they are encrypted in the backup.</summary>
     public SecretsOptions Secrets { get; init; } = new();
 
+    /// <summary>Shows the progress of a restore that upgrades an older backup.</summary>
+    public Action<string> ReportUpgrade { get; init; } = _ => { };
+
     /// <inheritdoc cref="BackupOptions.KeyDerivationCost"/>
     internal int KeyDerivationCost { get; init; } = BackupOptions.MaxKeyDerivationCost;
 
@@ -91,7 +93,7 @@ public sealed class BackupService(
     }
 
     /// <summary>Writes a backup to a temporary file, reads it back, and only then gives it its name.</summary>
-    /// <param name="allowOlderSchema">Whether to accept an embedded database that is about to be upgraded.</param>
+    /// <param name="allowOlderSchema">Whether to accept a database that is about to be upgraded.</param>
     /// <exception cref="InvalidDataException">See <see cref="WriteAsync(Stream, CancellationToken)"/>.</exception>
     public async Task<BackupSummary> WriteFileAsync(
         string file,
@@ -176,6 +178,7 @@ public sealed class BackupService(
                 await ConvertUploadsAsync(tables, cancellationToken);
             }
 
+            var replacedPath = connectionString is null ? UpgradeCopyOfTarget() ?? dataPath : dataPath;
             var erasures = new ErasureRestorer(AdditionalErasures, modules);
             erasures.AddFromFile(Path.Combine(dataPath, ErasureFile.DefaultName));
             if (ErasuresBesideBackup is not null)
@@ -196,7 +199,7 @@ public sealed class BackupService(
                 erasures.ThrowIfGivenListIsForeign(copy);
                 if (connectionString is null && !File.Exists(marker))
                 {
-                    using var target = new ReplacedDatabase(dataPath);
+                    using var target = new ReplacedDatabase(replacedPath);
                     ThrowIfOtherInstallationWouldBeLost(copy, target);
                 }
 
@@ -211,14 +214,14 @@ public sealed class BackupService(
                 if (connectionString is null)
                 {
                     erasures.AddFromFile(marker);
-                    erasures.AddFromSqlite(Path.Combine(dataPath, SqliteDatabase.TablesFileName));
+                    erasures.AddFromSqlite(Path.Combine(replacedPath, SqliteDatabase.TablesFileName));
                     erasures.ApplyTo(copy);
                     if (File.Exists(marker) && File.Exists(savedExtract))
                     {
                         File.Copy(savedExtract, WorkExtractFile);
                     }
 
-                    using var replaced = new ReplacedDatabase(dataPath);
+                    using var replaced = new ReplacedDatabase(replacedPath);
                     loss = await KeepWithdrawalsAsync(copy, replaced, manifest.MadeAt, cancellationToken);
                 }
                 else
@@ -287,19 +290,19 @@ public sealed class BackupService(
         return backupLock is not null;
     }
 
-    /// <summary>
-    /// Throws if the database schema belongs to another program version. A backup must not migrate the schema, because
-    /// running processes are still using it.
-    /// </summary>
-    internal static void ThrowIfSchemaDiffers(DbConnection connection)
+    /// <summary>A backup must not upgrade the database, because running processes may be using it.</summary>
+    internal static InvalidDataException CreateOtherVersionException() =>
+        new(
+            "The database was written by another version of this program, and was not modified. "
+                + "Make the backup with that version."
+        );
+
+    /// <summary>Returns the <see cref="InstallationIdentity.Mark"/>. No store can read it before an upgrade.</summary>
+    internal string ReadInstallation()
     {
-        if (StoredFormat.Read(connection) is not { IsCurrent: true })
-        {
-            throw new InvalidDataException(
-                "The database was written by another version of this program, and was not modified. "
-                    + "Make the backup with that version."
-            );
-        }
+        using var postgres = connectionString is null ? null : PostgresSnapshot.CreatePool(connectionString);
+        using var database = postgres is null ? new ReplacedDatabase(dataPath) : new ReplacedDatabase(postgres);
+        return InstallationIdentity.TryRead(database)?.Mark ?? throw new DatabaseDamagedException();
     }
 
     /// <inheritdoc cref="ReplacedDatabase.HoldsRecords"/>
@@ -307,6 +310,22 @@ public sealed class BackupService(
     {
         using var database = new ReplacedDatabase(dataPath);
         return database.HoldsRecords(modules);
+    }
+
+    /// <summary>Returns a text that stays the same while no process uses the database.</summary>
+    internal string ReadRevision()
+    {
+        if (connectionString is null)
+        {
+            var files = new DirectoryInfo(dataPath)
+                .EnumerateFiles()
+                .Where(file => file is { Extension: ".db" or ".db-wal", Length: > 0 });
+            return files.Max(file => file.LastWriteTimeUtc).ToString("O", CultureInfo.InvariantCulture);
+        }
+
+        using var postgres = PostgresSnapshot.CreatePool(connectionString);
+        using var connection = postgres.OpenConnection();
+        return connection.QuerySingle<string>("SELECT concat(id, ' ', counter) FROM storage_generation");
     }
 
     /// <summary>Returns the size of the embedded database's files and of the uploads, in bytes.</summary>
@@ -383,14 +402,10 @@ public sealed class BackupService(
         RunInWorkFolderAsync(async () =>
         {
             var createdAt = time.GetUtcNow();
-            if (connectionString is null)
-            {
-                SqliteSnapshot.Write(dataPath, _workFolder, allowOlderSchema ? null : modules);
-            }
-            else
-            {
-                SnapshotPostgres(cancellationToken);
-            }
+            var host = allowOlderSchema ? new UpgradeHost(SecretCipher.None, _uploadFolder, time) : null;
+            var format = connectionString is null
+                ? SqliteSnapshot.Write(dataPath, _workFolder, allowOlderSchema)
+                : PostgresSnapshot.Write(connectionString, _workFolder, modules, host, cancellationToken);
 
             // Copy the uploads after the database. An upload is stored before the row that refers to it, so every
             // copied row will have its file.
@@ -407,12 +422,20 @@ public sealed class BackupService(
                     );
                 }
 
-                contents = CountContents(copy, createdAt);
+                contents = format.IsCurrent ? CountContents(copy, createdAt) : new(createdAt, 0, 0, 0);
             }
 
             contents = contents with { OmitsLocalAuthority = !WorkSecrets.TryProtect() };
             BackupCleaner.RemoveRemnants(_workFolder);
-            BackupArchive.Write(_workFolder, createdAt, output, passphrase, KeyDerivationCost, cancellationToken);
+            BackupArchive.Write(
+                _workFolder,
+                createdAt,
+                format.Release,
+                output,
+                passphrase,
+                KeyDerivationCost,
+                cancellationToken
+            );
             return contents;
         });
 
@@ -476,7 +499,12 @@ public sealed class BackupService(
     }
 
     private Upgrader CreateUpgrader(string? uploads) =>
-        new(modules, time) { Secrets = Secrets, UploadFolder = uploads };
+        new(modules, time)
+        {
+            Secrets = Secrets,
+            UploadFolder = uploads,
+            Report = ReportUpgrade,
+        };
 
     private SqliteDatabase OpenUnpackedBackup()
     {
@@ -487,6 +515,32 @@ public sealed class BackupService(
         catch (InvalidDataException exception)
         {
             throw new InvalidDataException($"Nothing was restored. {exception.Message}", exception);
+        }
+    }
+
+    /// <summary>Gives a copy of an older database that is about to be replaced today's format, for the comparison.</summary>
+    /// <returns>The copy's folder, or null if the database must be read as it is, because it is current or damaged.</returns>
+    private string? UpgradeCopyOfTarget()
+    {
+        try
+        {
+            var file = Path.Combine(dataPath, SqliteDatabase.TablesFileName);
+            using (var target = SqliteDatabase.Connect(file, SqliteOpenMode.ReadOnly))
+            {
+                if (StoredFormat.Read(target) is not { IsCurrent: false })
+                {
+                    return null;
+                }
+            }
+
+            var folder = OwnerOnlyFile.CreateFolder(Path.Combine(_workFolder, "replaced"));
+            SqliteSnapshot.Write(dataPath, folder, allowOlderSchema: true);
+            new SqliteSchema(folder).MakeCurrent(modules, CreateUpgrader(_uploadFolder));
+            return folder;
+        }
+        catch (Exception exception) when (exception is SqliteException or InvalidDataException or IOException)
+        {
+            return null;
         }
     }
 
@@ -510,29 +564,6 @@ public sealed class BackupService(
         {
             HasEncryptedSecrets = BackupSecrets.AreEncrypted(copy),
         };
-    }
-
-    private void SnapshotPostgres(CancellationToken cancellationToken)
-    {
-        var options = new PostgresOptions
-        {
-            ConnectionString = connectionString!,
-            CommandTimeoutSeconds = StatementTimeoutSeconds,
-        };
-        using var source = PostgresSetup.Build(options, new DatabaseRestoreDetector());
-        ConnectionPoolerCheck.ThrowIfSessionsAreShared(options);
-        using var postgres = source.OpenConnection();
-        postgres.Execute("SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0; RESET enable_seqscan");
-        using var snapshot = postgres.BeginTransaction(IsolationLevel.RepeatableRead);
-        if (postgres.ExecuteScalar<bool>("SELECT to_regclass('schemaversions') IS NULL"))
-        {
-            throw new InvalidDataException("The database in ConnectionStrings:Actors contains no Actors data.");
-        }
-
-        ThrowIfSchemaDiffers(postgres);
-        SqliteDatabase.Open(_workFolder, modules, exclusive: false).Dispose();
-        using var copy = OpenWorkDatabase();
-        new TableCopier(copy, postgres).CopyToSqlite(cancellationToken);
     }
 
     private Task<DataLoss> KeepWithdrawalsAsync(

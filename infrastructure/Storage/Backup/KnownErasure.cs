@@ -7,7 +7,7 @@ namespace Actors.Storage;
 public sealed record KnownErasure(string Kind, string Fingerprint, DateTimeOffset RequestedAt, string? RecordId = null)
 {
     /// <summary>
-    /// The <see cref="InstallationIdentity.Reference"/> of its installation. Lists of version 1.0.0 lack it.
+    /// The <see cref="InstallationIdentity.Reference"/> of its installation, or null if the list does not name one.
     /// </summary>
     public string? Installation { get; init; }
 

@@ -1,3 +1,4 @@
+using Actors.Migrations;
 using Dapper;
 using Microsoft.Data.Sqlite;
 
@@ -8,8 +9,8 @@ internal static class SqliteSnapshot
 {
     private const int MaxSnapshotAttempts = 100_000;
 
-    /// <param name="modules">The schema that the database must have, or null to accept an older one.</param>
-    public static void Write(string dataPath, string workFolder, IReadOnlyList<ModuleSchema>? modules)
+    /// <returns>The format of the copy.</returns>
+    public static StoredFormat Write(string dataPath, string workFolder, bool allowOlderSchema)
     {
         SqliteDatabase.ThrowIfRestoreIncomplete(dataPath);
         if (!File.Exists(Path.Combine(dataPath, SqliteDatabase.TablesFileName)))
@@ -21,12 +22,21 @@ internal static class SqliteSnapshot
         }
 
         using var tables = SqliteDatabase.Connect(Path.Combine(dataPath, SqliteDatabase.TablesFileName));
+        var format = StoredFormat.Read(tables);
+        if (format is null || !(format.IsCurrent || allowOlderSchema))
+        {
+            throw BackupService.CreateOtherVersionException();
+        }
+
+        if (format.IsFirst)
+        {
+            SqliteSchema.CreateFile(Path.Combine(workFolder, SqliteDatabase.StateFileName));
+            Copy(tables, Path.Combine(workFolder, SqliteDatabase.TablesFileName));
+            return format;
+        }
+
         using var state = SqliteDatabase.Connect(Path.Combine(dataPath, SqliteDatabase.StateFileName));
         using var watcher = SqliteDatabase.Connect(Path.Combine(dataPath, SqliteDatabase.StateFileName));
-        if (modules is not null)
-        {
-            BackupService.ThrowIfSchemaDiffers(tables);
-        }
 
         // A file truncated to zero bytes passes SQLite's integrity checks, so check that a known table exists.
         state.ExecuteScalar("SELECT 1 FROM grain_state LIMIT 1");
@@ -56,6 +66,7 @@ internal static class SqliteSnapshot
 
         Copy(state, Path.Combine(workFolder, SqliteDatabase.StateFileName));
         Copy(tables, Path.Combine(workFolder, SqliteDatabase.TablesFileName));
+        return format;
     }
 
     private static void Copy(SqliteConnection source, string file)

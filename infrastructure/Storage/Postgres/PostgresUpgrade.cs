@@ -9,7 +9,7 @@ namespace Actors.Storage;
 internal static class PostgresUpgrade
 {
     /// <summary>The pool's settings suit short requests, but an upgrade reads whole tables, and computes meanwhile.</summary>
-    private const string SessionSettings = """
+    public const string SessionSettings = """
         SET statement_timeout = 0; SET idle_in_transaction_session_timeout = '5min';
         RESET enable_seqscan; RESET enable_hashjoin; RESET enable_mergejoin;
         SET work_mem = '32MB'; SET cursor_tuple_fraction = 1

@@ -1,11 +1,10 @@
 using System.Data.Common;
 using Actors.Migrations;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Storage;
 
 /// <summary>Upgrades an older database: it runs the steps of the chain, and then the rebuilds that they ask for.</summary>
-internal sealed partial class Upgrader(IReadOnlyList<ModuleSchema> modules, TimeProvider time)
+internal sealed class Upgrader(IReadOnlyList<ModuleSchema> modules, TimeProvider time)
 {
     private static readonly TimeSpan s_progressInterval = TimeSpan.FromSeconds(2);
 
@@ -14,10 +13,11 @@ internal sealed partial class Upgrader(IReadOnlyList<ModuleSchema> modules, Time
     /// <inheritdoc cref="IUpgradeHost.UploadFolder"/>
     public string? UploadFolder { get; init; }
 
-    public ILogger Logger { get; init; } = NullLogger.Instance;
+    /// <summary>Shows a sentence about the progress. It is called on any thread.</summary>
+    public Action<string> Report { get; init; } = _ => { };
 
     /// <summary>Backs up the database in its old format. It throws if the upgrade must not begin.</summary>
-    public Action<StoredFormat>? BackUp { get; init; }
+    public Action? BackUp { get; init; }
 
     /// <summary>An upgrade cannot be undone, so it is never the side effect of a command.</summary>
     public static InvalidDataException CreateNotUpgradedException() =>
@@ -31,8 +31,8 @@ internal sealed partial class Upgrader(IReadOnlyList<ModuleSchema> modules, Time
     public UpgradeHost Prepare(DbConnection connection, StoredFormat format)
     {
         var host = new UpgradeHost(ReadCipher(connection), UploadFolder, time);
-        LogUpgrading(Logger, format.Release);
-        BackUp?.Invoke(format);
+        Report($"Upgrading the data of version {format.Release}. If this is interrupted, nothing is changed.");
+        BackUp?.Invoke();
         return host;
     }
 
@@ -44,7 +44,7 @@ internal sealed partial class Upgrader(IReadOnlyList<ModuleSchema> modules, Time
         var startedAt = time.GetTimestamp();
         var activity = "";
         using var progress = time.CreateTimer(
-            _ => LogProgress(Logger, activity),
+            _ => Report($"Upgrading: {activity}."),
             state: null,
             s_progressInterval,
             s_progressInterval
@@ -75,8 +75,7 @@ internal sealed partial class Upgrader(IReadOnlyList<ModuleSchema> modules, Time
         activity = "saving";
         beforeCommit?.Invoke();
         transaction.Commit();
-        var seconds = Math.Ceiling(time.GetElapsedTime(startedAt).TotalSeconds);
-        LogUpgraded(Logger, seconds);
+        Report($"The data was upgraded in {Math.Ceiling(time.GetElapsedTime(startedAt).TotalSeconds)} s.");
     }
 
     /// <summary>A full disk, a lost connection or a locked table says nothing about the data.</summary>
@@ -103,16 +102,4 @@ internal sealed partial class Upgrader(IReadOnlyList<ModuleSchema> modules, Time
             ? throw new InvalidOperationException($"No module has the rebuild {unknown}.")
             : known.FindAll(rebuild => requested.Contains(rebuild.Name));
     }
-
-    [LoggerMessage(
-        Level = LogLevel.Information,
-        Message = "Upgrading the data of version {Release}. If this is interrupted, it starts again from the beginning."
-    )]
-    private static partial void LogUpgrading(ILogger logger, Version release);
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "Upgrading: {Activity}.")]
-    private static partial void LogProgress(ILogger logger, string activity);
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "The data was upgraded in {Seconds} s.")]
-    private static partial void LogUpgraded(ILogger logger, double seconds);
 }

@@ -7,8 +7,6 @@ namespace Actors.Storage;
 /// <summary>Gives the two files of a data folder today's tables, by creating or upgrading them.</summary>
 internal sealed class SqliteSchema(string folder)
 {
-    private const int BusySeconds = 3;
-
     private static readonly TimeSpan s_lockTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_lockRetryDelay = TimeSpan.FromMilliseconds(10);
 
@@ -24,23 +22,27 @@ internal sealed class SqliteSchema(string folder)
         using var schemaLock = LockFolder();
         try
         {
-            var format = ReadFormat();
+            var upgrade = new SqliteUpgrade(folder);
+            var format = ReadTablesFormat();
+            if (format is { IsCurrent: true })
+            {
+                upgrade.FinishInterrupted();
+            }
+
+            ThrowUnlessStateMatches(format);
             if (format is null)
             {
-                Create(_tablesFile, tables => Schema.CreateTables(tables, modules));
+                CreateFile(_tablesFile, tables => Schema.CreateTables(tables, modules));
             }
             else if (!format.IsCurrent)
             {
-                Upgrade(format, upgrader ?? throw Upgrader.CreateNotUpgradedException());
+                upgrade.Run(format, upgrader ?? throw Upgrader.CreateNotUpgradedException());
             }
 
             if (!HasTables(_stateFile))
             {
-                Create(_stateFile, Schema.CreateStateTables);
+                CreateFile(_stateFile, Schema.CreateStateTables);
             }
-
-            UseWriteAheadLog(_tablesFile);
-            UseWriteAheadLog(_stateFile);
         }
         catch (SqliteException exception)
         {
@@ -51,44 +53,36 @@ internal sealed class SqliteSchema(string folder)
         }
     }
 
-    /// <summary>Returns the format of the folder, or null if it is new, after checking that both files have it.</summary>
-    /// <exception cref="InvalidDataException">See <see cref="MakeCurrent"/>.</exception>
-    public StoredFormat? ReadFormat()
-    {
-        var format = ReadTablesFormat();
-        if (format is { IsFirst: true })
-        {
-            return format;
-        }
-
-        if (!HasTables(_stateFile))
-        {
-            // The state file is also absent after an interrupted first start, but then no token is stored yet.
-            return format is null || (format.IsCurrent && !HasToken()) ? format : throw CreateLostException(_stateFile);
-        }
-
-        if (format is null)
-        {
-            throw CreateLostException(_tablesFile);
-        }
-
-        using var state = SqliteDatabase.Connect(_stateFile);
-        return format.Matches(state)
-            ? format
-            : throw new InvalidDataException(
-                $"The files {_tablesFile} and {_stateFile} were written by different versions, and were not modified. "
-                    + "Put back both files of the same day, or run 'restore FILE --replace' with a backup."
-            );
-    }
-
     /// <summary>Creates the empty tables of a format, into which a backup copies those of PostgreSQL.</summary>
     public void CreateEmpty(StoredFormat format, IUpgradeHost host)
     {
-        Create(_tablesFile, _ => { });
-        Create(_stateFile, _ => { });
+        CreateFile(_tablesFile);
+        CreateFile(_stateFile);
         using var connection = SqliteDatabase.ConnectToBoth(folder);
         using var transaction = connection.BeginTransaction();
         format.CreateTables(connection, host);
+        transaction.Commit();
+    }
+
+    /// <summary>Makes a file a database of Actors, unless it is one, and runs a transaction on it.</summary>
+    public static void CreateFile(string file, Action<SqliteConnection>? createTables = null)
+    {
+        // Open the file only if it is new. On POSIX systems, closing any handle to a file releases all of the process's
+        // locks on it, including SQLite's. On macOS, FileStream's own lock would also conflict with SQLite's.
+        if (!File.Exists(file))
+        {
+            // Create the file with owner-only permissions. SQLite copies them to the -wal and -shm files.
+            OwnerOnlyFile.Open(file, FileShare.ReadWrite).Dispose();
+        }
+
+        using var connection = SqliteDatabase.Connect(file);
+        if (connection.ExecuteScalar<long>("SELECT count(*) FROM sqlite_schema") == 0)
+        {
+            connection.Execute($"PRAGMA application_id = {Schema.ApplicationId}; PRAGMA journal_mode = WAL");
+        }
+
+        using var transaction = connection.BeginTransaction();
+        createTables?.Invoke(connection);
         transaction.Commit();
     }
 
@@ -110,51 +104,11 @@ internal sealed class SqliteSchema(string folder)
             : throw new InvalidDataException($"The database file {file} belongs to another program.");
     }
 
-    private static void Create(string file, Action<SqliteConnection> createTables)
-    {
-        CreateFile(file);
-        using var connection = SqliteDatabase.Connect(file);
-        connection.Execute($"PRAGMA application_id = {Schema.ApplicationId}; PRAGMA journal_mode = WAL");
-        using var transaction = connection.BeginTransaction();
-        createTables(connection);
-        transaction.Commit();
-    }
-
-    /// <summary>Creates a missing file with owner-only permissions, which SQLite copies to its logs.</summary>
-    private static void CreateFile(string file)
-    {
-        // Open the file only if it is new. On POSIX systems, closing any handle to a file releases all of the process's
-        // locks on it, including SQLite's. On macOS, FileStream's own lock would also conflict with SQLite's.
-        if (!File.Exists(file))
-        {
-            OwnerOnlyFile.Open(file, FileShare.ReadWrite).Dispose();
-        }
-    }
-
-    /// <summary>A killed upgrade leaves a file with a rollback journal.</summary>
-    private static void UseWriteAheadLog(string file)
-    {
-        using var connection = SqliteDatabase.Connect(file);
-        connection.Execute("PRAGMA journal_mode = WAL");
-    }
-
     private static InvalidDataException CreateLostException(string file) =>
         new(
             $"The database file {file} is missing or empty, but the data folder has been used. "
                 + "Put the file back, or run 'restore FILE --replace' with a backup. To start over, use a new folder."
         );
-
-    private static void ThrowIfDamaged(string file)
-    {
-        using var connection = SqliteDatabase.Connect(file);
-        if (connection.ExecuteScalar<string>("PRAGMA quick_check(1)") is not "ok" and var problem)
-        {
-            throw new SqliteException(
-                $"{Path.GetFileName(file)} is damaged ({problem}).",
-                SQLitePCL.raw.SQLITE_CORRUPT
-            );
-        }
-    }
 
     private StoredFormat? ReadTablesFormat()
     {
@@ -162,41 +116,31 @@ internal sealed class SqliteSchema(string folder)
         return tables is null ? null : StoredFormat.Read(tables);
     }
 
-    private void Upgrade(StoredFormat format, Upgrader upgrader)
+    private void ThrowUnlessStateMatches(StoredFormat? format)
     {
-        string[] files = format.IsFirst ? [_tablesFile] : [_tablesFile, _stateFile];
-        Array.ForEach(files, ThrowIfDamaged);
-        UpgradeHost host;
-        using (var tables = SqliteDatabase.Connect(_tablesFile))
+        if (format is { IsFirst: true })
         {
-            host = upgrader.Prepare(tables, format);
+            return;
         }
 
-        try
+        if (!HasTables(_stateFile))
         {
-            CreateFile(_stateFile);
-            using var connection = SqliteDatabase.ConnectToBoth(folder);
-
-            // One transaction spans two files only with rollback journals (sqlite.org/lang_attach.html). The switch
-            // fails while any other process has the database open.
-            connection.Execute(
-                $"""
-                PRAGMA main.journal_mode = DELETE; PRAGMA orleans.journal_mode = DELETE;
-                PRAGMA orleans.application_id = {Schema.ApplicationId}; PRAGMA cache_size = -65536
-                """,
-                commandTimeout: BusySeconds
-            );
-            upgrader.Run(connection, format, host);
-        }
-        catch (InvalidDataException)
-        {
-            Array.ForEach(files, UseWriteAheadLog);
-            if (format.IsFirst)
+            // The state file is also absent after an interrupted first start, but then no token is stored yet.
+            if (format is not null && (!format.IsCurrent || HasToken()))
             {
-                File.Delete(_stateFile);
+                throw CreateLostException(_stateFile);
             }
 
-            throw;
+            return;
+        }
+
+        using var state = SqliteDatabase.Connect(_stateFile);
+        if (!(format ?? throw CreateLostException(_tablesFile)).Matches(state))
+        {
+            throw new InvalidDataException(
+                $"The files {_tablesFile} and {_stateFile} were written by different versions, and were not modified. "
+                    + "Put back both files of the same day, or run 'restore FILE --replace' with a backup."
+            );
         }
     }
 

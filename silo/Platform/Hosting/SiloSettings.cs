@@ -12,6 +12,7 @@ public static class SiloSettings
     {
         var catalog = new SettingsCatalog()
             .Add<DataOptions>()
+            .Add<BackupOptions>()
             .Add<ConnectionStringsOptions>()
             .Add<SecretsOptions>()
             .Add<ClusterOptions>()

@@ -1,4 +1,3 @@
-
 namespace Actors.SystemTests.Faults;
 
 /// <summary>

@@ -25,7 +25,11 @@ public sealed class PostgresFixtureTests
         installation.Execute(fixture.ReadDump());
 
         var known = SiloSettings.Create(SiloModules.All).Names;
-        var settings = fixture.Answers.Settings.IntersectBy(known, setting => setting.Key, StringComparer.OrdinalIgnoreCase);
+        var settings = fixture.Answers.Settings.IntersectBy(
+            known,
+            setting => setting.Key,
+            StringComparer.OrdinalIgnoreCase
+        );
         await using var silo = SiloProcess.StartWithClock(
             database,
             fixture.Clock.Offset,
@@ -36,7 +40,9 @@ public sealed class PostgresFixtureTests
         await fixture.AssertSameAnswersAsync(api, "postgres");
 
         var empty = await server.CreateDatabaseAsync();
-        await PostgresSetup.Open(new() { ConnectionString = empty, Modules = SiloModules.All.GetSchemas() }).DisposeAsync();
+        await PostgresSetup
+            .Open(new() { ConnectionString = empty, Modules = SiloModules.All.GetSchemas() })
+            .DisposeAsync();
         installation.AssertSameSchemaAs(new(api.DataPath, empty));
     }
 }

@@ -1,5 +1,3 @@
-using Microsoft.Data.Sqlite;
-
 namespace Actors.Storage;
 
 /// <summary>Writes backups into the <see cref="BackupFolder"/>, one at a time, if the disks have room.</summary>
@@ -62,20 +60,6 @@ public sealed partial class BackupMaker(
 
     public void Dispose() => _lock.Dispose();
 
-    /// <summary>Opens the file itself, because no store can read the database before an upgrade.</summary>
-    internal string ReadInstallation()
-    {
-        try
-        {
-            using var connection = SqliteDatabase.Connect(Path.Combine(data.FullPath, SqliteDatabase.TablesFileName));
-            return InstallationIdentity.Read(connection).Mark;
-        }
-        catch (SqliteException exception)
-        {
-            throw SqliteFailure.ToIOException(exception);
-        }
-    }
-
     /// <summary>Returns why the disks have no room for a backup, or null.</summary>
     /// <remarks>
     /// The work folder holds the database twice, and later once beside an archive of at most its size.
@@ -106,11 +90,13 @@ public sealed partial class BackupMaker(
         }
 
         folder.UpdateErasures();
-        var installation = ReadInstallation();
+        var installation = service.ReadInstallation();
+
+        // Only today's tables can be searched for records.
+        var isEmpty = reason is not BackupReason.Upgrade && !service.HoldsRecords();
 
         // A name has the precision of a second, and an existing backup is never replaced.
         var madeAt = DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
-        var isEmpty = !service.HoldsRecords();
         while (folder.List().Any(other => other.MadeAt == madeAt && other.Installation == installation))
         {
             madeAt = madeAt.AddSeconds(1);

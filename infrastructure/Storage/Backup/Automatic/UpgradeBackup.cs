@@ -1,25 +1,37 @@
 namespace Actors.Storage;
 
-/// <summary>
-/// Backs up the embedded database before an upgrade changes its schema. The older version can restore it.
-/// </summary>
-internal sealed class UpgradeBackup(BackupOptions options, BackupMaker maker, BackupFolder folder, DataOptions data)
+/// <summary>Backs up the database before an upgrade, in its old format, so that the old version can restore it.</summary>
+internal sealed partial class UpgradeBackup(
+    BackupOptions options,
+    BackupService service,
+    BackupMaker maker,
+    BackupFolder folder,
+    ILogger<UpgradeBackup> logger
+)
 {
+    /// <summary>
+    /// Notes the last such backup, and the revision of the data in it. A service manager repeats an upgrade that fails,
+    /// and each attempt would otherwise add a copy.
+    /// </summary>
+    private string NoteFile => Path.Combine(folder.FullPath, "last-upgrade");
+
     /// <exception cref="IOException">No backup was made, so the upgrade must not begin.</exception>
     public void Make()
     {
-        if (!options.Automatic || IsBackedUp())
-        {
-            return;
-        }
-
         try
         {
+            var revision = service.ReadRevision();
+            if (IsBackedUp(revision))
+            {
+                return;
+            }
+
 #pragma warning disable VSTHRD002 // The database is opened in synchronous startup code, which has no context to block.
-            maker.MakeAsync(BackupReason.Upgrade, CancellationToken.None).GetAwaiter().GetResult();
+            var backup = maker.MakeAsync(BackupReason.Upgrade, CancellationToken.None).GetAwaiter().GetResult();
 #pragma warning restore VSTHRD002
+            OwnerOnlyFile.Write(NoteFile, $"{backup.Name}\n{revision}\n");
         }
-        catch (IOException exception)
+        catch (IOException exception) when (options.Automatic)
         {
             throw new IOException(
                 $"The database was not upgraded, because it could not be backed up first. {exception.Message} "
@@ -28,23 +40,21 @@ internal sealed class UpgradeBackup(BackupOptions options, BackupMaker maker, Ba
                 exception
             );
         }
-    }
-
-    /// <summary>
-    /// Returns whether nothing was written since the last such backup. A service manager repeats an upgrade that fails,
-    /// and each attempt would otherwise add a copy.
-    /// </summary>
-    private bool IsBackedUp()
-    {
-        if (folder.ListOwn() is not [{ Reason: BackupReason.Upgrade } last, ..])
+        catch (IOException exception)
         {
-            return false;
+            LogSkipped(exception.Message);
         }
-
-        var finishedAt = File.GetLastWriteTimeUtc(folder.GetPath(last));
-        return new DirectoryInfo(data.FullPath)
-            .EnumerateFiles()
-            .Where(file => file is { Extension: ".db" or ".db-wal", Length: > 0 })
-            .All(file => file.LastWriteTimeUtc < finishedAt);
     }
+
+    private bool IsBackedUp(string revision) =>
+        File.Exists(NoteFile)
+        && File.ReadAllLines(NoteFile) is [var name, var noted]
+        && noted == revision
+        && File.Exists(Path.Combine(folder.FullPath, name));
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Problem} The upgrade goes on without a backup, because Backup:Automatic is false."
+    )]
+    private partial void LogSkipped(string problem);
 }

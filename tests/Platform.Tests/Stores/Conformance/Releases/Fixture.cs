@@ -127,5 +127,9 @@ internal sealed record Difference(
 {
     public bool AppliesTo(Exchange exchange, string source) =>
         (Source ?? source) == source
-        && (About.EndsWith('*') ? exchange.About.StartsWith(About[..^1], StringComparison.Ordinal) : About == exchange.About);
+        && (
+            About.EndsWith('*')
+                ? exchange.About.StartsWith(About[..^1], StringComparison.Ordinal)
+                : About == exchange.About
+        );
 }

@@ -60,21 +60,28 @@ internal static class FixtureReplay
         var text = Encoding.UTF8.GetString(content);
         if ((int)response.StatusCode != recorded.Status)
         {
-            return [$"the status is {(int)response.StatusCode}, not {recorded.Status}: {string.Concat(text.Take(300))}"];
+            return
+            [
+                $"the status is {(int)response.StatusCode}, not {recorded.Status}: {string.Concat(text.Take(300))}",
+            ];
         }
 
         var contentType = response.Content.Headers.ContentType?.MediaType;
         if (recorded.Document is not { } document)
         {
             var isJson = contentType?.EndsWith("json", StringComparison.Ordinal) is true;
-            return recorded.Answer is null ? [] : comparer.Compare(recorded.Answer, isJson ? JsonNode.Parse(text) : null);
+            return recorded.Answer is null
+                ? []
+                : comparer.Compare(recorded.Answer, isJson ? JsonNode.Parse(text) : null);
         }
 
         var today = new RecordedDocument(
             document.ContentType is null ? null : contentType,
             document.Location is null ? null : response.Headers.Location?.OriginalString,
             document.Sha256 is null ? null : Convert.ToHexStringLower(SHA256.HashData(content)),
-            document.Contains?.Select(part => text.Contains(part, StringComparison.Ordinal) ? part : "missing").ToArray()
+            document
+                .Contains?.Select(part => text.Contains(part, StringComparison.Ordinal) ? part : "missing")
+                .ToArray()
         );
         return comparer.Compare(
             JsonSerializer.SerializeToNode(document, JsonSerializerOptions.Web),
