@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace Actors.Organisations;
 
 /// <summary>The organisation's logo.</summary>
-/// <param name="Png">An RGBA PNG of at most <see cref="MaxSize"/> pixels on each side.</param>
+/// <param name="Png">An opaque PNG of at most <see cref="MaxSize"/> pixels on each side.</param>
 /// <param name="Version">A hash of the image.</param>
 public sealed record OrganisationLogo(byte[] Png, int Width, int Height, string Version)
 {

@@ -38,9 +38,7 @@ public sealed class BrandImages(OrganisationProvider organisation)
             return Bitmaps.ToPng(fallback);
         }
 
-        // A logo that version 1.0.0 stored has no plate yet.
-        using var stored = SKBitmap.Decode(logo.Png);
-        using var image = LogoPlate.Apply(stored);
+        using var image = SKBitmap.Decode(logo.Png);
         if (kind is ImageKind.Logo)
         {
             using var reduced = Bitmaps.ReduceToFit(image, width, height);

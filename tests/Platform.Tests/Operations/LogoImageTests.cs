@@ -90,7 +90,7 @@ public sealed class LogoImageTests
     [InlineData("#ffffff", "#ffffff", "#1b1f2a")]
     [InlineData("#fff3a0", "#c00000", "#1b1f2a")]
     [InlineData("#2447c5", "#ffffff", "#ffffff")]
-    public void TransparentLogo_UploadedOrAlreadyStored_GetsAContrastingPlate(string outline, string fill, string plate)
+    public void TransparentLogo_Uploaded_GetsAContrastingPlate(string outline, string fill, string plate)
     {
         using var drawn = Bitmaps.Create(100, 100, SKColors.Transparent);
         for (var x = 20; x < 80; x++)
@@ -98,9 +98,8 @@ public sealed class LogoImageTests
             drawn.SetPixel(x, 50, SKColor.Parse(x is < 25 or > 75 ? outline : fill));
         }
 
-        var file = Bitmaps.ToPng(drawn);
-        var uploaded = LogoImage.Normalize(file);
-        var images = new BrandImages(OrganisationProvider.Fixed(new(), OrganisationLogo.FromPng(file)));
+        var uploaded = LogoImage.Normalize(Bitmaps.ToPng(drawn));
+        var images = new BrandImages(OrganisationProvider.Fixed(new(), OrganisationLogo.FromPng(uploaded)));
 
         Assert.Equal(uploaded, LogoImage.Normalize(uploaded));
         Assert.All([uploaded, images.GetLogo(64, 64), images.GetIcon(192)], png =>

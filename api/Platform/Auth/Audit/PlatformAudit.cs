@@ -229,9 +229,6 @@ public static class PlatformAudit
         Translatable("Changed retention periods")
     );
 
-    // Only summary rows of version 2.1 have this action. They do not say which list it was.
-    public static readonly AuditAction ViewList = new("platform.view_list", Translatable("Viewed a list"));
-
     // Requests that were refused and have no action of their own, and the overflow of a flood.
     public static readonly AuditAction UsePage = new("platform.use_page", Translatable("Used a console page"));
     public static readonly AuditAction RequestData = new("platform.request_data", Translatable("Requested data"));
