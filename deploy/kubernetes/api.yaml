@@ -50,7 +50,8 @@ spec:
             httpGet: { path: /healthz, port: http }
             periodSeconds: 2
             timeoutSeconds: 2
-            failureThreshold: 90
+            # An hour, because an upgrade of the database starts again if its process is killed.
+            failureThreshold: 1800
           livenessProbe:
             httpGet: { path: /healthz, port: http }
             timeoutSeconds: 5
