@@ -40,7 +40,7 @@ internal static class FixtureReplay
     {
         var request = new HttpRequestMessage(new(exchange.Method), exchange.Path)
         {
-            Content = exchange.Body is null ? null : JsonContent.Create(exchange.Body),
+            Content = CreateContent(exchange),
         };
         foreach (var (name, value) in exchange.Headers ?? [])
         {
@@ -48,6 +48,19 @@ internal static class FixtureReplay
         }
 
         return request;
+    }
+
+    /// <summary>A body is JSON, unless the exchange names its type.</summary>
+    private static StringContent? CreateContent(Exchange exchange)
+    {
+        if (exchange.Body is not { } body)
+        {
+            return null;
+        }
+
+        return exchange.Headers?.GetValueOrDefault("Content-Type") is { } type
+            ? new(body.ToString(), MediaTypeHeaderValue.Parse(type))
+            : new(body.ToJsonString(), Encoding.UTF8, "application/json");
     }
 
     private static IEnumerable<string> Compare(
