@@ -24,11 +24,6 @@ internal sealed partial class MeetingGrain(
     /// <summary>The meeting's only Orleans reminder. It repeats every minute until its work has succeeded.</summary>
     internal const string ReminderName = "reconcile";
 
-    // Version 2.2 registered these instead.
-    private const string FormerExpiryReminder = "expiry";
-    private const string FormerPushReminder = "remind";
-    private const string FormerMoveReminder = "reschedule";
-
     /// <summary>The state as last stored. Interleaved calls read it, so they never see a write in progress.</summary>
     private MeetingState _saved = new();
 
@@ -73,7 +68,7 @@ internal sealed partial class MeetingGrain(
         }
 
         var placed = meeting.MoveTo(server) with { CreateAnswer = outcome.Conference?.CreateResponseValues ?? [] };
-        await CommitAsync(_saved with { Meeting = placed, Evidence = MeetingEvidence.None });
+        await CommitAsync(_saved with { Meeting = placed });
         LogCreated(Id, server);
         return new(MeetingStatus.Done, await ToInfoAsync(placed));
     }
@@ -376,7 +371,7 @@ internal sealed partial class MeetingGrain(
     }
 
     public Task<ImmutableArray<MeetingWait>> GetWaitsAsync() =>
-        Task.FromResult(_saved.Evidence?.ListWaits(_saved) ?? []);
+        Task.FromResult(_saved.Meeting is null ? [] : _saved.Evidence.ListWaits(_saved));
 
     public async Task<MeetingPresence?> GetPresenceAsync()
     {
@@ -495,15 +490,8 @@ internal sealed partial class MeetingGrain(
         return Task.CompletedTask;
     }
 
-    public async Task ReceiveReminder(string reminderName, TickStatus status)
-    {
-        // Applying the retention periods ends by reconciling, as every command does.
-        await ApplyRetentionAsync();
-        if (reminderName is FormerExpiryReminder or FormerPushReminder or FormerMoveReminder)
-        {
-            await this.UnregisterReminderIfExistsAsync(reminderName);
-        }
-    }
+    /// <remarks>Applying the retention periods ends by reconciling, as every command does.</remarks>
+    public Task ReceiveReminder(string reminderName, TickStatus status) => ApplyRetentionAsync();
 
     /// <summary>Stores a command's decision, and brings everything else in line with it.</summary>
     /// <param name="next">

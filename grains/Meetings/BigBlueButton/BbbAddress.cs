@@ -3,7 +3,7 @@ using Actors.Http;
 namespace Actors.Meetings;
 
 /// <summary>Interprets the address of a BigBlueButton server, which each front end spells in its own way.</summary>
-/// <remarks>Addresses are stored as they were entered, so the rule also covers settings and earlier versions.</remarks>
+/// <remarks>Addresses are stored as they were entered, so the rule also covers those in settings.</remarks>
 public static class BbbAddress
 {
     private const string StandardPath = "/bigbluebutton";

@@ -160,16 +160,12 @@ internal sealed class ConferenceWatch(
         _sightings.Clear();
     }
 
-    private MeetingEvidence? TakeSightings(MeetingState state, MeetingPresence? presence)
+    private MeetingEvidence TakeSightings(MeetingState state, MeetingPresence? presence)
     {
         List<Visit> sightings = [.. _sightings];
         _sightings.Clear();
         var rules = new OutcomeRules(state, organisation.Value.Zone);
-        if (rules.GetEvidence(time.GetUtcNow()) is not { } evidence)
-        {
-            return null;
-        }
-
+        var evidence = state.Evidence;
         if (
             presence is { Moderators: > 0 }
             && presence.Participants > presence.Moderators

@@ -1,6 +1,6 @@
 namespace Actors.Meetings;
 
-/// <summary>Lists the hosts, guests and outcomes of the meetings that a restore or an upgrade changed.</summary>
+/// <summary>Lists the hosts, guests and outcomes of the meetings that were changed without their grains.</summary>
 internal sealed class AppointmentBackfill(
     AppointmentStore appointments,
     IGrainFactory grains,

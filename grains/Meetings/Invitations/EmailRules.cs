@@ -49,8 +49,8 @@ internal static class EmailRules
 
     /// <summary>Returns whether a link's latest email did not leave in time. Staff can send another after the end.</summary>
     public static bool HasMissedMeeting(MeetingState state, StoredLink link, TimeZoneInfo zone) =>
-        state is { Meeting: { } meeting, Evidence: { } evidence }
-        && evidence.IsUnreached(link)
+        state.Meeting is { } meeting
+        && state.Evidence.IsUnreached(link)
         && (link.Rescheduled ?? link.Invited) < MeetingHours.Of(meeting, zone).End;
 
     /// <summary>Returns the link of a queued email's recipient, or null if the email is no longer true.</summary>

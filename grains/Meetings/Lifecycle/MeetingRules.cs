@@ -59,7 +59,7 @@ internal static class MeetingRules
             IsAdjourned = move.ChangesStart ? HasGuestAttended(state, presence) : meeting.IsAdjourned,
             Updated = now,
         };
-        var evidence = state.Evidence?.Move(MeetingHours.Of(meeting, zone), MeetingHours.Of(moved, zone));
+        var evidence = state.Evidence.Move(MeetingHours.Of(meeting, zone), MeetingHours.Of(moved, zone));
         return state.WithEachLink(link => move.Apply(link, now)) with { Meeting = moved, Evidence = evidence };
     }
 
@@ -83,8 +83,7 @@ internal static class MeetingRules
         var next = state.WithEachLink(link =>
             link.Revoked is null && (cancel || IsStillAhead(link)) ? link.Revoke(now) : link
         );
-        var evidence = new OutcomeRules(state, zone).GetEvidence(now);
-        return next with { Meeting = meeting with { Closed = now, IsCancelled = cancel }, Evidence = evidence };
+        return next with { Meeting = meeting with { Closed = now, IsCancelled = cancel } };
 
         // An attended meeting has taken place, unless it is adjourned or the link opens later.
         bool IsStillAhead(StoredLink link) =>
@@ -109,7 +108,7 @@ internal static class MeetingRules
         {
             Meeting = state.GetMeeting() with { RecordingsExpiredUntil = cutoff },
             Attendance = [.. state.GetAttendance().Where(entry => entry.LastSeen > cutoff)],
-            Evidence = state.Evidence?.Without(visit => visit.Until <= cutoff),
+            Evidence = state.Evidence.Without(visit => visit.Until <= cutoff),
         };
 
     private static bool HasGuestAttended(MeetingState state, MeetingPresence? presence) =>

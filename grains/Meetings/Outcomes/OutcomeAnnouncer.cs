@@ -21,33 +21,33 @@ internal sealed class OutcomeAnnouncer(
     public async Task<MeetingState> CompleteEvidenceAsync(Guid meetingId, MeetingState state)
     {
         var rules = GetRules(state);
-        var evidence = rules.GetEvidence(time.GetUtcNow());
         var meeting = state.GetMeeting();
 
         // If the server's grain does not answer, the reminder asks again.
         if (
-            evidence is { WasReachable: null }
+            state.Evidence.WasReachable is null
             && rules.Hours.End <= time.GetUtcNow()
             && await monitor.TryGetStatusAsync(meeting.Server) is { } server
         )
         {
             var from = new[] { rules.Hours.Start, meeting.Created + s_firstPollAllowance }.Max();
             var mails = await list.ListInvitationStatusesAsync(meetingId, CancellationToken.None);
-            evidence = evidence with
+            var evidence = state.Evidence with
             {
                 WasReachable = server.ReachableSince <= from,
                 Unreached = EmailRules.ListUnreached(state.Links, mails, rules.Hours),
             };
+            return state with { Evidence = evidence };
         }
 
-        return ReferenceEquals(evidence, state.Evidence) ? state : state with { Evidence = evidence };
+        return state;
     }
 
     /// <summary>Returns the outcome if webhooks have yet to get it, and otherwise null.</summary>
     /// <remarks>An erasure and the end of a retention period are no news about the meeting.</remarks>
     public MeetingOutcome? FindNews(MeetingState state)
     {
-        if (state.Evidence is null or { IsIncomplete: true, Announced: not null })
+        if (state.Evidence is { IsIncomplete: true, Announced: not null })
         {
             return null;
         }
@@ -73,7 +73,7 @@ internal sealed class OutcomeAnnouncer(
             meeting.GetStartTime(organisation.Value.Zone),
             outcome.GetCode()
         );
-        var number = state.Evidence!.Announcements + 1;
+        var number = state.Evidence.Announcements + 1;
         var key = $"{meetingId} {meeting.Created.UtcTicks} {meeting.Revision} {number} {outcome}";
         await MeetingWebhooks.QueueAsync(
             tables,
@@ -86,7 +86,7 @@ internal sealed class OutcomeAnnouncer(
     /// <summary>Returns when to look for the outcome again, or null if there is none to wait for.</summary>
     public DateTimeOffset? GetNextDueTime(MeetingState state)
     {
-        if (state.Evidence is not { Announced: null } || GetRules(state).Hours.End is not { } end)
+        if (state.Evidence.Announced is not null || GetRules(state).Hours.End is not { } end)
         {
             return null;
         }

@@ -4,13 +4,9 @@ namespace Actors.Meetings;
 internal sealed class OutcomeRules(MeetingState state, TimeZoneInfo zone)
 {
     private readonly StoredMeeting _meeting = state.GetMeeting();
-    private readonly MeetingEvidence _evidence = state.Evidence ?? MeetingEvidence.None;
+    private readonly MeetingEvidence _evidence = state.Evidence;
 
     public MeetingHours Hours { get; } = MeetingHours.Of(state.GetMeeting(), zone);
-
-    /// <summary>Returns the evidence to add to, or null for a meeting that was over before version 2.3 saw it.</summary>
-    public MeetingEvidence? GetEvidence(DateTimeOffset now) =>
-        state.Evidence ?? (Hours.End <= now ? null : MeetingEvidence.None);
 
     /// <summary>Returns the outcome, or null while the meeting is not over.</summary>
     public MeetingOutcome? Find(DateTimeOffset now) => IsOver(now) ? Derive() : null;
@@ -28,20 +24,13 @@ internal sealed class OutcomeRules(MeetingState state, TimeZoneInfo zone)
     {
         var remaining = new OutcomeRules(rest, zone);
         var isChanged = IsOver(now) ? remaining.Derive() != Derive() : remaining.CountSightings() < CountSightings();
-        if (!isChanged)
-        {
-            return rest;
-        }
-
-        // A meeting of version 2.2 counts as announced, so that no webhook event is sent about it.
-        var evidence = remaining.GetEvidence(now) ?? new([], WasReachable: false, Announced: Derive());
-        return rest with { Evidence = evidence with { IsIncomplete = true } };
+        return isChanged ? rest with { Evidence = rest.Evidence with { IsIncomplete = true } } : rest;
     }
 
     /// <summary>A meeting goes on past its end for as long as someone is in it or waits, but at most an hour.</summary>
     private bool IsOver(DateTimeOffset now)
     {
-        if (!(Hours.End <= now) || state.Evidence is { WasReachable: null })
+        if (!(Hours.End <= now) || _evidence.WasReachable is null)
         {
             return false;
         }
@@ -115,14 +104,6 @@ internal sealed class OutcomeRules(MeetingState state, TimeZoneInfo zone)
     {
         var hosts = ListAttendees(MeetingRole.Agent);
         var guests = ListAttendees(MeetingRole.User);
-        if (state.Evidence is null)
-        {
-            // Version 2.2 kept only each person's first and last time.
-            return hosts.Exists(host =>
-                guests.Exists(guest => host.FirstSeen <= guest.LastSeen && guest.FirstSeen <= host.LastSeen)
-            );
-        }
-
         return (hosts, guests) switch
         {
             ([], []) => ListJoins(MeetingRole.Agent).Any() && ListJoins(MeetingRole.User).Any(),

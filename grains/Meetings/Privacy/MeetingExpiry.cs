@@ -48,7 +48,7 @@ internal sealed class MeetingExpiry(RetentionPeriods retention, IOptions<PublicO
             meeting.LastTimeRunning is { } lastRunning && !(meeting.RecordingsExpiredUntil > lastRunning);
         var hasTimesLeft =
             state.GetAttendance().Any(entry => entry.LastSeen <= until)
-            || state.Evidence?.Visits.Any(visit => visit.Until <= until) is true;
+            || state.Evidence.Visits.Any(visit => visit.Until <= until);
         return hasRecordingsLeft || hasTimesLeft ? until : null;
     }
 }

@@ -43,7 +43,7 @@ internal sealed record ParticipantErasure(Guid RecordId, StoredLink? Link, bool 
         {
             Meeting = wasOnlyGuest ? state.GetMeeting() with { CancellationReason = null } : state.Meeting,
             Links = links,
-            Evidence = state.Evidence?.Without(visit => visit.Link == Link.Number),
+            Evidence = state.Evidence.Without(visit => visit.Link == Link.Number),
             ErasedLinks = [.. hashes.TakeLast(maxLinks)],
         };
     }

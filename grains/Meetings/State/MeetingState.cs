@@ -40,9 +40,9 @@ internal sealed record MeetingState
     [Id(7)]
     public bool IsInvitationOnly { get; init; }
 
-    /// <summary>What was observed for the outcome. Null if the meeting was over before version 2.3 saw it.</summary>
+    /// <summary>What was observed for the outcome.</summary>
     [Id(8)]
-    public MeetingEvidence? Evidence { get; init; }
+    public MeetingEvidence Evidence { get; init; } = MeetingEvidence.None;
 
     /// <summary>Returns the meeting, for rules that apply only to one that exists.</summary>
     public StoredMeeting GetMeeting() => Meeting ?? throw new InvalidOperationException("The meeting does not exist.");

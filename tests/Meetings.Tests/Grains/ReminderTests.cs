@@ -97,40 +97,6 @@ public sealed class ReminderTests(SharedCluster cluster)
         Assert.Contains("09:05", reminder.Content.Body, StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("expiry")]
-    [InlineData("remind")]
-    [InlineData("reschedule")]
-    public async Task OrleansReminder_OfVersion22_FinishesTheWorkAndIsReplaced(string name)
-    {
-        await using var world = await cluster.CreateWorldAsync();
-        var cancellation = TestContext.Current.CancellationToken;
-        var reminders = world.Cluster.Services.GetRequiredService<IReminderTable>();
-        var grainId = world.Meeting.GetGrainId();
-        world.MailFaults.ShouldFailEnqueue = true;
-        var link = MeetingWorld.CreateLinkContent(email: "marie@example.org");
-        await Assert.ThrowsAnyAsync<Exception>(() => world.AddLinkAsync(link, invites: true));
-        world.MailFaults.ShouldFailEnqueue = false;
-        var row = await reminders.ReadRow(grainId, MeetingGrain.ReminderName, cancellation);
-        await reminders.RemoveRow(grainId, MeetingGrain.ReminderName, row!.ETag!, cancellation);
-        await reminders.UpsertRow(
-            new()
-            {
-                GrainId = grainId,
-                ReminderName = name,
-                StartAt = row.StartAt,
-                Period = row.Period,
-            },
-            cancellation
-        );
-
-        await world.Meeting.AsReference<IRemindable>().ReceiveReminder(name, default, cancellation);
-
-        Assert.Equal(["PUBLISH 0"], await world.DequeueInvitationMailsAsync());
-        var left = await reminders.ReadRows(grainId, cancellation);
-        Assert.Equal([MeetingGrain.ReminderName], left.Reminders.Select(reminder => reminder.ReminderName));
-    }
-
     [Fact]
     public async Task Reminder_OfARevokedLink_IsDeleted()
     {

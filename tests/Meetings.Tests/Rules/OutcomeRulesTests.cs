@@ -109,23 +109,6 @@ public sealed class OutcomeRulesTests
         Assert.Equal(MeetingOutcome.Held, Find(closed, s_evening));
     }
 
-    [Theory]
-    [InlineData("guest attended 0 20, host attended 5 20", MeetingOutcome.Held)]
-    [InlineData("guest attended 0 5, host attended 10 20", MeetingOutcome.MissedEachOther)]
-    [InlineData("host attended 0 20", MeetingOutcome.Unknown)]
-    [InlineData("", MeetingOutcome.Unknown)]
-    public void Find_MeetingOfVersion22_ClaimsNoAbsence(string observed, MeetingOutcome expected) =>
-        Assert.Equal(expected, Find(Build(observed) with { Evidence = null }, s_evening));
-
-    [Fact]
-    public void GetEvidence_MeetingOfVersion22_StartsOnlyBeforeItsEnd()
-    {
-        var rules = new OutcomeRules(Build("") with { Evidence = null }, TimeZoneInfo.Utc);
-
-        Assert.NotNull(rules.GetEvidence(s_start));
-        Assert.Null(rules.GetEvidence(s_evening));
-    }
-
     [Fact]
     public void Add_ReportsOfAnOpenPage_BecomeOneWaitUntilAPause()
     {
@@ -151,7 +134,7 @@ public sealed class OutcomeRulesTests
         {
             Links = state.Links.FindAll(link => link.Number != number),
             Attendance = [.. state.GetAttendance().Where(entry => entry.LinkId != $"{number}")],
-            Evidence = state.Evidence!.Without(visit => visit.Link == number),
+            Evidence = state.Evidence.Without(visit => visit.Link == number),
         };
 
     private static MeetingState Build(
@@ -188,7 +171,7 @@ public sealed class OutcomeRulesTests
         var until = s_start.AddMinutes(int.Parse(words[3], CultureInfo.InvariantCulture));
         var isHost = words[0] is "host";
         var link = Array.IndexOf(["visitor", "guest", "host"], words[0]);
-        var evidence = state.Evidence!;
+        var evidence = state.Evidence;
         var entry = new AttendanceEntry(
             Guid.NewGuid(),
             $"{link}",
