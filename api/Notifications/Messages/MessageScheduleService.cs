@@ -34,12 +34,11 @@ internal sealed class MessageScheduleService(
     public Task<ImmutableArray<DateTimeOffset>> ListExceptionsAsync(
         Caller caller,
         string reference,
-        TimeZoneInfo zone,
         CancellationToken cancellationToken
     )
     {
         actions.Authorize(caller, PushScopes.Manage);
-        return schedule.ListExceptionsAsync(reference, zone, cancellationToken);
+        return schedule.ListExceptionsAsync(reference, cancellationToken);
     }
 
     public Task EditNotificationAsync(Caller caller, string reference, MessageEdit edit, bool includesFollowing) =>

@@ -13,7 +13,4 @@ internal enum MessageParts
     Day = 32,
     TimeOfDay = 64,
     Expiry = 128,
-
-    /// <summary>It is not known which parts were edited, so each that differs from the series counts.</summary>
-    Unrecorded = 256,
 }

@@ -123,18 +123,11 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
     /// <summary>Returns when the later dates of a message's series are due that were edited on their own.</summary>
     public async Task<ImmutableArray<DateTimeOffset>> ListExceptionsAsync(
         string reference,
-        TimeZoneInfo zone,
         CancellationToken cancellationToken
     )
     {
         var dates = await ListEditableAsync(reference, includesFollowing: true, cancellationToken);
-        return
-        [
-            .. dates
-                .Skip(1)
-                .Where(date => date.FindOwnParts(dates[0], zone) is not MessageParts.None)
-                .Select(date => date.Due),
-        ];
+        return [.. dates.Skip(1).Where(date => date.OwnParts is not MessageParts.None).Select(date => date.Due)];
     }
 
     /// <summary>
@@ -165,8 +158,7 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
         [
             (chosen, edit.ApplyTo(chosen.Decode(), chosen.Due, kept: MessageParts.None, rule: null), ownParts),
             .. from date in stored.Skip(1)
-            let kept = date.FindOwnParts(chosen, edit.TimeZone)
-            select (date, edit.ApplyTo(date.Decode(), date.Due, kept, series?.Rule), date.OwnParts),
+            select (date, edit.ApplyTo(date.Decode(), date.Due, kept: date.OwnParts, series?.Rule), date.OwnParts),
         ];
         if (edited.Exists(date => date.Content.ValidFrom <= now || date.Content.ValidTo <= date.Content.ValidFrom))
         {
@@ -405,19 +397,6 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
     )
     {
         public NotificationContent Decode() => NotificationContentCodec.Decode(Content);
-
-        /// <param name="chosen">The earlier date whose edit is to be applied to this one.</param>
-        public MessageParts FindOwnParts(ContentRow chosen, TimeZoneInfo zone) =>
-            OwnParts.HasFlag(MessageParts.Unrecorded)
-                ? (OwnParts & ~MessageParts.Unrecorded)
-                    | (ToVersion().Compare(chosen.ToVersion(), zone) & ~MessageParts.Day)
-                : OwnParts;
-
-        private MessageVersion ToVersion()
-        {
-            var content = Decode();
-            return new(MessageText.From(content), Due, content.ValidTo);
-        }
     }
 
     private sealed record SeriesRow(string Rule, byte[]? Content, bool Expires, string OriginalStart)

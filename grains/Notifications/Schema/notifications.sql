@@ -47,7 +47,7 @@ CREATE UNIQUE INDEX push_topic_name ON push_topic (name_key);
 -- A browser that subscribed without an account. Its rows in push_delivery have an empty user_id and priority 2.
 -- id: a hash of endpoint and auth. active_at: when it last chose topics or its push service accepted a message.
 -- network_group: one of 65,536 groups into which all networks are hashed, for the limit on devices per network.
--- It is null for the devices that subscribed before the limit existed.
+-- It is NULL if the network is not known.
 CREATE TABLE push_public_device (
   id            $key$    NOT NULL PRIMARY KEY,
   origin        $key$    NOT NULL,
@@ -87,7 +87,7 @@ CREATE INDEX push_topic_device_device ON push_topic_device (device);
 -- time_zone: the zone in which the times of such a date were computed.
 -- awaits_extension: this is the last date of a long series, and staff have not said that it may end.
 -- started: the fan-out of a scheduled message has read the content, which can therefore no longer be edited.
--- valid_to: a copy of the expiry in the content. It is NULL for the messages of version 2.0.
+-- valid_to: a copy of the expiry in the content.
 -- expired: the message expired before its fan-out was complete.
 -- original_start: the local time in ISO 8601 that the series' rule gave this date, or NULL if the rule came later.
 -- own_parts: the MessageParts that were edited for this date alone, and that edits of the series therefore keep.
@@ -135,8 +135,8 @@ CREATE INDEX push_message_series_due ON push_message (due) WHERE series IS NOT N
 -- The console lists messages in the order of their sending time, and open pages poll that list.
 CREATE INDEX push_message_due ON push_message (due, id);
 
--- What an extension of a repeated message continues. A row is deleted with the last of the series' dates. A series of
--- version 2.1 has none until staff extend it.
+-- What an extension of a repeated message continues. A row is deleted with the last of the series' dates. A series
+-- without one has only its dates, until staff extend it.
 -- rule: the RepeatRule as JSON. expires: whether its dates have the rule's end as their expiry.
 -- content: that of a date that was not edited on its own, without times. It is NULL once it has been erased.
 CREATE TABLE push_series (

@@ -143,7 +143,7 @@ public sealed class PublicDeviceStore(Tables tables)
         [
             .. from row in rows
             let content = NotificationContentCodec.DecodeOrNull(row.Content)
-            where content is not null && (content.ValidTo is null || content.ValidTo > now)
+            where content is not null
             select new NewsMessage(
                 row.Due,
                 row.TopicId,

@@ -25,10 +25,7 @@ public abstract partial class MessageScheduleConformance<THarness>
     {
         var dates = await AddAsync(weeks: 3);
         await EditAsync(dates[2], version => new(version.Text with { Summary = "Easter" }, At(15, 18), At(16, 0)));
-        Assert.Equal(
-            [At(15, 18)],
-            (await Schedule.ListExceptionsAsync(dates[1].Reference, _paris, Cancellation)).ToList()
-        );
+        Assert.Equal([At(15, 18)], (await Schedule.ListExceptionsAsync(dates[1].Reference, Cancellation)).ToList());
 
         await EditAsync(
             dates[1],
@@ -68,28 +65,6 @@ public abstract partial class MessageScheduleConformance<THarness>
         );
 
         Assert.Equal([At(9, 2), At(16, 2)], (await ListAsync()).Select(date => date.Due));
-    }
-
-    [Fact]
-    public async Task Edit_OfFollowingDatesFromVersion21_KeepsWhatDiffers()
-    {
-        var dates = await AddAsync(weeks: 3);
-        await EditAsync(dates[1], version => version with { Text = version.Text with { Summary = "Easter" } });
-        await Storage
-            .GetService<Tables>()
-            .WriteAsync(
-                $"DELETE FROM push_series; UPDATE push_message SET own_parts = {(int)MessageParts.Unrecorded}",
-                parameters: null,
-                Cancellation
-            );
-
-        await EditAsync(
-            dates[0],
-            version => version with { Text = version.Text with { Summary = "Grey" } },
-            includesFollowing: true
-        );
-
-        Assert.Equal(["Grey", "Easter", "Grey"], (await ListAsync()).Select(date => date.Summary));
     }
 
     [Fact]

@@ -187,7 +187,12 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
         async Task AddAsync(string summary, string? audience, int minutes = 0, DateTimeOffset? validTo = null)
         {
             var content = JsonSerializer.SerializeToUtf8Bytes(new { summary, validTo });
-            var message = Sample.CreateMessage(summary, minutes) with { Audience = audience, Content = content };
+            var message = Sample.CreateMessage(summary, minutes) with
+            {
+                Audience = audience,
+                Content = content,
+                ValidTo = validTo,
+            };
             await Messages.AddAsync(message, [], Cancellation);
         }
     }
