@@ -197,13 +197,6 @@ internal sealed partial class DossierGrain(
             return false;
         }
 
-        // A restore, or version 2.1, has withdrawn the permit without closing its imports.
-        if (stored.WithdrawnAt is { } withdrawnAt && (last.Replaced is null || withdrawnAt > last.At))
-        {
-            await ChangeAsync(old => old.CloseImports());
-            return false;
-        }
-
         if (last.Replaced is null)
         {
             return await DeleteVersionAsync(stored.Version);

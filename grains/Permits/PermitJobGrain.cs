@@ -59,10 +59,6 @@ internal sealed partial class PermitJobGrain(
             var lastSuccess = state.State.LastSuccess > now ? now : state.State.LastSuccess;
             await StoreAsync(PlanNextRun(now) with { LastSuccess = lastSuccess });
         }
-        else if (state.State.TimeZone is null)
-        {
-            await StoreAsync(state.State with { TimeZone = calendar.Zone.Id });
-        }
 
         if (DueTime <= now)
         {

@@ -60,7 +60,7 @@ internal sealed class PermitRegisterService(
     }
 
     /// <summary>Lists the holder's other permits under this reference that have not ended.</summary>
-    /// <remarks>They are replacements, or renewals that version 2.0 left to start after a withdrawal.</remarks>
+    /// <remarks>They are replacements, or renewals that were issued as separate permits.</remarks>
     public async Task<IReadOnlyList<long>> ListSuccessorsAsync(
         Caller caller,
         string id,

@@ -5,7 +5,7 @@ namespace Actors.Api.Permits;
 /// <param name="Starts">The first day of today's term, or else of the next or last one. Null without dates.</param>
 /// <param name="Ends">The last day of that term, or null if the permit has no dates.</param>
 /// <param name="Terms">All terms, oldest first. The permit is not valid between them.</param>
-/// <param name="Merged">The separate permits of version 2.0 that became its terms, or none.</param>
+/// <param name="Merged">The permits that were issued separately and became its terms, or none.</param>
 /// <param name="Fields">The other values that the public check shows, with their French labels.</param>
 /// <param name="Details">The values of the office's own details, by ID.</param>
 /// <param name="IsManual">Whether staff entered or imported the permit, and can therefore correct it.</param>

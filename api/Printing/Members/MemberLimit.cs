@@ -21,7 +21,7 @@ public sealed record MemberLimit([property: Range(0, MemberService.MaxQuotaSheet
         }
     }
 
-    /// <summary>False if the request omits the daily limit, as clients that predate it do.</summary>
+    /// <summary>False if the request omits the daily limit.</summary>
     internal bool HasDailySheets { get; private set; }
 
     /// <summary>Returns the limits as the audit log stores them, or null if neither is set.</summary>

@@ -90,7 +90,7 @@ public sealed record Dossier
     [Id(40)]
     public ImmutableArray<PermitTerm> EarlierTerms { get; init; } = [];
 
-    /// <summary>The permits of version 2.0 that were merged into this one, including the first, or none.</summary>
+    /// <summary>The separately issued permits that were merged into this one, including the first, or none.</summary>
     [Id(41)]
     public ImmutableArray<MergedPermit> Merged { get; init; } = [];
 

@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>Derives the columns by which dossiers and alerts are found, for a write and for an upgrade alike.</summary>
+/// <summary>Derives the columns by which dossiers and alerts are found, for a write and for a rebuild alike.</summary>
 internal static class DossierColumns
 {
     private const int MaxSearchedLength = 60;

@@ -263,7 +263,7 @@ public sealed class DossierStore(Tables tables)
         return rows.Any();
     }
 
-    /// <summary>Returns the key of the permit into which a renewal of version 2.0 was merged, or null.</summary>
+    /// <summary>Returns the key of the permit into which a separately issued renewal was merged, or null.</summary>
     public async ValueTask<string?> FindMergedKeyAsync(string formerKey, CancellationToken cancellationToken) =>
         ManualPermits.IsKey(formerKey)
             ? await tables.FindAsync<string>(

@@ -41,7 +41,7 @@ internal sealed record StoredDossier(
     /// <summary>How often the permit has got a new holder.</summary>
     public int Transfers { get; init; }
 
-    /// <summary>When the permit last got a new holder, or null if it never did or that was before 2.3.</summary>
+    /// <summary>When the permit last got a new holder, or null if it never did.</summary>
     public DateTimeOffset? TransferredAt { get; init; }
 
     /// <summary>The dates in the links of former holders and on lost sheets. They never pass the check.</summary>

@@ -119,7 +119,7 @@ public sealed class FigureStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns the stored totals from a day on, without the observations, and the day of the upgrade.</summary>
+    /// <summary>Returns the stored totals from a day on, without the observations.</summary>
     internal async Task<List<FigureTotal>> ListTotalsAsync(DateOnly from, CancellationToken cancellationToken)
     {
         var totals = await tables.ListAsync<FigureTotal>(

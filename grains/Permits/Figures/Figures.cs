@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Permits;
 
 /// <summary>The figures of one period, for one department or the whole office.</summary>
@@ -32,7 +34,7 @@ public sealed record Figures(DateOnly From, DateOnly To)
     /// <summary>The alerts that were open at the end of the period, or null if they were not observed yet.</summary>
     public long? OpenAlerts { get; init; }
 
-    /// <summary>Whether the intake, backlog and delay lack dossiers that version 2.2 removed.</summary>
+    /// <summary>Whether the intake, backlog and delay lack removed dossiers that left only their decisions.</summary>
     public bool LacksRemovedDossiers { get; init; }
 
     /// <summary>The permits that staff entered or imported in the period. A department has none.</summary>
@@ -47,6 +49,7 @@ public sealed record Figures(DateOnly From, DateOnly To)
     /// <summary>The public checks and wardens' lookups, whatever their result. A department has none.</summary>
     public long Checked { get; init; }
 
-    /// <summary>Whether the renewals and checks lack those from before the upgrade to version 2.3.</summary>
-    public bool PredatesUpgrade { get; init; }
+    /// <summary>Whether the renewals and checks lack those from before their counting began.</summary>
+    [JsonPropertyName("predatesUpgrade")]
+    public bool HasUncountedDays { get; init; }
 }

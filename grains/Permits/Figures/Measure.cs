@@ -32,6 +32,6 @@ internal enum Measure
     /// <summary>The permits that are due for renewal. Observed, and stored for each day on which it changes.</summary>
     Expiring = 11,
 
-    /// <summary>Not a figure. Its one row has the last day on which version 2.2 ran.</summary>
-    Upgrade = 12,
+    /// <summary>Not a figure. It has at most one row: the last day without counted renewals and checks.</summary>
+    UncountedUntil = 12,
 }

@@ -60,7 +60,7 @@ public sealed record Metric(LocalizableText Label, Func<Figures, double?> GetVal
     public static Metric Renewed { get; } =
         new(TranslatableIn("permit figures", "Renewals"), figures => figures.Renewed)
         {
-            IsIncomplete = figures => figures.PredatesUpgrade,
+            IsIncomplete = figures => figures.HasUncountedDays,
         };
 
     public static Metric Expiring { get; } =
@@ -71,7 +71,7 @@ public sealed record Metric(LocalizableText Label, Func<Figures, double?> GetVal
     public static Metric Checked { get; } =
         new(TranslatableIn("permit figures", "Checks"), figures => figures.Checked)
         {
-            IsIncomplete = figures => figures.PredatesUpgrade,
+            IsIncomplete = figures => figures.HasUncountedDays,
         };
 
     /// <summary>The main figures about dossiers.</summary>

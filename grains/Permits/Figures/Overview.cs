@@ -52,13 +52,13 @@ public sealed record Overview(FigurePeriod Period, Figures Current, Figures Prev
         if (HasDossiers && shown.Any(figures => figures.LacksRemovedDossiers))
         {
             yield return Translatable(
-                "* Incomplete: an earlier version of Actors deleted dossiers of that month, and kept only their decisions."
+                "* Incomplete: dossiers of that month were deleted, and only their decisions were kept."
             );
         }
 
-        if (HasRegister && shown.Any(figures => figures.PredatesUpgrade))
+        if (HasRegister && shown.Any(figures => figures.HasUncountedDays))
         {
-            yield return Translatable("* Incomplete: an earlier version of Actors did not count renewals and checks.");
+            yield return Translatable("* Incomplete: renewals and checks were not yet counted.");
         }
 
         if (CountsRemoved)

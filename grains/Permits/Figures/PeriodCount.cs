@@ -5,7 +5,7 @@ internal sealed class PeriodCount(PeriodBounds bounds)
 {
     private readonly Dictionary<string, Tally> _departments = new(StringComparer.Ordinal);
     private readonly Tally _register = new();
-    private bool _predatesUpgrade;
+    private bool _hasUncountedDays;
 
     public PeriodBounds Bounds => bounds;
 
@@ -35,9 +35,9 @@ internal sealed class PeriodCount(PeriodBounds bounds)
         var removed = new List<FigureTotal>();
         foreach (var total in totals)
         {
-            if (total.Measure is Measure.Upgrade)
+            if (total.Measure is Measure.UncountedUntil)
             {
-                _predatesUpgrade = from <= total.Day;
+                _hasUncountedDays = from <= total.Day;
             }
             else if (total.Measure is Measure.Checked && total.Day >= from && total.Day <= bounds.LastDay.DayNumber)
             {
@@ -91,7 +91,7 @@ internal sealed class PeriodCount(PeriodBounds bounds)
             Renewed = _register.Get(Measure.Renewed),
             Expiring = Expiring,
             Checked = _register.Get(Measure.Checked),
-            PredatesUpgrade = _predatesUpgrade,
+            HasUncountedDays = _hasUncountedDays,
         };
 
     private void AddRemoved(string group, List<FigureTotal> totals)
@@ -105,7 +105,7 @@ internal sealed class PeriodCount(PeriodBounds bounds)
         var tally = group == ManualPermits.Group.Id ? _register : GetTally(group);
         totals.ForEach(total => tally.Add(total.Measure, total.Bucket, total.Amount));
 
-        // Since version 2.3, each removed decision leaves a delay.
+        // A dossier that is counted in full leaves a delay with its decision.
         var decisions = totals.Where(total =>
             total.Measure is Measure.Accepted or Measure.Refused or Measure.Dismissed
         );

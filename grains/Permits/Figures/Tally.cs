@@ -7,7 +7,7 @@ internal sealed class Tally
 {
     private readonly Dictionary<(Measure Measure, int Bucket), long> _amounts = [];
 
-    /// <summary>Whether version 2.2 removed dossiers of the period, and kept only their decisions.</summary>
+    /// <summary>Whether dossiers of the period were removed, and left only their decisions.</summary>
     public bool LacksRemovedDossiers { get; set; }
 
     public IEnumerable<(Measure Measure, int Bucket, long Amount)> Entries =>

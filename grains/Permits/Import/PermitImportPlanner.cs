@@ -195,8 +195,9 @@ public sealed class PermitImportPlanner
 
     private bool CoversToday(ImmutableArray<PermitTerm> terms) => terms.Any(term => term.Covers(_today));
 
-    /// <summary>Finds a renewal of version 2.0 that was not merged. Its reference is the renewed number.</summary>
-    private PermitRequest ResolveRenewal(PermitRequest request)
+    /// <summary>Directs a row to the renewal that was issued for it as a separate permit, if there is one.</summary>
+    /// <remarks>The office's file has the renewed permit's number, which such a renewal has as its reference.</remarks>
+    private PermitRequest ResolveSeparateRenewal(PermitRequest request)
     {
         var entry = request.ToEntry();
         if (request.Number is not { } number || _matcher.Find(number, entry)?.HasSameTerm(entry) == true)
@@ -212,7 +213,7 @@ public sealed class PermitImportPlanner
     private PlannedPermit PlanRow(SheetRow source, RowScreening screening)
     {
         var read = PermitColumns.Read(_table, source, _today);
-        var request = ResolveRenewal(read);
+        var request = ResolveSeparateRenewal(read);
         var entry = request.ToEntry();
         var known = _matcher.Find(request.Number, entry, permit => IsTakenByAnother(permit, entry));
         var number = known?.Number ?? request.Number;

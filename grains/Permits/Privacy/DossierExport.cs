@@ -51,13 +51,12 @@ internal static class DossierExport
 
     private static StoredDossier WithoutFormerHoldersTerms(StoredDossier stored)
     {
-        if (stored.Transfers == 0)
+        if (stored.TransferredAt is not { } transferredAt)
         {
             return stored;
         }
 
-        // Version 2.2 did not store the time of a transfer, so any earlier term may be a former holder's.
-        var day = DateOnly.FromDateTime((stored.TransferredAt ?? DateTimeOffset.MaxValue).UtcDateTime);
+        var day = DateOnly.FromDateTime(transferredAt.UtcDateTime);
         var own = stored.Record.EarlierTerms.RemoveAll(term => term.Ends < day);
         return stored with { Record = stored.Record with { EarlierTerms = own } };
     }

@@ -78,8 +78,8 @@ public sealed class ReportCorrections(
 
     /// <summary>Changes the state, given the current decisions since a month.</summary>
     /// <remarks>
-    /// After the upgrade, a first import or a change of source, the current decisions count as known. They differ for
-    /// a reason that the office has caused itself.
+    /// On the first run, and after a first import or a change of source, the current decisions count as known. They
+    /// differ for a reason that the office has caused itself.
     /// </remarks>
     private async Task ChangeAsync(
         DateOnly first,

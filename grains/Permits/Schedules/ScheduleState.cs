@@ -28,7 +28,7 @@ internal sealed record ScheduleState
     [Id(5)]
     public int Failures { get; init; }
 
-    /// <summary>The time zone in which <see cref="Next"/> was computed. Version 2.0 stored none.</summary>
+    /// <summary>The time zone in which <see cref="Next"/> was computed, or null until the first plan.</summary>
     [Id(6)]
     public string? TimeZone { get; init; }
 }

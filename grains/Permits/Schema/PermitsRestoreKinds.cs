@@ -263,12 +263,10 @@ internal static class PermitsRestoreKinds
     )
     {
         var record = document.Case.WithTerms(terms);
-        var changed = document with
+        var changed = CloseImports(document) with
         {
             Case = record,
             Certificate = document.Certificate is { } certificate ? certificate with { IsStale = true } : null,
-            Imports = null,
-            FormerImports = [.. document.FormerImports, .. (document.Imports ?? []).Select(step => step.ImportId)],
         };
         var permit = PermitRules.CreatePermit(record)! with { IsWithdrawn = document.WithdrawnAt is not null };
         var earlier = record.EarlierTerms.Select(term => new[] { term.Starts.DayNumber, term.Ends.DayNumber });
@@ -332,6 +330,7 @@ internal static class PermitsRestoreKinds
         var now = comparison.Now;
         var document = DossierCodec.Decode<DossierStore.Document>(record);
         var stale = document.Certificate is { } certificate ? certificate with { IsStale = true } : null;
+        var withdrawn = CloseImports(document) with { WithdrawnAt = now, Certificate = stale };
         var permits = await comparison.ListAsync<byte[]>(
             "SELECT record FROM main.permit WHERE key = @key",
             new { key }
@@ -341,7 +340,7 @@ internal static class PermitsRestoreKinds
             $"""
             {PermitReminderSql.Drop("r.key = @key")}
             UPDATE permit_case SET withdrawn = TRUE, record = @document, version = version + 1, saved_at = @now,
-              next_look = @now
+              next_look = @now, import_id = NULL, imported_at = NULL
             WHERE key = @key;
             UPDATE permit SET record = @permit WHERE key = @key
             """,
@@ -349,11 +348,19 @@ internal static class PermitsRestoreKinds
             {
                 key,
                 now,
-                document = DossierCodec.Encode(document with { WithdrawnAt = now, Certificate = stale }),
+                document = DossierCodec.Encode(withdrawn),
                 permit = permit is null ? null : DossierCodec.Encode(permit with { IsWithdrawn = true }),
             }
         );
     }
+
+    /// <summary>Keeps the undo of an import from taking back what the restore has kept.</summary>
+    private static DossierStore.Document CloseImports(DossierStore.Document document) =>
+        document with
+        {
+            Imports = null,
+            FormerImports = [.. document.FormerImports, .. (document.Imports ?? []).Select(step => step.ImportId)],
+        };
 
     private sealed record DossierRow(string Key, byte[] Record);
 

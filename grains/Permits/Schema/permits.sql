@@ -74,7 +74,7 @@ CREATE INDEX permit_case_search ON permit_case (
 ) WHERE key LIKE '%-%';
 
 -- The terms of a renewed permit, except the last, which is in permit_case. They repeat its record for the filters.
--- renewed_at: when the term got a successor, or NULL if that was before version 2.3.
+-- renewed_at: when the term got a successor, or NULL if that is not known.
 CREATE TABLE permit_earlier_term (
   key        $key$   NOT NULL,
   starts     integer NOT NULL,
@@ -83,8 +83,8 @@ CREATE TABLE permit_earlier_term (
   PRIMARY KEY (key, starts)
 );
 
--- The renewals that version 2.0 stored as separate permits, and that 2.1 merged. No rows are added any more.
--- key: the permit of which the renewal is now a term.
+-- The keys of the renewals that were issued as separate permits. Their printed numbers still pass the check.
+-- key: the permit of which the renewal is a term.
 CREATE TABLE permit_merged (
   former_key $key$ NOT NULL PRIMARY KEY,
   key        $key$ NOT NULL

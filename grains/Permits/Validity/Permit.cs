@@ -22,6 +22,6 @@ public sealed record Permit(
     /// <summary>The terms before the one from <see cref="Starts"/> to <see cref="Ends"/>, oldest first.</summary>
     public ImmutableArray<PermitTerm> EarlierTerms { get; init; } = [];
 
-    /// <summary>The permits of version 2.0 whose sheets lead to this one.</summary>
+    /// <summary>The separately issued permits whose sheets lead to this one.</summary>
     public ImmutableArray<MergedPermit> Merged { get; init; } = [];
 }

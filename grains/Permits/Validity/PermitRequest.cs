@@ -68,7 +68,7 @@ public sealed record PermitRequest
     /// <summary>The values of the office's own details, by ID. A correction that omits this keeps them all.</summary>
     public IReadOnlyDictionary<string, string>? Details { get; set; }
 
-    /// <summary>Fills in the stored values that were omitted, so that a client that predates them keeps them.</summary>
+    /// <summary>Fills in the stored values that were omitted, so that a client need not know of them.</summary>
     public PermitRequest KeepOmitted(string? email, string? locale, IReadOnlyDictionary<string, string> details) =>
         this with
         {

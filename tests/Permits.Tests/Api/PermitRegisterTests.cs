@@ -259,6 +259,52 @@ public sealed class PermitRegisterTests(PermitApi api)
         Assert.Equal("*a***** ****", (string?)check["data"]![0]!["nom"]);
     }
 
+    [Fact]
+    public async Task Check_WithTheSheetOfAMergedPermit_PassesUntilThePermitIsWithdrawn()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        var key = ManualPermits.GetKey(724_001);
+        PermitTerm first = new(new(2019, 1, 1), new(2019, 12, 31));
+        PermitTerm second = new(new(2020, 1, 1), new(2098, 12, 31));
+        var entry = new PermitEntry("", "Canoe Club", BirthDate: null, second.Starts, second.Ends);
+        var record = ManualPermits.ToDossier(key, entry) with
+        {
+            Group = ManualPermits.Group,
+            CheckCode = "1111111111",
+            EarlierTerms = [first],
+            Merged = [new(724_001, "1111111111", first, null, null), new(724_002, "2222222222", second, null, null)],
+        };
+        var stored = StoredDossier.From(old: null, record, TimeProvider.System.GetUtcNow()) with { Version = 1 };
+        await api.Services.GetRequiredService<DossierStore>().WriteAsync(stored, cancellation);
+        await api
+            .Services.GetRequiredService<Tables>()
+            .WriteAsync(
+                "INSERT INTO permit_merged (former_key, key) VALUES (@formerKey, @key)",
+                new { key, formerKey = ManualPermits.GetKey(724_002) },
+                cancellation
+            );
+
+        Assert.True(await IsValidAsync(724_001, "1111111111"));
+        Assert.True(await IsValidAsync(724_002, "2222222222"));
+        Assert.False(await IsValidAsync(724_002, "3333333333"));
+
+        using var withdrawn = await api.SendAsync(HttpMethod.Post, $"/api/permits/{key}/withdraw");
+        Assert.False(await IsValidAsync(724_002, "2222222222"));
+    }
+
+    [Fact]
+    public async Task Import_OfARenewalThatWasIssuedSeparately_AddsNoTermToTheRenewedPermit()
+    {
+        var renewed = new PermitEntry("", "Vasey", new(1965, 2, 3), new(2019, 1, 1), new(2019, 12, 31));
+        var renewal = renewed with { Starts = new(2020, 1, 1), Ends = new(2098, 12, 31), Reference = "724011" };
+        await Grains.GetDossierGrain(ManualPermits.GetKey(724_011)).EnterAsync(new(renewed));
+        await Grains.GetDossierGrain(ManualPermits.GetKey(724_012)).EnterAsync(new(renewal));
+
+        var result = await ImportAsync(Header + "724011,Vasey,1965-02-03,2020-01-01,2098-12-31");
+
+        Assert.Equal("""{"unchanged":1}""", result["counts"]!.ToJsonString());
+    }
+
     [Theory]
     [InlineData("M/061", "ref-M061", "2020-04-01,2097-03-31", "2097-04-01,2098-03-31")]
     [InlineData("M/062", "ref-M062", "2020-04-01,2097-03-31", "2097-03-01,2098-03-31")]

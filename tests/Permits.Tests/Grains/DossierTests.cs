@@ -157,7 +157,7 @@ public sealed class DossierTests(SharedCluster cluster) : IClassFixture<SharedCl
         var second = (await tickets.ReplaceAsync(_campaign, issued.Id))!.Value;
         if (isTransferred)
         {
-            // Earlier versions transferred a permit's ticket like any other.
+            // A ticket can be transferred only while it has no permit's metadata.
             await tickets.ChangeAsync(_campaign, second, new(Fields: new([], []), Origin: EditOrigin.Permit));
         }
 

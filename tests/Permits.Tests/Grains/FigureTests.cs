@@ -48,7 +48,7 @@ public sealed class FigureTests
     }
 
     [Fact]
-    public async Task ReportsOfVersion22_FoundOutdated_AreCorrectedWithoutAnEmail()
+    public async Task Reports_FoundOutdatedByTheFirstRun_AreCorrectedWithoutAnEmail()
     {
         await using var world = await PermitWorld.StartAsync();
         await world.RunScheduleAsync(PermitJobs.FetchDossiersJob);

@@ -23,13 +23,17 @@ public sealed class DossierExportTests
     }
 
     [Fact]
-    public void Create_AfterATransferOfUnknownDate_ListsNoEarlierTerm()
+    public void Create_AfterATransfer_ListsNoTermThatHadEndedBefore()
     {
         var first = new PermitTerm(new(2026, 2, 1), new(2027, 1, 31));
         var next = new PermitTerm(new(2027, 2, 1), new(2028, 1, 31));
         var entry = new PermitEntry("", "Kay", BirthDate: null, first.Starts, first.Ends);
         var record = ManualPermits.ToDossier(ManualPermits.GetKey(100_001), entry).WithTerms([first, next]);
-        var stored = StoredDossier.From(old: null, record, PermitExamples.SampleTime) with { Transfers = 1 };
+        var stored = StoredDossier.From(old: null, record, PermitExamples.SampleTime) with
+        {
+            Transfers = 1,
+            TransferredAt = new DateTimeOffset(2027, 2, 1, 9, 0, 0, TimeSpan.Zero),
+        };
 
         var export = DossierExport.Create(stored, [], [], []);
 

@@ -95,7 +95,7 @@ public sealed class FigureRulesTests
     public void Parse_NoPeriodOrTooLong_ReturnsNull(string text) => Assert.Null(FigurePeriod.Parse(text));
 
     [Fact]
-    public void AddTotals_DecisionThatVersion22Removed_MakesTheMonthIncomplete()
+    public void AddTotals_RemovedDecisionWithoutADelay_MakesTheMonthIncomplete()
     {
         var count = CreateCount("2026-04");
 

@@ -11,7 +11,7 @@ internal sealed class PermitsPersonalData : ModulePersonalData
             new("permit_case", Deleted, "Dossiers"),
             new("permit", Deleted, "Name, birth date and form fields"),
             new("permit_earlier_term", Pseudonymous, "The key and dates of a permit, deleted with it"),
-            new("permit_merged", Pseudonymous, "The keys that a permit had in version 2.0, deleted with it"),
+            new("permit_merged", Pseudonymous, "The keys of a permit's separately issued terms, deleted with it"),
             new("permit_alert", Deleted, "Dossier key, comment and instructors"),
             new("permit_lookup", Deleted, "Dossier number and IP address of a check"),
             new("permit_report", Blanked, "Dossier keys"),

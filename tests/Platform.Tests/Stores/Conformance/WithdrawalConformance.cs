@@ -341,6 +341,9 @@ public abstract class WithdrawalConformance : IDisposable
         {
             var dossier = await dossiers.ReadAsync(key, Cancellation);
             Assert.True(dossier is { WithdrawnAt: not null, Permit.IsWithdrawn: true });
+
+            // The undo of an import would delete the permit, and the next import would make it valid again.
+            Assert.Empty(dossier.Imports);
         }
 
         var shortened = (await dossiers.ReadAsync("manual_1", Cancellation))!;

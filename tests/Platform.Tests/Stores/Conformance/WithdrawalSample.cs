@@ -97,9 +97,10 @@ internal sealed class WithdrawalSample(IServiceProvider services)
         {
             var dossier = PermitSample.CreateFullDossier(ManualPermits.GetKey(number));
             var record = dossier.Record with { IsIntroduction = false, EarlierTerms = [EarlierTerm] };
+            var import = new PermitImportStep(Guid.NewGuid(), dossier.SavedAt, Replaced: null, Size: 1);
             await services
                 .GetRequiredService<DossierStore>()
-                .WriteAsync(dossier with { Record = record }, Cancellation);
+                .WriteAsync(dossier with { Record = record, Imports = [import] }, Cancellation);
         }
 
         await ExecuteAsync(
