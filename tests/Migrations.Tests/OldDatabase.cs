@@ -19,6 +19,12 @@ internal sealed class OldDatabase : IUpgradeHost, IDisposable
         Data.Execute("ATTACH ':memory:' AS orleans");
         _format = StoredFormat.Before(step);
         _format.CreateTables(_connection, this);
+
+        // The earlier steps leave their temporary tables on this connection, under names that the next ones use again.
+        foreach (var table in Data.Query("SELECT name FROM temp.sqlite_schema WHERE type = 'table'"))
+        {
+            Data.Execute($"DROP TABLE temp.{table["name"]}");
+        }
     }
 
     public static DateTimeOffset Now { get; } = new(2027, 1, 8, 12, 0, 0, TimeSpan.Zero);
