@@ -12,6 +12,7 @@ public sealed class NotificationsGrainModule : IGrainModule
     public ModuleSchema Schema { get; } =
         new("notifications", typeof(NotificationsGrainModule).Assembly)
         {
+            Rebuilds = [MessageSearchRebuild.Rebuild],
             Withdrawals = NotificationsRestoreKinds.Withdrawals,
             Losses = NotificationsRestoreKinds.Losses,
         };

@@ -37,6 +37,7 @@ public sealed class MeetingList(Tables tables)
                 name = excluded.name, search_key = excluded.search_key
             WHERE (meeting.closed IS NULL AND excluded.closed IS NOT NULL)
                OR coalesce(meeting.starts, -1) <> coalesce(excluded.starts, -1) OR meeting.name <> excluded.name
+               OR meeting.search_key <> excluded.search_key
             """,
             row,
             cancellationToken

@@ -27,6 +27,7 @@ internal static class PrintingSchema
                 GetUploadFolder
             ),
             AfterRestoredErasuresSql = RetireMemberIdsSql,
+            Rebuilds = [MemberSearchRebuild.Rebuild],
             Withdrawals = PrintingRestoreKinds.Withdrawals,
             Losses = PrintingRestoreKinds.Losses,
         };

@@ -115,8 +115,8 @@ internal sealed class BatchImport(
             }
 
             var saved = outcome.Certificate!;
-            var link = await links.CreateAsync(caller, saved.Campaign, saved.Id);
-            _savedRows.Add(new SavedLine(row.Line, saved.Id, link.QrCodeUrl, saved.Barcodes?.Length));
+            var url = await links.CreateQrCodeUrlAsync(caller, saved.Campaign, saved.Id);
+            _savedRows.Add(new SavedLine(row.Line, saved.Id, url, saved.Barcodes?.Length));
             HasSavedGuessableBarcodes |= BarcodeHints.HasGuessable(saved);
         }
 

@@ -186,6 +186,14 @@ public class CertificateStore : IDisposable
             cancellationToken
         );
 
+    /// <summary>Returns a certificate's short code, which never changes, or null if the campaign lacks it.</summary>
+    public ValueTask<string?> FindCodeAsync(string campaign, Guid certificate, CancellationToken cancellationToken) =>
+        _tables.FindAsync<string>(
+            "SELECT code FROM tally_certificate WHERE certificate = @certificate AND campaign = @campaign",
+            new { campaign, certificate },
+            cancellationToken
+        );
+
     /// <summary>Flushes the pending batches.</summary>
     public void Dispose()
     {
