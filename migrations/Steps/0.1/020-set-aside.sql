@@ -1,0 +1,38 @@
+-- The rest of the first format's tables, which both databases define alike.
+CREATE TABLE old_api_token AS SELECT * FROM api_token;
+CREATE TABLE old_mail AS SELECT * FROM mail;
+CREATE TABLE old_setting AS SELECT * FROM setting;
+CREATE TABLE old_tally_reader AS SELECT * FROM tally_reader;
+CREATE TABLE old_print_member AS SELECT * FROM print_member;
+CREATE TABLE old_print_fact AS SELECT * FROM print_fact;
+CREATE TABLE old_push_message AS SELECT * FROM push_message;
+CREATE TABLE old_notification AS SELECT * FROM notification;
+CREATE TABLE old_push_delivery AS SELECT * FROM push_delivery;
+CREATE TABLE old_push_group_member AS SELECT * FROM push_group_member;
+CREATE TABLE old_permit_case AS SELECT * FROM permit_case;
+CREATE TABLE old_permit_alert AS SELECT * FROM permit_alert;
+CREATE TABLE old_permit AS SELECT * FROM permit;
+CREATE TABLE old_permit_lookup AS SELECT * FROM permit_lookup;
+CREATE TABLE old_permit_report AS SELECT * FROM permit_report;
+CREATE TABLE old_permit_run AS SELECT * FROM permit_run;
+
+DROP TABLE api_token;
+DROP TABLE mail;
+DROP TABLE setting;
+DROP TABLE tally_reader;
+DROP TABLE print_member;
+DROP TABLE print_fact;
+DROP TABLE push_message;
+DROP TABLE notification;
+DROP TABLE push_delivery;
+DROP TABLE push_group_member;
+DROP TABLE permit_case;
+DROP TABLE permit_alert;
+DROP TABLE permit;
+DROP TABLE permit_lookup;
+DROP TABLE permit_report;
+DROP TABLE permit_run;
+DROP TABLE push_message_users;
+DROP TABLE tally_campaign;
+DROP TABLE tally_certificate;
+DROP TABLE tally_event;
