@@ -1,6 +1,8 @@
 namespace Actors.Migrations;
 
-/// <summary>Completes the readers of 0.1, and lists them and the campaigns, which it kept only in grain state.</summary>
+/// <summary>
+/// Completes the readers of 0.1, and lists them and the campaigns, which it kept only in grain state.
+/// </summary>
 [Step("1.0", "100-campaigns-and-readers")]
 internal sealed class CheckInLists : IStep
 {

@@ -1,6 +1,8 @@
 namespace Actors.Migrations;
 
-/// <summary>Gives the meetings of 0.1 the servers that can have their recordings, and normalises their parameters.</summary>
+/// <summary>
+/// Gives the meetings of 0.1 the servers that can have their recordings, and normalises their parameters.
+/// </summary>
 [Step("1.0", "120-meetings")]
 internal sealed class MeetingServers : IStep
 {
@@ -39,7 +41,9 @@ internal sealed class MeetingServers : IStep
         return added.Union(used).ToLookup(member => member.Slug, member => member.Server);
     }
 
-    /// <summary>0.1 stored only the current server. A conference that has run may have run anywhere in its pool.</summary>
+    /// <summary>
+    /// 0.1 stored only the current server. A conference that has run may have run anywhere in its pool.
+    /// </summary>
     private static IEnumerable<string> ListHosts(JsonNode meeting, ILookup<string, string> pools)
     {
         var others = meeting["LastTimeRunning"] is null ? [] : pools[GetSlug(meeting)];

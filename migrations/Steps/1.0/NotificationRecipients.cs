@@ -2,7 +2,9 @@ using System.Buffers.Text;
 
 namespace Actors.Migrations;
 
-/// <summary>Lists the users whom 0.1 kept only in grain state, and the devices of notifications that name none.</summary>
+/// <summary>
+/// Lists the users whom 0.1 kept only in grain state, and the devices of notifications that name none.
+/// </summary>
 [Step("1.0", "140-notifications")]
 internal sealed class NotificationRecipients : IStep
 {

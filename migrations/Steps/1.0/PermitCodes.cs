@@ -1,6 +1,8 @@
 namespace Actors.Migrations;
 
-/// <summary>Replaces the French sentences of 0.1 in dossiers, alerts and runs by codes, and fills the alerts' filters.</summary>
+/// <summary>
+/// Replaces the French sentences of 0.1 in dossiers, alerts and runs by codes, and fills the alerts' filters.
+/// </summary>
 [Step("1.0", "150-permits")]
 internal sealed class PermitCodes : IStep
 {

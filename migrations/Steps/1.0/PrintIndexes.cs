@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Migrations;
 
-/// <summary>Completes the files and terminals of 0.1, and lists them, so that they expire and an erasure finds them.</summary>
+/// <summary>
+/// Completes the files and terminals of 0.1, and lists them, so that they expire and an erasure finds them.
+/// </summary>
 [Step("1.0", "130-printing")]
 internal sealed partial class PrintIndexes : IStep
 {

@@ -21,7 +21,8 @@ internal sealed class ExpiredPassages : IStep
             $"""
             SELECT {LoggedScan.Columns} FROM tally_event e
             WHERE number IS NOT NULL AND certificate IN (
-              SELECT certificate FROM tally_event WHERE number IS NOT NULL AND certificate IN ({LoggedScan.OldCertificatesSql})
+              SELECT certificate FROM tally_event
+              WHERE number IS NOT NULL AND certificate IN ({LoggedScan.OldCertificatesSql})
               GROUP BY certificate HAVING max(number) > count(*))
             ORDER BY certificate, number
             """

@@ -60,7 +60,9 @@ internal sealed class LoggedScan(Row row)
     /// <summary>The later entry that had counted as the check-in until this one arrived.</summary>
     public FirstScan? Displaced => ScanJson.Read<FirstScan>(row.Get<string?>("displaced"));
 
-    /// <summary>Whether the door let the visitor through without waiting for the outcome, or was told "first".</summary>
+    /// <summary>
+    /// Whether the door let the visitor through without waiting for the outcome, or the scan displaced another.
+    /// </summary>
     public bool WasLetThrough =>
         row["displaced"] is not null
         || row.Get<bool>("offline")
@@ -71,9 +73,11 @@ internal sealed class LoggedScan(Row row)
             is
                 (ScanType.Entry, ScanAnswer.Admitted)
                 or
-                (ScanType.Exit, ScanAnswer.Left or ScanAnswer.Absent);
+                (ScanType.Exit, not (ScanAnswer.Unknown or ScanAnswer.Foreign));
 
-    /// <summary>The end of the entry's day. A campaign of 0.1 has no time zone and no rule that depends on the day.</summary>
+    /// <summary>
+    /// The end of the entry's day. A campaign of 0.1 has no time zone and no rule that depends on the day.
+    /// </summary>
     public DateTimeOffset DayEnd => new(Time.UtcDateTime.Date.AddDays(1), TimeSpan.Zero);
 
     /// <summary>What 0.1 added to the campaign's counts for this row.</summary>
@@ -129,6 +133,7 @@ internal enum ScanType
     Exit = 3,
     Undo = 4,
     Revocation = 6,
+    Resolution = 7,
 }
 
 /// <summary>The effect of a scan when it arrived.</summary>

@@ -9,7 +9,9 @@ internal sealed class Recount
     private readonly CountCorrections _corrections;
     private readonly HashSet<Guid> _ids;
 
-    /// <summary>False if 1.0 has appended a row, because it corrected the counts by a row of its own before that.</summary>
+    /// <summary>
+    /// False if 1.0 has appended a row, because it corrected the counts by a row of its own before that.
+    /// </summary>
     private readonly bool _isNeeded;
 
     private ScanCounts _sum;
@@ -52,7 +54,9 @@ internal sealed class Recount
     private bool UndoesDeletedRow(LoggedScan scan) =>
         scan is { Type: ScanType.Undo, Related: { } target } && !_ids.Contains(target);
 
-    /// <summary>The remaining rows now account for the attendee's presence, so the deleted ones must not do so too.</summary>
+    /// <summary>
+    /// The remaining rows now account for the attendee's presence, so the deleted ones must not do so too.
+    /// </summary>
     private void RemoveDeletedRowsFromInside(List<LoggedScan> history)
     {
         var inside = history[^1].ReadVisit().First is null ? 0 : 1;

@@ -3,7 +3,9 @@ namespace Actors.Migrations.Scans;
 /// <summary>Decides what the door said to the scans of 0.1, which stored only their outcomes.</summary>
 internal static class ScanAnswers
 {
-    /// <summary>Sets the answers in the rows of one certificate, so that they mean what they last meant to staff.</summary>
+    /// <summary>
+    /// Sets the answers in the rows of one certificate, so that they mean what they last meant to staff.
+    /// </summary>
     public static void Assign(List<LoggedScan> history, bool hasVersion1Run)
     {
         var scans = history.Where(scan => scan is { IsOld: true, Type: ScanType.Entry or ScanType.Exit }).ToList();
@@ -17,6 +19,7 @@ internal static class ScanAnswers
         {
             AdmitConflicts(history, scans);
             DetachIneffectiveUndos(history);
+            MoveResolutions(history);
         }
     }
 
@@ -64,6 +67,22 @@ internal static class ScanAnswers
             if (wasCounted && !history.Exists(scan => scan.Displaced?.EventId == undo.Related))
             {
                 undo.Related = null;
+            }
+        }
+    }
+
+    /// <summary>
+    /// The conflict is now always the later of two entries. If the earlier one arrived after the exit, 0.1 named that
+    /// one instead, and its resolution must follow.
+    /// </summary>
+    private static void MoveResolutions(List<LoggedScan> history)
+    {
+        foreach (var resolution in history.Where(scan => scan.Type == ScanType.Resolution))
+        {
+            var entry = history.Find(scan => scan.Id == resolution.Related);
+            if (entry is { Outcome: ScanOutcome.Duplicate, First: { } first } && entry.Time < first.Time)
+            {
+                resolution.Related = first.EventId;
             }
         }
     }

@@ -3,7 +3,9 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Migrations.Scans;
 
-/// <summary>Reads and writes the JSON columns of <c>tally_event</c>, whose shapes in 1.0 the records below have.</summary>
+/// <summary>
+/// Reads and writes the JSON columns of <c>tally_event</c>, whose shapes in 1.0 the records below have.
+/// </summary>
 internal static class ScanJson
 {
     private static readonly JsonSerializerOptions s_options = new()

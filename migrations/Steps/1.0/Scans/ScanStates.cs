@@ -1,6 +1,8 @@
 namespace Actors.Migrations.Scans;
 
-/// <summary>Gives each scan of 0.1 its zone, answer, check-in state, counts and conflicts, by replaying its certificate.</summary>
+/// <summary>
+/// Gives each scan of 0.1 its zone, answer, check-in state, counts and conflicts, by replaying its certificate.
+/// </summary>
 [Step("1.0", "112-scans")]
 internal sealed class ScanStates : IStep
 {
@@ -49,7 +51,7 @@ internal sealed class ScanStates : IStep
             // Retention may have deleted the row of the revocation.
             isRevoked |=
                 scan is { Type: ScanType.Revocation, Outcome: ScanOutcome.Revoked }
-                || (scan == history[^1] && scan.Number > history.Count && scan.ReadVisit().Revoked);
+                || (scan == history[^1] && scan.ReadVisit().Revoked);
             if (scan.IsOld)
             {
                 converted.Add((scan, new AdmissionState(fold.Zones, isRevoked ? true : null), counts, conflicts));
