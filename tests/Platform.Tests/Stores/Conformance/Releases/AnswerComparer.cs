@@ -13,7 +13,11 @@ internal sealed class AnswerComparer(IReadOnlyList<Difference> differences)
         return (recorded, today) switch
         {
             (JsonObject members, JsonObject now) => members.SelectMany(member =>
-                Compare(member.Value, now[member.Key], $"{pointer}/{member.Key}")
+                Compare(
+                    member.Value,
+                    now[FindNewName($"{pointer}/{member.Key}") ?? member.Key],
+                    $"{pointer}/{member.Key}"
+                )
             ),
             (JsonArray items, JsonArray now) => CompareItems(items, now, pointer),
             _ when JsonNode.DeepEquals(recorded, today) => [],
@@ -63,6 +67,12 @@ internal sealed class AnswerComparer(IReadOnlyList<Difference> differences)
 
         return problems;
     }
+
+    private string? FindNewName(string pointer) =>
+        differences
+            .SelectMany(difference => difference.Renamed ?? [])
+            .FirstOrDefault(renamed => Matches(renamed.Key.Split('/'), pointer.Split('/')))
+            .Value;
 
     private bool IsListed(Func<Difference, string[]?> getPatterns, string pointer) =>
         differences

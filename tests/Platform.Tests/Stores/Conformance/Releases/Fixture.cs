@@ -112,6 +112,7 @@ internal sealed record RecordedDocument(string? ContentType, string? Location, s
 /// </param>
 /// <param name="Unordered">Such pointers to arrays whose order does not matter.</param>
 /// <param name="Growing">Such pointers to arrays that may also have further items.</param>
+/// <param name="Renamed">Today's names of members, by such pointers. Their values are still compared.</param>
 internal sealed record Difference(
     string About,
     string Because,
@@ -122,7 +123,8 @@ internal sealed record Difference(
     int? Status,
     string[]? Ignore,
     string[]? Unordered,
-    string[]? Growing
+    string[]? Growing,
+    Dictionary<string, string>? Renamed
 )
 {
     public bool AppliesTo(Exchange exchange, string source) =>
