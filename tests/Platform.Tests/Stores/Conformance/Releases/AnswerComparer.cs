@@ -20,6 +20,11 @@ internal sealed class AnswerComparer(IReadOnlyList<Difference> differences)
                 )
             ),
             (JsonArray items, JsonArray now) => CompareItems(items, now, pointer),
+            (JsonArray, JsonObject page) when FindNewName(pointer) is { } name => Compare(
+                recorded,
+                page[name],
+                pointer
+            ),
             _ when JsonNode.DeepEquals(recorded, today) => [],
             _ => [$"{pointer} was {Quote(recorded)} and is {Quote(today)}"],
         };

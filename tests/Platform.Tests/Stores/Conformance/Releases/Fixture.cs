@@ -112,7 +112,10 @@ internal sealed record RecordedDocument(string? ContentType, string? Location, s
 /// </param>
 /// <param name="Unordered">Such pointers to arrays whose order does not matter.</param>
 /// <param name="Growing">Such pointers to arrays that may also have further items.</param>
-/// <param name="Renamed">Today's names of members, by such pointers. Their values are still compared.</param>
+/// <param name="Renamed">
+/// Today's names of members, by such pointers. Their values are still compared. The empty pointer names the member that
+/// holds an array that was the whole answer.
+/// </param>
 internal sealed record Difference(
     string About,
     string Because,

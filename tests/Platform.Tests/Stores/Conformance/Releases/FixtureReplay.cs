@@ -38,10 +38,7 @@ internal static class FixtureReplay
 
     private static HttpRequestMessage CreateRequest(Exchange exchange)
     {
-        var request = new HttpRequestMessage(new(exchange.Method), exchange.Path)
-        {
-            Content = CreateContent(exchange),
-        };
+        var request = new HttpRequestMessage(new(exchange.Method), exchange.Path) { Content = CreateContent(exchange) };
         foreach (var (name, value) in exchange.Headers ?? [])
         {
             request.Headers.TryAddWithoutValidation(name, value);
