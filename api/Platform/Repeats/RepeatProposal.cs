@@ -1,6 +1,6 @@
 namespace Actors.Api.Repeats;
 
-/// <summary>A rule for dates that were stored without one, as in version 2.1. It regenerates them exactly.</summary>
+/// <summary>A rule for dates that were added without one, such as one at a time. It gives exactly these.</summary>
 public sealed record RepeatProposal(RepeatRule Rule, ImmutableArray<RepeatDate> Dates)
 {
     /// <summary>More different hours than this are no timetable. The limit also bounds the work.</summary>

@@ -23,7 +23,7 @@ namespace Actors.Tallying;
 /// <param name="IsAsImported">Whether an import made the latest decision about it, so that an undo applies.</param>
 /// <param name="Scope">Without a session, whether the ticket is for every session or for any.</param>
 /// <param name="FirstVersion">
-/// The version of this holder's first QR code, or null if that is the current one or version 2.2 replaced it.
+/// The version of the earliest QR code that this holder is known to have had, or null if that is the current one.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(

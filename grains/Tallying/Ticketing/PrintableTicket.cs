@@ -13,10 +13,7 @@ public sealed record PrintableTicket(CertificateInfo Certificate, string Code)
     /// <summary>Whether someone with only the desk role issued it, or the lost certificate that it replaces.</summary>
     public bool IsFromDesk { get; init; }
 
-    /// <summary>
-    /// What the holder's calendar entries and Wallet pass are derived from. It is the holder's ID, unless version 2.1
-    /// has sent them under a later certificate of that holder.
-    /// </summary>
+    /// <summary>The ID of the holder's calendar entries and Wallet pass. See <see cref="DocumentIdSql"/>.</summary>
     public Guid DocumentId { get; init; }
 
     /// <summary>When the ticket's session starts and ends, or null if it has none.</summary>

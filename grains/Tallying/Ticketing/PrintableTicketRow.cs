@@ -9,9 +9,7 @@ internal record PrintableTicketRow : CertificateRow
         + $"EXISTS (SELECT 1 FROM tally_walk_in walk_in WHERE walk_in.certificate = {TicketSql.HolderId("c")}) "
         + "AS is_walk_in, (c.is_from_desk OR EXISTS (SELECT 1 FROM tally_certificate issued "
         + $"WHERE {TicketSql.PrecedesForHolder("issued", "c")} AND issued.is_from_desk)) AS is_from_desk, "
-        + "coalesce((SELECT sent.certificate FROM tally_certificate sent "
-        + "WHERE sent.ticket_id = c.ticket_id AND sent.holder_id = c.holder_id AND sent.has_own_document_id "
-        + $"ORDER BY sent.ordinal DESC LIMIT 1), {TicketSql.HolderId("c")}) AS document_id";
+        + $"{DocumentIdSql.Current("c")} AS document_id";
 
     public required string Code { get; init; }
 

@@ -246,7 +246,7 @@ public sealed class ShopGrainTests(ShopGrainTests.Fixture shared)
     }
 
     [Fact]
-    public async Task Upgrade_FromVersion2_ReadsTheOrdersAgainAndKeepsItsMerchandiseValid()
+    public async Task Poll_WithAnotherFingerprint_ReadsTheOrdersAgainAndKeepsMerchandiseValid()
     {
         var towel = Gala.AddProduct("Towel");
         var sold = Gala.Sell("Ada", ticket => ticket.Product = towel);
@@ -256,9 +256,9 @@ public sealed class ShopGrainTests(ShopGrainTests.Fixture shared)
         var stored = subscription with { Fingerprint = TextHash.ToHex($"{towel.Id}/ False \nall\n") };
 
         var feed = Get<ShopOrderFeed>();
-        var upgraded = await feed.ReadChangesAsync(link, stored, isUrgent: false, Cancellation);
-        Assert.NotNull(upgraded.Load);
-        await feed.LoadAsync(link, upgraded, Cancellation);
+        var changes = await feed.ReadChangesAsync(link, stored, isUrgent: false, Cancellation);
+        Assert.NotNull(changes.Load);
+        await feed.LoadAsync(link, changes, Cancellation);
 
         Assert.False((await FindAsync(sold.Secret))!.Blocked);
     }

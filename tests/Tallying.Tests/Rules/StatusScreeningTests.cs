@@ -164,7 +164,7 @@ public sealed class StatusScreeningTests
     }
 
     [Fact]
-    public void AnswerByColumn_AsScriptsForVersion2Send_StillSettlesIt()
+    public void AnswerByColumn_AsScriptsSend_SettlesIt()
     {
         var table = Read(("Ruoka", "Kala,Liha"), ("Order #", "1,2"));
 

@@ -19,7 +19,7 @@ export interface PeerCredential {
   readonly expires: number;
   readonly direction: StoredReader['direction'];
   readonly zone: string;
-  /** All zones of the reader. A pass of version 2.0 has only `zone`. */
+  /** All zones of the reader. Read them with `listZones`. */
   readonly zones?: readonly string[] | undefined;
   /** Whether the reader may override refusals. */
   readonly supervisor: boolean;
@@ -27,6 +27,7 @@ export interface PeerCredential {
   readonly notBefore?: number | null;
 }
 
+/** Reads the zones of a pass or a reader. One without a list has only its default zone. */
 export const listZones = ({ zone, zones }: Pick<PeerCredential, 'zone' | 'zones'>): readonly string[] =>
   zones ?? [zone];
 

@@ -85,7 +85,7 @@ function findBestEntries(all: Entry[]): Partial<Record<string, Entry>> {
 const isSurname = (name: string, given: Entry, surname: Entry | undefined): boolean =>
   surname ? name === getValue(surname) : !includes(name, getValue(given));
 
-/** Several words are a full name, because version 2.0.0 left the surname in a renamed ticket. */
+/** Several words are a full name, because a renamed ticket's QR code can still have the former surname. */
 const isGivenName = (name: string, given: Entry | undefined, surname: Entry): boolean =>
   given ? name === getValue(given) : isOneWord(name) && !includes(name, getValue(surname));
 

@@ -18,7 +18,7 @@ internal static class TicketCalendar
             ? WritePeriods(ticket, sequence, language, now)
             : WriteSessions(ticket, ticket.Schedule, sequence, language, now);
 
-    /// <summary>Writes the entries of a ticket without a schedule. Version 2.2 wrote them for all tickets.</summary>
+    /// <summary>Writes the entries of a ticket without a schedule.</summary>
     public static MailCalendar? WritePeriods(IssuedTicket ticket, int sequence, Language language, DateTimeOffset now)
     {
         var times = ticket.Times;

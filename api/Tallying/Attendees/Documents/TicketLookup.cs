@@ -126,8 +126,8 @@ internal sealed class TicketLookup(
 
     /// <summary>Returns the SEQUENCE of a ticket's calendar entries.</summary>
     /// <remarks>
-    /// They depend on the rules, the event's name and the ticket. The sum of their revisions only rises, and is above
-    /// the 0 that version 1.0.0 sent.
+    /// They depend on the rules, the event's name and the ticket. The sum of their revisions only rises. It is never
+    /// 0, so that it also replaces an entry that a calendar holds with that sequence.
     /// </remarks>
     public async Task<int> GetCalendarSequenceAsync(IssuedTicket ticket, CancellationToken cancellationToken)
     {

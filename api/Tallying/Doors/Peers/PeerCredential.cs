@@ -12,11 +12,14 @@ namespace Actors.Api.Tallying.Doors;
 /// <param name="Expires">The expiry time, in seconds since the Unix epoch.</param>
 /// <param name="Direction">Whether the reader may record entries, exits or both. Other phones enforce this.</param>
 /// <param name="NotBefore">
-/// When the reader was created, if known. If a scan claims an earlier time, other phones use this time instead.
+/// When the reader was created, if the pass says so. Other phones use it for a scan that claims an earlier time.
 /// </param>
 /// <param name="Zone">The ID of the reader's default zone.</param>
 /// <param name="Supervisor">Whether the reader may override refusals.</param>
-/// <param name="Zones">The zones in which other phones accept its scans. Null in a pass of version 2.0.</param>
+/// <param name="Zones">
+/// The zones in which other phones accept its scans. A phone can hold a pass without them, which is for its
+/// <paramref name="Zone"/> only.
+/// </param>
 internal sealed record PeerCredential(
     string Kind,
     Guid Phone,

@@ -23,7 +23,7 @@ internal sealed record SnapshotContent(bool HasNames, bool HasGuessableBarcodes,
     /// <param name="generation">The campaign's data generation.</param>
     public string GetKind(long generation)
     {
-        // Version 1.0.0 wrote 'n'. Its snapshots have hashes of email addresses, so phones must replace them.
+        // Never use 'n'. A phone that holds a snapshot of that kind must replace it, as it has hashes of addresses.
         var kind = $"{(HasNames ? 'N' : '-')}{(HasGuessableBarcodes ? 'g' : '-')}{(HasScans ? 's' : '-')}";
         if (!Details.IsEmpty)
         {

@@ -8,7 +8,7 @@ namespace Actors.Api.Tallying.Doors;
 /// </list>
 /// </summary>
 /// <param name="EventId">The newest event that the device has been sent, or an empty UUID.</param>
-/// <param name="Device">A random ID that the device's receipts share. Null in a receipt of version 2.2.</param>
+/// <param name="Device">A random ID that the device's receipts share. See also <see cref="EventOnlyReceipt"/>.</param>
 /// <param name="SyncedAt">When the device last finished an upload, or else got its first receipt.</param>
 internal sealed record LogReceipt(Guid EventId, DateTimeOffset ReceivedAt, Guid? Device, DateTimeOffset SyncedAt)
 {
@@ -54,9 +54,7 @@ internal sealed record LogReceipt(Guid EventId, DateTimeOffset ReceivedAt, Guid?
 
         if (rest is [var signature])
         {
-            // Version 2.2 named only the event. The device was online after that event had been received.
-            var isSigned = SecretText.AreEqual(secret.SignReceipt($"{id}.{received}"), signature);
-            return isSigned ? new LogReceipt(eventId, receivedAt, Device: null, SyncedAt: receivedAt) : null;
+            return EventOnlyReceipt.Read(eventId, receivedAt, signature, secret);
         }
 
         if (

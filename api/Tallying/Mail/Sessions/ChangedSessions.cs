@@ -10,7 +10,7 @@ internal sealed record ChangedSessions(
     IReadOnlyList<IssuedTicket> Expected
 )
 {
-    /// <summary>Whether the entries that version 2.2 wrote for the event's first and last day may now be wrong.</summary>
+    /// <summary>Whether the entries that a calendar may hold for the event's first and last day are now wrong.</summary>
     public bool TouchesFirstOrLastDay { get; private init; }
 
     /// <summary>Whether the email is about more than the tickets and the waiting list of one session.</summary>

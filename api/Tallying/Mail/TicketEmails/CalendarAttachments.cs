@@ -96,7 +96,7 @@ internal sealed class CalendarAttachments(
         return Attach(mail, changes.Concat(renewals));
     }
 
-    /// <summary>A calendar has these from version 2.2, or from before the ticket had a schedule.</summary>
+    /// <summary>Cancels the entries that a calendar may hold from before it got one for each session.</summary>
     private MailCalendar? CancelPeriods(IssuedTicket ticket, int sequence, Language language) =>
         TicketCalendar.WritePeriods(
             ticket with

@@ -8,8 +8,8 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="LastDay">The day of the last date that the series got, even if that was moved or deleted since.</param>
 /// <param name="Places">The places of a new session, or null for no limit.</param>
 /// <param name="Proposed">
-/// Whether the rule is not stored, but gives exactly the sessions that were added without one, as in version 2.1.
-/// Extending the series stores it.
+/// Whether the rule is not stored, but gives exactly the sessions that were added without one, such as one at a
+/// time. Extending the series stores it.
 /// </param>
 public sealed record SessionSeriesView(
     Guid Id,

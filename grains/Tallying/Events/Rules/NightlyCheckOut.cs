@@ -13,7 +13,7 @@ public static class NightlyCheckOut
         && !new EventHours(rules).IsContinuous;
 
     /// <summary>Turns the check-out on where a change calls for it, unless the organiser chose otherwise.</summary>
-    /// <remarks>A zone that already lacked it in an event of several days is left alone, as after an upgrade.</remarks>
+    /// <remarks>A zone that already lacked it in an event of several days is left alone.</remarks>
     internal static EntryRules ApplyDefault(EntryRules before, EntryRules after)
     {
         if (after.Zones.All(zone => zone.CheckOut) || !IsDefault(after))

@@ -37,7 +37,7 @@ public sealed class TicketTimesStore(Tables tables)
         tables.ListAsync<Guid>(
             $"""
             SELECT own.certificate {s_fromHoldersCertificatesSql}
-              AND (own.has_own_document_id OR own.certificate = {TicketSql.HolderId("c")})
+              AND {DocumentIdSql.WasUsed("own")}
             ORDER BY {TicketSql.Ordinal("own")} DESC
             """,
             new { certificate },

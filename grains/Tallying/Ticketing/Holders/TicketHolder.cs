@@ -180,7 +180,7 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
     private static bool IsSurname(string name, string given, string? surname) =>
         surname is null ? !Includes(name, given) : name == surname;
 
-    /// <remarks>Several words are a full name, because version 2.0.0 left the surname in a renamed ticket.</remarks>
+    /// <remarks>Several words are a full name, because a renamed ticket can still have the former surname.</remarks>
     private static bool IsGivenName(string name, string? given, string surname) =>
         given is null ? IsOneWord(name) && !Includes(name, surname) : name == given;
 

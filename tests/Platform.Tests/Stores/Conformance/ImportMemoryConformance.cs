@@ -95,7 +95,7 @@ public abstract class ImportMemoryConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Recall_ChoicesInTheFormatOfVersion2_AppliesThem()
+    public async Task Recall_StoredChoicesWithoutOptionalMembers_AppliesThem()
     {
         const string Choices = """
             [{"Id":"0b0c9a52-6f0e-4d53-9c57-3a1f5d2e8b41","Headers":["header-eaa5893227","header-19dcd0dd3a"],

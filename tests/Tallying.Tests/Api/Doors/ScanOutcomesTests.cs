@@ -2,7 +2,7 @@ namespace Actors.Tallying.Tests.Api;
 
 /// <summary>
 /// Pins the <c>outcome</c> of every combination of type, answer and effect that the log can hold. The expected words are
-/// those that version 1.0.0 stored and sent. Other people's clients depend on them.
+/// those that the API has always sent. Other people's clients depend on them.
 /// </summary>
 public sealed class ScanOutcomesTests
 {

@@ -70,7 +70,7 @@ public sealed class SnapshotTests(SharedApiFactory api)
         Assert.Equal(barcode, (string?)Assert.Single(feed[0]["barcodes"]!.AsArray()));
         Assert.False(feed[0].ContainsKey("replacedBy"));
 
-        // A phone replaces a snapshot of version 1.0.0, which has such hashes, because its kind differs.
+        // A phone replaces a snapshot that has such hashes, because its kind differs.
         Assert.NotEqual("n--", (string?)snapshot.Header["kind"]);
 
         var replacement = secret.GetReplacementId(Guid.Parse(lost));

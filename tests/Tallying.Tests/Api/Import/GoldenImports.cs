@@ -7,7 +7,7 @@ namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Sends the imports of one test, and compares the plan of each with its golden file.</summary>
 /// <remarks>
-/// UUIDs are derived from parsed names and addresses. If the parsing changes, a file that an earlier release imported
+/// UUIDs are derived from parsed names and addresses. If the parsing changes, a file that was imported before
 /// gets second tickets, although every test that imports twice with the same code still passes.
 /// </remarks>
 internal sealed class GoldenImports(TallyApi api)

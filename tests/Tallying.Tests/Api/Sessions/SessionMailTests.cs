@@ -202,7 +202,7 @@ public sealed class SessionMailTests(MailFixture shared) : IClassFixture<MailFix
     }
 
     [Fact]
-    public async Task CallOff_OfATicketThatVersion21Replaced_CancelsBothUids()
+    public async Task CallOff_OfAReplacementWithItsOwnDocumentId_CancelsBothUids()
     {
         var lost = await IssueAsync("ada", _first);
         var firstUid = await ReadCalendarAsync(lost, "UID");

@@ -118,7 +118,7 @@ public sealed class TermTicketMailTests(MailFixture shared) : IClassFixture<Mail
     }
 
     [Fact]
-    public async Task CallOff_OfTheFirstSession_CancelsTheAllDayEntryOfVersion22()
+    public async Task CallOff_OfTheFirstSession_CancelsTheAllDayEntry()
     {
         var ada = await IssueAsync("ada", new(Scope: SessionScope.Every));
         var saved = await ReadCalendarAsync(ada);

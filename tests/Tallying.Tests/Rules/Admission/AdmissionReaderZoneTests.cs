@@ -14,7 +14,7 @@ public sealed class AdmissionReaderZoneTests
     [InlineData(ScanAnswer.Admitted, "main", 30, 1, "main")] // The phone may not have reloaded its settings.
     [InlineData(ScanAnswer.Admitted, "main", 30, 3, "vip")] // The phone must know of the move.
     [InlineData(ScanAnswer.Admitted, "workshop", 30, -5, "vip")] // The reader never had this zone.
-    [InlineData(null, null, -1, -5, "main")] // An older client reports no zone, so the time decides.
+    [InlineData(null, null, -1, -5, "main")] // A client of protocol 1 reports no zone, so the time decides.
     [InlineData(null, null, 1, -5, "vip")]
     public void GetScanZone_MovedReader_AcceptsOnlyAZoneThatThePhoneCouldStillHave(
         ScanAnswer? answer,

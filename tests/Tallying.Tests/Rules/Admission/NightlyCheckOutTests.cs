@@ -49,11 +49,11 @@ public sealed class NightlyCheckOutTests
     }
 
     [Fact]
-    public void Apply_NewZoneInAnUpgradedEvent_TurnsItOnOnlyThere()
+    public void Apply_NewZoneInAnEventWithoutCheckOut_TurnsItOnOnlyThere()
     {
-        var upgraded = s_undated with { Event = s_weekend };
+        var weekend = s_undated with { Event = s_weekend };
 
-        var rules = EntryRulesEditor.Apply(upgraded, new(Zones: [new Zone("hall")]));
+        var rules = EntryRulesEditor.Apply(weekend, new(Zones: [new Zone("hall")]));
 
         Assert.Equal([new Zone(Zone.MainId), s_checkedOut with { Id = "hall" }], rules.Zones.ToList());
     }

@@ -20,7 +20,6 @@ public sealed partial class ImportPlannerTests
         Assert.Equal("Ann King|ann@example.org|7", JoinFieldValues(Assert.Single(ListAttendees())));
     }
 
-    /// <summary>Version 2.0.0 stored the same pairs, and did not take the kept column for an address.</summary>
     [Theory]
     [InlineData("Name;Courriel\nAnn Lee;ann@example.org", "columns=email:0,buyerEmail:0")]
     [InlineData("Name;Courriel;Buyer email\nAnn Lee;ann@example.org;bo@example.org", "columns=email:0")]

@@ -5,6 +5,7 @@ public sealed class LogReceiptTests
     private static readonly DateTimeOffset s_noon = new(2026, 1, 5, 12, 0, 0, TimeSpan.Zero);
     private static readonly CertificateSecret s_secret = new([.. new byte[32]]);
     private static readonly Guid s_reader = Guid.NewGuid();
+    private static readonly Guid s_event = new("6f9619ff8b86d011b42d00c04fc964ff");
     private static readonly LogReceipt s_receipt = new(Guid.NewGuid(), s_noon.AddHours(-1), Guid.NewGuid(), s_noon);
 
     [Fact]
@@ -18,15 +19,31 @@ public sealed class LogReceiptTests
         Assert.Null(LogReceipt.Parse(text, s_secret, Guid.NewGuid()));
     }
 
+    /// <summary>Phones hold such texts. The signatures were computed with Python's HMAC-SHA-256.</summary>
     [Fact]
-    public void Parse_ReceiptOfTheLastRelease_TakesItsEventForTheLastSync()
+    public void Parse_IssuedReceipt_ReadsItsEventAndDevice()
     {
-        var statement = $"{s_receipt.EventId:N}.{s_noon.UtcTicks}";
+        const string Text =
+            "6f9619ff8b86d011b42d00c04fc964ff.639032112000000000.0b0c9a526f0e4d539c573a1f5d2e8b41."
+            + "639032148000000000.ZKKw8AkaJL077khMTCyppg";
 
-        var receipt = LogReceipt.Parse($"{statement}.{s_secret.SignReceipt(statement)}", s_secret, s_reader);
+        var receipt = LogReceipt.Parse(Text, s_secret, new Guid("1b4e28ba2fa14d2e883fb9a761bde3fb"));
 
-        Assert.Equal(new LogReceipt(s_receipt.EventId, s_noon, Device: null, s_noon), receipt);
-        Assert.Null(LogReceipt.Parse($"{statement}.forged", s_secret, s_reader));
+        Assert.Equal(
+            new LogReceipt(s_event, s_noon, new Guid("0b0c9a526f0e4d539c573a1f5d2e8b41"), s_noon.AddHours(1)),
+            receipt
+        );
+    }
+
+    [Fact]
+    public void Parse_EventOnlyReceipt_TakesItsEventForTheLastSync()
+    {
+        const string Statement = "6f9619ff8b86d011b42d00c04fc964ff.639032112000000000";
+
+        var receipt = LogReceipt.Parse($"{Statement}.EgBzHIBh83KfP6eNRBohhg", s_secret, s_reader);
+
+        Assert.Equal(new LogReceipt(s_event, s_noon, Device: null, s_noon), receipt);
+        Assert.Null(LogReceipt.Parse($"{Statement}.forged", s_secret, s_reader));
     }
 
     [Theory]

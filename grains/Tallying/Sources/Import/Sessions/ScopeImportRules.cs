@@ -64,7 +64,7 @@ internal static class ScopeImportRules
             return [];
         }
 
-        // The question is never open, so that the scripts of version 2.2 keep working.
+        // The question is never open, so that a script that does not know it can import.
         var suggestion = Suggest(draft.Known, rows.ConvertAll(row => row.Type));
         var question = new ImportQuestion(
             "session-empty",

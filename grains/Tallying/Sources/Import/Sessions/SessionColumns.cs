@@ -8,7 +8,7 @@ internal sealed partial class SessionColumns(ImportContext context, EventTickets
 {
     private const string FileQuestion = "session";
 
-    /// <summary>The answer of version 2.2, which chooses nothing. Scripts can still give it, but it is not offered.</summary>
+    /// <summary>The answer that chooses no session and no scope. Scripts can give it, but it is not offered.</summary>
     private const string NoSession = "none";
 
     private const int MaxChoices = 100;

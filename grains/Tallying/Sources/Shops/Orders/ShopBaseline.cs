@@ -23,7 +23,8 @@ internal sealed class ShopBaseline(CertificateSecret secret, IEnumerable<string>
 
     public bool Has(ShopField field, string value) => _entries.Contains(ToEntry(field, value));
 
-    /// <summary>The booking does not show this, because staff can change it. Rows of 2.0.0 have no order.</summary>
+    /// <summary>The booking does not show this, because staff can change it.</summary>
+    /// <remarks>The order is stored after the certificate, so a row can lack it after a crash.</remarks>
     public bool MayBeInOrder(string code) => !Knows(ShopField.Order) || Has(ShopField.Order, code);
 
     public void Add(ShopField field, string value) => _entries.Add(ToEntry(field, value));
