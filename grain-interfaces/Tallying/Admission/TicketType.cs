@@ -22,10 +22,6 @@ public sealed record TicketType(
 )
 {
     /// <summary>Whether these are cards or season passes, which the desk role can issue, top up and renew.</summary>
-    /// <remarks>
-    /// Version 2.0.0 did not store this. Its types count as passes if they have a balance, or a period with more than
-    /// one entry.
-    /// </remarks>
     [Id(0)]
-    public bool IsPass { get; init; } = Max > 1 || (ValidFor is not null && Policy != EntryPolicy.Once);
+    public bool IsPass { get; init; }
 }

@@ -114,12 +114,13 @@ CREATE TABLE tally_import_batch (
 -- is_replacement_started: set before a replacement or a transfer revokes the certificate. The ticket keeps its place
 -- until the next certificate is stored.
 -- is_transfer_lost: TRUE if the next certificate was another person's and a restore has lost it, or else NULL.
--- has_own_document_id: version 2.1 derived the calendar UID and the Wallet serial from this later certificate, and not
--- from its holder's ID. The holder's next certificates continue them.
+-- has_own_document_id: the holder has a calendar UID and a Wallet serial that were derived from this later certificate,
+-- and not from the holder's ID. See DocumentIdSql.
 -- is_as_imported: the latest decision about the certificate was an import's, so an undo may take it back (ADR 149).
 -- is_self_named: whether the name was typed on the ticket's own page. Such a name links it to no other ticket.
 -- scope: a SessionScope. first_version: see CertificateInfo.FirstVersion.
--- withdrawn_at: when the ticket was revoked or blocked. NULL if it is valid, or if version 2.2 withdrew it.
+-- withdrawn_at: when the ticket was revoked or blocked. NULL if it is valid, or if no time was recorded. A revoked or
+-- blocked ticket without a time was expected at no session.
 -- is_from_sign_up: the certificate's booking came from a sign-up. An erasure can remove both, so this is set before a
 -- certificate is replaced and before its sign-up is erased. Until then, the sign-up itself shows the origin.
 -- is_desk_walk_in: the desk issued the ticket for the running session. Those of readers are in tally_walk_in.
@@ -284,7 +285,7 @@ CREATE INDEX tally_bulk_batch_action ON tally_bulk_batch (action_id, number, pen
 -- follow_up_text: what the organiser adds to the email. It is cleared when the work is done.
 -- is_notice_due: whether some people may not have been told of the last move.
 -- former_starts_at, former_ends_at: the times before that move, which its email names.
--- series_id: NULL for a single session, and for those of version 2.1 until staff confirm a rule for them.
+-- series_id: NULL for a session that was added without a rule, until staff confirm one for it.
 -- original_starts_at: the start that the series gave the session. is_edited: its times or places were changed since.
 -- call_off_id: for sessions that were called off together, the ID of the first of them. They share one notice.
 -- notifies_not_chosen: whether the notice of the last change is also for the tickets whose scope no one chose.
@@ -357,7 +358,7 @@ CREATE TABLE tally_sign_up_page (
 -- the names, so that erasing a companion's ticket leaves no copy.
 -- lost_tickets: the certificates of its address that were replaced since it was made, separated by spaces.
 -- disclosed: JSON. The questions whose answers the desk and scanners may show, while the event shows that detail.
--- answered_for: the number of people on the form. It is NULL in rows of version 2.1, which have only their places.
+-- answered_for: the number of people on the form.
 -- unpublished_change: identifies a change of the answers that has yet to reach the scanners' feed, or is NULL.
 -- A row with a former session is a date change that is under way. It takes places in its session_id until its tickets
 -- are there, and is then deleted. former_tickets: the UUIDs of their certificates, separated by spaces.
@@ -386,10 +387,10 @@ CREATE TABLE tally_sign_up (
   names              text     NOT NULL DEFAULT '',
   lost_tickets       text     NOT NULL DEFAULT '',
   disclosed          text     NOT NULL DEFAULT '[]',
-  answered_for       integer,
   unpublished_change $uuid$,
   former_session_id  $uuid$,
-  former_tickets     text     NOT NULL DEFAULT ''
+  former_tickets     text     NOT NULL DEFAULT '',
+  answered_for       integer  NOT NULL DEFAULT 1
 );
 
 CREATE INDEX tally_sign_up_state ON tally_sign_up (campaign, state, queue_number);

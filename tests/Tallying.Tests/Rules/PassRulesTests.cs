@@ -91,15 +91,6 @@ public sealed class PassRulesTests
         Assert.Equal(original, _card.GetCurrentTerms());
     }
 
-    [Theory]
-    [InlineData("""{"Id":"a","Policy":"Limited","Max":10}""", true)]
-    [InlineData("""{"Id":"a","Policy":"Unlimited","ValidFor":{"Months":12}}""", true)]
-    [InlineData("""{"Id":"a","Policy":"Unlimited"}""", false)]
-    [InlineData("""{"Id":"a","Policy":"Once","ValidFor":{"Months":12}}""", false)]
-    [InlineData("""{"Id":"a","Policy":"Limited","Max":10,"IsPass":false}""", false)]
-    public void IsPass_OfAStoredType_IsAsStatedOrElseFollowsFromABalanceOrPeriod(string json, bool expected) =>
-        Assert.Equal(expected, new JsonStateSerializer().Deserialize<TicketType>(new BinaryData(json)).IsPass);
-
     [Fact]
     public void Extend_WithoutAnEffectAtTheDoor_IsRejected()
     {

@@ -67,7 +67,7 @@ internal sealed class PeerService(
             Times.ToUnixSeconds(now),
             Times.ToUnixSeconds(expires),
             WireNames.Format(reader.Direction),
-            reader.CreatedAt is { } created ? Times.ToUnixSeconds(created) : null,
+            Times.ToUnixSeconds(reader.CreatedAt),
             reader.ZoneId,
             reader.Supervisor is true,
             reader.ZoneIds

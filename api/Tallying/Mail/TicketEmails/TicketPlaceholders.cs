@@ -18,9 +18,6 @@ internal static partial class TicketPlaceholders
     private const string Company = "{company}";
     private const string Organisation = "{organisation}";
 
-    /// <summary>The French form of <see cref="Name"/>. It works, but is not offered.</summary>
-    private const string FrenchName = "{nom}";
-
     /// <summary>
     /// The field names that other mailing tools put between brackets or symbols, without case and separators. Other
     /// words in brackets are ordinary text, as in "[Reminder]".
@@ -111,7 +108,7 @@ internal static partial class TicketPlaceholders
         string GetValue(string placeholder) =>
             placeholder switch
             {
-                Name or FrenchName => name,
+                Name => name,
                 FirstName => ticket.Name.Given.Length > 0 ? ticket.Name.Given : name,
                 LastName => ticket.Name.Surname.Length > 0 ? ticket.Name.Surname : name,
                 Company => ticket.Company,
@@ -125,7 +122,7 @@ internal static partial class TicketPlaceholders
             };
     }
 
-    private static bool IsKnown(string text) => text == FrenchName || All.Any(entry => entry.Placeholder == text);
+    private static bool IsKnown(string text) => All.Any(entry => entry.Placeholder == text);
 
     private static bool IsFieldName(string text)
     {

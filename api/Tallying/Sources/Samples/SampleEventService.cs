@@ -4,7 +4,6 @@ namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Finds the sample event, and keeps its doors running while staff watch it.</summary>
 internal sealed class SampleEventService(
-    IGrainFactory grains,
     SampleSetStore samples,
     CampaignLifecycleStore lifecycles,
     SampleDoors doors,
@@ -29,10 +28,9 @@ internal sealed class SampleEventService(
 
         doors.KeepRunning(sample);
         var ticket = await links.CreateAsync(caller, slug, sample.GetTicket(0));
-        var second = await grains.GetReaderGrain(sample.GetSecondScanner()).GetAsync();
         return new SampleEventView(
             ReaderLink.GetUrl(caller, slug, sample.GetOwnScanner()),
-            second is null ? null : ReaderLink.GetUrl(caller, slug, second.Id),
+            ReaderLink.GetUrl(caller, slug, sample.GetSecondScanner()),
             ticket.TicketUrl
         );
     }

@@ -50,7 +50,7 @@ public sealed record ReaderInfo(
     [property: JsonIgnore] Guid Id = default,
     bool FollowsCampaign = false,
     PastDirection[]? PastDirections = null,
-    DateTimeOffset? CreatedAt = null,
+    DateTimeOffset CreatedAt = default,
     string? Zone = null,
     bool? Supervisor = null,
     PastZone[]? PastZones = null,

@@ -127,7 +127,7 @@ public static class ReaderRules
     /// </remarks>
     internal static ReaderInfo Move(ReaderInfo reader, EventTimeline timeline, DateTimeOffset now)
     {
-        var setAt = reader.ValidityChangedAt ?? reader.CreatedAt ?? DateTimeOffset.UnixEpoch;
+        var setAt = reader.ValidityChangedAt ?? reader.CreatedAt;
         var own = new OwnValidity(reader.ValidityStart, reader.ValidityEnd);
         var (start, end) = OwnValidity.From(timeline.Move(MovedItem.Reader, [new(setAt, [own.ToWindow()])])[0]);
         return own.End <= now || end <= now ? reader : reader with { ValidityStart = start, ValidityEnd = end };

@@ -31,10 +31,10 @@ internal sealed class RefusalAllowance(int perMinute)
             _ => row.Scan.IsPassage,
         };
 
-    /// <param name="createdAt">When the reader was created, or null if that is unknown.</param>
-    public bool IsUsedUp(DateTimeOffset? createdAt, DateTimeOffset now)
+    /// <param name="createdAt">When the reader was created.</param>
+    public bool IsUsedUp(DateTimeOffset createdAt, DateTimeOffset now)
     {
-        var elapsed = now - (_filledAt ?? createdAt ?? DateTimeOffset.MinValue);
+        var elapsed = now - (_filledAt ?? createdAt);
         _rows = Math.Min(_rows + Math.Max(0, elapsed.TotalMinutes) * perMinute, MaxMinutes * perMinute);
         _filledAt = now;
         return _rows < 1;

@@ -53,7 +53,7 @@ internal sealed partial class SpeedMonitor(
         DateTimeOffset now
     )
     {
-        MarkCaughtUp(reader.CreatedAt ?? DateTimeOffset.MinValue);
+        MarkCaughtUp(reader.CreatedAt);
         MarkCaughtUp(reader.ValidityStart ?? DateTimeOffset.MinValue);
         var isTooFast = false;
         var hasOldScans = false;

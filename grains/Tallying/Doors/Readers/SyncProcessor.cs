@@ -160,7 +160,7 @@ internal sealed class SyncProcessor(
             synced = deviceSyncedAt;
         }
 
-        var createdAt = reader.CreatedAt?.IsMisdated(now) is true ? null : reader.CreatedAt;
+        DateTimeOffset? createdAt = reader.CreatedAt.IsMisdated(now) ? null : reader.CreatedAt;
         return synced is null || synced.Value.IsMisdated(now) || synced < createdAt ? createdAt : synced;
     }
 }

@@ -8,7 +8,7 @@ namespace Actors.Tallying.Events;
 /// <param name="InsideChanges">
 /// By the start of each 15-minute interval, how much its scans changed the number of attendees in the main zone.
 /// </param>
-/// <param name="DayStarts">See <see cref="CampaignStatistics.DayStarts"/>. Version 2.1 stored none.</param>
+/// <param name="DayStarts">See <see cref="CampaignStatistics.DayStarts"/>.</param>
 [GenerateSerializer, Alias("actors.tallying.campaign-counts")]
 internal sealed record CampaignCounts(
     long Cursor,
@@ -21,5 +21,5 @@ internal sealed record CampaignCounts(
     List<QuarterCount> Quarters,
     List<ZoneCount> Zones,
     Dictionary<DateTimeOffset, long> InsideChanges,
-    List<QuarterCount>? DayStarts = null
+    List<QuarterCount> DayStarts
 );

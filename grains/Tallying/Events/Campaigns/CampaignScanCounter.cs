@@ -42,7 +42,7 @@ internal sealed class CampaignScanCounter
         stored.Readers.ForEach(count => _readers[count.ReaderId] = count);
         stored.Hours.ForEach(count => _hours[count.Start] = count);
         stored.Quarters.ForEach(count => _quarters[count.Start] = count);
-        stored.DayStarts?.ForEach(count => _dayStarts[count.Start] = count);
+        stored.DayStarts.ForEach(count => _dayStarts[count.Start] = count);
         stored.Gates.ForEach(count => _gates[count.Gate] = count);
     }
 

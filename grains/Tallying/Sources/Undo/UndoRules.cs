@@ -134,9 +134,8 @@ public static class UndoRules
         var former = before.Usage.Ticket;
         var hasOutdatedDates =
             HasOwnDates(former, current)
-            && before.ResultValidity is { } imported
-            && imported != GetValidity(former)
-            && imported != GetValidity(current);
+            && before.ResultValidity != GetValidity(former)
+            && before.ResultValidity != GetValidity(current);
         return !current.IsAsImported || !before.IsResult(current) || hasOutdatedDates;
     }
 

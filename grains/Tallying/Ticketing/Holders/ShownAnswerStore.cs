@@ -59,7 +59,7 @@ public sealed class ShownAnswerStore(Tables tables, OrganisationProvider organis
     ) =>
         tables.ListAsync<AnswersRow>(
             $"""
-            SELECT c.certificate, s.answers, s.disclosed, coalesce(s.answered_for, s.places) AS people
+            SELECT c.certificate, s.answers, s.disclosed, s.answered_for AS people
             FROM tally_certificate c CROSS JOIN tally_sign_up s
             WHERE c.certificate IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
               AND c.campaign || '' = @campaign AND NOT c.revoked

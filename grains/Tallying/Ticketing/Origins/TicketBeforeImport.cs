@@ -2,20 +2,21 @@ namespace Actors.Tallying.Ticketing;
 
 /// <summary>An existing ticket as an import found it. The action may never have followed.</summary>
 /// <param name="Result">The <see cref="Hash"/> that the ticket has after the action.</param>
-public sealed record TicketBeforeImport(ImportAction Action, TicketUsage Usage, string Result)
+/// <param name="ResultValidity">The validity that the action states.</param>
+public sealed record TicketBeforeImport(
+    ImportAction Action,
+    TicketUsage Usage,
+    string Result,
+    OwnValidity ResultValidity
+)
 {
     private const int HashBytes = 8;
-
-    /// <summary>The validity that the action states, or null if it is not known.</summary>
-    public OwnValidity? ResultValidity { get; init; }
 
     public static TicketBeforeImport Create(ImportAction action, TicketUsage found, CertificateInfo result)
     {
         var values = found.Ticket with { QrText = "", PastTerms = null };
-        return new(action, found with { Ticket = values, BeforeImport = null }, Hash(result))
-        {
-            ResultValidity = new(result.ValidityStart, result.ValidityEnd),
-        };
+        var validity = new OwnValidity(result.ValidityStart, result.ValidityEnd);
+        return new(action, found with { Ticket = values, BeforeImport = null }, Hash(result), validity);
     }
 
     /// <summary>Returns the attendee's values in the column <c>before_import</c>, for a data request.</summary>

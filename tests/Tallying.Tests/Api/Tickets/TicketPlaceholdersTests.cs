@@ -59,7 +59,7 @@ public sealed class TicketPlaceholdersTests
         Assert.Equal(text, TicketPlaceholders.FindUnknown($"See https://example.org/survey?who={text}"));
 
     [Theory]
-    [InlineData("{name} {nom} {first_name}{last_name} {event} {date} {place} {ticket_type} {company} {organisation}")]
+    [InlineData("{name} {first_name}{last_name} {event} {date} {place} {ticket_type} {company} {organisation}")]
     [InlineData("[Reminder] 10% off for members, 20% for students, from $5")]
     [InlineData("See https://example.org/caf%C3%A9ine%20bar?x[first_name]=1")]
     [InlineData("Le « nom » du lieu, write to <jo_doe@example.org>")]
