@@ -72,6 +72,11 @@ Scenario[] scenarios =
     new("old-records", "CPU time of the other modules' lists, with and without 100,000 old records each", _ =>
         OldRecords.RunAsync()
     ),
+    new(
+        "upgrades",
+        "time and memory of the first start on each release's data (arguments: tickets, formats)",
+        Upgrades.RunAsync
+    ),
     new("ticket-page", "CPU time per ticket page, also for ACTORS_BASELINE if it is set", _ =>
         TicketPageCost.RunAsync()
     ),

@@ -151,13 +151,6 @@ public sealed class ApiProcess : IAsyncDisposable
         return WaitUntilReadyAsync(cancellationToken);
     }
 
-    /// <summary>Starts the current build on the data folder and port of a stopped, earlier version.</summary>
-    public Task RestartWithCurrentBuildAsync(CancellationToken cancellationToken, params string[] arguments)
-    {
-        _publishFolder = null;
-        return RestartAsync(cancellationToken, arguments);
-    }
-
     /// <summary>Shuts the process down gracefully.</summary>
     public async Task StopAsync()
     {
