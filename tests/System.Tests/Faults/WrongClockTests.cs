@@ -1,3 +1,5 @@
+using Actors.Platform.Tests.Stores;
+
 namespace Actors.SystemTests.Faults;
 
 /// <summary>
