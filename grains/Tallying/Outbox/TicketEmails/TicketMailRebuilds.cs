@@ -26,7 +26,8 @@ internal static class TicketMailRebuilds
 
     private static async Task FillTimesAsync(RebuildTables tables)
     {
-        var lacksTimes = $"m.state IN ({(int)OutboxState.Queued}, {(int)OutboxState.Sent}) AND m.times IS NULL";
+        // The addition keeps the query on the primary key. With the index of states, each page would read all rows.
+        var lacksTimes = $"m.state + 0 IN ({(int)OutboxState.Queued}, {(int)OutboxState.Sent}) AND m.times IS NULL";
         await foreach (var page in ReadPagesAsync(tables, lacksTimes))
         {
             foreach (var rows in page.GroupBy(row => row.Campaign))
@@ -51,17 +52,25 @@ internal static class TicketMailRebuilds
         }
     }
 
-    private static IAsyncEnumerable<ImmutableArray<MailRow>> ReadPagesAsync(RebuildTables tables, string condition) =>
-        KeysetPaging.ReadAsync<MailRow>(async last =>
-            await tables.ListAsync<MailRow>(
+    /// <remarks>A page is a range of IDs. Without statistics, PostgreSQL would sort all rows for a limit.</remarks>
+    private static async IAsyncEnumerable<ImmutableArray<MailRow>> ReadPagesAsync(
+        RebuildTables tables,
+        string condition
+    )
+    {
+        var starts = await tables.ListAsync<long>($"SELECT DISTINCT id - id % {PageSize} FROM tally_outbox", new { });
+        foreach (var start in starts)
+        {
+            yield return await tables.ListAsync<MailRow>(
                 $"""
                 SELECT m.id, m.state, m.sent_times, {CertificateRow.AliasedColumns}, {SessionTimesSql.Columns}
-                FROM {OutboxSql.WithCertificate} WHERE m.id > @after AND {OutboxSql.IsTicketMail} AND {condition}
-                ORDER BY m.id LIMIT {PageSize}
+                FROM {OutboxSql.WithCertificate}
+                WHERE m.id >= @start AND m.id < @start + {PageSize} AND {OutboxSql.IsTicketMail} AND {condition}
                 """,
-                new { after = last?.Id ?? 0 }
-            )
-        );
+                new { start }
+            );
+        }
+    }
 
     private sealed record MailRow(
         long Id,
