@@ -26,8 +26,7 @@ internal static class TicketMailRebuilds
 
     private static async Task FillTimesAsync(RebuildTables tables)
     {
-        // The addition keeps the query on the primary key. With the index of states, each page would read all rows.
-        var lacksTimes = $"m.state + 0 IN ({(int)OutboxState.Queued}, {(int)OutboxState.Sent}) AND m.times IS NULL";
+        var lacksTimes = $"m.state IN ({(int)OutboxState.Queued}, {(int)OutboxState.Sent}) AND m.times IS NULL";
         await foreach (var page in ReadPagesAsync(tables, lacksTimes))
         {
             foreach (var rows in page.GroupBy(row => row.Campaign))
@@ -52,7 +51,10 @@ internal static class TicketMailRebuilds
         }
     }
 
-    /// <remarks>A page is a range of IDs. Without statistics, PostgreSQL would sort all rows for a limit.</remarks>
+    /// <remarks>
+    /// A page is a range of IDs, and the CASE hides the conditions from the planner. It has no statistics during an
+    /// upgrade, and would otherwise read a whole index for each page.
+    /// </remarks>
     private static async IAsyncEnumerable<ImmutableArray<MailRow>> ReadPagesAsync(
         RebuildTables tables,
         string condition
@@ -65,7 +67,8 @@ internal static class TicketMailRebuilds
                 $"""
                 SELECT m.id, m.state, m.sent_times, {CertificateRow.AliasedColumns}, {SessionTimesSql.Columns}
                 FROM {OutboxSql.WithCertificate}
-                WHERE m.id >= @start AND m.id < @start + {PageSize} AND {OutboxSql.IsTicketMail} AND {condition}
+                WHERE m.id >= @start AND m.id < @start + {PageSize}
+                  AND CASE WHEN {OutboxSql.IsTicketMail} AND {condition} THEN TRUE END
                 """,
                 new { start }
             );
