@@ -1,7 +1,7 @@
 import { openDB } from 'idb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { dumpDatabases, type DatabaseDump } from '../../fixtures/phone/browser-storage';
-import { computeStepChecksums } from '../../fixtures/phone/step-checksums';
+import { computePhoneChecksums } from '../../fixtures/step-checksums';
 import { listSavedScanners } from '../../src/home/scanners';
 import { databaseVersion } from '../../src/migrations/chain';
 import { Ledger } from '../../src/peers/ledger';
@@ -80,7 +80,7 @@ describe.each(releases)('the phone of release %s', (release) => {
   beforeEach(() => vi.setSystemTime(recordedAt * 1000));
 
   it('was written with steps that have not changed since', () => {
-    expect(computeStepChecksums(dump.version)).toEqual(fixture.stepChecksums);
+    expect(computePhoneChecksums(dump.version)).toEqual(fixture.stepChecksums);
   });
 
   it('gets the stores and indexes of a new database', async () => {
