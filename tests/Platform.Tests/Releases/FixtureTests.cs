@@ -1,4 +1,7 @@
+using Actors.Jobs;
 using Actors.Platform.Tests.Stores;
+using Dapper;
+using Microsoft.Extensions.Hosting;
 
 namespace Actors.Platform.Tests.Releases;
 
@@ -40,5 +43,37 @@ public sealed class FixtureTests
         await target.RestoreAsync(fixture.ReadBackup(), passphrase: fixture.Passphrase);
 
         await fixture.AssertSameAnswersAsync(api, "backup");
+    }
+
+    [Theory]
+    [Slow]
+    [MemberData(nameof(Folders))]
+    public async Task Start_OnTheFolderOfARelease_QueuesNoMessageAboutThePast(string format)
+    {
+        var fixture = new Fixture(format, Fixture.Embedded);
+        await using var api = fixture.CreateApi();
+        fixture.UnpackFolder(api.DataPath);
+        var before = ListMessages(api.DataPath);
+
+        await api.StartAsync();
+        foreach (var job in api.Services.GetServices<IHostedService>().OfType<ClusterJob>())
+        {
+            await job.RunNowAsync();
+        }
+
+        Assert.NotEmpty(before);
+        Assert.Empty(ListMessages(api.DataPath).Except(before));
+    }
+
+    private static List<string> ListMessages(string folder)
+    {
+        using var connection = SqliteDatabase.Connect(Path.Combine(folder, SqliteDatabase.TablesFileName));
+        string[] tables = ["mail", "webhook_delivery", "push_message"];
+        return
+        [
+            .. tables
+                .Where(table => Schema.HasTable(connection, table))
+                .SelectMany(table => connection.Query<string>($"SELECT '{table} ' || id FROM {table}")),
+        ];
     }
 }

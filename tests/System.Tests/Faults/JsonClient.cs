@@ -1,27 +1,12 @@
 namespace Actors.SystemTests.Faults;
 
-/// <summary>Calls the API without the types of any one version. An error response fails the test.</summary>
+/// <summary>Calls the API with plain JSON. An error response fails the test.</summary>
 internal sealed class JsonClient(Uri address, string token) : IDisposable
 {
-    private static readonly string[] s_adminScopes = ["admin"];
-
     public HttpClient Http { get; } =
         new() { BaseAddress = address, DefaultRequestHeaders = { Authorization = new("Bearer", token) } };
 
-    public Uri Address => address;
-
-    public string Token => token;
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
-    /// <summary>Creates an API key in version 2.2.0. Unlike the admin token, it exists only in the database.</summary>
-    public static async Task<JsonClient> CreateWithNewApiKeyAsync(ApiProcess api)
-    {
-        using var admin = new JsonClient(api.BaseAddress, ApiProcess.AdminToken);
-        await admin.WaitUntilAvailableAsync("/api/tokens");
-        var key = await admin.PostAsync("/api/tokens", new { name = "portal", scopes = s_adminScopes });
-        return new JsonClient(api.BaseAddress, (string)key["token"]!);
-    }
 
     public Task<JsonNode> GetAsync(string path) => SendAsync(HttpMethod.Get, path, body: null);
 
