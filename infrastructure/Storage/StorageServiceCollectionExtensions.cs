@@ -147,6 +147,8 @@ public static partial class StorageServiceCollectionExtensions
         ActivatorUtilities.CreateInstance<UpgradeBackup>(provider, service, folder, maker).Make();
     }
 
+    private static Action<string> CreateUpgradeLog(ILogger logger) => progress => LogUpgrade(logger, progress);
+
     [LoggerMessage(Level = LogLevel.Information, Message = "{Progress}")]
     private static partial void LogUpgrade(ILogger logger, string progress);
 
@@ -156,8 +158,7 @@ public static partial class StorageServiceCollectionExtensions
             Secrets = provider.GetService<SecretsOptions>() ?? new(),
             UploadFolder = UploadStorage.Find(provider.GetServices<ModuleSchema>())?.GetFolder(provider)
                 ?? (connectionString is null ? Path.Combine(dataPath, FolderFileStore.DefaultFolderName) : null),
-            Report = progress =>
-                LogUpgrade(provider.GetService<ILogger<Upgrader>>() ?? NullLogger<Upgrader>.Instance, progress),
+            Report = CreateUpgradeLog(provider.GetService<ILogger<Upgrader>>() ?? NullLogger<Upgrader>.Instance),
             BackUp = () => BackUpBeforeUpgrade(provider, connectionString),
         };
 

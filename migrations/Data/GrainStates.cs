@@ -1,5 +1,3 @@
-using Orleans.Runtime;
-
 namespace Actors.Migrations;
 
 /// <summary>Reads and writes the table <c>grain_state</c> as JSON. A state that was encrypted stays encrypted.</summary>

@@ -1,5 +1,3 @@
-using Orleans.Runtime;
-
 namespace Actors.Migrations;
 
 /// <summary>Writes Orleans' table <c>reminder</c>, whose column <c>GrainId</c> holds <c>type/key</c>.</summary>

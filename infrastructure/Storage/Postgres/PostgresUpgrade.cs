@@ -87,7 +87,6 @@ internal static class PostgresUpgrade
 
         var host = upgrader.Prepare(connection, format);
         upgrader.Run(connection, format, host, beforeCommit: () => WriteVersion(connection, options));
-        connection.Execute("ANALYZE", commandTimeout: 0, commandType: CommandType.Text);
     }
 
     private static Version? ReadVersion(NpgsqlConnection connection) =>

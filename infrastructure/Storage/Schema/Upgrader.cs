@@ -1,5 +1,8 @@
+using System.Data;
 using System.Data.Common;
 using Actors.Migrations;
+using Dapper;
+using Npgsql;
 
 namespace Actors.Storage;
 
@@ -55,6 +58,13 @@ internal sealed class Upgrader(IReadOnlyList<ModuleSchema> modules, TimeProvider
             var requested = Runner.Run(connection, format, host, step =>
                 activity = $"step {step.Number} of {step.Count} ({step.Id})"
             );
+            if (connection is NpgsqlConnection)
+            {
+                // The planner knows nothing about the tables and columns that the steps have filled.
+                activity = "updating the statistics";
+                connection.Execute("ANALYZE", commandTimeout: 0, commandType: CommandType.Text);
+            }
+
             foreach (var rebuild in FindRebuilds(requested))
             {
                 activity = $"rebuilding {rebuild.Name}";

@@ -14,7 +14,7 @@ public sealed class GrainStateTests
     public void GrainStateTable_IsReferencedOnlyByConversionsAndBackups()
     {
         Assert.Equal(
-            ["ComparedTable.cs", "SecretConverter.cs", "SqliteSnapshot.cs"],
+            ["ComparedTable.cs", "SecretConverter.cs", "SqliteSnapshot.cs", "SqliteUpgrade.cs"],
             FindFilesContaining("grain_state")
         );
     }

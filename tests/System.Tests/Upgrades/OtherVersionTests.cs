@@ -1,5 +1,4 @@
 using Actors.Platform.Tests.Stores;
-using Actors.Silo.Hosting;
 
 namespace Actors.SystemTests.Upgrades;
 
