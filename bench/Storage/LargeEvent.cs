@@ -27,7 +27,7 @@ internal static class LargeEvent
             CREATE TEMP TABLE model_ticket AS SELECT certificate, campaign FROM tally_event
             WHERE certificate IN (SELECT certificate FROM tally_certificate WHERE NOT revoked)
               AND campaign IN (SELECT campaign FROM tally_event WHERE {refused})
-            GROUP BY certificate HAVING count(*) = 1 AND {admitted} LIMIT 1;
+            GROUP BY certificate HAVING max({admitted}) ORDER BY count(*) LIMIT 1;
             CREATE TEMP TABLE log_start AS SELECT min({(columns.Contains("position") ? "position" : "id")}) AS place
             FROM tally_event
             """
@@ -54,7 +54,10 @@ internal static class LargeEvent
 
         for (var round = 0; round < ScansPerTicket; round++)
         {
-            var model = round == 0 ? OfTicket : $"{refused} AND campaign = (SELECT campaign FROM model_ticket)";
+            var model =
+                round == 0
+                    ? $"{OfTicket} AND {admitted}"
+                    : $"{refused} AND campaign = (SELECT campaign FROM model_ticket)";
             database.AddCopies("tally_event", tickets, DescribeScan(round, tickets, columns), model);
         }
     }

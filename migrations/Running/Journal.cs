@@ -6,7 +6,8 @@ namespace Actors.Migrations;
 /// </summary>
 public static class Journal
 {
-    public const string TableName = "schemaversions";
+    /// <summary>On SQLite, the releases up to 2.3 find it only with these capitals.</summary>
+    private const string TableName = "SchemaVersions";
 
     /// <summary>Records that a new database, which has today's tables, needs no step.</summary>
     public static void MarkAsCurrent(DbConnection connection) =>

@@ -70,19 +70,24 @@ public sealed class StoredFormat
         return HasFormerJournal ? journal.All(FormerJournals.IsEntry) : journal.SetEquals([Applied[^1].Id]);
     }
 
-    /// <summary>
-    /// Returns a format that has the same tables on PostgreSQL and SQLite. Only the first does not, so it takes that one
-    /// to the next release, in the connection's open transaction.
-    /// </summary>
+    /// <summary>Changes a PostgreSQL database so that a backup can copy its tables to SQLite.</summary>
+    /// <param name="postgres">A connection with an open transaction, which the caller must not commit.</param>
+    /// <returns>The format of the copy. The first has other tables on SQLite, so it becomes the next release's.</returns>
     public StoredFormat MakeCopyable(DbConnection postgres, IUpgradeHost host)
     {
+        var data = new StoredData(postgres, host);
+        if (Release == new Version(1, 0))
+        {
+            // SQLite has one counter for the scan log, which this column would freeze.
+            data.Execute("UPDATE log_head SET final_place = NULL");
+        }
+
         if (!IsFirst)
         {
             return this;
         }
 
         var next = Before("1.0/");
-        var data = new StoredData(postgres, host);
         foreach (var step in next.Applied)
         {
             step.Run(data);

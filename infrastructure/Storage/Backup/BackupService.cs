@@ -317,9 +317,10 @@ public sealed class BackupService(
     {
         if (connectionString is null)
         {
+            // A file of one page holds no data. A killed upgrade can leave such a state file.
             var files = new DirectoryInfo(dataPath)
                 .EnumerateFiles()
-                .Where(file => file is { Extension: ".db" or ".db-wal", Length: > 0 });
+                .Where(file => file is { Extension: ".db" or ".db-wal", Length: > 4096 });
             return files.Max(file => file.LastWriteTimeUtc).ToString("O", CultureInfo.InvariantCulture);
         }
 

@@ -162,14 +162,14 @@ public sealed class PostgresSchemaTests
     }
 
     [Fact]
-    public async Task Open_WithAnUnsupportedSchema_ThrowsAndChangesNothing()
+    public async Task Open_ByACommandOnAnOlderFormat_ThrowsAndChangesNothing()
     {
         var options = await CreateOptionsAsync();
         await using var before = NpgsqlDataSource.Create(options.ConnectionString);
         Execute(before, "CREATE TABLE storage_version (number integer)");
 
         Assert.Contains(
-            "1.0.0 or earlier",
+            "start this version once",
             Assert.Throws<InvalidDataException>(() => PostgresSetup.Open(options)).Message,
             StringComparison.Ordinal
         );

@@ -13,7 +13,7 @@ public sealed class PostgresFixtureTests
 
     [Theory]
     [MemberData(nameof(Dumps))]
-    public async Task Start_OnTheDatabaseOfARelease_GivesItsAnswersFromTodaysTables(string format)
+    public async Task Start_OnTheDatabaseOfARelease_BacksItUpAndGivesItsAnswersFromTodaysTables(string format)
     {
         var server = await PostgresServer.GetSharedAsync();
         var database = await server.CreateDatabaseAsync();
@@ -24,6 +24,7 @@ public sealed class PostgresFixtureTests
         var installation = new Installation(api.DataPath, database);
         installation.Execute(fixture.ReadDump());
 
+        using var backups = new TemporaryFolder();
         var known = SiloSettings.Create(SiloModules.All).Names;
         var settings = fixture.Answers.Settings.IntersectBy(
             known,
@@ -33,7 +34,11 @@ public sealed class PostgresFixtureTests
         await using var silo = SiloProcess.StartWithClock(
             database,
             fixture.Clock.Offset,
-            [.. settings.Select(setting => $"--{setting.Key}={setting.Value}"), "--Tally:CallTimeout=00:00:20"]
+            [
+                .. settings.Select(setting => $"--{setting.Key}={setting.Value}"),
+                "--Tally:CallTimeout=00:00:20",
+                $"--Backup:Folder={backups.Path}",
+            ]
         );
         await silo.WaitUntilActiveAsync(Cancellation);
 
@@ -44,5 +49,19 @@ public sealed class PostgresFixtureTests
             .Open(new() { ConnectionString = empty, Modules = SiloModules.All.GetSchemas() })
             .DisposeAsync();
         installation.AssertSameSchemaAs(new(api.DataPath, empty));
+
+        // The journal of a backup must have the name by which the old release looks for it.
+        await using var backup = File.OpenRead(Assert.Single(Directory.GetFiles(backups.Path, "*-upgrade.backup")));
+        var unpacked = new Installation(Path.Combine(backups.Path, "unpacked"), Database: null);
+        var manifest = BackupArchive.Read(
+            backup,
+            fixture.Passphrase,
+            allowUnencrypted: false,
+            unpacked.Folder,
+            Cancellation
+        );
+        Assert.Equal(format == "0.0" ? "0.1" : format, manifest.Format);
+        Assert.NotEmpty(unpacked.Query("SELECT name FROM sqlite_schema WHERE name = 'SchemaVersions'"));
+        Assert.NotEmpty(unpacked.Query("SELECT code FROM tally_certificate"));
     }
 }

@@ -69,7 +69,7 @@ public sealed record Installation(string Folder, string? Database)
         using var connection = ConnectToSqlite();
         const string ListTablesSql = """
             SELECT schema || '.' || name FROM pragma_table_list
-            WHERE schema <> 'temp' AND type = 'table' AND name NOT LIKE 'sqlite%' AND name <> 'schemaversions'
+            WHERE schema <> 'temp' AND type = 'table' AND name NOT LIKE 'sqlite%' AND name <> 'SchemaVersions'
             """;
         using var transaction = connection.BeginTransaction();
         var newerTables = connection.Query<string>(ListTablesSql).ToList();
