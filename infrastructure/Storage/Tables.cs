@@ -5,7 +5,7 @@ namespace Actors.Storage;
 
 /// <summary>
 /// Runs SQL against the application's tables, on SQLite or PostgreSQL. Write statements that work on both. Where their
-/// syntax differs, use this class's <c>…Sql</c> methods. In migration scripts (Schema/tables), use type variables such
+/// syntax differs, use this class's <c>…Sql</c> methods. In schema scripts and steps, use type variables such
 /// as <c>$uuid$</c>.
 /// </summary>
 /// <remarks>

@@ -6,7 +6,7 @@ namespace Actors.Storage;
 /// </summary>
 /// <remarks>
 /// An unreadable row has the backup's values in the extract, so a missing row has really been deleted. A column that
-/// an older version lacks has its default value.
+/// the replaced table lacks has its default value.
 /// </remarks>
 /// <param name="Key">The columns of a unique index, separated by commas.</param>
 /// <param name="Columns">The other columns to extract.</param>
@@ -19,9 +19,6 @@ public sealed record ComparedTable(string Name, string Key, string Columns = "")
     /// time.
     /// </summary>
     public string Filter { get; init; } = "1 = 1";
-
-    /// <summary>Whether the last release lacks the table, so that its absence is no damage.</summary>
-    public bool IsNew { get; init; }
 
     /// <summary>The name of the grain state, or null for a table.</summary>
     public string? StateName { get; private init; }

@@ -27,17 +27,12 @@ internal sealed class TableExtractor(
             CREATE UNIQUE INDEX replaced.{table.Name}_key ON {table.Name} ({table.Key})
             """
         );
-        if (table.IsNew && !replaced.HasTable(table.Source))
-        {
-            return true;
-        }
-
         using var insert = copy.CreateCommand();
         var values = Array.ConvertAll(_columns, name => insert.Parameters.AddWithValue($"@{name}", DBNull.Value));
         var placeholders = string.Join(", ", values.Select(value => value.ParameterName));
         insert.CommandText = $"INSERT OR IGNORE INTO replaced.{table.Name} ({_columnList}) VALUES ({placeholders})";
 
-        // Select all columns, because an older version may lack some of the wanted ones.
+        // Select all columns, because a database that is too damaged to be upgraded may lack some of the wanted ones.
         var defaults = ReadDefaults();
         return replaced.TryRead(table.Source, $"SELECT * {_fromSql}", _parameters, Insert)
             || ExtractByKey(Insert, cancellationToken);
