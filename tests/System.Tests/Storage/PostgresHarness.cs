@@ -66,7 +66,7 @@ public sealed class PostgresHarness : IStorageHarness
     private ServiceProvider BuildServices() =>
         new ServiceCollection()
             .AddSingleton<TimeProvider>(Clock)
-            .AddPostgresStorage(ConnectionString, _folder.Path)
+            .AddPostgresStorage(ConnectionString, _folder.Path, canUpgrade: true)
             .AddStores(SiloModules.All)
             .BuildServiceProvider();
 
