@@ -233,6 +233,7 @@ public sealed class BoundaryTests
             null => true,
             string text => text.Length == 0,
             System.Collections.ICollection collection when !type.IsValueType => collection.Count == 0,
-            _ => type.IsValueType && value.Equals(Activator.CreateInstance(type)),
+            _ when type.IsValueType => value.Equals(Activator.CreateInstance(type)),
+            _ => ReferenceEquals(value, type.GetProperty("None")?.GetValue(null)),
         };
 }
