@@ -40,7 +40,7 @@ public static class Journal
         database.Execute(
             $"""
             DROP TABLE IF EXISTS {table};
-            CREATE TABLE {table} (scriptname text NOT NULL PRIMARY KEY, applied text)
+            CREATE TABLE {table} (scriptname text NOT NULL, applied text)
             """
         );
         database.Insert(table, "scriptname", entries.Select(entry => new object[] { entry }));
