@@ -519,7 +519,7 @@ public sealed class BackupService(
         }
     }
 
-    /// <summary>Gives a copy of an older database that is about to be replaced today's format, for the comparison.</summary>
+    /// <summary>Upgrades a copy of the database that is being replaced, so that it can be compared with the backup.</summary>
     /// <returns>The copy's folder, or null if the database must be read as it is, because it is current or damaged.</returns>
     private string? UpgradeCopyOfTarget()
     {
