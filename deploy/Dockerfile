@@ -62,6 +62,8 @@ RUN --mount=type=cache,target=/root/.nuget/packages \
 FROM $BASE_IMAGE AS programs
 # A tmpfs that is mounted here is owned by root and inherits this mode.
 RUN install -d -m 1777 -o 1654 -g 1654 /data
+# A new volume that is mounted on one of these gets its owner and mode.
+RUN install -d -m 700 -o 1654 -g 1654 /backups /backup-work
 COPY --from=build /out /opt/actors
 WORKDIR /opt/actors
 USER 1654:1654

@@ -29,9 +29,15 @@ x-program: &program
     ConnectionStrings__Redis: "!/redis/redis.sock"
     Public__Url: https://${ACTORS_NAME:?write the host name of this server into deploy/.env}
     Print__Converter: /converter/socket
+    Backup__Folder: /backups
+    # A backup or restore works on a copy of the whole database, for which /data is too small.
+    Backup__WorkFolder: /backup-work
     # The container engine assigns the proxy's address. The proxy discards X-Forwarded headers from clients.
     Proxy__Known: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
-  volumes: ["redis:/redis:ro"]
+  volumes:
+    - redis:/redis:ro
+    - &backups ${ACTORS_BACKUPS:-backups}:/backups
+    - &backup-work backup-work:/backup-work
   # Uploads are buffered in /data before they are stored in the database.
   tmpfs: ["/data:size=2g,mode=1777", "/tmp:size=512m,mode=1777"]
 
@@ -55,7 +61,7 @@ services:
     build: { <<: *build, target: api }
     deploy: { replicas: 2 }
     networks: [front, back]
-    volumes: ["redis:/redis:ro", "converter:/converter:ro"]
+    volumes: ["redis:/redis:ro", "converter:/converter:ro", *backups, *backup-work]
     depends_on:
       converter: { condition: service_started }
       silo: { condition: service_healthy }
@@ -120,6 +126,8 @@ networks:
   back:
 
 volumes:
+  backup-work:
+  backups:
   certificates:
   converter:
   postgres:

@@ -62,6 +62,11 @@ builder.Services.AddActorsStorage(
 if (arguments.Command != status)
 {
     builder.Services.ApplySecretsKeyAtStartup().AddOrganisationRefresher().AddEpochAndClockMonitors();
+    builder.Services.AddClusterBackupsWithErasures(
+        builder.Services.GetSettings<BackupOptions>(),
+        database,
+        isSilo: true
+    );
 }
 
 builder.AddClusterSilo(SiloModules.All, cluster, connections.Redis);

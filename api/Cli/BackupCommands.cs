@@ -80,30 +80,8 @@ internal static class BackupCommands
         var database = settings.GetSettings<ConnectionStringsOptions>().Actors;
         var schemas = ApiModules.Grains.GetSchemas();
         await using var boundSettings = settings.BuildServiceProvider();
-        var passphrase = settings.GetSettings<BackupOptions>().Passphrase;
+        var options = settings.GetSettings<BackupOptions>();
         var file = parsed.GetRequiredValue(s_fileArgument);
-
-        // A list that the operator names replaces those that come with the backup, so that an entry can be left out.
-        var hasOwnList = parsed.GetValue(ErasureCommands.ErasuresOption) is not null;
-        var backups = new BackupService(
-            schemas,
-            data.FullPath,
-            database,
-            UploadStorage.Find(schemas)?.GetFolder(boundSettings),
-            passphrase,
-            TimeProvider.System
-        )
-        {
-            AllowUnencrypted = parsed.GetValue(s_allowUnencryptedOption),
-            Secrets = settings.GetSettings<SecretsOptions>(),
-            AdditionalErasures = ErasureCommands.ReadOption(parsed),
-            ErasuresBesideBackup = hasOwnList ? null : parsed.GetValue(s_erasuresBesideOption) ?? GetListBeside(file),
-            ReplacesOtherInstallation = parsed.GetValue(s_otherInstallationOption),
-            UsesErasuresInBackup = !hasOwnList,
-            DefaultPeriods = GetDefaultPeriods(),
-            ReportUpgrade = Console.Error.WriteLine,
-            IsPlannedMove = parsed.GetValue(s_plannedMoveOption),
-        };
         var isBackup = parsed.CommandResult.Command == Backup;
         if (ValidateFile(file, isBackup) is { } problem)
         {
@@ -116,15 +94,45 @@ internal static class BackupCommands
         }
 
         DataFolder.EnsureWritable(data);
+        await using var input = isBackup ? null : OpenInput(file);
+        var passphrase = input is null ? options.Passphrase : await input.FindPassphraseAsync(options.Passphrase);
+
+        // A list that the operator names replaces those that come with the backup, so that an entry can be left out.
+        var hasOwnList = parsed.GetValue(ErasureCommands.ErasuresOption) is not null;
+        var automatic = new BackupFolder(options, data, TimeProvider.System);
+
+        // A piped backup has no folder of its own, and on PostgreSQL the data folder has no list.
+        var listBeside = GetListBeside(file)
+            ?? (database is null ? null : Path.Combine(automatic.FullPath, ErasureFile.DefaultName));
+        var backups = new BackupService(
+            schemas,
+            data.FullPath,
+            database,
+            UploadStorage.Find(schemas)?.GetFolder(boundSettings),
+            passphrase,
+            TimeProvider.System
+        )
+        {
+            WorkRoot = options.GetWorkRoot(data, database),
+            AllowUnencrypted = parsed.GetValue(s_allowUnencryptedOption),
+            Secrets = settings.GetSettings<SecretsOptions>(),
+            AdditionalErasures = ErasureCommands.ReadOption(parsed),
+            ErasuresBesideBackup = hasOwnList ? null : parsed.GetValue(s_erasuresBesideOption) ?? listBeside,
+            ReplacesOtherInstallation = parsed.GetValue(s_otherInstallationOption),
+            UsesErasuresInBackup = !hasOwnList,
+            DefaultPeriods = GetDefaultPeriods(),
+            ReportUpgrade = Console.Error.WriteLine,
+            IsPlannedMove = parsed.GetValue(s_plannedMoveOption),
+        };
         using var stop = new CancellationTokenSource();
         using var interruption = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var termination = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         BackupSummary contents;
         try
         {
-            contents = isBackup
-                ? await WriteAsync(backups, file, stop.Token)
-                : await RestoreAsync(backups, file, parsed.GetValue(s_replaceOption), stop.Token);
+            contents = input is null
+                ? await WriteAsync(backups.Writer, file, stop.Token)
+                : await backups.RestoreAsync(input.Content, parsed.GetValue(s_replaceOption), stop.Token);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
@@ -143,11 +151,9 @@ internal static class BackupCommands
             await output.WriteLineAsync($"The data folder is {data.FullPath}.");
         }
 
-        if (!isBackup && database is not null)
+        if (!isBackup && !options.HasFolder(database))
         {
-            await output.WriteLineAsync(
-                "Actors makes no nightly backups of PostgreSQL. Schedule 'actors backup' or another tool."
-            );
+            await output.WriteLineAsync("Set Backup:Folder, or Actors makes no nightly backups of PostgreSQL.");
         }
 
         if (isBackup && !contents.HasEncryptedSecrets)
@@ -196,7 +202,6 @@ internal static class BackupCommands
             .BuildServiceProvider();
 
         // A recorded backup counts as a copy elsewhere, which one of the automatic backups is not.
-        var automatic = new BackupFolder(settings.GetSettings<BackupOptions>(), data, TimeProvider.System);
         if (!automatic.List().Any(backup => automatic.GetPath(backup) == Path.GetFullPath(file)))
         {
             await ToolCommands.RecordBackupAsync(stores, contents.MadeAt);
@@ -290,20 +295,13 @@ internal static class BackupCommands
         return null;
     }
 
-    private static async Task<BackupSummary> RestoreAsync(
-        BackupService backups,
-        string file,
-        bool replace,
-        CancellationToken cancellationToken
-    )
-    {
-        await using var input =
-            file == StandardStreamArgument ? Console.OpenStandardInput() : InheritedFile.OpenRead(file);
-        return await backups.RestoreAsync(input, replace, cancellationToken);
-    }
+    private static RestoreInput OpenInput(string file) =>
+        file == StandardStreamArgument
+            ? new(Console.OpenStandardInput(), isStandardInput: true)
+            : new(InheritedFile.OpenRead(file), isStandardInput: false);
 
     private static async Task<BackupSummary> WriteAsync(
-        BackupService backups,
+        BackupWriter backups,
         string file,
         CancellationToken cancellationToken
     )

@@ -113,39 +113,7 @@ public static partial class StorageServiceCollectionExtensions
         services
             .AddSingleton<SqliteIntegrityCheck>()
             .AddHostedService(provider => provider.GetRequiredService<SqliteIntegrityCheck>())
-            .AddSingleton(provider => CreateBackupService(provider, connectionString: null))
-            .AddSingleton<BackupFolder>()
-            .AddSingleton<BackupMaker>()
-            .AddHostedService<NightlyBackup>();
-
-    private static BackupService CreateBackupService(IServiceProvider provider, string? connectionString) =>
-        new(
-            [.. provider.GetServices<ModuleSchema>()],
-            provider.GetRequiredService<DataOptions>().FullPath,
-            connectionString,
-            UploadStorage.Find(provider.GetServices<ModuleSchema>())?.GetFolder(provider),
-            provider.GetRequiredService<BackupOptions>().Passphrase,
-            provider.GetRequiredService<TimeProvider>()
-        )
-        {
-            Secrets = provider.GetRequiredService<SecretsOptions>(),
-            KeyDerivationCost = provider.GetRequiredService<BackupOptions>().KeyDerivationCost,
-        };
-
-    /// <summary>PostgreSQL is backed up only if the operator has named a folder with room for it.</summary>
-    private static void BackUpBeforeUpgrade(IServiceProvider provider, string? connectionString)
-    {
-        var options = provider.GetService<BackupOptions>();
-        if (options is null || (connectionString is not null && string.IsNullOrWhiteSpace(options.Folder)))
-        {
-            return;
-        }
-
-        var service = CreateBackupService(provider, connectionString);
-        var folder = ActivatorUtilities.CreateInstance<BackupFolder>(provider);
-        using var maker = ActivatorUtilities.CreateInstance<BackupMaker>(provider, service, folder);
-        ActivatorUtilities.CreateInstance<UpgradeBackup>(provider, service, folder, maker).Make();
-    }
+            .AddEmbeddedBackups();
 
     private static Action<string> CreateUpgradeLog(ILogger logger) => progress => LogUpgrade(logger, progress);
 
@@ -159,7 +127,7 @@ public static partial class StorageServiceCollectionExtensions
             UploadFolder = UploadStorage.Find(provider.GetServices<ModuleSchema>())?.GetFolder(provider)
                 ?? (connectionString is null ? Path.Combine(dataPath, FolderFileStore.DefaultFolderName) : null),
             Report = CreateUpgradeLog(provider.GetService<ILogger<Upgrader>>() ?? NullLogger<Upgrader>.Instance),
-            BackUp = () => BackUpBeforeUpgrade(provider, connectionString),
+            BackUp = () => provider.GetService<UpgradeBackup>()?.Make(),
         };
 
     private static UploadStorage GetUploads(IServiceProvider provider) =>

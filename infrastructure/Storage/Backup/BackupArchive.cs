@@ -81,20 +81,19 @@ internal static partial class BackupArchive
         });
     }
 
-    /// <summary>
-    /// Copies a backup entry by entry, with a list of erasures. It is encrypted if there is a passphrase.
-    /// </summary>
+    /// <summary>Copies a backup entry by entry, with a list of erasures. The copy is always encrypted.</summary>
     /// <exception cref="InvalidDataException">The input is not a valid backup, or the passphrase is wrong.</exception>
     public static void CopyWithErasures(
         Stream input,
+        string? inputPassphrase,
         byte[] erasures,
         Stream output,
-        string? passphrase,
+        string outputPassphrase,
         int keyDerivationCost,
         CancellationToken cancellationToken
     ) =>
-        Open(input, passphrase, allowUnencrypted: false, (manifest, source) =>
-            Pack(output, passphrase, keyDerivationCost, manifest.MadeAt, tar =>
+        Open(input, inputPassphrase, allowUnencrypted: false, (manifest, source) =>
+            Pack(output, outputPassphrase, keyDerivationCost, manifest.MadeAt, tar =>
             {
                 manifest.Files[ErasureFile.DefaultName] = Convert.ToHexStringLower(SHA256.HashData(erasures));
                 using var json = new MemoryStream(JsonSerializer.SerializeToUtf8Bytes(manifest, s_json));
@@ -132,6 +131,37 @@ internal static partial class BackupArchive
         Open(input, passphrase, allowUnencrypted, (manifest, tar) =>
             CheckEntries(manifest, tar, entry => Extract(entry, folder), cancellationToken)
         );
+
+    /// <inheritdoc cref="BackupPassphrase.IsMissingOrWrong"/>
+    public static bool IsPassphraseMissingOrWrong(byte[] head, string? passphrase)
+    {
+        if (head is [] or [GzipFirstByte, ..])
+        {
+            return false;
+        }
+
+        try
+        {
+            using var input = new MemoryStream(head);
+            var encrypted = ReadEncryptedPacket(input);
+            if (passphrase is null)
+            {
+                return true;
+            }
+
+            // The stream is not disposed, because that could read past the head.
+            _ = encrypted.GetDataStreamUtf8(passphrase.ToCharArray());
+            return false;
+        }
+        catch (PgpDataValidationException)
+        {
+            return true;
+        }
+        catch (Exception exception) when (IsFormatError(exception))
+        {
+            return false;
+        }
+    }
 
     private static string ComputeHash(Stream content) => Convert.ToHexStringLower(SHA256.HashData(content));
 

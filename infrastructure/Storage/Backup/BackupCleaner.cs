@@ -29,6 +29,15 @@ internal static class BackupCleaner
             copy.Execute($"DELETE FROM {table}");
         }
 
+        if (Schema.HasTable(copy, "setting"))
+        {
+            // After a restore, these would describe another cluster's backups, or older ones than the restored one.
+            copy.Execute(
+                "DELETE FROM setting WHERE name IN (@last, @failure)",
+                new { last = ClusterBackupCatalog.LastSetting, failure = ClusterBackupCatalog.FailureSetting }
+            );
+        }
+
         var (sql, parameters) = SqlStatement.Join([MailStatements.DeleteByPrefix(StaffLink.MailIdPrefix)]);
         copy.Execute(sql, parameters);
         if (uploads is not null && Schema.HasTable(copy, uploads.ChunkTable))

@@ -7,18 +7,24 @@ public sealed class BackupOptions : ISettings
 
     public static string Section => "Backup";
 
-    /// <summary>Whether the embedded database is backed up every night. Default: true.</summary>
+    /// <summary>Whether Actors makes a backup every night, and deletes the expired ones. Default: true.</summary>
     public bool Automatic { get; set; } = true;
 
     /// <summary>
-    /// Folder of the automatic backups, best on another disk. If it is set, PostgreSQL is backed up before an upgrade
-    /// too. Default: backups in the data folder.
+    /// Folder of the automatic backups, best on another disk. PostgreSQL is backed up only if it is set. Default: backups
+    /// in the data folder.
     /// </summary>
     [NotSecret]
     public string? Folder { get; set; }
 
+    /// <summary>
+    /// With PostgreSQL, a local folder for the unencrypted working copy of a backup or restore. Default: the data folder.
+    /// </summary>
+    [NotSecret]
+    public string? WorkFolder { get; set; }
+
     /// <summary>The passphrase that encrypts new backups and decrypts backups on restore. Default: none.</summary>
-    [MinLength(12, ErrorMessage = "{0} must have {1} characters or more")]
+    [MinLength(BackupPassphrase.MinLength, ErrorMessage = "{0} must have {1} characters or more")]
     public string? Passphrase { get; set; }
 
     /// <summary>
@@ -27,6 +33,27 @@ public sealed class BackupOptions : ISettings
     /// </summary>
     internal int KeyDerivationCost { get; set; } = MaxKeyDerivationCost;
 
-    public IEnumerable<string> Validate() =>
-        Folder?.Contains('\0', StringComparison.Ordinal) is true ? ["Backup:Folder is not a path."] : [];
+    /// <summary>Returns whether there is a folder. A data folder need not be persistent on PostgreSQL.</summary>
+    /// <param name="connectionString">The PostgreSQL connection string, or null for the embedded database.</param>
+    public bool HasFolder(string? connectionString) => connectionString is null || !string.IsNullOrWhiteSpace(Folder);
+
+    /// <summary>Returns the <see cref="BackupSource.WorkRoot"/>. The embedded database is restored by renaming.</summary>
+    /// <param name="connectionString">The PostgreSQL connection string, or null for the embedded database.</param>
+    public string GetWorkRoot(DataOptions data, string? connectionString) =>
+        connectionString is null || string.IsNullOrWhiteSpace(WorkFolder)
+            ? data.FullPath
+            : Path.GetFullPath(WorkFolder);
+
+    public IEnumerable<string> Validate()
+    {
+        if (Folder?.Contains('\0', StringComparison.Ordinal) is true)
+        {
+            yield return "Backup:Folder is not a path.";
+        }
+
+        if (WorkFolder?.Contains('\0', StringComparison.Ordinal) is true)
+        {
+            yield return "Backup:WorkFolder is not a path.";
+        }
+    }
 }

@@ -6,8 +6,8 @@ using Npgsql;
 namespace Actors.Storage;
 
 /// <summary>
-/// Creates backups while the system is running, and restores them. A backup is always a SQLite data folder, even if it
-/// was made from PostgreSQL. It can be restored into either database. Newer program versions can restore it too.
+/// Restores the backups that its <see cref="Writer"/> makes. A backup can be restored into either database, and by newer
+/// program versions too.
 /// </summary>
 /// <param name="connectionString">The PostgreSQL connection string, or null for the embedded database.</param>
 /// <param name="uploadFolder">The configured upload folder, or null for the default.</param>
@@ -20,18 +20,15 @@ public sealed class BackupService(
     TimeProvider time
 )
 {
-    internal const int StatementTimeoutSeconds = 3_600;
-
-    private const string HttpsFolderName = "https";
-    private const string WorkFolderName = "backup.work";
+    private const string HttpsFolderName = BackupWorkFolder.HttpsFolderName;
     private const string NotEmptyMessage = "already contains data. Restore into an empty one, or add --replace.";
 
-    private readonly string _workFolder = Path.Combine(dataPath, WorkFolderName);
-    private readonly UploadStorage? _uploads = UploadStorage.Find(modules);
-
-    /// <summary>The upload folder, or null if uploads are stored in the database.</summary>
-    private readonly string? _uploadFolder = uploadFolder
-        ?? (connectionString is null ? Path.Combine(dataPath, FolderFileStore.DefaultFolderName) : null);
+    /// <inheritdoc cref="BackupSource.WorkRoot"/>
+    public string WorkRoot
+    {
+        get => field ?? dataPath;
+        init;
+    }
 
     /// <summary>Whether to accept an unencrypted backup even though a passphrase is configured.</summary>
     public bool AllowUnencrypted { get; init; }
@@ -64,83 +61,18 @@ public sealed class BackupService(
     /// <inheritdoc cref="BackupOptions.KeyDerivationCost"/>
     internal int KeyDerivationCost { get; init; } = BackupOptions.MaxKeyDerivationCost;
 
-    private BackupSecrets WorkSecrets => new(Secrets, _workFolder, Path.Combine(_workFolder, HttpsFolderName));
+    public BackupWriter Writer => new(Source, passphrase, Secrets, time) { KeyDerivationCost = KeyDerivationCost };
 
-    private string WorkExtractFile => Path.Combine(_workFolder, ReplacedExtract.FileName);
+    private BackupSource Source =>
+        field ??= new(modules, dataPath, connectionString, uploadFolder) { WorkRoot = WorkRoot };
 
-    private string WorkUploadFolder => Path.Combine(_workFolder, FolderFileStore.DefaultFolderName);
+    private BackupWorkFolder Work => field ??= new(Source);
 
-    /// <summary>Writes a consistent snapshot of all data without blocking writers.</summary>
-    /// <exception cref="InvalidDataException">
-    /// The database is missing, is corrupt or has a different schema version, or <c>Secrets:Key</c> is wrong.
-    /// </exception>
+    private string WorkExtractFile => Path.Combine(Work.FullPath, ReplacedExtract.FileName);
+
+    /// <inheritdoc cref="BackupWriter.WriteAsync(Stream, CancellationToken)"/>
     public Task<BackupSummary> WriteAsync(Stream output, CancellationToken cancellationToken) =>
-        WriteAsync(output, allowOlderSchema: false, cancellationToken);
-
-    /// <summary>Writes a backup to an empty file that is open for reading too, and reads it back.</summary>
-    /// <exception cref="InvalidDataException">See <see cref="WriteAsync(Stream, CancellationToken)"/>.</exception>
-    public async Task<BackupSummary> WriteVerifiedAsync(
-        FileStream file,
-        bool allowOlderSchema,
-        CancellationToken cancellationToken
-    )
-    {
-        var contents = await WriteAsync(file, allowOlderSchema, cancellationToken);
-        file.Flush(flushToDisk: true);
-        file.Position = 0;
-        BackupArchive.Verify(file, passphrase, cancellationToken);
-        return contents;
-    }
-
-    /// <summary>Writes a backup to a temporary file, reads it back, and only then gives it its name.</summary>
-    /// <param name="allowOlderSchema">Whether to accept a database that is about to be upgraded.</param>
-    /// <exception cref="InvalidDataException">See <see cref="WriteAsync(Stream, CancellationToken)"/>.</exception>
-    public async Task<BackupSummary> WriteFileAsync(
-        string file,
-        bool allowOlderSchema,
-        CancellationToken cancellationToken
-    )
-    {
-        var tempPath = $"{file}.{Environment.ProcessId}.part";
-        try
-        {
-            BackupSummary contents;
-            await using (var stream = OwnerOnlyFile.Open(tempPath, FileShare.None))
-            {
-                contents = await WriteVerifiedAsync(stream, allowOlderSchema, cancellationToken);
-            }
-
-            File.Move(tempPath, file);
-            FileFlush.FlushFolder(Path.GetDirectoryName(Path.GetFullPath(file))!);
-            return contents;
-        }
-        finally
-        {
-            File.Delete(tempPath);
-        }
-    }
-
-    /// <summary>Reads a whole backup, and compares its contents with their checksums.</summary>
-    /// <exception cref="InvalidDataException">The backup is damaged, or has another passphrase.</exception>
-    public void Verify(Stream backup, CancellationToken cancellationToken) =>
-        BackupArchive.Verify(backup, passphrase, cancellationToken);
-
-    /// <summary>Copies a backup and adds a list of erasures, which a restore then applies.</summary>
-    /// <exception cref="InvalidDataException">The backup is damaged, or has another passphrase.</exception>
-    public void CopyWithErasures(
-        Stream backup,
-        IReadOnlyList<KnownErasure> erasures,
-        Stream output,
-        CancellationToken cancellationToken
-    ) =>
-        BackupArchive.CopyWithErasures(
-            backup,
-            Encoding.UTF8.GetBytes(ErasureFile.Serialize(erasures)),
-            output,
-            passphrase,
-            KeyDerivationCost,
-            cancellationToken
-        );
+        Writer.WriteAsync(output, cancellationToken);
 
     /// <summary>Restores a backup atomically and verifies the result. All other processes must be stopped.</summary>
     /// <remarks>
@@ -156,7 +88,7 @@ public sealed class BackupService(
     /// </exception>
     /// <exception cref="IOException">Another process is using the target, or the target is not writable.</exception>
     public Task<BackupSummary> RestoreAsync(Stream input, bool replace, CancellationToken cancellationToken) =>
-        RunInWorkFolderAsync(async () =>
+        Work.RunAsync(async () =>
         {
             using var folderLock = connectionString is null ? SqliteDatabase.Lock(dataPath) : null;
             var marker = Path.Combine(dataPath, SqliteDatabase.RestoreMarkerFileName);
@@ -170,12 +102,12 @@ public sealed class BackupService(
                 throw new InvalidDataException($"The data folder {dataPath} {NotEmptyMessage}");
             }
 
-            var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, _workFolder, cancellationToken);
-            WorkSecrets.CheckAndUnprotect();
+            var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, Work.FullPath, cancellationToken);
+            Work.GetSecrets(Secrets).CheckAndUnprotect();
             using (var unpacked = OpenUnpackedBackup())
             {
                 using var tables = new SqliteTables(unpacked.TablesConnectionString, new StorageHealth());
-                await ConvertUploadsAsync(tables, cancellationToken);
+                await new UploadConverter(Source, Work, time).ConvertAsync(tables, cancellationToken);
             }
 
             var replacedPath = connectionString is null ? UpgradeCopyOfTarget() ?? dataPath : dataPath;
@@ -188,13 +120,13 @@ public sealed class BackupService(
 
             if (UsesErasuresInBackup)
             {
-                erasures.AddFromFile(Path.Combine(_workFolder, ErasureFile.DefaultName));
+                erasures.AddFromFile(Path.Combine(Work.FullPath, ErasureFile.DefaultName));
             }
 
             var savedExtract = Path.Combine(dataPath, ReplacedExtract.FileName);
             BackupSummary contents;
             DataLoss loss;
-            using (var copy = OpenWorkDatabase())
+            using (var copy = Work.OpenDatabase())
             {
                 erasures.ThrowIfGivenListIsForeign(copy);
                 if (connectionString is null && !File.Exists(marker))
@@ -203,12 +135,16 @@ public sealed class BackupService(
                     ThrowIfOtherInstallationWouldBeLost(copy, target);
                 }
 
-                contents = CountContents(copy, manifest.MadeAt);
-                if (_uploadFolder is not null)
+                contents = Work.CountContents(copy, manifest.MadeAt);
+                if (Source.UploadFolder is not null)
                 {
                     // Move the uploads before the database, because this step fails if their disk is full. If a later
                     // step fails, the uploads remain without database rows, which is harmless.
-                    await MoveAsync(WorkUploadFolder, _uploadFolder, ListFileNames(WorkUploadFolder));
+                    await FolderFiles.MoveAsync(
+                        Work.UploadFolder,
+                        Source.UploadFolder,
+                        FolderFiles.ListNames(Work.UploadFolder)
+                    );
                 }
 
                 if (connectionString is null)
@@ -237,11 +173,11 @@ public sealed class BackupService(
                 // Actors from starting until both are in place. The marker holds the erasures and the extract the
                 // withdrawals, because a second attempt would no longer find the replaced database.
                 new ErasureFile(marker).Write(erasures.Known);
-                await MoveAsync(_workFolder, dataPath, [ReplacedExtract.FileName]);
+                await FolderFiles.MoveAsync(Work.FullPath, dataPath, [ReplacedExtract.FileName]);
                 if (erasures.HasForeignErasures)
                 {
                     // A later restore could no longer tell whose entries they are. Actors writes a new list.
-                    await MoveAsync(dataPath, replacedFolder, [ErasureFile.DefaultName]);
+                    await FolderFiles.MoveAsync(dataPath, replacedFolder, [ErasureFile.DefaultName]);
                 }
 
                 if (loss.Report!.Replaced is ReplacedData.None or ReplacedData.OtherInstallation)
@@ -250,16 +186,16 @@ public sealed class BackupService(
                 }
 
                 MoveAside(replacedFolder);
-                await MoveAsync(_workFolder, dataPath, SqliteDatabase.FileNames);
+                await FolderFiles.MoveAsync(Work.FullPath, dataPath, SqliteDatabase.FileNames);
             }
 
-            var keys = ListFileNames(Path.Combine(_workFolder, HttpsFolderName));
-            await MoveAsync(
+            var keys = FolderFiles.ListNames(Work.HttpsFolder);
+            await FolderFiles.MoveAsync(
                 Path.Combine(dataPath, HttpsFolderName),
                 Path.Combine(replacedFolder, HttpsFolderName),
                 keys
             );
-            await MoveAsync(Path.Combine(_workFolder, HttpsFolderName), Path.Combine(dataPath, HttpsFolderName), keys);
+            await FolderFiles.MoveAsync(Work.HttpsFolder, Path.Combine(dataPath, HttpsFolderName), keys);
             File.Delete(savedExtract);
             File.Delete(marker);
             FileFlush.FlushFolder(dataPath);
@@ -270,207 +206,6 @@ public sealed class BackupService(
                 ReplacedFolder = Directory.Exists(replacedFolder) ? replacedFolder : null,
             };
         });
-
-    /// <summary>Deletes the work folder that a killed backup or restore has left, if there is one.</summary>
-    /// <returns>False if a running backup or restore is using the folder.</returns>
-    internal static bool TryDeleteWorkFolder(string dataFolder)
-    {
-        var workFolder = Path.Combine(dataFolder, WorkFolderName);
-        if (!Directory.Exists(workFolder))
-        {
-            return true;
-        }
-
-        using var backupLock = TryLock(dataFolder);
-        if (backupLock is not null && Directory.Exists(workFolder))
-        {
-            Directory.Delete(workFolder, recursive: true);
-        }
-
-        return backupLock is not null;
-    }
-
-    /// <summary>A backup must not upgrade the database, because running processes may be using it.</summary>
-    internal static InvalidDataException CreateOtherVersionException() =>
-        new(
-            "The database was written by another version of this program, and was not modified. "
-                + "Make the backup with that version."
-        );
-
-    /// <summary>Returns the <see cref="InstallationIdentity.Mark"/>. No store can read it before an upgrade.</summary>
-    internal string ReadInstallation()
-    {
-        using var postgres = connectionString is null ? null : PostgresSnapshot.CreatePool(connectionString);
-        using var database = postgres is null ? new ReplacedDatabase(dataPath) : new ReplacedDatabase(postgres);
-        return InstallationIdentity.TryRead(database)?.Mark ?? throw new DatabaseDamagedException();
-    }
-
-    /// <inheritdoc cref="ReplacedDatabase.HoldsRecords"/>
-    internal bool HoldsRecords()
-    {
-        using var database = new ReplacedDatabase(dataPath);
-        return database.HoldsRecords(modules);
-    }
-
-    /// <summary>Returns a text that stays the same while no process uses the database.</summary>
-    internal string ReadRevision()
-    {
-        if (connectionString is null)
-        {
-            // A file of one page holds no data. A killed upgrade can leave such a state file.
-            var files = new DirectoryInfo(dataPath)
-                .EnumerateFiles()
-                .Where(file => file is { Extension: ".db" or ".db-wal", Length: > 4096 });
-            return files.Max(file => file.LastWriteTimeUtc).ToString("O", CultureInfo.InvariantCulture);
-        }
-
-        using var postgres = PostgresSnapshot.CreatePool(connectionString);
-        using var connection = postgres.OpenConnection();
-        return connection.QuerySingle<string>("SELECT concat(id, ' ', counter) FROM storage_generation");
-    }
-
-    /// <summary>Returns the size of the embedded database's files and of the uploads, in bytes.</summary>
-    internal long MeasureEmbeddedData()
-    {
-        var database = SqliteDatabase.FileNames.Select(name => Path.Combine(dataPath, name));
-        var uploads = ListFileNames(_uploadFolder).Select(name => Path.Combine(_uploadFolder!, name));
-        return database
-            .Concat(uploads)
-            .Select(path => new FileInfo(path))
-            .Where(file => file.Exists)
-            .Sum(file => file.Length);
-    }
-
-    private static List<string> ListFileNames(string? folder) =>
-        Directory.Exists(folder)
-            ?
-            [
-                .. new DirectoryInfo(folder)
-                    .EnumerateFiles()
-                    .Select(file => file.Name)
-                    .Where(FolderFileStore.IsSafeName),
-            ]
-            : [];
-
-    private static void CopyFiles(string? from, string to)
-    {
-        foreach (var name in ListFileNames(from))
-        {
-            try
-            {
-                File.Copy(Path.Combine(from!, name), Path.Combine(OwnerOnlyFile.CreateFolder(to), name));
-            }
-            catch (FileNotFoundException)
-            {
-                // The file expired and was deleted after it was listed.
-            }
-        }
-    }
-
-    /// <summary>
-    /// Moves the named files, and skips missing ones. Each file is flushed and its hash is verified, because a move to
-    /// another disk copies the data and could corrupt it.
-    /// </summary>
-    private static async Task MoveAsync(string from, string to, IEnumerable<string> names)
-    {
-        foreach (var name in names.Where(name => File.Exists(Path.Combine(from, name))))
-        {
-            var source = Path.Combine(from, name);
-            var target = Path.Combine(OwnerOnlyFile.CreateFolder(to), name);
-            var hash = BackupArchive.ComputeFileHash(source);
-            if (File.Exists(target) && BackupArchive.ComputeFileHash(target) == hash)
-            {
-                continue;
-            }
-
-            File.Move(source, target, overwrite: true);
-            await FileFlush.FlushFileAsync(target);
-            if (BackupArchive.ComputeFileHash(target) != hash)
-            {
-                throw new IOException($"{target} differs from the data that was written. Check the disk for faults.");
-            }
-        }
-
-        if (Directory.Exists(to))
-        {
-            FileFlush.FlushFolder(to);
-        }
-    }
-
-    private static FileStream? TryLock(string folder) => OwnerOnlyFile.TryLock(Path.Combine(folder, "backup.lock"));
-
-    private Task<BackupSummary> WriteAsync(Stream output, bool allowOlderSchema, CancellationToken cancellationToken) =>
-        RunInWorkFolderAsync(async () =>
-        {
-            var createdAt = time.GetUtcNow();
-            var host = allowOlderSchema ? new UpgradeHost(SecretCipher.None, _uploadFolder, time) : null;
-            var format = connectionString is null
-                ? SqliteSnapshot.Write(dataPath, _workFolder, allowOlderSchema)
-                : PostgresSnapshot.Write(connectionString, _workFolder, modules, host, cancellationToken);
-
-            // Copy the uploads after the database. An upload is stored before the row that refers to it, so every
-            // copied row will have its file.
-            CopyFiles(_uploadFolder, WorkUploadFolder);
-            CopyFiles(Path.Combine(dataPath, HttpsFolderName), Path.Combine(_workFolder, HttpsFolderName));
-            BackupSummary contents;
-            using (var copy = OpenWorkDatabase())
-            {
-                BackupCleaner.DeleteTransientRows(copy, _uploads);
-                if (await copy.ExecuteScalarAsync<string>("PRAGMA quick_check(1)") is not "ok")
-                {
-                    throw new InvalidDataException(
-                        "The database file is damaged, so no backup was made. Restore the most recent backup."
-                    );
-                }
-
-                contents = format.IsCurrent ? CountContents(copy, createdAt) : new(createdAt, 0, 0, 0);
-            }
-
-            contents = contents with { OmitsLocalAuthority = !WorkSecrets.TryProtect() };
-            BackupCleaner.RemoveRemnants(_workFolder);
-            BackupArchive.Write(
-                _workFolder,
-                createdAt,
-                format.Release,
-                output,
-                passphrase,
-                KeyDerivationCost,
-                cancellationToken
-            );
-            return contents;
-        });
-
-    /// <summary>
-    /// Runs a backup or restore in an empty work folder, while holding the backup lock. The work folder holds
-    /// unencrypted signing keys, so it is inside the data folder rather than the system's temporary folder.
-    /// </summary>
-    private async Task<BackupSummary> RunInWorkFolderAsync(Func<Task<BackupSummary>> work)
-    {
-        using var backupLock = TryLock(OwnerOnlyFile.CreateFolder(dataPath))
-            ?? throw new IOException($"Another backup or restore is running in {dataPath}.");
-        Directory.Delete(OwnerOnlyFile.CreateFolder(_workFolder), recursive: true);
-        OwnerOnlyFile.CreateFolder(_workFolder);
-        try
-        {
-            return await work();
-        }
-        catch (SqliteException exception)
-        {
-            throw new IOException(
-                $"A database in {dataPath} is damaged, or there is not enough disk space to copy it "
-                    + $"({exception.Message.TrimEnd('.')}).",
-                exception
-            );
-        }
-        catch (NpgsqlException exception)
-        {
-            throw PostgresFailure.ToIOException(exception);
-        }
-        finally
-        {
-            Directory.Delete(_workFolder, recursive: true);
-        }
-    }
 
     /// <summary>
     /// Renames the database files without reading them, because a bad sector may be why they are replaced.
@@ -511,7 +246,7 @@ public sealed class BackupService(
     {
         try
         {
-            return SqliteDatabase.Open(_workFolder, modules, exclusive: false, CreateUpgrader(WorkUploadFolder));
+            return SqliteDatabase.Open(Work.FullPath, modules, exclusive: false, CreateUpgrader(Work.UploadFolder));
         }
         catch (InvalidDataException exception)
         {
@@ -534,37 +269,15 @@ public sealed class BackupService(
                 }
             }
 
-            var folder = OwnerOnlyFile.CreateFolder(Path.Combine(_workFolder, "replaced"));
+            var folder = OwnerOnlyFile.CreateFolder(Path.Combine(Work.FullPath, "replaced"));
             SqliteSnapshot.Write(dataPath, folder, allowOlderSchema: true);
-            new SqliteSchema(folder).MakeCurrent(modules, CreateUpgrader(_uploadFolder));
+            new SqliteSchema(folder).MakeCurrent(modules, CreateUpgrader(Source.UploadFolder));
             return folder;
         }
         catch (Exception exception) when (exception is SqliteException or InvalidDataException or IOException)
         {
             return null;
         }
-    }
-
-    private SqliteConnection OpenWorkDatabase() => SqliteDatabase.ConnectToBoth(_workFolder);
-
-    private BackupSummary CountContents(SqliteConnection copy, DateTimeOffset createdAt)
-    {
-        var rows = TableCopier
-            .GetTableNames(copy)
-            .Where(table => table != _uploads?.ContentTable && table != _uploads?.ChunkTable)
-            .Sum(table => copy.ExecuteScalar<long>($"SELECT count(*) FROM {table}"));
-        long uploads = ListFileNames(WorkUploadFolder).Count;
-        long expected = 0;
-        if (_uploads is not null)
-        {
-            uploads += copy.ExecuteScalar<long>($"SELECT count(*) FROM {_uploads.ContentTable}");
-            expected = copy.ExecuteScalar<long>(_uploads.CountExpectedSql, new { at = ColumnTypes.ToTicks(createdAt) });
-        }
-
-        return new(createdAt, rows, uploads, Math.Max(0, expected - uploads))
-        {
-            HasEncryptedSecrets = BackupSecrets.AreEncrypted(copy),
-        };
     }
 
     private Task<DataLoss> KeepWithdrawalsAsync(
@@ -597,8 +310,8 @@ public sealed class BackupService(
             {
                 ConnectionString = settings.ConnectionString,
                 Modules = modules,
-                Upgrader = replace ? CreateUpgrader(_uploadFolder) : null,
-                CommandTimeoutSeconds = StatementTimeoutSeconds,
+                Upgrader = replace ? CreateUpgrader(Source.UploadFolder) : null,
+                CommandTimeoutSeconds = PostgresSnapshot.StatementTimeoutSeconds,
             }
         );
         await using var postgres = await source.OpenConnectionAsync(cancellationToken);
@@ -637,87 +350,4 @@ public sealed class BackupService(
         await transaction.CommitAsync(CancellationToken.None);
         return loss;
     }
-
-    /// <summary>
-    /// Converts the backup's uploads between files and database rows, to match how this installation stores them.
-    /// </summary>
-    private async Task ConvertUploadsAsync(Tables tables, CancellationToken cancellationToken)
-    {
-        if (_uploads is null)
-        {
-            return;
-        }
-
-        var tableStore = new TableFileStore(tables, _uploads, _workFolder, time);
-        var uploads = await ListUploadsToConvertAsync(tables, _uploads.ContentTable, cancellationToken);
-        foreach (var (name, savedAt) in uploads.Where(upload => FolderFileStore.IsSafeName(upload.Name)))
-        {
-            var path = Path.Combine(OwnerOnlyFile.CreateFolder(WorkUploadFolder), name);
-            await using (var file = OwnerOnlyFile.Open(path, FileShare.None))
-            {
-                await using var content = _uploadFolder is null
-                    ? null
-                    : await tableStore.OpenAsync(name, cancellationToken);
-                if (content is null)
-                {
-                    await tableStore.SaveAsync(name, file, savedAt, cancellationToken);
-                }
-                else
-                {
-                    await content.CopyToAsync(file, cancellationToken);
-                }
-            }
-
-            await using var stored = (await tableStore.OpenAsync(name, cancellationToken))!;
-            var storedHash = Convert.ToHexStringLower(await SHA256.HashDataAsync(stored, cancellationToken));
-            if (storedHash != BackupArchive.ComputeFileHash(path))
-            {
-                throw new InvalidDataException(
-                    $"The copy of the upload {name} differs from the original. Nothing was restored."
-                );
-            }
-
-            if (_uploadFolder is null)
-            {
-                File.Delete(path);
-            }
-            else
-            {
-                File.SetLastWriteTimeUtc(path, savedAt.UtcDateTime);
-            }
-        }
-
-        if (_uploadFolder is not null)
-        {
-            await tables.WriteAsync(
-                $"DELETE FROM {_uploads.ContentTable}; DELETE FROM {_uploads.ChunkTable}",
-                parameters: null,
-                cancellationToken
-            );
-        }
-    }
-
-    private async Task<ImmutableArray<(string Name, DateTimeOffset SavedAt)>> ListUploadsToConvertAsync(
-        Tables tables,
-        string contentTable,
-        CancellationToken cancellationToken
-    )
-    {
-        if (_uploadFolder is null)
-        {
-            return [.. ListFileNames(WorkUploadFolder).Select(name => (name, GetLastWriteTime(name)))];
-        }
-
-        return await tables.ListAsync(
-            $"SELECT name, saved_at FROM {contentTable}",
-            parameters: null,
-            (UploadRow row) => (row.Name, row.SavedAt),
-            cancellationToken
-        );
-
-        DateTimeOffset GetLastWriteTime(string name) =>
-            new(File.GetLastWriteTimeUtc(Path.Combine(WorkUploadFolder, name)));
-    }
-
-    private sealed record UploadRow(string Name, DateTimeOffset SavedAt);
 }

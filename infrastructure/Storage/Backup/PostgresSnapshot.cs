@@ -8,6 +8,8 @@ namespace Actors.Storage;
 /// <summary>Copies a PostgreSQL database into a SQLite data folder, as of one moment and without blocking writers.</summary>
 internal static class PostgresSnapshot
 {
+    public const int StatementTimeoutSeconds = 3_600;
+
     /// <summary>Creates a pool whose statements may take long. Does not connect.</summary>
     public static NpgsqlDataSource CreatePool(string connectionString) =>
         PostgresSetup.Build(CreateOptions(connectionString), new DatabaseRestoreDetector());
@@ -38,7 +40,7 @@ internal static class PostgresSnapshot
         else
         {
             // The transaction is never committed, so the database keeps its format.
-            format = format.MakeCopyable(postgres, host ?? throw BackupService.CreateOtherVersionException());
+            format = format.MakeCopyable(postgres, host ?? throw BackupWriter.CreateOtherVersionException());
             new SqliteSchema(workFolder).CreateEmpty(format, host);
         }
 
@@ -48,5 +50,5 @@ internal static class PostgresSnapshot
     }
 
     private static PostgresOptions CreateOptions(string connectionString) =>
-        new() { ConnectionString = connectionString, CommandTimeoutSeconds = BackupService.StatementTimeoutSeconds };
+        new() { ConnectionString = connectionString, CommandTimeoutSeconds = StatementTimeoutSeconds };
 }

@@ -25,7 +25,7 @@ internal static class SqliteSnapshot
         var format = StoredFormat.Read(tables);
         if (format is null || !(format.IsCurrent || allowOlderSchema))
         {
-            throw BackupService.CreateOtherVersionException();
+            throw BackupWriter.CreateOtherVersionException();
         }
 
         if (format.IsFirst)

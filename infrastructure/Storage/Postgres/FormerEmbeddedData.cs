@@ -11,7 +11,11 @@ public sealed class FormerEmbeddedData(
     /// <summary>Returns the files and folders that still hold records, which no erasure reaches.</summary>
     public IReadOnlyList<string> ListRemains()
     {
-        var backups = new BackupFolder(options, data, time);
+        // The backups in Backup:Folder are the cluster's own, and expire.
+        var backups = new BackupFolder(new BackupOptions(), data, time);
+        var isInUse =
+            !string.IsNullOrWhiteSpace(options.Folder)
+            && new BackupFolder(options, data, time).FullPath == backups.FullPath;
         using var embedded = new ReplacedDatabase(data.FullPath);
         List<string> paths = [];
         if (embedded.HoldsRecords(modules))
@@ -24,7 +28,7 @@ public sealed class FormerEmbeddedData(
             paths.AddRange(ReplacedFolders.ListWithDatabase(data.FullPath));
         }
 
-        if (backups.List().Any(backup => !backup.IsEmpty))
+        if (!isInUse && backups.List().Any(backup => !backup.IsEmpty))
         {
             paths.Add(Path.Combine(backups.FullPath, "actors-*.backup"));
         }

@@ -66,7 +66,7 @@ internal sealed partial class SqliteScrubber(
     private async Task<bool> TryScrubFilesAsync(CancellationToken cancellationToken)
     {
         // A running backup holds a copy of the data from before the deletion.
-        if (!BackupService.TryDeleteWorkFolder(dataPath))
+        if (!BackupWorkFolder.TryDelete(dataPath))
         {
             return false;
         }

@@ -78,6 +78,11 @@ public static class SiloHosting
         }
         else
         {
+            builder.Services.AddClusterBackupsWithErasures(
+                builder.Services.GetSettings<BackupOptions>(),
+                connections.Actors,
+                isSilo: false
+            );
             builder.AddClusterClient(builder.Services.GetSettings<ClusterOptions>(), connections.Redis);
             builder.Services.AddSingleton<IJobLeader, LeaseJobLeader>().AddSingleton<JobScheduler>();
             RetentionReporter.Register(builder.Services, ProcessRole.Api);

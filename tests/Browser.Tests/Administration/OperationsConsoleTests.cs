@@ -117,9 +117,13 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Servers site)
 
         await desk.MainContent.GetByText("Voir les sauvegardes").ClickAsync();
         await desk.ClickAsync("Sauvegarder maintenant");
+        await desk.MainContent.Locator("table button").First.ClickAsync();
+        await desk.Page.Locator("[name=passphrase]").FillAsync("six mots que personne ne devine");
+        await desk.Page.Locator("[name=repeated]").FillAsync("six mots que personne ne devine");
         var download = await desk.Page.RunAndWaitForDownloadAsync(() =>
-            desk.MainContent.Locator("table a").First.ClickAsync()
+            desk.Page.Locator("dialog [type=submit]").ClickAsync()
         );
+        await Expect(desk.Page.Locator("dialog")).ToHaveCountAsync(0);
         Assert.EndsWith("-manual.backup", download.SuggestedFilename, StringComparison.Ordinal);
         Assert.Null(await download.FailureAsync());
         await desk.MainContent.Locator("summary").ClickAsync();

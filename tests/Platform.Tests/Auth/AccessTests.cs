@@ -106,6 +106,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         audit.read                GET    /console/audit
         admin                     GET    /console/backups
         admin                     GET    /console/backups/{name}
+        admin                     POST   /console/backups/{name}
         anyone                    GET    /console/forgot-password
         anyone                    POST   /console/forgot-password
         anyone                    GET    /console/invitation
@@ -310,7 +311,11 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
             ? null
             : new AuthenticationHeaderValue("Bearer", caller.Token);
         if (
-            (route.Method is "GET" || path.StartsWith("/console/proxy-check", StringComparison.Ordinal))
+            (
+                route.Method is "GET"
+                || path.StartsWith("/console/proxy-check", StringComparison.Ordinal)
+                || path.StartsWith("/console/backups", StringComparison.Ordinal)
+            )
             && (
                 path.StartsWith("/console", StringComparison.Ordinal)
                 || path.StartsWith("/_framework", StringComparison.Ordinal)

@@ -96,9 +96,11 @@ public sealed partial class TemporaryAdministratorTests(AdjustableClockApi api)
             .Where(words => words is ["admin" or "tally.admin" or "tally.admin@all", not "GET", _])
             .Select(words => $"{words[1]} {words[2]}");
 
+        // BackupDownloadTests shows that this one is refused. It accepts no API key.
+        const string Download = "POST /console/backups/{name}";
         Assert.Equal(
             changes.Order(StringComparer.Ordinal),
-            s_refused.Keys.Concat(s_allowed).Order(StringComparer.Ordinal)
+            s_refused.Keys.Append(Download).Concat(s_allowed).Order(StringComparer.Ordinal)
         );
     }
 

@@ -248,6 +248,7 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
         page.ShouldHaveRow("On request");
         page.ShouldShow("These backups are on the same disk as the database.");
         page.ShouldShow("-manual.backup --replace");
+        page.ShouldShow("A download is encrypted with a passphrase that you choose.");
     }
 
     private async Task<List<string?>> ListTokenNamesAsync() =>

@@ -160,7 +160,7 @@ public sealed class AutomaticBackupTests : IDisposable
     {
         var misdated = Path.Combine(
             Directory.CreateDirectory(Folder.FullPath).FullName,
-            $"actors-20320101-020000-{Services.GetRequiredService<BackupService>().ReadInstallation()}-nightly.backup"
+            $"actors-20320101-020000-{Services.GetRequiredService<BackupSource>().ReadInstallation()}-nightly.backup"
         );
         await File.WriteAllTextAsync(misdated, "", Cancellation);
         File.SetLastWriteTimeUtc(misdated, new DateTime(2032, 1, 1, 2, 0, 0, DateTimeKind.Utc));

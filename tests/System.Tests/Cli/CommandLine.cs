@@ -15,12 +15,24 @@ internal sealed class CommandLine : IDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public async Task<(int Code, string Output, string Errors)> RunAsync(
+    public Task<(int Code, string Output, string Errors)> RunAsync(
         string[] arguments,
         params (string Name, string Value)[] environment
+    ) => RunProgramAsync("dotnet", [Programs.GetAssemblyPath(Programs.Api), .. arguments], environment);
+
+    /// <summary>Runs a shell script in which <c>$ACTORS</c> is the path of the program's assembly.</summary>
+    public Task<(int Code, string Output, string Errors)> RunScriptAsync(string script) =>
+        RunProgramAsync("bash", ["-c", script], [("ACTORS", Programs.GetAssemblyPath(Programs.Api))]);
+
+    public void Dispose() => Directory.Delete(Folder, recursive: true);
+
+    private async Task<(int Code, string Output, string Errors)> RunProgramAsync(
+        string program,
+        string[] arguments,
+        (string Name, string Value)[] environment
     )
     {
-        var start = new ProcessStartInfo("dotnet", [Programs.GetAssemblyPath(Programs.Api), .. arguments])
+        var start = new ProcessStartInfo(program, arguments)
         {
             WorkingDirectory = Folder,
             UseShellExecute = false,
@@ -38,6 +50,4 @@ internal sealed class CommandLine : IDisposable
         var run = await Process.RunAndCaptureTextAsync(start, timeout.Token);
         return (run.ExitStatus.ExitCode, run.StandardOutput, run.StandardError);
     }
-
-    public void Dispose() => Directory.Delete(Folder, recursive: true);
 }

@@ -12,6 +12,7 @@ import { startSvgRasterising } from './logo-file';
 import { defineMailPreview } from './mail-preview';
 import { checkProxy } from './proxy-check';
 import { hasBlazorMarkers, startRecovery } from './recovery';
+import { startDownloadForms } from './download-form';
 import { closePanelOnEscape, updatePanelFocus } from './side-panel';
 import { claimTab, forgetUserData, markReturn, saveListPositions } from './user-data';
 
@@ -150,6 +151,7 @@ function startInteractivePage(): void {
   window.addEventListener('click', skipToContent, { capture: true });
   document.addEventListener('submit', markDraftSubmitted);
   document.addEventListener('submit', preventNativeSubmit);
+  startDownloadForms();
   window.addEventListener('click', ignoreSecondClick, { capture: true });
   window.addEventListener('popstate', markReturn);
   new MutationObserver(() => {

@@ -212,17 +212,28 @@ internal static class SettingTexts
                 new(
                     "Backup:Automatic",
                     Translatable("Automatic backups"),
-                    Translatable("The embedded database is backed up every night and before an upgrade.")
+                    Translatable("Actors makes a backup every night and before an upgrade.")
                 ),
                 new(
                     "Backup:Folder",
                     Translatable("Backup folder"),
-                    Translatable("Choose another disk. By default, backups are kept in the data folder.")
+                    Translatable(
+                        "Choose another disk. Without it, the embedded database is backed up to the data folder, and PostgreSQL is not backed up."
+                    )
+                ),
+                new(
+                    "Backup:WorkFolder",
+                    Translatable("Working folder for backups"),
+                    Translatable(
+                        "With PostgreSQL, a backup or restore keeps a temporary copy here. By default, it uses the data folder."
+                    )
                 ),
                 new(
                     "Backup:Passphrase",
                     Translatable("Backup passphrase"),
-                    Translatable("Without it, backups are not encrypted.")
+                    Translatable(
+                        "Without it, stored backups are not encrypted, and each download asks for a passphrase."
+                    )
                 ),
                 new(
                     "Secrets:Key",

@@ -3,15 +3,13 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Operations;
 
 /// <summary>Checks that there is a recent backup on another disk, and that the secrets in it are encrypted.</summary>
-/// <param name="folder">Null on PostgreSQL.</param>
-/// <param name="maker">Null on PostgreSQL.</param>
 /// <param name="former">Null with the embedded database.</param>
 internal sealed class BackupStatusCheck(
     StatusStore store,
     SecretCipher cipher,
+    BackupOptions options,
+    BackupCatalog catalog,
     TimeProvider time,
-    BackupFolder? folder = null,
-    BackupMaker? maker = null,
     FormerEmbeddedData? former = null
 ) : StatusCheck(order: 700)
 {
@@ -21,13 +19,17 @@ internal sealed class BackupStatusCheck(
     {
         var now = time.GetUtcNow();
         var recorded = await store.ReadLastBackupAsync(cancellationToken);
-        var own = folder?.ListOwn() is [var newest, ..] ? newest : null;
-        var isOwnNewer =
-            own is not null && (recorded is null || recorded.At.IsMisdated(now) || own.MadeAt > recorded.At);
+        var state = await catalog.ReadAsync(cancellationToken);
+        var own = state.NewestAt is { } madeAt ? new BackupInfo(madeAt, "Actors") : null;
+        var isOwnNewer = own is not null && (recorded is null || recorded.At.IsMisdated(now) || own.At > recorded.At);
+        var isOwnLocal = own is not null && (state.NewerElsewhere?.IsOnLocalDisk ?? catalog.Folder!.IsOnDataDisk());
+        var isMadeElsewhere = state.NewerElsewhere is not null && IsRecent(own, now);
         return stored with
         {
-            LastBackup = isOwnNewer ? new BackupInfo(own!.MadeAt, "Actors") : recorded,
-            BackupsShareTheDisk = own is not null && !IsRecent(recorded, now) && folder!.IsOnDataDisk(),
+            LastBackup = isOwnNewer ? own : recorded,
+            BackupsShareTheDisk = isOwnLocal && !IsRecent(recorded, now),
+            HasNightlyBackups = options.Automatic && (catalog.Folder is not null || isMadeElsewhere),
+            ClusterBackupProblem = state.ClusterProblem,
             SecretsAreUnencrypted = !cipher.IsEncrypting,
             ExternalBackupProblem = await store.ReadBackupFailureAsync(cancellationToken),
         };
@@ -36,7 +38,7 @@ internal sealed class BackupStatusCheck(
     public override StatusReport ReadLocal(StatusReport status) =>
         status with
         {
-            BackupProblem = maker?.Problem,
+            BackupProblem = catalog.LocalProblem ?? status.Stored?.ClusterBackupProblem,
             FormerDataPaths = former?.ListRemains() ?? [],
         };
 
@@ -70,9 +72,7 @@ internal sealed class BackupStatusCheck(
                 StatusSubjects.PersonalData,
                 Warning,
                 Translatable("Personal data from before the move to PostgreSQL is still on this machine."),
-                Translatable(
-                    "Erasures do not reach it, and nightly backups have ended. Back up PostgreSQL, then delete these files."
-                ),
+                Translatable("Erasures do not reach it. Back up PostgreSQL, then delete these files."),
                 string.Join(' ', status.FormerDataPaths)
             );
         }
@@ -83,7 +83,9 @@ internal sealed class BackupStatusCheck(
                 StatusSubjects.Backup,
                 Warning,
                 Translatable("No backup was recorded in the last two days."),
-                Translatable("Make a backup now, and have one made every night. See System status › Backups.")
+                status.IsStandalone || stored.HasNightlyBackups
+                    ? Translatable("Make a backup now, and have one made every night. See System status › Backups.")
+                    : Translatable("Actors is not backing up PostgreSQL. To change that, see System status › Backups.")
             );
         }
         else if (stored.BackupsShareTheDisk)
@@ -91,7 +93,13 @@ internal sealed class BackupStatusCheck(
             yield return Findings.Create(
                 StatusSubjects.Backup,
                 Warning,
-                Translatable("All recent backups are on the same disk as the database, and would be lost with it."),
+                status.IsStandalone
+                    ? Translatable(
+                        "All recent backups are on the same disk as the database, and would be lost with it."
+                    )
+                    : Translatable(
+                        "The backups are on a local disk. If the database is on it too, you could lose both."
+                    ),
                 Translatable("Set Backup:Folder to a folder on another disk, or download a backup every day or two.")
             );
         }

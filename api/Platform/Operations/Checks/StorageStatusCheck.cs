@@ -3,8 +3,7 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Operations;
 
 /// <summary>Checks that the database works and that the disks have free space.</summary>
-/// <param name="backups">Null on PostgreSQL.</param>
-internal sealed class StorageStatusCheck(StatusStore store, DataOptions data, BackupFolder? backups = null)
+internal sealed class StorageStatusCheck(StatusStore store, DataOptions data, BackupFolder backups)
     : StatusCheck(order: 100)
 {
     private const long MinFreeBytes = 1_000_000_000;
@@ -21,8 +20,8 @@ internal sealed class StorageStatusCheck(StatusStore store, DataOptions data, Ba
             return status;
         }
 
-        var newest = backups?.FindRestorable();
-        return status with { Damage = new(newest?.MadeAt, newest is null ? null : backups!.GetRestoreCommand(newest)) };
+        var newest = backups.FindRestorable();
+        return status with { Damage = new(newest?.MadeAt, newest is null ? null : backups.GetRestoreCommand(newest)) };
     }
 
     public override IEnumerable<Finding> Evaluate(StatusReport status)

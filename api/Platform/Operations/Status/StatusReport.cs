@@ -37,7 +37,7 @@ public sealed record StatusReport(
     /// <summary>Null unless the embedded database is damaged.</summary>
     internal DatabaseDamage? Damage { get; init; }
 
-    /// <summary>Why the last backup that this process attempted failed, or null.</summary>
+    /// <summary>Why the last backup that Actors attempted failed, or null.</summary>
     internal string? BackupProblem { get; init; }
 
     /// <summary>What the embedded database has left on the machine of a process that uses PostgreSQL.</summary>

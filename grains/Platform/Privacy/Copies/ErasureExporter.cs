@@ -1,7 +1,7 @@
 namespace Actors.Privacy;
 
 /// <summary>Lists the erasures in a form that can be kept outside the database, for a later restore.</summary>
-public sealed class ErasureExporter(Tables tables, IEnumerable<IPersonalDataHandler> handlers)
+public sealed class ErasureExporter(Tables tables, IEnumerable<IPersonalDataHandler> handlers) : IErasureSource
 {
     private const int PageSize = 1_000;
 
@@ -36,6 +36,16 @@ public sealed class ErasureExporter(Tables tables, IEnumerable<IPersonalDataHand
 
         return erasures;
     }
+
+    /// <summary>Returns a value that changes with every request.</summary>
+    internal ValueTask<ListVersion?> ReadVersionAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<ListVersion>(
+            "SELECT count(*) AS count, max(requested_at) AS latest FROM erasure",
+            parameters: null,
+            cancellationToken
+        );
+
+    internal sealed record ListVersion(long Count, long? Latest);
 
     private sealed record ErasureRow(string Kind, string Fingerprint, string? RecordId, DateTimeOffset RequestedAt);
 }

@@ -3,7 +3,7 @@ namespace Actors.Privacy;
 /// <summary>
 /// Keeps a list of the erasures beside the embedded database, so that a restore knows them if the database is lost.
 /// </summary>
-/// <param name="file">The list, or null on PostgreSQL, where a silo's data folder need not be persistent.</param>
+/// <param name="file">The list, or null on PostgreSQL, which has the <see cref="ErasureListJob"/> instead.</param>
 /// <param name="backups">Gets a copy of the list. Null in a process that makes no backups.</param>
 internal sealed class ErasureFileWriter(
     Tables tables,
@@ -12,7 +12,7 @@ internal sealed class ErasureFileWriter(
     BackupFolder? backups = null
 )
 {
-    private VersionRow? _written = new(Count: 0, Latest: null);
+    private ErasureExporter.ListVersion? _written = new(Count: 0, Latest: null);
 
     /// <summary>Adds all requests that are stored so far to the file, atomically and durably.</summary>
     public async Task UpdateAsync(CancellationToken cancellationToken)
@@ -22,18 +22,15 @@ internal sealed class ErasureFileWriter(
             return;
         }
 
-        var version = await tables.FindAsync<VersionRow>(
-            "SELECT count(*) AS count, max(requested_at) AS latest FROM erasure",
-            parameters: null,
-            cancellationToken
-        );
+        var exporter = new ErasureExporter(tables, handlers);
+        var version = await exporter.ReadVersionAsync(cancellationToken);
         if (version == _written)
         {
             return;
         }
 
         // Keep the file's entries, because the database may have been replaced by an older or an empty one.
-        var current = await new ErasureExporter(tables, handlers).ListAsync(cancellationToken);
+        var current = await exporter.ListAsync(cancellationToken);
         file.Write(KnownErasure.Merge(current.Concat(file.ReadOrDiscard())));
         _written = version;
         UpdateListBesideBackups();
@@ -50,6 +47,4 @@ internal sealed class ErasureFileWriter(
             // A disconnected disk must not hold up an erasure. The next backup updates the list, or reports the fault.
         }
     }
-
-    private sealed record VersionRow(long Count, long? Latest);
 }

@@ -17,6 +17,12 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
             ? Path.Combine(data.FullPath, "backups")
             : Path.TrimEndingDirectorySeparator(Path.GetFullPath(options.Folder));
 
+    /// <summary>Whether the folder exists, and is not the empty mount point of a disk that is gone.</summary>
+    public bool IsAvailable => Directory.Exists(FullPath) && !HasLostItsDisk();
+
+    /// <summary>A folder on the disk with which <see cref="IsOnDataDisk"/> compares.</summary>
+    internal string LocalFolder { get; init; } = data.FullPath;
+
     [GeneratedRegex(
         @"^actors-(?<time>[0-9]{8}-[0-9]{6})-(?<installation>[0-9a-f]{6})-(?<empty>empty-)?"
             + @"(?<reason>nightly|manual|upgrade)\.backup\z",
@@ -34,7 +40,8 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
         var now = time.GetUtcNow();
         try
         {
-            var files = new DirectoryInfo(FullPath).EnumerateFiles("actors-*.backup");
+            // Another process can delete a file while it is being listed.
+            var files = new DirectoryInfo(FullPath).EnumerateFiles("actors-*.backup").Where(file => file.Exists);
             return
             [
                 .. files
@@ -50,7 +57,7 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
         }
     }
 
-    /// <summary>Returns the backups of this installation, in the order of <see cref="List"/>.</summary>
+    /// <summary>Returns the backups of the embedded database, in the order of <see cref="List"/>.</summary>
     public IReadOnlyList<StoredBackup> ListOwn()
     {
         using var database = new ReplacedDatabase(data.FullPath);
@@ -64,16 +71,16 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
         ];
     }
 
+    /// <summary>Returns the backup of the embedded database to recommend, or null.</summary>
+    public StoredBackup? FindRestorable() => FindRestorable(ListOwn());
+
     /// <summary>
     /// Returns the backup to recommend, or null. It is this installation's, and it is empty only if all in the folder
     /// are: on a new machine, the backups with records are the ones that the operator is looking for.
     /// </summary>
-    public StoredBackup? FindRestorable()
-    {
-        var own = ListOwn();
-        return own.FirstOrDefault(backup => !backup.IsEmpty)
-            ?? (own is [var newest, ..] && List().All(backup => backup.IsEmpty) ? newest : null);
-    }
+    public StoredBackup? FindRestorable(IReadOnlyList<StoredBackup> own) =>
+        own.FirstOrDefault(backup => !backup.IsEmpty)
+        ?? (own is [var newest, ..] && List().All(backup => backup.IsEmpty) ? newest : null);
 
     public string GetPath(StoredBackup backup) => Path.Combine(FullPath, backup.Name);
 
@@ -88,7 +95,8 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
     }
 
     /// <summary>
-    /// Returns whether the backups are on the file system of the database, and would be lost with it.
+    /// Returns whether the backups are on the file system of the database, and would be lost with it. PostgreSQL's
+    /// disk is unknown, so there it returns whether they are on this process's own disk.
     /// </summary>
     /// <remarks>
     /// It compares sizes, because links and a service's sandbox give one file system several mount points.
@@ -102,7 +110,7 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
         }
 
         var backups = new DriveInfo(FullPath);
-        var database = new DriveInfo(data.FullPath);
+        var database = new DriveInfo(Directory.Exists(LocalFolder) ? LocalFolder : FullPath);
         return backups.TotalSize == database.TotalSize
             && Math.Abs(backups.TotalFreeSpace - database.TotalFreeSpace) < MaxChangeBetweenReads;
     }
@@ -110,15 +118,19 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
     /// <summary>Adds the data folder's list of erasures to the one beside the backups, if its disk is there.</summary>
     /// <returns>The current list.</returns>
     /// <exception cref="IOException">The list could not be written.</exception>
-    public IReadOnlyList<KnownErasure> UpdateErasures()
+    public IReadOnlyList<KnownErasure> UpdateErasures() =>
+        AddErasures(new ErasureFile(Path.Combine(data.FullPath, ErasureFile.DefaultName)).ReadOrDiscard());
+
+    /// <summary>Adds erasures to the list beside the backups, if its disk is there.</summary>
+    /// <returns>The current list.</returns>
+    internal IReadOnlyList<KnownErasure> AddErasures(IReadOnlyList<KnownErasure> current)
     {
         lock (_erasuresLock)
         {
             var beside = new ErasureFile(Path.Combine(FullPath, ErasureFile.DefaultName));
-            var current = new ErasureFile(Path.Combine(data.FullPath, ErasureFile.DefaultName)).ReadOrDiscard();
             var known = beside.ReadOrDiscard();
             var merged = KnownErasure.Merge(current.Concat(known));
-            if (Directory.Exists(FullPath) && (!beside.Exists || !merged.SequenceEqual(known)) && !HasLostItsDisk())
+            if ((!beside.Exists || !merged.SequenceEqual(known)) && IsAvailable)
             {
                 beside.Write(merged);
             }
@@ -161,10 +173,10 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
 
     /// <summary>Deletes the expired backups that have a newer one. Call it only if the date is trusted.</summary>
     /// <remarks>A new installation must spare the backups of the one that it is about to restore.</remarks>
-    internal void DeleteExpired()
+    internal void DeleteExpired(BackupState state)
     {
         var now = time.GetUtcNow();
-        foreach (var backup in ListOwn().Skip(1))
+        foreach (var backup in state.Own.Skip(state.NewerElsewhere is null ? 1 : 0))
         {
             var file = GetPath(backup);
             var keptSince = backup.MadeAt;

@@ -1,10 +1,11 @@
 namespace Actors.Storage;
 
 /// <summary>Writes backups into the <see cref="BackupFolder"/>, one at a time, if the disks have room.</summary>
+/// <remarks>It uses no store, so that it works before an upgrade. At other times, use the <see cref="BackupCatalog"/>.</remarks>
 public sealed partial class BackupMaker(
-    BackupService service,
+    BackupSource source,
+    BackupWriter writer,
     BackupFolder folder,
-    DataOptions data,
     TimeProvider time,
     ILogger<BackupMaker> logger
 ) : IDisposable
@@ -21,12 +22,12 @@ public sealed partial class BackupMaker(
     public string? Problem => _problem;
 
     /// <summary>Whether a backup takes more than a few seconds.</summary>
-    internal bool IsLarge => service.MeasureEmbeddedData() > LargeBytes;
+    internal bool IsLarge => source.MeasureBytes() > LargeBytes;
 
     /// <summary>Returns the free bytes of a folder's disk. Only tests replace it.</summary>
     internal Func<string, long> GetFreeBytes { get; set; } = path => new DriveInfo(path).AvailableFreeSpace;
 
-    /// <summary>Makes and verifies a backup, and updates the list of erasures beside it.</summary>
+    /// <summary>Makes and verifies a backup.</summary>
     /// <exception cref="IOException">No backup was made. The message says why.</exception>
     public async Task<StoredBackup> MakeAsync(BackupReason reason, CancellationToken cancellationToken)
     {
@@ -66,13 +67,12 @@ public sealed partial class BackupMaker(
     /// </remarks>
     internal string? FindLackOfSpace()
     {
-        var bytes = service.MeasureEmbeddedData();
-        return Check(data.FullPath, 2 * bytes)
-            ?? (Directory.Exists(folder.FullPath) ? Check(folder.FullPath, bytes) : null);
+        var bytes = source.MeasureBytes();
+        return Check(source.WorkRoot, 2 * bytes) ?? Check(folder.FullPath, bytes);
 
         string? Check(string path, long needed)
         {
-            var free = GetFreeBytes(path);
+            var free = Directory.Exists(path) ? GetFreeBytes(path) : long.MaxValue;
             return free >= needed + SpareBytes
                 ? null
                 : $"A backup needs {Math.Ceiling((needed + SpareBytes) / 1e6):N0} MB of free space in {path}, "
@@ -84,16 +84,22 @@ public sealed partial class BackupMaker(
     {
         folder.EnsureAvailable();
         folder.DeleteUnfinished();
+        OwnerOnlyFile.CreateFolder(source.WorkRoot);
         if (FindLackOfSpace() is { } lack)
         {
             throw new IOException(lack);
         }
 
-        folder.UpdateErasures();
-        var installation = service.ReadInstallation();
+        if (source.ConnectionString is null)
+        {
+            // PostgreSQL's list comes from the database, which cannot be read before an upgrade.
+            folder.UpdateErasures();
+        }
+
+        var installation = source.ReadInstallation();
 
         // Only today's tables can be searched for records.
-        var isEmpty = reason is not BackupReason.Upgrade && !service.HoldsRecords();
+        var isEmpty = reason is not BackupReason.Upgrade && !source.HoldsRecords();
 
         // A name has the precision of a second, and an existing backup is never replaced.
         var madeAt = DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
@@ -104,7 +110,7 @@ public sealed partial class BackupMaker(
 
         var name = BackupFolder.GetName(madeAt, installation, reason, isEmpty);
         var file = Path.Combine(folder.FullPath, name);
-        await service.WriteFileAsync(file, allowOlderSchema: reason is BackupReason.Upgrade, cancellationToken);
+        await writer.WriteFileAsync(file, allowOlderSchema: reason is BackupReason.Upgrade, cancellationToken);
         var backup = new StoredBackup(name, madeAt, installation, reason, new FileInfo(file).Length, isEmpty);
         folder.NoteAsLast(backup);
         return backup;

@@ -26,7 +26,7 @@ internal sealed record LastBackup(string Path, bool WasOnOtherDisk)
 
     public void Write(DataOptions data)
     {
-        var file = System.IO.Path.Combine(data.FullPath, FileName);
+        var file = System.IO.Path.Combine(OwnerOnlyFile.CreateFolder(data.FullPath), FileName);
         OwnerOnlyFile.Write($"{file}.part", $"{Path}\n{(WasOnOtherDisk ? OtherDisk : "data-disk")}\n");
         File.Move($"{file}.part", file, overwrite: true);
     }

@@ -5,19 +5,22 @@ namespace Actors.Storage;
 
 /// <summary>Makes a backup if there has been none since three o'clock, and then deletes the expired ones.</summary>
 /// <remarks>
-/// The folder's contents decide what is due. A night that was missed, a new folder and a restore need no extra code.
+/// The backups that exist decide what is due, so a missed night and a restore need no extra code. In a cluster, it runs
+/// in every process that has a folder, because each must delete the expired backups in its own.
 /// </remarks>
 internal sealed partial class NightlyBackup(
     BackupOptions options,
+    BackupCatalog catalog,
     BackupMaker maker,
     BackupFolder folder,
     StorageScrubber activity,
-    SqliteIntegrityCheck integrity,
-    StorageHealth health,
+    Tables tables,
     DateGuard dates,
     PublicOptions organisation,
     TimeProvider time,
-    ILogger<NightlyBackup> logger
+    ILogger<NightlyBackup> logger,
+    SqliteIntegrityCheck? integrity = null,
+    NightlyBackup.Standby? standby = null
 ) : PeriodicService(TimeSpan.FromSeconds(20), time, logger)
 {
     private static readonly TimeSpan s_timeOfDay = TimeSpan.FromHours(3);
@@ -39,7 +42,7 @@ internal sealed partial class NightlyBackup(
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        if (!options.Automatic || health.IsDamaged)
+        if (!options.Automatic || tables.IsDamaged)
         {
             return;
         }
@@ -50,6 +53,8 @@ internal sealed partial class NightlyBackup(
         if (_coveredNight != night && await TryCoverAsync(night, now, cancellationToken))
         {
             _coveredNight = night;
+            _dueTimestamp = null;
+            _delayAfterFailure = TimeSpan.Zero;
             _hasExpiredToDelete = true;
         }
 
@@ -66,12 +71,12 @@ internal sealed partial class NightlyBackup(
             return false;
         }
 
-        folder.DeleteExpired();
+        folder.DeleteExpired(await catalog.ReadAsync(cancellationToken));
         return true;
     }
 
     /// <summary>
-    /// Returns whether the folder has a backup of this night, after making one if that is possible now.
+    /// Returns whether there is a backup of this night, after making one if that is possible now.
     /// </summary>
     private async Task<bool> TryCoverAsync(
         DateTimeOffset night,
@@ -79,17 +84,20 @@ internal sealed partial class NightlyBackup(
         CancellationToken cancellationToken
     )
     {
-        if (folder.ListOwn().Any(backup => backup.MadeAt >= night && !backup.MadeAt.IsMisdated(now)))
+        var state = await catalog.ReadAsync(cancellationToken);
+        if (state.HasBackupSince(night, now))
         {
             return true;
         }
 
         _dueTimestamp ??= Time.GetTimestamp();
-        var mayWait = Time.GetElapsedTime(_dueTimestamp.Value) < s_maxWaitForPause && maker.IsLarge;
-        if (
-            Time.GetElapsedTime(_failedTimestamp) < _delayAfterFailure
-            || (mayWait && !await activity.IsQuietAsync(cancellationToken))
-        )
+        var dueFor = Time.GetElapsedTime(_dueTimestamp.Value);
+        if (dueFor < standby?.Delay || Time.GetElapsedTime(_failedTimestamp) < _delayAfterFailure)
+        {
+            return false;
+        }
+
+        if (dueFor < s_maxWaitForPause && maker.IsLarge && !await activity.IsQuietAsync(cancellationToken))
         {
             return false;
         }
@@ -102,25 +110,25 @@ internal sealed partial class NightlyBackup(
 
         try
         {
-            await maker.MakeAsync(BackupReason.Nightly, cancellationToken);
-            _dueTimestamp = null;
-            _delayAfterFailure = TimeSpan.Zero;
-            return true;
+            return await catalog.TryMakeAsync(BackupReason.Nightly, night, cancellationToken) is not null;
         }
         catch (IOException exception)
         {
-            // The status page shows the maker's problem. The cause may be damage that no request has met yet.
+            // The status page shows the problem. The cause may be damage that no request has met yet.
             var doubled = 2 * _delayAfterFailure;
             _delayAfterFailure = TimeSpan.FromTicks(
                 Math.Clamp(doubled.Ticks, s_retryDelay.Ticks, s_maxRetryDelay.Ticks)
             );
             _failedTimestamp = Time.GetTimestamp();
             LogFailed(Logger, _delayAfterFailure, exception.Message);
-            integrity.Run(cancellationToken);
+            integrity?.Run(cancellationToken);
             return false;
         }
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The nightly backup failed, and is retried in {Delay}. {Problem}")]
     private static partial void LogFailed(ILogger logger, TimeSpan delay, string problem);
+
+    /// <summary>Makes a process leave the backup to the others for a while after it has become due.</summary>
+    internal sealed record Standby(TimeSpan Delay);
 }

@@ -3,7 +3,7 @@ namespace Actors.Storage;
 /// <summary>Backs up the database before an upgrade, in its old format, so that the old version can restore it.</summary>
 internal sealed partial class UpgradeBackup(
     BackupOptions options,
-    BackupService service,
+    BackupSource source,
     BackupMaker maker,
     BackupFolder folder,
     ILogger<UpgradeBackup> logger
@@ -18,9 +18,15 @@ internal sealed partial class UpgradeBackup(
     /// <exception cref="IOException">No backup was made, so the upgrade must not begin.</exception>
     public void Make()
     {
+        if (!options.HasFolder(source.ConnectionString))
+        {
+            LogNoFolder();
+            return;
+        }
+
         try
         {
-            var revision = service.ReadRevision();
+            var revision = source.ReadRevision();
             if (IsBackedUp(revision))
             {
                 return;
@@ -57,4 +63,10 @@ internal sealed partial class UpgradeBackup(
         Message = "{Problem} The upgrade goes on without a backup, because Backup:Automatic is false."
     )]
     private partial void LogSkipped(string problem);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The upgrade goes on without a backup, because Backup:Folder is not set for this process."
+    )]
+    private partial void LogNoFolder();
 }
