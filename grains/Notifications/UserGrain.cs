@@ -179,6 +179,18 @@ internal sealed class UserGrain(
         await RescheduleHeldDeliveriesAsync();
     }
 
+    public async Task<PushPreferences?> EditPreferencesAsync(PushPreferences shown, PushPreferences entered)
+    {
+        var merged = PreferenceRules.Merge(shown, entered, await GetPreferencesAsync());
+        if (merged.MutedOrigins.Length > PushPreferences.MaxMutedOrigins)
+        {
+            return null;
+        }
+
+        await SetPreferencesAsync(merged);
+        return merged;
+    }
+
     public async Task<ImmutableArray<string>> NotifyAsync(NotifyUser command)
     {
         if (command.Created < _erasedAt)

@@ -109,6 +109,12 @@ internal static class DeviceEndpoints
                 "Sets the muted senders and quiet hours for all devices. Urgent notifications are delivered regardless."
             )
             .Produces<NotificationPreferencesResponse>();
+        preferences
+            .MapPatch("", EditPreferencesAsync)
+            .WithExample("""{"shown":{"mutedOrigins":[]},"entered":{"mutedOrigins":["library"]}}""")
+            .WithName("editPreferences")
+            .WithSummary("Saves only what a form has changed, and keeps what was changed on other devices.")
+            .Produces<NotificationPreferencesResponse>();
     }
 
     private static async Task<IResult> GetPublicKeyAsync(VapidKeyProvider keys, HttpContext http) =>
@@ -244,6 +250,22 @@ internal static class DeviceEndpoints
         var preferences = change.ToPreferences();
         await grains.GetCurrentUserGrain(http).SetPreferencesAsync(preferences);
         return Results.Ok(NotificationPreferencesResponse.Create(preferences));
+    }
+
+    private static async Task<IResult> EditPreferencesAsync(PreferenceEdit edit, HttpContext http, IGrainFactory grains)
+    {
+        var saved = await grains
+            .GetCurrentUserGrain(http)
+            .EditPreferencesAsync(edit.Shown.ToPreferences(), edit.Entered.ToPreferences());
+        if (saved is null)
+        {
+            throw ProblemException.ForField(
+                "entered.mutedOrigins",
+                Translatable("You can mute at most {max} senders.", PushPreferences.MaxMutedOrigins)
+            );
+        }
+
+        return Results.Ok(NotificationPreferencesResponse.Create(saved));
     }
 
     /// <summary>Converts a User-Agent header to a readable label, such as <c>Firefox, Linux</c>.</summary>

@@ -7,7 +7,7 @@ public class PreferenceChange : IValidatableObject
     /// The senders to mute, each identified by the <c>origin</c> of its notifications. At most 50 names of 1 to 64
     /// characters.
     /// </summary>
-    [MaxLength(50)]
+    [MaxLength(PushPreferences.MaxMutedOrigins)]
     public IReadOnlyList<string>? MutedOrigins
     {
         get;

@@ -77,6 +77,11 @@ public interface IUserGrain : IWatchedGrain
     [Alias("set-preferences"), Idempotent]
     Task SetPreferencesAsync(PushPreferences preferences);
 
+    /// <summary>Applies only the differences between what a form showed and what was entered in it.</summary>
+    /// <returns>The new preferences, or null if they would mute too many senders.</returns>
+    [Alias("edit-preferences"), Idempotent]
+    Task<PushPreferences?> EditPreferencesAsync(PushPreferences shown, PushPreferences entered);
+
     /// <summary>
     /// Adds a notification to the user's list, queues its deliveries and notifies the user's open pages. Does nothing
     /// if the user already has a notification with this ID.

@@ -4,4 +4,7 @@ namespace Actors.Notifications;
 /// <param name="MutedOrigins">The names of the muted senders (<see cref="NotificationContent.Origin"/>).</param>
 /// <param name="Quiet">The quiet hours, or null for none.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.preferences")]
-public sealed record PushPreferences(ImmutableArray<string> MutedOrigins, QuietHours? Quiet);
+public sealed record PushPreferences(ImmutableArray<string> MutedOrigins, QuietHours? Quiet)
+{
+    public const int MaxMutedOrigins = 50;
+}

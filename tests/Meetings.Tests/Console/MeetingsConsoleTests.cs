@@ -126,7 +126,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
     [Theory]
     [InlineData("Start", "2099-01-05T14:00")]
     [InlineData("Place", "Room 2")]
-    public async Task Edit_AfterAColleagueChangedAnotherField_IsRefused(string label, string value)
+    public async Task Edit_AfterAColleagueChangedAnotherField_KeepsBoth(string label, string value)
     {
         await using var page = await host.OpenPageAsync("/console/meetings");
         await page.ClickAsync("New meeting");
@@ -140,8 +140,27 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await colleague.SubmitAsync();
 
         await page.FillAsync("What to bring", "Diploma");
+        await page.SubmitAsync();
 
-        await page.SubmitExpectingErrorAsync("This was changed while you were editing it");
+        page.ShouldShow("Diploma");
+        await page.ClickAsync("Edit or reschedule");
+        Assert.Equal(value, page.FindField(label).GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task Edit_OfTheSubject_KeepsAStartWithSeconds()
+    {
+        var meeting = await CreateMeetingAsync("Punctual", "2099-01-05T14:00:30Z");
+        await using var page = await host.OpenPageAsync("/console/meetings?show=all");
+        await page.ClickAsync("Punctual");
+        await page.ClickAsync("Edit or reschedule");
+
+        await page.FillAsync("Subject", "Very punctual");
+        await page.SubmitAsync();
+
+        var saved = await host.GetAsync($"/api/meetings/{meeting["id"]}");
+        Assert.Contains("Very punctual", saved.ToJsonString(), StringComparison.Ordinal);
+        Assert.Contains(":00:30", saved.ToJsonString(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -135,7 +135,10 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await page.FillAsync("Relevant until", "2099-07-14T11:45");
         await page.SubmitAsync();
         Assert.Contains("11:45", page.GetDefinitionValue("Relevant until"), StringComparison.Ordinal);
-        await colleague.SubmitExpectingErrorAsync("This was changed while you were editing it");
+        await colleague.FillAsync("Title", "Bay reopens early");
+        await colleague.SubmitAsync();
+        colleague.ShouldShow("Bay reopens early");
+        Assert.Contains("11:45", colleague.GetDefinitionValue("Relevant until"), StringComparison.Ordinal);
     }
 
     [Fact]

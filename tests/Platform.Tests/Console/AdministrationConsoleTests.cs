@@ -170,6 +170,21 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task OrganisationPage_AfterAColleagueChangedAnotherField_KeepsBoth()
+    {
+        await using var page = await host.OpenPageAsync("/console/settings");
+        await using var colleague = await host.OpenPageAsync("/console/settings");
+        await colleague.FillAsync("Postal address", "1 Market Square");
+        await colleague.SubmitAsync();
+
+        await page.FillAsync("Phone number", "01 99 00 56 78");
+        await page.SubmitAsync();
+
+        var saved = await host.GetAsync("/api/organisation/profile");
+        Assert.Equal(("1 Market Square", "01 99 00 56 78"), ((string?)saved["address"], (string?)saved["phone"]));
+    }
+
+    [Fact]
     public async Task OrganisationPage_AnotherDefaultLanguage_SavesIt()
     {
         // Finish with French, which the other tests of this host expect.

@@ -29,7 +29,7 @@ public sealed class EntryRulesConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task Settings_AfterAColleaguesChange_AreRefusedButNotAfterOnesOwn()
+    public async Task Settings_AfterAColleaguesChangeOfTheSameField_AreRefusedButNotAfterOnesOwn()
     {
         await host.PutAsync("/api/campaigns/two-editors", new { name = "Fair" });
         await using var page = await host.OpenPageAsync("/console/campaigns/two-editors/settings");
@@ -39,6 +39,7 @@ public sealed class EntryRulesConsoleTests(ConsoleHost host)
         await page.SubmitAsync("Save");
 
         await host.PutAsync("/api/campaigns/two-editors", new { name = "Spring fair" });
+        await page.FillAsync("Name", "May fair");
 
         await page.SubmitExpectingErrorAsync("This was changed while you were editing it", "Save");
     }

@@ -35,6 +35,8 @@ let describeError: (() => string) | null = null;
 let isBusy = false;
 /** The topics of a subscription that has ended without the visitor turning it off. */
 let lapsedTopicIds: readonly string[] = [];
+/** The stored topics with which the checkboxes were last filled. */
+let shownTopicIds: readonly string[] = [];
 
 const notice = new OutageNotice(show);
 
@@ -94,6 +96,14 @@ function offerTopics(offered: readonly Topic[], chosen: readonly string[]): void
   byId('topics').replaceChildren(...offered.map((topic) => createCheckbox(topic, chosen.includes(topic.id))));
 }
 
+function listTickedTopics(): string[] {
+  return [...byId('topics').querySelectorAll<HTMLInputElement>(':checked')].map(({ value }) => value);
+}
+
+function tickTopics(topicIds: readonly string[]): void {
+  for (const box of byId('topics').querySelectorAll('input')) box.checked = topicIds.includes(box.value);
+}
+
 function createCheckbox({ id, name }: Topic, checked: boolean): HTMLElement {
   const input = Object.assign(create('input', ''), { type: 'checkbox', value: id, checked });
   return create('label', 'check', input, markAsOrganiserText(create('span', '', name)));
@@ -127,7 +137,7 @@ async function runAndShow(action: () => Promise<void>): Promise<void> {
 }
 
 async function save(): Promise<void> {
-  const chosen = [...byId('topics').querySelectorAll<HTMLInputElement>(':checked')].map(({ value }) => value);
+  const chosen = listTickedTopics();
   if (chosen.length === 0) {
     describeError = () => L('Choose at least one topic.');
     return;
@@ -143,7 +153,9 @@ async function save(): Promise<void> {
       L('The topics have changed, so nothing was saved. Check your choice and try again.');
     return;
   }
-  subscribed = await saveTopicIds(await getPushManager(), chosen);
+  subscribed = await saveTopicIds(await getPushManager(), chosen, shownTopicIds);
+  tickTopics(subscribed.topicIds);
+  shownTopicIds = subscribed.topicIds;
   lapsedTopicIds = [];
 }
 
@@ -199,6 +211,7 @@ async function run(): Promise<void> {
   await runAndShow(loadSubscription);
   const suggested = items.length === 1 ? items.map(({ id }) => id) : lapsedTopicIds;
   offerTopics(items, subscribed?.topicIds ?? suggested);
+  shownTopicIds = subscribed === null ? [] : listTickedTopics();
   show();
   pollWhileVisible(retryAfterOutage, retryDelayMs);
 }

@@ -35,13 +35,30 @@ export async function fetchSubscribed(push: PushManager): Promise<SubscribedTopi
   }
 }
 
-/** Subscribes this browser or changes its topics. Returns those of the topics that still exist. */
+/** Applies the boxes that were ticked or unticked in a form to the topics that are stored now. */
+export function mergeTopicIds(
+  shown: readonly string[],
+  chosen: readonly string[],
+  stored: readonly string[],
+): string[] {
+  const added = chosen.filter((id) => !shown.includes(id));
+  const kept = stored.filter((id) => chosen.includes(id) || !shown.includes(id));
+  return [...new Set([...kept, ...added])];
+}
+
+/**
+ * Subscribes this browser or changes its topics. Returns those of the topics that still exist.
+ * @param shown The stored topics that the form showed, if any. Another tab may have changed them since.
+ */
 export async function saveTopicIds(
   push: PushManager,
-  topicIds: readonly string[],
+  chosen: readonly string[],
+  shown?: readonly string[],
 ): Promise<SubscribedTopics> {
+  const stored = await fetchSubscribed(push);
+  const topicIds = stored && shown ? mergeTopicIds(shown, chosen, stored.topicIds) : chosen;
   // A subscription that the API does not know may have ended at the push service, so it is not reused.
-  if ((await fetchSubscribed(push)) === null) await endSubscription(push);
+  if (stored === null) await endSubscription(push);
   const subscription = await watchForSilence(
     push.subscribe({
       userVisibleOnly: true,

@@ -145,11 +145,10 @@ async function refreshList(): Promise<void> {
   if (!describeFatalError) await list.refresh();
 }
 
-/** Reloads the list and the devices, and loads the parts of the page that are still missing. */
+/** Reloads the list, the preferences and the devices. */
 async function poll(): Promise<void> {
   if (describeFatalError) return;
-  const loads = [list.refresh()];
-  if (byId('preferences').hidden) loads.push(preferences.refresh());
+  const loads = [list.refresh(), preferences.refresh()];
   if (byId('devices').hidden || !isSubscriptionRenewed) loads.push(runSubscriptionAction(renewSubscription));
   else loads.push(devices.reload());
   await Promise.all(loads);

@@ -34,9 +34,9 @@ internal sealed class SignUpSettingsDraft(SignUpSettings saved, EntryRules rules
             .Select(index => new QuestionInput(saved.Questions.ElementAtOrDefault(index))),
     ];
 
-    public SignUpSettingsBody ToBody(bool isPublished, bool allowsCertificates) =>
+    public SignUpSettingsBody ToBody() =>
         new(
-            isPublished,
+            saved.IsPublished,
             IsListed,
             Limit,
             MaxPlaces,
@@ -44,7 +44,7 @@ internal sealed class SignUpSettingsDraft(SignUpSettings saved, EntryRules rules
             ClosesAt?.ToString("s", CultureInfo.InvariantCulture),
             HasWaitingList,
             OfferHours,
-            allowsCertificates,
+            saved.AllowsCertificates,
             [.. Types.Where(type => type.IsPublic).Select(type => new SignUpType(type.Id, type.Limit))],
             [.. Questions.Where(input => input.IsUsed).Select(input => input.ToQuestion())],
             MaxUpcomingPlaces,

@@ -248,39 +248,16 @@ internal static class EntryRulesEndpoints
     }
 
     private static ZoneBody ToBody(HttpContext http, EntryRules rules, Zone zone) =>
-        new(
-            zone.Name,
-            WireNames.Format(zone.Policy),
-            zone.Max,
-            zone.Types,
-            ToPairs(zone.Windows),
-            zone.DayEnds.ToString(EntryRulesParser.TimeOfDayFormat, CultureInfo.InvariantCulture),
-            zone.CheckOut,
-            zone.Capacity,
-            zone.RefuseWhenFull,
-            zone.Id,
-            new RuleSentences(rules, http.GetStaffApiLanguage()).DescribeZone(zone),
-            WireNames.FormatWeekday(zone.WeekStarts),
-            zone.CheckOutDuringSessions,
-            zone.HeadCount
-        );
+        ZoneBody.From(zone) with
+        {
+            Description = new RuleSentences(rules, http.GetStaffApiLanguage()).DescribeZone(zone),
+        };
 
     private static TicketTypeBody ToBody(HttpContext http, EntryRules rules, TicketType type) =>
-        new(
-            type.Name,
-            type.Colour,
-            ToPairs(type.Windows),
-            type.Id,
-            new RuleSentences(rules, http.GetStaffApiLanguage()).DescribeTypeInFull(type),
-            type.Policy is { } policy ? WireNames.Format(policy) : null,
-            type.Max,
-            type.ValidFor,
-            type.IsPass,
-            WireNames.FormatWeekday(type.WeekStarts)
-        );
-
-    private static string?[]?[]? ToPairs(TimeWindow[]? windows) =>
-        windows?.Select(window => new[] { Times.Format(window.From), Times.Format(window.Until) }).ToArray();
+        TicketTypeBody.From(type) with
+        {
+            Description = new RuleSentences(rules, http.GetStaffApiLanguage()).DescribeTypeInFull(type),
+        };
 }
 
 /// <summary>All zones and ticket types of a campaign.</summary>

@@ -28,4 +28,19 @@ public sealed record TicketTypeBody(
     PassPeriod? ValidFor = null,
     bool? IsPass = null,
     string? WeekStarts = null
-);
+)
+{
+    internal static TicketTypeBody From(TicketType type) =>
+        new(
+            type.Name,
+            type.Colour,
+            ZoneBody.ToPairs(type.Windows),
+            type.Id,
+            Description: null,
+            type.Policy is { } policy ? WireNames.Format(policy) : null,
+            type.Max,
+            type.ValidFor,
+            type.IsPass,
+            WireNames.FormatWeekday(type.WeekStarts)
+        );
+}

@@ -48,4 +48,26 @@ public sealed record ZoneBody(
     string? WeekStarts = null,
     bool? CheckOutDuringSessions = null,
     bool? HeadCount = null
-);
+)
+{
+    internal static ZoneBody From(Zone zone) =>
+        new(
+            zone.Name,
+            WireNames.Format(zone.Policy),
+            zone.Max,
+            zone.Types,
+            ToPairs(zone.Windows),
+            zone.DayEnds.ToString(EntryRulesParser.TimeOfDayFormat, CultureInfo.InvariantCulture),
+            zone.CheckOut,
+            zone.Capacity,
+            zone.RefuseWhenFull,
+            zone.Id,
+            Description: null,
+            WireNames.FormatWeekday(zone.WeekStarts),
+            zone.CheckOutDuringSessions,
+            zone.HeadCount
+        );
+
+    internal static string?[]?[]? ToPairs(TimeWindow[]? windows) =>
+        windows?.Select(window => new[] { Times.Format(window.From), Times.Format(window.Until) }).ToArray();
+}

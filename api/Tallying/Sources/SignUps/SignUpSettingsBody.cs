@@ -39,6 +39,24 @@ public sealed record SignUpSettingsBody(
 {
     internal const int MaxCertificateDates = 1_000;
 
+    /// <summary>Returns the request that saves the settings as they are, apart from ticket types that are gone.</summary>
+    internal static SignUpSettingsBody From(SignUpSettings saved, EntryRules rules) =>
+        new(
+            saved.IsPublished,
+            saved.IsListed,
+            saved.Limit,
+            saved.MaxPlaces,
+            Times.Format(saved.OpensAt),
+            Times.Format(saved.ClosesAt),
+            saved.HasWaitingList,
+            saved.OfferHours,
+            saved.AllowsCertificates,
+            [.. saved.Types.Where(offer => rules.FindType(offer.Id) is not null)],
+            saved.Questions,
+            saved.MaxUpcomingPlaces,
+            saved.SendsReminder
+        );
+
     /// <exception cref="ProblemException">The number is out of range.</exception>
     internal static int ParseCertificateMinDates(int count)
     {

@@ -24,6 +24,13 @@ internal sealed class SignUpSettingsService(
         return (await ReadAsync(access.Campaign, cancellationToken)).Settings;
     }
 
+    /// <summary>Returns whether the event's settings have ever been saved. Until then, they are the defaults.</summary>
+    public async Task<bool> HasSettingsAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        return await signUpPages.FindEventAsync(slug, cancellationToken) is not null;
+    }
+
     /// <param name="sessionId">The session whose places are counted, or null for the current or next one.</param>
     public async Task<SignUpOverview> GetAsync(
         Caller caller,

@@ -52,6 +52,7 @@ internal sealed class NotificationsFacts : ModuleFacts
             user                      POST   /push/notifications/{id}/forget
             user                      POST   /push/notifications/{id}/shown
             user                      GET    /push/preferences/
+            user                      PATCH  /push/preferences/
             user                      PUT    /push/preferences/
             anyone                    GET    /push/public-key
             user                      DELETE /push/subscriptions/

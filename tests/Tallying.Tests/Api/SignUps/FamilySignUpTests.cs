@@ -50,6 +50,20 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
         Assert.Equal(["2 places left", "Waiting list only"], await ListFreeAsync());
     }
 
+    [Fact]
+    public async Task Answers_SavedUneditedAfterAChangeOnAnotherDevice_KeepThatChange()
+    {
+        var weeks = await AddWeeksAsync(2);
+        var link = await _talk.SubmitAsync("Lea", "1", weeks[0], ("answer1", "Nuts"));
+        await _talk.ConfirmAsync(link);
+        var leftOpen = await _talk.OpenAsync($"{link}/answers");
+        await (await _talk.OpenAsync($"{link}/answers")).PressAsync("Save", ("answer1", "Eggs"));
+
+        await leftOpen.PressAsync("Save", ("answer1", "Nuts"));
+
+        Assert.Equal("Eggs", Assert.Single(await _talk.ListAsync()).Answers[0].Value);
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData("/cancel")]

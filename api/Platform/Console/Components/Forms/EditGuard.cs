@@ -13,7 +13,7 @@ public sealed class EditGuard<T>(T shown, Func<T, object?> selectFields)
     {
         if (JsonSerializer.Serialize(selectFields(current)) != _expected)
         {
-            throw new ProblemException(Problem.Conflict, Form.OutdatedText);
+            throw Form.CreateOutdatedException();
         }
     }
 

@@ -64,6 +64,9 @@ public sealed record SignUpInput(
 
     public static string GetAnswerField(int index) => string.Create(CultureInfo.InvariantCulture, $"answer{index + 1}");
 
+    /// <summary>The form that changes answers has this hidden field, with the answer that was saved then.</summary>
+    public static string GetShownField(int index) => $"{GetAnswerField(index)}-shown";
+
     /// <summary>A form has this hidden field if it named the answer's audience, which can change.</summary>
     public static string GetAudienceField(int index) => $"{GetAnswerField(index)}-audience";
 

@@ -79,15 +79,19 @@ internal sealed class SignUpLinkHandler(EventVisitLoader visits, IGrainFactory g
             return placesPage;
         }
 
+        var saved = SignUpAnswersPage.ListSaved(settings, signUp);
         if (!HttpMethods.IsPost(http.Request.Method))
         {
-            var saved = settings.Questions.Select(question =>
-                signUp.Answers.FirstOrDefault(answer => answer.Key == question.Text)?.Value ?? ""
-            );
-            return SignUpAnswersPage.Create(visit, signUp, [.. saved], StatusCodes.Status200OK);
+            return SignUpAnswersPage.Create(visit, signUp, saved, StatusCodes.Status200OK);
         }
 
-        var input = SignUpInput.Read(await PublicForms.ReadAsync(http), settings);
+        // An answer that was not edited may have been changed on another device since the form was shown.
+        var form = await PublicForms.ReadAsync(http);
+        var input = SignUpInput.Read(form, settings);
+        var answers = input.Answers.Select(
+            (answer, index) => form[SignUpInput.GetShownField(index)].FirstOrDefault() == answer ? saved[index] : answer
+        );
+        input = input with { Answers = [.. answers] };
         var errors = SignUpQuestionFields.Validate(settings.Questions, input.Answers, visit.Language).ToList();
         if (errors.Count > 0)
         {
