@@ -77,7 +77,7 @@ internal static class PermitAudit
     public static readonly AuditAction ChangeAlert = new("permits.change_alert", Translatable("Updated an alert"));
     public static readonly AuditAction SwitchInstructorMails = new(
         "permits.switch_instructor_mails",
-        Translatable("Switched the morning email to instructors on or off")
+        Translatable("Changed the morning email to instructors")
     );
     public static readonly AuditAction DeleteAlerts = new("permits.delete_alerts", Translatable("Deleted all alerts"));
     public static readonly AuditAction GetReport = new(
@@ -103,6 +103,10 @@ internal static class PermitAudit
     public static readonly AuditAction DeleteEarlierDossiers = new(
         "permits.delete_earlier_dossiers",
         Translatable("Deleted dossiers from an earlier source")
+    );
+    public static readonly AuditAction KeepEarlierDossiers = new(
+        "permits.keep_earlier_dossiers",
+        Translatable("Kept the permits from an earlier source as entered ones")
     );
     public static readonly AuditAction SavePermitReminders = new(
         "permits.save_permit_reminders",

@@ -49,7 +49,7 @@ internal static class PermitProblems
     public static readonly Problem SourceChanged = new(
         "source_changed",
         409,
-        Translatable("Nothing was deleted, because the source has changed or is being read again.")
+        Translatable("Nothing was done, because the source has changed or is being read again.")
     );
     public static readonly Problem NoValidPermit = new(
         "permit_not_valid",

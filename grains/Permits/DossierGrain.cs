@@ -11,6 +11,7 @@ internal sealed partial class DossierGrain(
     DossierPersistence persistence,
     PermitCertificates permitCertificates,
     AlertRules rules,
+    WorkCalendar calendar,
     IPermitMailer mails,
     PermitInstruments instruments,
     ActivationLimiter activations,
@@ -52,6 +53,11 @@ internal sealed partial class DossierGrain(
                 old = await EndHolderAsync(old);
             }
 
+            if (EnteredCopies.IsNewDecision(old?.Record, record))
+            {
+                await UpdateEnteredCopyAsync(record);
+            }
+
             // Retention periods run from this time, so a new origin alone must not restart them.
             var savedAt =
                 old is not null && DossierUpdateRules.DiffersOnlyInOrigin(old.Record, record)
@@ -73,6 +79,59 @@ internal sealed partial class DossierGrain(
         }
 
         return status;
+    }
+
+    public async Task<bool> DetachAsync(long version)
+    {
+        if (_dossier is not { } stored || stored.Version != version)
+        {
+            return false;
+        }
+
+        // The entered permit comes first, so that a crash leaves the permit twice, and never without its certificate.
+        var isMoved =
+            EnteredCopies.Create(stored, calendar.GetLocalDate(time.GetUtcNow())) is { } kept
+            && await GrainFactory.GetDossierGrain(kept.Record.Key).AdoptAsync(kept);
+        await ChangeAsync(old => ApplyAlertRules(old.Detach(isMoved)));
+        DeactivateOnIdle();
+        return true;
+    }
+
+    public async Task<bool> AdoptAsync(KeptPermit permit)
+    {
+        await StoreAsync(async old =>
+        {
+            if (
+                old is not null
+                || await persistence.GetCreateStatusAsync(Key, permit.Record) is not SaveDossierStatus.Saved
+            )
+            {
+                return old;
+            }
+
+            var now = time.GetUtcNow();
+            var inherited = StoredDossier.From(old: null, permit.Record, now) with
+            {
+                WithdrawnAt = permit.WithdrawnAt,
+                Certificate = permit.Certificate,
+                RevokedCertificates = permit.RevokedCertificates,
+            };
+            return ApplyAlertRules(StoredDossier.From(inherited, permit.Record, now));
+        });
+        var isAdopted = _dossier is { } entered && EnteredCopies.IsSame(entered, permit);
+        await SyncCertificateAsync();
+        DeactivateOnIdle();
+        return isAdopted;
+    }
+
+    public async Task FollowDossierAsync(bool isAccepted)
+    {
+        await ChangeAsync(old =>
+        {
+            var isAffected = isAccepted ? old.IsWithdrawnByDossier : old.WithdrawnAt is null;
+            return isAffected ? SetWithdrawn(old, !isAccepted) with { IsWithdrawnByDossier = !isAccepted } : old;
+        });
+        await SyncCertificateAsync();
     }
 
     public async Task<SaveDossierStatus> EnterAsync(EnterPermit command)
@@ -157,13 +216,9 @@ internal sealed partial class DossierGrain(
 
     public async Task SetWithdrawnAsync(bool isWithdrawn)
     {
-        var now = time.GetUtcNow();
         await ChangeAsync(old =>
-        {
-            var decided = old.CloseImports();
-            var changed = StoredDossier.From(decided with { WithdrawnAt = isWithdrawn ? now : null }, old.Record, now);
-            return old.WithdrawnAt.HasValue == isWithdrawn ? decided : ApplyAlertRules(changed);
-        });
+            SetWithdrawn(old.IsWithdrawnByDossier ? old with { IsWithdrawnByDossier = false } : old, isWithdrawn)
+        );
         await SyncCertificateAsync();
     }
 
@@ -273,7 +328,8 @@ internal sealed partial class DossierGrain(
         {
             // After a crash, this may queue the email again. The mail queue recognizes its ID and ignores it.
             var isSent =
-                AlertLifecycle.IsWithinMailWindow(alert.ProcessedAt, time.GetUtcNow())
+                alert.HandledAt is null
+                && AlertLifecycle.IsWithinMailWindow(alert.ProcessedAt, time.GetUtcNow())
                 && await mails.SendAlertAsync(stored.Record, alert, CancellationToken.None);
             var mail = isSent ? AlertMail.Sent : AlertMail.Blocked;
             await ChangeAsync(code, current =>
@@ -341,6 +397,28 @@ internal sealed partial class DossierGrain(
         await permitCertificates.EraseAllAsync(old);
         await persistence.DeleteLookupsAsync(old);
         return old.EndHolder(time.GetUtcNow());
+    }
+
+    /// <summary>Passes a decision on to the entered permit with the same number and birth date, if there is one.</summary>
+    /// <remarks>It comes before the write, because a version that is read again is no new decision.</remarks>
+    private async Task UpdateEnteredCopyAsync(Dossier record)
+    {
+        if (
+            EnteredCopies.FindKey(record) is { } key
+            && await persistence.ReadAsync(key, CancellationToken.None) is { } copy
+            && copy.Record.BirthDate == record.BirthDate
+        )
+        {
+            await GrainFactory.GetDossierGrain(key).FollowDossierAsync(record.State is DossierState.Closed);
+        }
+    }
+
+    private StoredDossier SetWithdrawn(StoredDossier old, bool isWithdrawn)
+    {
+        var now = time.GetUtcNow();
+        var decided = old.CloseImports();
+        var changed = StoredDossier.From(decided with { WithdrawnAt = isWithdrawn ? now : null }, old.Record, now);
+        return old.WithdrawnAt.HasValue == isWithdrawn ? decided : ApplyAlertRules(changed);
     }
 
     /// <summary>Removes the dossier. Its row goes last, because it says where the other data is.</summary>

@@ -99,7 +99,8 @@ public sealed class PermitOptions : ISettings
 
     /// <summary>
     /// The email domains of staff, including their subdomains. A dossier's own instructors count as staff in any
-    /// domain. Default: the present and former domains of the French labour administration.
+    /// domain. If set, it overrides the console's domains for the morning email. Default: the present and former
+    /// domains of the French labour administration.
     /// </summary>
     [NotSecret]
     public IReadOnlyList<string> StaffDomains { get; set; } =

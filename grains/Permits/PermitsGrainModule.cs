@@ -58,6 +58,7 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<FigureObserver>()
             .AddSingleton<DossierSynchronizer>()
             .AddSingleton<SourceGaps>()
+            .AddSingleton<PermitConfirmations>()
             .AddSingleton<DossierReader>()
             .AddSingleton<DossierLinkProvider>()
             .AddSingleton<InstructorMailSettings>()

@@ -4,6 +4,7 @@ namespace Actors.Api.Permits;
 /// <remarks>Permit numbers can be counted through, so lookups are limited, and each permit shown is audited.</remarks>
 internal sealed class WardenService(
     PermitRegister register,
+    PermitConfirmations confirmations,
     OfficeDetailStore store,
     FigureStore figures,
     WorkCalendar calendar,
@@ -71,6 +72,7 @@ internal sealed class WardenService(
         }
 
         await figures.CountCheckAsync(today, cancellationToken);
+        var confirm = await confirmations.CreateLookupAsync(cancellationToken);
         var permits = shown.ConvertAll(Describe);
         foreach (var permit in permits)
         {
@@ -90,7 +92,8 @@ internal sealed class WardenService(
 
         FoundPermit Describe(RegisteredPermit found)
         {
-            var permit = PermitResponse.From(found, today, caller.BaseUrl);
+            var confirmation = confirm(found);
+            var permit = PermitResponse.From(found, confirmation, today, caller.BaseUrl);
             return new(
                 permit.Number,
                 permit.GetHolderName(),
@@ -99,7 +102,8 @@ internal sealed class WardenService(
                 permit.Starts,
                 permit.GetEndOfValidity(),
                 permit.Purpose,
-                [.. details.Label(found.Record.Details)]
+                [.. details.Label(found.Record.Details)],
+                confirmation
             );
         }
     }
@@ -114,5 +118,6 @@ internal sealed record FoundPermit(
     DateOnly? Starts,
     DateOnly? Ends,
     string? Purpose,
-    IReadOnlyList<DossierField> Details
+    IReadOnlyList<DossierField> Details,
+    Confirmation? Confirmation
 );

@@ -4,6 +4,7 @@ namespace Actors.Api.Permits;
 internal sealed class PermitRegisterService(
     IGrainFactory grains,
     PermitRegister register,
+    PermitConfirmations confirmations,
     PermitNumbers permitNumbers,
     OfficeDetailStore officeDetails,
     PermitReminderStore reminders,
@@ -28,8 +29,9 @@ internal sealed class PermitRegisterService(
         var page = await register.SearchAsync(status, today, query, cancellationToken);
         var keys = page.Items.Select(permit => permit.Record.Key);
         var current = await reminders.FindCurrentAsync(keys, today, cancellationToken);
+        var confirm = await confirmations.CreateLookupAsync(cancellationToken);
         return page.Select(permit =>
-            PermitResponse.From(permit, today, caller.BaseUrl) with
+            PermitResponse.From(permit, confirm(permit), today, caller.BaseUrl) with
             {
                 Reminder = current.GetValueOrDefault(permit.Record.Key),
             }
@@ -44,9 +46,10 @@ internal sealed class PermitRegisterService(
         {
             await actionLimiter.CountExportAsync(caller, cancellationToken);
             var today = Today;
+            var confirm = await confirmations.CreateLookupAsync(cancellationToken);
             return register
                 .ReadAllAsync(cancellationToken)
-                .Select(permit => PermitResponse.From(permit, today, caller.BaseUrl))
+                .Select(permit => PermitResponse.From(permit, confirm(permit), today, caller.BaseUrl))
                 .Where(permit => !permit.IsSample);
         });
 
@@ -375,6 +378,11 @@ internal sealed class PermitRegisterService(
 
     private async Task<PermitResponse> ReadAsync(Caller caller, string id, CancellationToken cancellationToken) =>
         DossierReader.IsValidKey(id) && await register.FindAsync(id, cancellationToken) is { } permit
-            ? PermitResponse.From(permit, Today, caller.BaseUrl)
+            ? PermitResponse.From(
+                permit,
+                await confirmations.FindAsync(permit, cancellationToken),
+                Today,
+                caller.BaseUrl
+            )
             : throw new ProblemException(PermitProblems.PermitUnknown);
 }

@@ -49,7 +49,18 @@ internal sealed record PermitResponse(
     /// <summary>Whether the check needs the code: there is no date of birth, or an ended sheet has it.</summary>
     public bool NeedsCheckCode { get; init; }
 
-    public static PermitResponse From(RegisteredPermit permit, DateOnly today, string baseUrl)
+    /// <summary>Whether the dossier is overdue for a read, so that the status is only the last known one.</summary>
+    public bool MayBeOutdated { get; init; }
+
+    /// <summary>When the dossier was last known to be current, or null if the status depends on no source.</summary>
+    public DateTimeOffset? DataUntil { get; init; }
+
+    public static PermitResponse From(
+        RegisteredPermit permit,
+        Confirmation? confirmation,
+        DateOnly today,
+        string baseUrl
+    )
     {
         var record = permit.Record;
         var entry = ManualPermits.ToEntry(record);
@@ -70,7 +81,7 @@ internal sealed record PermitResponse(
             isManual ? entry.Purpose : null,
             entry.Siret,
             entry.Reference,
-            isManual ? [] : record.Fields,
+            isManual ? ManualPermits.ListKeptFields(record) : record.Fields,
             (record.Details?.Items ?? []).ToDictionary(item => item.Id, item => item.Value, StringComparer.Ordinal),
             permit.GetStatus(today),
             permit.WithdrawnAt,
@@ -84,6 +95,8 @@ internal sealed record PermitResponse(
             Email = isManual ? entry.Email : null,
             Locale = entry.Locale,
             NeedsCheckCode = record.BirthDate is null || record.NeedsCheckCode,
+            MayBeOutdated = confirmation is { IsOverdue: true },
+            DataUntil = confirmation?.AsOf,
         };
     }
 

@@ -43,7 +43,7 @@ internal sealed class PermitWorkbook(
             (PermitColumns.Ends, permit => permit.GetLastDay()),
             (PermitColumns.Purpose, permit => permit.Purpose),
             (PermitColumns.Siret, permit => permit.Siret),
-            (ExportedPermitColumns.Status, permit => language.GetStatusName(permit.Status)),
+            (ExportedPermitColumns.Status, DescribeStatus),
             (ExportedPermitColumns.CheckCode, permit => permit.CheckCode),
             (ExportedPermitColumns.CheckUrl, permit => permit.CheckUrl),
             (ExportedPermitColumns.Source, permit => permit.IsManual ? null : permit.Id),
@@ -52,6 +52,11 @@ internal sealed class PermitWorkbook(
             .. details.Select(ToColumn),
             (ExportedPermitColumns.CurrentTerm, DescribeCurrentTerm),
         ];
+
+    private string DescribeStatus(PermitResponse permit) =>
+        permit.MayBeOutdated
+            ? language.L("Could not be confirmed (last known: {status})", language.GetStatusName(permit.Status))
+            : language.GetStatusName(permit.Status);
 
     private string? DescribeCurrentTerm(PermitResponse permit) =>
         permit is { Status: PermitStatus.Valid, Starts: { } starts, Ends: { } ends }

@@ -20,7 +20,8 @@ internal static class DossierSourceEndpoints
             .WithAuditAction(PermitAudit.SaveDossierSource)
             .WithSummary(
                 "Replaces the source of dossiers and the mapping, and starts the `validity-checks` schedule. "
-                    + "Without `procedureNumber`, the source is disconnected. No dossier is deleted."
+                    + "Without `procedureNumber`, the source is disconnected. No dossier is deleted, but the permits "
+                    + "from an earlier source become `may_be_outdated` until they are kept or purged."
             );
         source
             .MapPost("test", (Caller caller, DossierSourceService sources, DossierSourceRequest body) =>
@@ -46,7 +47,22 @@ internal static class DossierSourceEndpoints
                     + "permits. Repeat the request until none are left."
             )
             .ProducesProblem(StatusCodes.Status409Conflict);
+        source
+            .MapPost("earlier-dossiers/keep", KeepAsync)
+            .WithName("keepEarlierDossiers")
+            .WithAuditAction(PermitAudit.KeepEarlierDossiers)
+            .WithSummary(
+                "Keeps up to 5,000 dossiers from sources that are no longer connected, and turns their permits into "
+                    + "entered ones. Repeat the request until none are left."
+            )
+            .ProducesProblem(StatusCodes.Status409Conflict);
     }
+
+    private static async Task<KeptDossiersResponse> KeepAsync(
+        Caller caller,
+        DossierSourceService sources,
+        KeepDossiersRequest body
+    ) => new(await sources.KeepEarlierDossiersAsync(caller, body.CompleteOrigin));
 
     private static async Task<PurgedDossiersResponse> PurgeAsync(
         Caller caller,
@@ -63,3 +79,12 @@ internal sealed record PurgeDossiersRequest(string CompleteOrigin);
 
 /// <summary>How many dossiers from earlier sources a request deleted.</summary>
 internal sealed record PurgedDossiersResponse(long Deleted);
+
+/// <summary>A request to keep the dossiers from earlier sources.</summary>
+/// <param name="CompleteOrigin">
+/// The value that was returned with their count. If the source has changed since, nothing is done.
+/// </param>
+internal sealed record KeepDossiersRequest(string CompleteOrigin);
+
+/// <summary>How many dossiers from earlier sources a request kept.</summary>
+internal sealed record KeptDossiersResponse(long Kept);

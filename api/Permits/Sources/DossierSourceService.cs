@@ -64,6 +64,22 @@ internal sealed class DossierSourceService(
             return await GetDossierSourceAsync(caller, CancellationToken.None);
         });
 
+    /// <summary>Disconnects the source, and then keeps or deletes all dossiers that came from any source.</summary>
+    /// <remarks>After an interruption, the rest are dossiers from an earlier source, with the same two choices.</remarks>
+    public async Task DisconnectSourceAsync(Caller caller, bool keepsPermits)
+    {
+        var source = await GetDossierSourceAsync(caller, CancellationToken.None);
+        await SaveDossierSourceAsync(caller, new(source.Mapping));
+        var isProgressing = true;
+        while (isProgressing && (await earlierDossiers.SummarizeAsync(CancellationToken.None)).Count > 0)
+        {
+            var count = keepsPermits
+                ? await KeepEarlierDossiersAsync(caller, EarlierSourceDossiers.NoOrigin)
+                : await DeleteEarlierDossiersAsync(caller, EarlierSourceDossiers.NoOrigin);
+            isProgressing = count > 0;
+        }
+    }
+
     public Task<EarlierSourceSummary> SummarizeEarlierDossiersAsync(Caller caller, CancellationToken cancellationToken)
     {
         actions.Authorize(caller, Scopes.Admin);
@@ -82,6 +98,19 @@ internal sealed class DossierSourceService(
                 await earlierDossiers.DeleteAsync(origin, CancellationToken.None)
                 ?? throw new ProblemException(PermitProblems.SourceChanged),
             describe: deleted => deleted.ToString(CultureInfo.InvariantCulture)
+        );
+
+    /// <summary>Like <see cref="DeleteEarlierDossiersAsync"/>, but keeps their permits as entered ones.</summary>
+    public Task<long> KeepEarlierDossiersAsync(Caller caller, string origin) =>
+        actions.RunAsync(
+            caller,
+            PermitAudit.KeepEarlierDossiers,
+            Scopes.Admin,
+            about: "",
+            async () =>
+                await earlierDossiers.KeepAsync(origin, CancellationToken.None)
+                ?? throw new ProblemException(PermitProblems.SourceChanged),
+            describe: kept => kept.ToString(CultureInfo.InvariantCulture)
         );
 
     private static async Task<SourceSample> ReadSampleAsync(IDossierSource source)

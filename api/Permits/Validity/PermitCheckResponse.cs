@@ -17,12 +17,12 @@ internal sealed record PermitCheckResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ValidPermitJson? Upcoming { get; init; }
 
-    /// <summary>True if the source of dossiers is late, so that a recent decision may be missing. Absent otherwise.</summary>
+    /// <summary>True if the dossier is overdue for a read, so that a decision may be missing. Absent otherwise.</summary>
     [JsonPropertyName("may_be_outdated")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool MayBeOutdated { get; init; }
 
-    /// <summary>When a late source last answered. Absent otherwise, and if it has never been read completely.</summary>
+    /// <summary>When the answer was last known to be current. Absent if it depends on no source, or never was.</summary>
     [JsonPropertyName("data_until")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? DataUntil { get; init; }

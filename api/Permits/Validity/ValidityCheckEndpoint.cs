@@ -28,7 +28,8 @@ internal static class ValidityCheckEndpoint
         PermitStore permits,
         PublicDetails details,
         GuessLimiter limiter,
-        SourceGaps gaps,
+        PermitRegister register,
+        PermitConfirmations confirmations,
         WorkCalendar calendar,
         PermitInstruments instruments,
         TimeProvider time,
@@ -74,23 +75,39 @@ internal static class ValidityCheckEndpoint
         );
         await permits.AddLookupAsync(lookup, today, http.RequestAborted);
         instruments.ValidityCheckCounter.Increment(isValid ? "Valid" : "Invalid");
-        if (guess.Value is not { } found || !(isValid || found.IsUpcomingOn(today)))
+        var answer = PermitCheckResponse.Invalid;
+        if (guess.Value is { } found && (isValid || found.IsUpcomingOn(today)))
         {
-            return Results.Ok(await WithGapAsync(PermitCheckResponse.Invalid));
+            var fields = found.Fields.AddRange(await details.ListAsync(found.Key, http.RequestAborted));
+            answer = Describe(found with { Fields = fields }, typed.Number, today);
         }
 
-        var fields = found.Fields.AddRange(await details.ListAsync(found.Key, http.RequestAborted));
-        var answer = Describe(found with { Fields = fields }, typed.Number, today);
-        return Results.Ok(ManualPermits.IsKey(found.Key) ? answer : await WithGapAsync(answer));
+        var confirmation = guess.Value is { } opened ? await ConfirmAsync(opened) : await ConfirmMissingAsync();
+        return Results.Ok(
+            answer with
+            {
+                MayBeOutdated = confirmation is { IsOverdue: true },
+                DataUntil = confirmation?.AsOf,
+            }
+        );
 
-        async Task<PermitCheckResponse> WithGapAsync(PermitCheckResponse response) =>
-            await gaps.FindOutageAsync(http.RequestAborted) is { } gap
-                ? response with
-                {
-                    MayBeOutdated = true,
-                    DataUntil = gap.Since is { } since ? calendar.Zone.ToInstant(since) : null,
-                }
-                : response;
+        async Task<Confirmation?> ConfirmAsync(Permit matched) =>
+            !ManualPermits.IsKey(matched.Key)
+            && await register.FindAsync(matched.Key, http.RequestAborted) is { } stored
+                ? await confirmations.FindAsync(stored, http.RequestAborted)
+                : null;
+
+        async Task<Confirmation?> ConfirmMissingAsync()
+        {
+            var missing = secret.IsCode
+                ? null
+                : await confirmations.FindForMissingAsync(lookup.Number, http.RequestAborted);
+
+            // An entered permit that has ended is no longer among those of the check, but its verdict is certain.
+            return missing is { IsOverdue: true } && await register.IsEnteredAsync(typed, secret, http.RequestAborted)
+                ? null
+                : missing;
+        }
     }
 
     /// <remarks>The sheet of a merged permit is answered with the number that is printed on it.</remarks>

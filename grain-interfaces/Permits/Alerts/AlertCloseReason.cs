@@ -30,4 +30,7 @@ public enum AlertCloseReason
 
     /// <summary>The dossier was dismissed without a decision.</summary>
     Dismissed = 8,
+
+    /// <summary>The dossier's source was disconnected, or its procedure has no limit of twelve months.</summary>
+    NoLongerApplies = 9,
 }

@@ -6,7 +6,7 @@ namespace Actors.Permits;
 [GenerateSerializer, Alias("actors.permits.alert-mail")]
 public enum AlertMail
 {
-    /// <summary>No email is sent for this alert code.</summary>
+    /// <summary>No email is sent for this alert code, or for this procedure.</summary>
     None = 0,
 
     /// <summary><c>to_send</c>: the next run of the <c>alert-mails</c> job sends the email.</summary>
@@ -17,7 +17,7 @@ public enum AlertMail
 
     /// <summary>
     /// <c>blocked</c>: the email will not be sent. Either the dossier was decided more than two days ago, the alert was
-    /// closed before the email was sent, or there is no valid recipient.
+    /// closed or handled before the email was sent, or there is no valid recipient.
     /// </summary>
     Blocked = 3,
 }

@@ -132,7 +132,19 @@ public sealed record Dossier
     [Id(24)]
     public bool AllowsLongPermit { get; init; }
 
-    /// <summary>Identifies the source from which the dossier was imported. Null if it came through the API.</summary>
+    /// <summary>Whether alerts are not emailed, because it is no work permit and staff have not asked for that.</summary>
+    [Id(60)]
+    public bool SkipsAlertMails { get; init; }
+
+    /// <summary>Whether staff have kept the dossier after disconnecting its source. It then raises no alerts.</summary>
+    [Id(61)]
+    public bool IsDetached { get; init; }
+
+    /// <summary>Whether the permit has become an entered one, so that the dossier itself grants none.</summary>
+    [Id(62)]
+    public bool IsPermitMoved { get; init; }
+
+    /// <summary>Identifies the source from which the dossier was imported. Null if it follows no source.</summary>
     [Id(25)]
     public string? Origin { get; init; }
 

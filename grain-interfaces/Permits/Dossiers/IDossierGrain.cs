@@ -83,6 +83,27 @@ public interface IDossierGrain : IGrainWithStringKey
     Task<bool> DeleteVersionAsync(long version);
 
     /// <summary>
+    /// Stops following the dossier's source, and closes its alerts. A permit that has not ended becomes an entered one,
+    /// with its number and its certificate. If that number is taken, the permit stays with the dossier.
+    /// </summary>
+    /// <param name="version">The only version that may be changed.</param>
+    /// <returns>True if this call changed the dossier.</returns>
+    [Alias("detach"), Idempotent]
+    Task<bool> DetachAsync(long version);
+
+    /// <summary>Creates an entered permit for <see cref="DetachAsync"/>.</summary>
+    /// <returns>False if the number is retired, or belongs to a permit with other values.</returns>
+    [Alias("adopt"), Idempotent]
+    Task<bool> AdoptAsync(KeptPermit permit);
+
+    /// <summary>
+    /// Withdraws an entered permit because the dossier with its number and birth date is not accepted, or takes such a
+    /// withdrawal back.
+    /// </summary>
+    [Alias("follow-dossier"), Idempotent]
+    Task FollowDossierAsync(bool isAccepted);
+
+    /// <summary>
     /// Creates or corrects a permit that has no source. The grain's key must be one of <c>ManualPermits</c>, which holds
     /// the permit's number and marks a sample. <see cref="DeleteAsync"/> deletes the permit.
     /// </summary>

@@ -92,7 +92,11 @@ internal static class AlertLifecycle
     {
         if (change.IsHandled is true)
         {
-            alert = alert with { HandledAt = alert.HandledAt ?? now, HandledBy = alert.HandledBy ?? change.By };
+            alert = BlockMail(alert, now) with
+            {
+                HandledAt = alert.HandledAt ?? now,
+                HandledBy = alert.HandledBy ?? change.By,
+            };
         }
         else if (change.IsHandled is false)
         {
@@ -115,7 +119,7 @@ internal static class AlertLifecycle
     private static PermitAlert Open(Dossier dossier, AlertCode code, DateTimeOffset now, string? comment)
     {
         var mail = AlertMail.None;
-        if (EmailedAlertCodes.Contains(code))
+        if (EmailedAlertCodes.Contains(code) && !dossier.SkipsAlertMails)
         {
             mail = IsWithinMailWindow(dossier.ProcessedAt, now) ? AlertMail.ToSend : AlertMail.Blocked;
         }
@@ -132,22 +136,21 @@ internal static class AlertLifecycle
         return Refresh(alert with { MailAt = mail is AlertMail.Blocked ? now : null }, dossier);
     }
 
-    private static PermitAlert Close(PermitAlert alert, Dossier dossier, DateTimeOffset now)
-    {
-        var isUnsent = alert.Mail is AlertMail.ToSend;
-        return alert with
+    private static PermitAlert Close(PermitAlert alert, Dossier dossier, DateTimeOffset now) =>
+        BlockMail(alert, now) with
         {
             ClosedAt = now,
             CloseReason = GetCloseReason(alert.Code, dossier),
-            Mail = isUnsent ? AlertMail.Blocked : alert.Mail,
-            MailAt = isUnsent ? now : alert.MailAt,
         };
-    }
+
+    private static PermitAlert BlockMail(PermitAlert alert, DateTimeOffset now) =>
+        alert.Mail is AlertMail.ToSend ? alert with { Mail = AlertMail.Blocked, MailAt = now } : alert;
 
     private static PermitAlert Refresh(PermitAlert alert, Dossier dossier) =>
         CopyDossierFields(alert, dossier) with
         {
             WaitingSince = GetWaitingSince(alert, dossier),
+            Mail = alert.Mail is AlertMail.ToSend && dossier.SkipsAlertMails ? AlertMail.None : alert.Mail,
         };
 
     /// <remarks>
@@ -187,6 +190,8 @@ internal static class AlertLifecycle
     private static AlertCloseReason GetCloseReason(AlertCode code, Dossier dossier) =>
         (code, dossier.State) switch
         {
+            _ when dossier.IsDetached => AlertCloseReason.NoLongerApplies,
+            (AlertCode.TooLong, DossierState.Closed) when dossier.AllowsLongPermit => AlertCloseReason.NoLongerApplies,
             (_, DossierState.Closed) when EmailedAlertCodes.Contains(code) => AlertCloseReason.DatesCorrected,
             (AlertCode.MessageAfterAcceptance, DossierState.Closed) => AlertCloseReason.Answered,
             (AlertCode.MessageAfterRefusal, DossierState.Refused) => AlertCloseReason.Answered,

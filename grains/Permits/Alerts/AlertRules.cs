@@ -13,6 +13,7 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
     public AlertEvaluation Evaluate(Dossier dossier, DateTimeOffset now) =>
         dossier.State switch
         {
+            _ when dossier.IsDetached => new([], NextDeadline: null),
             DossierState.Closed => new(
                 [.. CheckDates(dossier), .. CheckUnansweredMessage(dossier, AlertCode.MessageAfterAcceptance).Codes],
                 NextDeadline: null

@@ -51,6 +51,7 @@ public static class AlertTexts
             AlertCloseReason.Accepted => Translatable("the dossier was accepted"),
             AlertCloseReason.Refused => Translatable("the dossier was refused"),
             AlertCloseReason.Dismissed => Translatable("the dossier was dismissed"),
+            AlertCloseReason.NoLongerApplies => Translatable("the rule no longer applies to this dossier"),
             AlertCloseReason.StateUnknown => Translatable("the dossier’s state is no longer known"),
             _ => null,
         };

@@ -8,37 +8,36 @@ public sealed class InstructorMailSettings(
     IOptions<PermitOptions> options
 )
 {
-    private const string SettingName = "permit-instructor-mails";
+    private const string SwitchName = "permit-instructor-mails";
+    private const string DomainsName = "permit-instructor-domains";
+
+    private static readonly IReadOnlyList<string> s_defaultDomains = new PermitOptions().StaffDomains;
+
+    /// <summary>Whether the configuration has the domains, so that the console cannot change them.</summary>
+    public bool AreDomainsConfigured =>
+        !options.Value.StaffDomains.SequenceEqual(s_defaultDomains, StringComparer.Ordinal);
 
     public async Task<bool> IsEnabledAsync(CancellationToken cancellationToken) =>
-        await settings.ReadAsync(SettingName, cancellationToken) is { } stored && DossierCodec.Decode<bool>(stored);
+        await settings.ReadAsync(SwitchName, cancellationToken) is { } stored && DossierCodec.Decode<bool>(stored);
 
     public async Task SaveAsync(bool isEnabled, CancellationToken cancellationToken)
     {
-        await settings.SaveAsync(SettingName, DossierCodec.Encode(isEnabled), cancellationToken);
+        await settings.SaveAsync(SwitchName, DossierCodec.Encode(isEnabled), cancellationToken);
         signals.Publish(PermitScheduler.SignalName);
     }
 
-    /// <summary>Returns the instructors who would be emailed now.</summary>
-    public async Task<InstructorMailAudience> FindAudienceAsync(DateTimeOffset now, CancellationToken cancellationToken)
-    {
-        var instructors = await alerts.ListInstructorsAsync(now, cancellationToken);
-        string[] recipients = [.. instructors.Where(MayEmail)];
-        return new(recipients, instructors.Count - recipients.Length);
-    }
+    /// <summary>Returns the domains and single addresses to which the email may go.</summary>
+    public async Task<IReadOnlyList<string>> ReadDomainsAsync(CancellationToken cancellationToken) =>
+        !AreDomainsConfigured && await settings.ReadAsync(DomainsName, cancellationToken) is { } stored
+            ? DossierCodec.Decode<string[]>(stored)
+            : options.Value.StaffDomains;
 
-    /// <summary>The addresses come from the source, so only those that the operator has vouched for are used.</summary>
-    internal bool MayEmail(string address) =>
-        MailAddresses.IsValid(address)
-        && NamesNoOtherHost(address)
-        && MessageSenders.IsInStaffDomains(address, options.Value);
+    public Task SaveDomainsAsync(IReadOnlyList<string> domains, CancellationToken cancellationToken) =>
+        settings.SaveAsync(DomainsName, DossierCodec.Encode(domains), cancellationToken);
 
-    /// <summary>Some mail servers forward <c>eve%host@domain</c>, <c>host!eve@domain</c> or an encoded address.</summary>
-    private static bool NamesNoOtherHost(string address) =>
-        address.All(c => char.IsLetterOrDigit(c) || c is '@' or '.' or '-' or '_' or '+' or '\'');
+    /// <summary>Returns the instructors who have an alert to do now.</summary>
+    public async Task<InstructorMailAudience> FindAudienceAsync(
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) => new(await alerts.ListInstructorsAsync(now, cancellationToken), await ReadDomainsAsync(cancellationToken));
 }
-
-/// <summary>The instructors who have an alert to do.</summary>
-/// <param name="Recipients">The addresses in <see cref="PermitOptions.StaffDomains"/>.</param>
-/// <param name="OutsiderCount">How many other instructors there are. They get no email.</param>
-public sealed record InstructorMailAudience(IReadOnlyList<string> Recipients, int OutsiderCount);

@@ -36,7 +36,7 @@ public sealed class InstructorMails(
         // An email of an earlier day would arrive together with today's.
         if (
             waiting.Mail.Id != GetId(address, now)
-            || !settings.MayEmail(address)
+            || !InstructorMailAudience.MayEmail(address, await settings.ReadDomainsAsync(cancellationToken))
             || !await IsEnabledAsync(cancellationToken)
         )
         {
@@ -66,13 +66,13 @@ public sealed class InstructorMails(
 
         var audience = await settings.FindAudienceAsync(now, cancellationToken);
         var queued = await FanOut.RunAndCountAsync(
-            audience.Recipients,
+            audience.ListRecipients(),
             FanOut.DefaultLimit,
             QueueForAsync,
             cancellationToken
         );
         signals.Publish(MailQueue.SignalName);
-        return new(queued, audience.OutsiderCount > 0 ? RunNote.InstructorsOutsideDomains : null);
+        return new(queued, audience.ListOutsiders().Count > 0 ? RunNote.InstructorsOutsideDomains : null);
 
         async Task<bool> QueueForAsync(string address)
         {

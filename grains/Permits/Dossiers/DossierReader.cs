@@ -56,6 +56,9 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
         var isIntroduction =
             mapping.HasNoDates || NameKey.AreSame(group["type"].GetText(MaxShortTextLength) ?? "", "introduction");
         var fields = new DossierFields(data, Zone);
+
+        // The default mapping is that of work permits, so a dossier without its field belongs to another procedure.
+        var isWorkPermit = mapping.IsForWorkPermits() && mapping.Ends?.FindIn([.. fields.All]) is not null;
         var dossier = new Dossier
         {
             Key = key,
@@ -79,7 +82,8 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
             Nationality = fields.GetText(mapping.Nationality),
             Starts = isIntroduction ? null : fields.GetDate(mapping.Starts),
             Ends = isIntroduction ? null : fields.GetDate(mapping.Ends),
-            AllowsLongPermit = mapping.AllowsLongPermits,
+            AllowsLongPermit = mapping.AllowsLongPermits || !mapping.IsForWorkPermits(),
+            SkipsAlertMails = !isWorkPermit && !mapping.EmailsApplicants,
             Fields =
             [
                 .. mapping

@@ -75,6 +75,7 @@ public sealed class DossierStore(Tables tables)
         )
         {
             WithdrawnAt = withdrawnAt,
+            IsWithdrawnByDossier = document.IsWithdrawnByDossier,
             Imports = [.. imports ?? []],
             FormerImports = document.FormerImports,
             MergedCertificates = document.MergedCertificates,
@@ -177,6 +178,7 @@ public sealed class DossierStore(Tables tables)
                             : [.. changed.RevokedCertificates],
                         FormerBirthDates = changed.FormerBirthDates.IsEmpty ? null : [.. changed.FormerBirthDates],
                         TransferredAt = changed.TransferredAt,
+                        IsWithdrawnByDossier = changed.IsWithdrawnByDossier,
                     }
                 ),
                 terms = ColumnTypes.ToJson(terms),
@@ -516,6 +518,8 @@ public sealed class DossierStore(Tables tables)
         public DateOnly[]? FormerBirthDates { get; init; }
 
         public DateTimeOffset? TransferredAt { get; init; }
+
+        public bool IsWithdrawnByDossier { get; init; }
     }
 
     private sealed record PartRow(

@@ -42,12 +42,12 @@ internal static class MessageSenders
             return true;
         }
 
-        return !IsSame(address, dossier.Email ?? "") && IsInStaffDomains(address, options);
+        return !IsSame(address, dossier.Email ?? "") && IsInDomains(address, options.StaffDomains);
     }
 
-    /// <summary>Returns whether <see cref="PermitOptions.StaffDomains"/> has an address or its domain.</summary>
-    public static bool IsInStaffDomains(string address, PermitOptions options) =>
-        options.StaffDomains.Any(entry => IsInDomain(address, entry) || IsSame(address, entry));
+    /// <summary>Returns whether a list has an address or its domain.</summary>
+    public static bool IsInDomains(string address, IEnumerable<string> domains) =>
+        domains.Any(entry => IsInDomain(address, entry) || IsSame(address, entry));
 
     private static bool IsSame(string address, string sender) =>
         address.Length > 0 && address.Equals(GetAddress(sender), StringComparison.OrdinalIgnoreCase);

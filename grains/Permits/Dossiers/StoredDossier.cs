@@ -23,6 +23,9 @@ internal sealed record StoredDossier(
     /// <summary>When staff withdrew the permit, or null.</summary>
     public DateTimeOffset? WithdrawnAt { get; init; }
 
+    /// <summary>Whether the withdrawal only follows the dossier of which this entered permit is a copy.</summary>
+    public bool IsWithdrawnByDossier { get; init; }
+
     /// <summary>The imports that can be undone in turn, oldest first. Other decisions close them (ADR 149).</summary>
     public ImmutableArray<PermitImportStep> Imports { get; init; } = [];
 
@@ -72,13 +75,32 @@ internal sealed record StoredDossier(
     public StoredDossier EndHolder(DateTimeOffset now) =>
         WithCertificate(certificate: null) with
         {
-            Record = Record with { CheckCode = null, Merged = [] },
+            Record = Record with { CheckCode = null, Merged = [], Fields = [] },
             Alerts = [],
             Transfers = Transfers + 1,
             TransferredAt = now,
             RevokedCertificates = [],
             FormerBirthDates = RetireBirthDate(),
         };
+
+    /// <summary>Returns the dossier without its source.</summary>
+    /// <param name="isPermitMoved">Whether an entered permit has taken over the permit and its certificates.</param>
+    public StoredDossier Detach(bool isPermitMoved)
+    {
+        var record = Record with { Origin = null, IsDetached = true, IsPermitMoved = isPermitMoved };
+        return isPermitMoved
+            ? this with
+            {
+                Record = record,
+                Permit = null,
+                Certificate = null,
+                RevokedCertificates = [],
+            }
+            : this with
+            {
+                Record = record,
+            };
+    }
 
     /// <summary>Gives the permit a new check code, which is then the only secret that passes the check.</summary>
     /// <remarks>It closes the imports, because an undo could bring back the birth date of an earlier sheet.</remarks>

@@ -25,7 +25,7 @@ public sealed class FigureObserver(
         if (await register.HasDossiersAsync(cancellationToken) && await HasHadRealDossierAsync(cancellationToken))
         {
             // Without news from the source, dossiers that have been decided there look stalled here.
-            var isStale = await gaps.FindOutageAsync(cancellationToken) is not null;
+            var isStale = await gaps.FindAsync(cancellationToken) is not null;
             var open = isStale
                 ? new Dictionary<string, long> { [""] = Unknown }
                 : await CountAsync(Measure.OpenAlerts, cancellationToken);

@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>Writes an alert's waiting email again from its dossier, or recalls it if the alert is closed.</summary>
+/// <summary>Writes an alert's waiting email again from its dossier, or recalls it if it is no longer due.</summary>
 internal sealed class AlertMailReviewer(DossierStore dossiers, PermitMailer mailer) : IMailReviewer
 {
     public bool CanReview(string mailId) => PermitMailIds.FindAlert(mailId) is not null;

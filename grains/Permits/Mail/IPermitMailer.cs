@@ -7,7 +7,7 @@ namespace Actors.Permits;
 public interface IPermitMailer
 {
     /// <summary>Emails the applicant about a problem with the permit, with the instructors in Cc.</summary>
-    /// <returns>False if this kind of alert has no email, or if there is no valid recipient.</returns>
+    /// <returns>False if this alert has no email, or if there is no valid recipient.</returns>
     ValueTask<bool> SendAlertAsync(Dossier dossier, PermitAlert alert, CancellationToken cancellationToken);
 
     /// <summary>Sends a monthly report as an Excel attachment.</summary>

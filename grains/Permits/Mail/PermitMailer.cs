@@ -108,14 +108,16 @@ public sealed class PermitMailer(
         return mail with { Banner = figures.Banner, Attachments = [await AttachAsync(document, cancellationToken)] };
     }
 
-    /// <summary>Returns null if this kind of alert has no email, or if there is no valid recipient.</summary>
+    /// <summary>Returns null if this alert has no email or is handled, or if there is no valid recipient.</summary>
     internal async Task<OutgoingMail?> ComposeAlertAsync(
         Dossier dossier,
         PermitAlert alert,
         CancellationToken cancellationToken
     )
     {
-        if (!AlertLifecycle.EmailedAlertCodes.Contains(alert.Code))
+        // The mapping counts too, because a dossier follows a change of it only when it is read or sent again.
+        var mapping = await source.ReadMappingAsync(cancellationToken);
+        if (alert.HandledAt is not null || dossier.SkipsAlertMails || !mapping.MayEmail(alert.Code))
         {
             return null;
         }

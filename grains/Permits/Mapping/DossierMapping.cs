@@ -53,15 +53,25 @@ public sealed record DossierMapping
     /// <summary>Whether the permits have no validity dates. They are then treated as introduction permits.</summary>
     public bool HasNoDates { get; init; }
 
-    /// <summary>Whether a permit may last more than twelve months without raising an alert.</summary>
+    /// <summary>Whether a work permit may last more than twelve months without an alert. Any other permit may.</summary>
     public bool AllowsLongPermits { get; init; }
+
+    /// <summary>
+    /// Whether applicants are emailed about missing or reversed dates although the permits are no work permits.
+    /// </summary>
+    public bool EmailsApplicants { get; init; }
 
     /// <summary>The other fields that the public validity check shows.</summary>
     public ImmutableArray<FieldReference> PublicFields { get; init; } = [];
 
     /// <summary>
     /// Returns whether the procedure issues temporary work permits (APT), which the field of the last day names. Only
-    /// then may emails name Work In France and cite the Labour Code.
+    /// then do the limit of twelve months and work-in-france's emails apply, which cite the Labour Code.
     /// </summary>
     public bool IsForWorkPermits() => !HasNoDates && Ends is { } ends && NameKey.AreSame(ends.Label, EndsLabel);
+
+    /// <summary>Returns whether the procedure's applicants are emailed about alerts with this code.</summary>
+    internal bool MayEmail(AlertCode code) =>
+        AlertLifecycle.EmailedAlertCodes.Contains(code)
+        && (IsForWorkPermits() || (EmailsApplicants && code is not AlertCode.TooLong));
 }

@@ -33,9 +33,8 @@ public static class RunNoteTexts
             ),
             RunNote.InstructorMailsOff => Translatable("Nothing was sent, because the morning email is switched off."),
             RunNote.InstructorsOutsideDomains => Translatable(
-                "Some instructors were not emailed, because their addresses are outside the staff’s domains. Your "
-                    + "administrator can add a domain to {setting}.",
-                "Permits:StaffDomains"
+                "Some instructors were not emailed, because their addresses are outside the staff’s domains. "
+                    + "Permits › Options names them."
             ),
             RunNote.RecordsSkipped => Translatable(
                 "Some records of the source could not be read, so a decision may be missing. Your administrator "

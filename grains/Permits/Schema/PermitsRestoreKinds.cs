@@ -44,19 +44,23 @@ internal static class PermitsRestoreKinds
             EndLostSheetsAsync
         ),
         // The dossier itself stays, because its deletion may be the reason for the restore. A permit also loses its row
-        // once it has ended.
+        // once it has ended, and when it becomes an entered permit.
         new(
             "deleted-permits",
             Translatable("deleted or refused permits, which are now withdrawn"),
-            [s_permits],
+            [s_permits, s_dossiers],
             comparison =>
                 WithdrawAsync(
                     comparison,
-                    """
+                    $"""
                     key IN (SELECT key FROM main.permit WHERE coalesce(ends, @today) >= @today)
                     AND key NOT IN (
                       SELECT coalesce(m.key, p.key) FROM replaced.permit p
                       LEFT JOIN main.permit_merged m ON m.former_key = p.key)
+                    AND key NOT IN (
+                      SELECT p.key FROM main.permit p
+                      JOIN replaced.permit_case kept ON kept.key = '{ManualPermits.KeyPrefix}' || p.number
+                      WHERE NOT kept.withdrawn AND kept.key NOT IN (SELECT key FROM main.permit_case))
                     """
                 )
         )

@@ -148,6 +148,14 @@ CREATE TABLE permit_source_cursor (
   read_until        bigint
 );
 
+-- Up to when the dossiers of each source are known to be current, by our clock. A row outlives its source's connection.
+-- unread: the exceptions, which the source failed to return. A JSON object with their own times, by dossier number.
+CREATE TABLE permit_source_reading (
+  origin        $key$  NOT NULL PRIMARY KEY,
+  current_until bigint NOT NULL,
+  unread        text   NOT NULL DEFAULT '{}'
+);
+
 -- The history of scheduled runs. done: the number of items processed.
 -- note: why a run that did not fail left its work, or a part of it, undone.
 CREATE TABLE permit_run (

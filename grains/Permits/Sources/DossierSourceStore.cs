@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>Stores the source and the mapping that were entered in the console, and the source's cursor.</summary>
+/// <summary>Stores the source and the mapping that were entered in the console, and how far sources are read.</summary>
 /// <param name="options">Null in a host that has only the stores.</param>
 public sealed class DossierSourceStore(Tables tables, SecretCipher cipher, IOptions<PermitOptions>? options = null)
 {
@@ -120,5 +120,52 @@ public sealed class DossierSourceStore(Tables tables, SecretCipher cipher, IOpti
             cancellationToken
         );
 
+    /// <summary>Makes the next synchronization read all dossiers.</summary>
+    internal async Task DeleteCursorAsync(CancellationToken cancellationToken) =>
+        await tables.WriteAsync("DELETE FROM permit_source_cursor", parameters: null, cancellationToken);
+
+    /// <summary>Returns the readings of the current and the earlier sources, by their origins.</summary>
+    internal async Task<Dictionary<string, SourceReading>> ListReadingsAsync(CancellationToken cancellationToken)
+    {
+        var rows = await tables.ListAsync<ReadingRow>(
+            "SELECT origin, current_until, unread FROM permit_source_reading",
+            parameters: null,
+            cancellationToken
+        );
+        return rows.ToDictionary(row => row.Origin, row => row.ToReading(), StringComparer.Ordinal);
+    }
+
+    internal async Task SaveReadingAsync(string origin, SourceReading reading, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            INSERT INTO permit_source_reading (origin, current_until, unread) VALUES (@origin, @CurrentUntil, @unread)
+            ON CONFLICT (origin) DO UPDATE SET current_until = excluded.current_until, unread = excluded.unread
+            """,
+            new
+            {
+                origin,
+                reading.CurrentUntil,
+                unread = Encoding.UTF8.GetString(DossierCodec.Encode(reading.Unread)),
+            },
+            cancellationToken
+        );
+
+    /// <summary>Deletes the readings of the earlier sources that have no dossier left.</summary>
+    internal async Task DeleteUnusedReadingsAsync(string currentOrigin, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            DELETE FROM permit_source_reading WHERE origin <> @currentOrigin
+              AND NOT EXISTS (SELECT 1 FROM permit_case c WHERE c.origin = permit_source_reading.origin)
+            """,
+            new { currentOrigin },
+            cancellationToken
+        );
+
     private sealed record ConnectionRow(string Address, int ProcedureNumber, string Token);
+
+    private sealed record ReadingRow(string Origin, DateTimeOffset CurrentUntil, string Unread)
+    {
+        public SourceReading ToReading() =>
+            new(CurrentUntil, DossierCodec.Decode<Dictionary<long, DateTimeOffset>>(Encoding.UTF8.GetBytes(Unread)));
+    }
 }

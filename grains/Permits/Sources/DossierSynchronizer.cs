@@ -71,8 +71,17 @@ public sealed partial class DossierSynchronizer(
             }
 
             var began = time.GetUtcNow();
+            var origin = DossierOrigin.Compute(source);
+            var reading = await GetOrCreateReadingAsync(origin, began, cancellationToken);
             var result = await source.SyncAsync(stored ?? SourceCursor.Start, mapping, cancellationToken);
-            var completeOrigin = result.Unreadable == 0 ? DossierOrigin.Compute(source) : null;
+            if (!await CanSyncAsync(cancellationToken))
+            {
+                // The source was disconnected meanwhile. A cursor would pass over the dossiers that are then deleted.
+                return result;
+            }
+
+            await store.SaveReadingAsync(origin, reading.After(result, began), cancellationToken);
+            var completeOrigin = result.Unreadable == 0 ? origin : null;
             await store.SaveCursorAsync(
                 fingerprint,
                 result.Cursor,
@@ -85,6 +94,23 @@ public sealed partial class DossierSynchronizer(
         }
 
         return total;
+    }
+
+    /// <remarks>Every dossier of a new source is saved after its first reading began, so it was current then.</remarks>
+    private async Task<SourceReading> GetOrCreateReadingAsync(
+        string origin,
+        DateTimeOffset began,
+        CancellationToken cancellationToken
+    )
+    {
+        var readings = await store.ListReadingsAsync(cancellationToken);
+        if (!readings.TryGetValue(origin, out var reading))
+        {
+            reading = new(began, ImmutableDictionary<long, DateTimeOffset>.Empty);
+            await store.SaveReadingAsync(origin, reading, cancellationToken);
+        }
+
+        return reading;
     }
 
     /// <summary>Hashes the settings that determine what is stored for a dossier.</summary>

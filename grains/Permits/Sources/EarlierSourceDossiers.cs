@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Counts the dossiers from sources that are no longer connected, and deletes them on request. They are never deleted
-/// automatically, because the new source may be a mistake, and the office may want their permits to stay valid.
+/// Counts the dossiers from sources that are no longer connected, and keeps or deletes them on request. Neither happens
+/// automatically, because the change of source may be a mistake. Meanwhile, their permits cannot be confirmed.
 /// </summary>
 public sealed class EarlierSourceDossiers(
     IDossierSourceProvider sources,
@@ -11,13 +11,16 @@ public sealed class EarlierSourceDossiers(
     IGrainFactory grains
 )
 {
+    /// <summary>Stands for the origin while no source is connected. No dossier has it.</summary>
+    public const string NoOrigin = "";
+
     private const int PageSize = 500;
-    private const int MaxPagesPerDeletion = 10;
+    private const int MaxPagesPerCall = 10;
 
     public async Task<EarlierSourceSummary> SummarizeAsync(CancellationToken cancellationToken)
     {
         var origin = await GetCurrentOriginAsync(cancellationToken);
-        var isComplete = origin == await store.FindCompleteOriginAsync(cancellationToken);
+        var isComplete = await IsCompleteAsync(origin, cancellationToken);
         var count = await dossiers.CountWithOtherOriginAsync(origin, cancellationToken);
         return new EarlierSourceSummary(count, isComplete ? origin : null);
     }
@@ -25,16 +28,40 @@ public sealed class EarlierSourceDossiers(
     /// <summary>Deletes up to 5,000 of the dossiers. Call it again for the rest, or after a failure.</summary>
     /// <param name="origin">The <see cref="EarlierSourceSummary.CompleteOrigin"/> that the user has seen.</param>
     /// <returns>The number of deleted dossiers, or null if that source is not in effect and read completely.</returns>
-    public async Task<long?> DeleteAsync(string origin, CancellationToken cancellationToken)
+    public Task<long?> DeleteAsync(string origin, CancellationToken cancellationToken) =>
+        ChangeAsync(origin, static (grain, version) => grain.DeleteVersionAsync(version), cancellationToken);
+
+    /// <summary>Like <see cref="DeleteAsync"/>, but keeps the dossiers, and makes their permits entered ones.</summary>
+    public Task<long?> KeepAsync(string origin, CancellationToken cancellationToken) =>
+        ChangeAsync(origin, static (grain, version) => grain.DetachAsync(version), cancellationToken);
+
+    /// <summary>Returns a text that changes with the source, and when the dossiers of earlier sources are deleted.</summary>
+    internal async Task<string> DescribeOriginsAsync(CancellationToken cancellationToken)
+    {
+        var origin = await GetCurrentOriginAsync(cancellationToken);
+        return await dossiers.CountWithOtherOriginAsync(origin, cancellationToken) > 0 ? $"{origin}+" : origin;
+    }
+
+    private async Task<long?> ChangeAsync(
+        string origin,
+        Func<IDossierGrain, long, Task<bool>> change,
+        CancellationToken cancellationToken
+    )
     {
         if (!await IsCurrentAndCompleteAsync(origin, cancellationToken))
         {
             return null;
         }
 
+        if (origin is NoOrigin)
+        {
+            // If the last source is connected again, it must also return the dossiers that have not changed.
+            await store.DeleteCursorAsync(cancellationToken);
+        }
+
         var calls = new FanOut(FanOut.DefaultLimit);
         string? after = null;
-        for (var pageNumber = 0; pageNumber < MaxPagesPerDeletion; pageNumber++)
+        for (var pageNumber = 0; pageNumber < MaxPagesPerCall; pageNumber++)
         {
             var page = await dossiers.ListWithOtherOriginAsync(origin, after, PageSize, cancellationToken);
 
@@ -46,27 +73,22 @@ public sealed class EarlierSourceDossiers(
 
             await calls.RunAsync(
                 page,
-                dossier => grains.GetDossierGrain(dossier.Key).DeleteVersionAsync(dossier.Version),
+                dossier => change(grains.GetDossierGrain(dossier.Key), dossier.Version),
                 cancellationToken
             );
             after = page[^1].Key;
         }
 
+        await store.DeleteUnusedReadingsAsync(origin, cancellationToken);
         return calls.GetCountOrThrow();
     }
 
-    /// <summary>Returns a text that changes with the source, and when the dossiers of earlier sources are deleted.</summary>
-    internal async Task<string> DescribeOriginsAsync(CancellationToken cancellationToken)
-    {
-        var origin = await GetCurrentOriginAsync(cancellationToken);
-        return await dossiers.CountWithOtherOriginAsync(origin, cancellationToken) > 0 ? $"{origin}+" : origin;
-    }
-
     private async Task<bool> IsCurrentAndCompleteAsync(string origin, CancellationToken cancellationToken) =>
-        origin == await GetCurrentOriginAsync(cancellationToken)
-        && origin == await store.FindCompleteOriginAsync(cancellationToken);
+        origin == await GetCurrentOriginAsync(cancellationToken) && await IsCompleteAsync(origin, cancellationToken);
 
-    /// <summary>Returns the origin of the source in effect. Without one it is empty, which no dossier has.</summary>
+    private async Task<bool> IsCompleteAsync(string origin, CancellationToken cancellationToken) =>
+        origin is NoOrigin || origin == await store.FindCompleteOriginAsync(cancellationToken);
+
     private async Task<string> GetCurrentOriginAsync(CancellationToken cancellationToken) =>
-        await sources.FindAsync(cancellationToken) is { } source ? DossierOrigin.Compute(source) : "";
+        await sources.FindAsync(cancellationToken) is { } source ? DossierOrigin.Compute(source) : NoOrigin;
 }

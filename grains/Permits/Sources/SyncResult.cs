@@ -6,6 +6,9 @@ namespace Actors.Permits;
 /// <param name="Unreadable">The number of dossiers that the source failed to return. They are requested again.</param>
 public sealed record SyncResult(long Changed, SourceCursor Cursor, int Unreadable = 0)
 {
+    /// <summary>The numbers of those unreadable dossiers that could be identified.</summary>
+    public ImmutableArray<long> UnreadNumbers { get; init; } = [];
+
     /// <summary>Whether the source returned a record that is no dossier. It is not requested again.</summary>
     public bool HasSkipped { get; init; }
 }

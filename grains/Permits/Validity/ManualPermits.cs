@@ -48,14 +48,25 @@ public static class ManualPermits
             Locale = dossier.Locale,
         };
 
-    /// <summary>Adds what corrections must not change: the time for the reports, and the check codes.</summary>
+    /// <summary>Returns the public fields other than the purpose. Only a permit that was a dossier's has any.</summary>
+    public static ImmutableArray<DossierField> ListKeptFields(Dossier dossier) =>
+        dossier.Fields.RemoveAll(field => field.Label == PurposeLabel);
+
+    /// <summary>Adds what corrections must not change: the time for the reports, kept fields and check codes.</summary>
     internal static Dossier Complete(Dossier entered, StoredDossier? stored, DateTimeOffset now)
     {
         var old = stored?.Record;
         var needsCode = entered.BirthDate is { } born && stored?.FormerBirthDates.Contains(born) is true;
         var code = old?.CheckCode ?? (entered.BirthDate is null || needsCode ? PermitSecret.CreateCode() : null);
-        var record = entered with { CheckCode = code, NeedsCheckCode = needsCode, Merged = old?.Merged ?? [] };
-        return IsSampleKey(record.Key) ? record : record with { Group = Group, ProcessedAt = old?.ProcessedAt ?? now };
+        var record = entered with
+        {
+            CheckCode = code,
+            NeedsCheckCode = needsCode,
+            Merged = old?.Merged ?? [],
+            Fields = old is null ? entered.Fields : entered.Fields.AddRange(ListKeptFields(old)),
+        };
+        var issuedAt = old is null ? now : old.ProcessedAt;
+        return IsSampleKey(record.Key) ? record : record with { Group = Group, ProcessedAt = issuedAt };
     }
 
     internal static Dossier ToDossier(string key, PermitEntry entry) =>

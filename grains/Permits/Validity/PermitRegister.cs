@@ -71,6 +71,21 @@ public sealed class PermitRegister(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns whether what was typed for a check opens an entered permit, even one that has ended.</summary>
+    public async Task<bool> IsEnteredAsync(
+        TypedPermitNumber typed,
+        PermitSecret secret,
+        CancellationToken cancellationToken
+    )
+    {
+        var byNumber = await FindAsync(ManualPermits.GetKey(typed.Number ?? 0), cancellationToken);
+        var byReference = await ListByReferenceAsync(typed.Key, cancellationToken);
+        return byReference
+            .Append(byNumber)
+            .OfType<RegisteredPermit>()
+            .Any(found => PermitRules.CreatePermit(found.Record) is { } permit && secret.Open(permit) is not null);
+    }
+
     /// <summary>Returns up to 1,000 permits with a key from <see cref="PermitReferences"/>, latest end first.</summary>
     public async Task<IReadOnlyList<RegisteredPermit>> ListByReferenceAsync(
         string referenceKey,

@@ -10,7 +10,7 @@ public static class PermitRules
     internal static Permit? CreatePermit(Dossier dossier)
     {
         if (
-            dossier is not { State: DossierState.Closed, Number: { } number }
+            dossier is not { State: DossierState.Closed, IsPermitMoved: false, Number: { } number }
             || dossier is { BirthDate: null, CheckCode: null }
         )
         {

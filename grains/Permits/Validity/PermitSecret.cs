@@ -10,6 +10,9 @@ public sealed class PermitSecret
 
     private PermitSecret(string text) => _text = text;
 
+    /// <summary>Whether it is a check code, which only an entered or imported permit has.</summary>
+    public bool IsCode => _text.All(char.IsAsciiDigit);
+
     /// <summary>Parses a check code or an ISO date. Returns null for other text.</summary>
     public static PermitSecret? Parse(string text) =>
         (text.Length == CodeLength && text.All(char.IsAsciiDigit)) || Times.TryParseDate(text, out _)

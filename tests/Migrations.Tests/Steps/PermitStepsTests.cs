@@ -57,6 +57,50 @@ public sealed class PermitStepsTests
         );
     }
 
+    [Fact]
+    public void Sources_GetTheTimeOfTheirLastCompleteRead_OrElseOfTheirLastDossier()
+    {
+        using var database = new OldDatabase("3.0/460-permits-source-readings");
+        database.Data.Execute(
+            """
+            INSERT INTO permit_source_cursor (name, fingerprint, complete_origin, read_until) VALUES ('source', '', 'a', 9)
+            """
+        );
+        database.Data.Insert(
+            "permit_case",
+            "key, origin, saved_at, withdrawn, version, group_id, group_label, state, record",
+            [
+                ["1-1", "a", 1, false, 1, "", "", 3, "{}"u8.ToArray()],
+                ["2-1", "b", 2, false, 1, "", "", 3, "{}"u8.ToArray()],
+                ["2-2", "b", 3, true, 1, "", "", 3, "{}"u8.ToArray()],
+                ["3-1", null, 4, false, 1, "", "", 3, "{}"u8.ToArray()],
+            ]
+        );
+
+        database.RunStep();
+
+        var rows = database.Data.Query("SELECT origin, current_until FROM permit_source_reading ORDER BY origin");
+        Assert.Equal(["a 9", "b 2"], rows.Select(row => $"{row["origin"]} {row["current_until"]}"));
+    }
+
+    [Theory]
+    [InlineData("Date de fin  APT", """{"case":{}}""")]
+    [InlineData("Fin de la concession", """{"case":{"allowsLongPermit":true,"skipsAlertMails":true}}""")]
+    public void Dossiers_OfAnotherProcedure_LoseTheRulesOfWorkPermits(string lastDayLabel, string expected)
+    {
+        using var database = new OldDatabase("3.0/461-permits-other-procedures");
+        database.Data.Execute(
+            "INSERT INTO permit_source (name, mapping) VALUES ('source', @mapping)",
+            new { mapping = $$$"""{"ends":{"label":"{{{lastDayLabel}}}"}}""" }
+        );
+        AddPermit(database, """{"case":{}}""");
+        database.Data.Execute("UPDATE permit_case SET key = '1-1'");
+
+        database.RunStep();
+
+        Assert.Equal(expected, database.Data.Scalar<string>("SELECT record FROM permit_case"));
+    }
+
     private static void AddPermit(OldDatabase database, string record) =>
         database.Data.Insert(
             "permit_case",

@@ -22,9 +22,9 @@ public sealed class LateSourceCheckTests
 
         var failedAt = clock.GetUtcNow();
         kinto.InterceptRequest = (_, _) => Task.FromResult(true);
-        await clock.AdvanceAsync(TimeSpan.FromHours(20));
+        await clock.AdvanceAsync(TimeSpan.FromHours(3));
         Assert.Null((await CheckAsync())["may_be_outdated"]);
-        await clock.AdvanceAsync(TimeSpan.FromHours(7));
+        await clock.AdvanceAsync(TimeSpan.FromHours(1));
 
         var answer = await CheckAsync();
         Assert.Equal(("invalid", true), ((string?)answer["status"], (bool?)answer["may_be_outdated"]));

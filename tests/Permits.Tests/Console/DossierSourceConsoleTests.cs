@@ -28,7 +28,8 @@ public sealed class DossierSourceConsoleTests(ConsoleHost host) : IClassFixture<
         Assert.Equal("0 / 1", page.GetDefinitionValue("Date of birth"));
         await page.SelectAsync("Date of birth", "Date de naissance (applicant’s identity)");
         await page.SelectAsync("Last day of the permit", "Fin de la concession (private annotation)");
-        await page.SetCheckboxAsync("Permits may last more than 12 months");
+        Assert.False(page.ShowsText("Permits may last more than 12 months"));
+        Assert.False(page.FindField("Email applicants about missing or reversed dates").HasAttribute("checked"));
         await page.SelectAsync("Public field 1", "Emplacement");
         await page.SubmitAsync();
 
@@ -52,7 +53,9 @@ public sealed class DossierSourceConsoleTests(ConsoleHost host) : IClassFixture<
         Assert.StartsWith("Subject: Error in your permit no.", mail, StringComparison.Ordinal);
 
         await page.FillAsync("Procedure number", "1");
-        page.ShouldShow($"The permits of procedure {DemarcheDouble.ProcedureNumber} stay valid");
+        page.ShouldShow($"The permits of procedure {DemarcheDouble.ProcedureNumber} can then no longer be confirmed");
+        await page.FillAsync("Procedure number", "");
+        await page.SubmitExpectingErrorAsync("or select “Disconnect the source”");
         await page.FillAsync("Procedure number", $"{DemarcheDouble.ProcedureNumber}");
 
         // The saved token is not shown, and is not sent to another address.

@@ -125,15 +125,29 @@ public sealed class InstructorConsoleTests(ConsoleHost host)
         foreach (var isOn in new[] { true, false })
         {
             await page.ClickAsync("Set up the morning email");
-            page.ShouldShow("would be emailed");
-            page.ShouldShow("1 instructor gets no email");
             await page.SetCheckboxAsync("Email instructors their alerts", isOn);
             await page.SubmitAsync();
+            Assert.Equal(isOn, page.ShowsText("is not emailed: b@example.org."));
 
             var schedules = await host.ListItemsAsync("/api/schedules");
             var schedule = schedules.Single(item => (string?)item["id"] == PermitJobs.MailInstructorsJob);
             Assert.Equal(isOn, schedule["next"] is not null);
         }
+    }
+
+    [Fact]
+    public async Task Comment_ChangedByAColleagueMeanwhile_IsNotOverwritten()
+    {
+        await PutAsync(Create(610_071, "received", days: 400));
+        await using var page = await host.OpenPageAsync("/console/permits/alerts");
+        await page.ClickAsync("Comment", within: "123-610071");
+
+        await host
+            .Factory.Services.GetRequiredService<IGrainFactory>()
+            .GetDossierGrain("123-610071")
+            .ChangeAlertAsync(new(AlertCode.ReceivedTooLong, "Ann", IsHandled: null, "Called.", SnoozedUntil: null));
+
+        await page.SubmitExpectingErrorAsync("changed while you were editing");
     }
 
     private static SampleDossier Create(int number, string state, int days) =>

@@ -267,6 +267,22 @@ public sealed class KintoTests(SharedCluster cluster) : IClassFixture<SharedClus
     }
 
     [Fact]
+    public async Task Sync_RecordOfAStoredDossierBecomesUnreadable_ConfirmsOnlyTheOthers()
+    {
+        AddDossiersToKinto(2);
+        var first = await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
+        _world.Cluster.Clock.Advance(TimeSpan.FromSeconds(1));
+        _kinto.Put("r100000", """{"id":"r100000"}""", _world.Now);
+
+        Assert.NotNull((await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)).Error);
+
+        var confirmations = _world.Cluster.Services.GetRequiredService<PermitConfirmations>();
+        var unread = await confirmations.FindForMissingAsync(100_000, TestContext.Current.CancellationToken);
+        var other = await confirmations.FindForMissingAsync(100_001, TestContext.Current.CancellationToken);
+        Assert.Equal((first.Started, _world.Now), (unread?.AsOf, other?.AsOf));
+    }
+
+    [Fact]
     public async Task Sync_RecordWithTooManyValues_IsSkipped()
     {
         var zeros = string.Join(',', Enumerable.Repeat(0, 1_000_000));

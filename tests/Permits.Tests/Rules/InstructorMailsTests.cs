@@ -39,6 +39,7 @@ public sealed class InstructorMailsTests
                     Microsoft.Extensions.Logging.Abstractions.NullLogger<DossierSynchronizer>.Instance
                 ),
                 AlertRuleSamples.CreateCalendar(),
+                _options,
                 _time
             ),
             OrganisationProvider.Fixed(
@@ -160,6 +161,26 @@ public sealed class InstructorMailsTests
         _options.Value.StaffDomains = [change is "other domains" ? "example.org" : "dreets.gouv.fr"];
 
         Assert.Null(await Mails.ReviewAsync(waiting, Cancellation));
+    }
+
+    [Theory]
+    [InlineData(false, "bob@roads.town.example")]
+    [InlineData(true, "eve@example.org")]
+    public async Task Queue_WithDomainsFromTheConsole_UsesThemUnlessOthersAreConfigured(
+        bool isConfigured,
+        string address
+    )
+    {
+        await AddAsync(1, [Ann, "bob@roads.town.example", "eve@example.org"]);
+        await Settings.SaveDomainsAsync(["town.example"], Cancellation);
+        if (isConfigured)
+        {
+            _options.Value.StaffDomains = ["example.org"];
+        }
+
+        var mail = await Mails.ReviewAsync(await QueueAsync(), Cancellation);
+
+        Assert.Equal(address, mail?.To.Single().Address);
     }
 
     private async Task<WaitingMail> QueueAsync()

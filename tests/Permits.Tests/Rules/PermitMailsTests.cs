@@ -273,6 +273,8 @@ public sealed class PermitMailsTests : IDisposable
     [Theory]
     [InlineData("address corrected", "new@example.org")]
     [InlineData("closed", null)]
+    [InlineData("handled", null)]
+    [InlineData("another procedure", null)]
     [InlineData("reopened", null)]
     [InlineData("reopened too late for an email", "ada@example.org")]
     public async Task WaitingAlert_ItsDossierChanges_GoesOnlyWhereItIsStillNeeded(string change, string? recipient)
@@ -284,11 +286,17 @@ public sealed class PermitMailsTests : IDisposable
         var changed = change switch
         {
             "closed" => alert with { ClosedAt = later },
+            "handled" => alert with { HandledAt = later },
             "reopened" => alert with { OpenedAt = later, Mail = AlertMail.ToSend },
             "reopened too late for an email" => alert with { OpenedAt = later, Mail = AlertMail.Blocked },
             _ => alert,
         };
-        var record = change is "address corrected" ? dossier with { Email = recipient } : dossier;
+        var record = change switch
+        {
+            "address corrected" => dossier with { Email = recipient },
+            "another procedure" => dossier with { SkipsAlertMails = true },
+            _ => dossier,
+        };
         var dossiers = TestStorage.CreateStore<DossierStore>();
         var stored = StoredDossier.From(old: null, record, later) with { Version = 1, Alerts = [changed] };
         Assert.True(await dossiers.WriteAsync(stored, Cancellation));

@@ -18,6 +18,7 @@ public sealed class PermitSimulationTests : SimulationTests
                 "PUT /api/permits/source",
                 "POST /api/permits/source/test",
                 "POST /api/permits/source/earlier-dossiers/purge",
+                "POST /api/permits/source/earlier-dossiers/keep",
             ],
             ["work-in-france's names for running a job, which has a step."] =
             [

@@ -68,6 +68,38 @@ public sealed class SqliteWithdrawalTests : WithdrawalConformance
         Assert.Equal(1, report.Kept["withdrawn-permits"]);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Restore_FromBeforeAPermitWasKeptAsAnEnteredOne_WithdrawsItOnlyIfStaffHave(bool isWithdrawn)
+    {
+        var installation = CreateSqliteInstallation();
+        var dossier = PermitSample.CreateFullDossier("1-1");
+        await ChangeAsync(installation, sample => sample.InstallAsync());
+        await UseDossiersAsync(store => store.WriteAsync(dossier, Cancellation));
+        var backup = await installation.BackUpAsync();
+        var kept = EnteredCopies.Create(dossier, PermitSample.Day)!.Record;
+        var entered = StoredDossier.From(old: null, kept, PermitSample.Noon) with
+        {
+            Version = 1,
+            WithdrawnAt = isWithdrawn ? PermitSample.Noon : null,
+        };
+        await UseDossiersAsync(store => store.WriteAsync(entered, Cancellation));
+        await UseDossiersAsync(store =>
+            store.WriteAsync(dossier.Detach(isPermitMoved: true) with { Version = 2 }, Cancellation)
+        );
+
+        var report = (await installation.RestoreAsync(backup, replace: true)).Loss!.Report!;
+
+        Assert.Equal(isWithdrawn, report.Kept.ContainsKey("deleted-permits"));
+
+        async Task UseDossiersAsync(Func<DossierStore, ValueTask<bool>> write)
+        {
+            await using var services = installation.OpenStorageServices();
+            Assert.True(await write(services.GetRequiredService<DossierStore>()));
+        }
+    }
+
     [Fact]
     public async Task Restore_OverADamagedScanLog_KeepsEveryWithdrawal()
     {

@@ -56,9 +56,10 @@ function show(): void {
 }
 
 function showResult(outcome: CheckResult, answer: ResultTexts, at: Date): void {
-  const hasVerdict = outcome.kind !== 'limited' && outcome.kind !== 'unchecked';
-  byId('answer').dataset['kind'] = answer.isSample ? 'sample' : outcome.kind;
-  document.getElementById('sign')?.setAttribute('d', iconPaths[answer.isSample ? 'valid' : outcome.kind]);
+  const kind = answer.isUnconfirmed ? 'unchecked' : outcome.kind;
+  const hasVerdict = kind !== 'limited' && kind !== 'unchecked';
+  byId('answer').dataset['kind'] = answer.isSample ? 'sample' : kind;
+  document.getElementById('sign')?.setAttribute('d', iconPaths[answer.isSample ? 'valid' : kind]);
   setText(byId('verdict'), answer.verdict);
   setText(byId('meaning'), answer.explanation);
   byId('facts').replaceChildren(
@@ -72,6 +73,7 @@ function showResult(outcome: CheckResult, answer: ResultTexts, at: Date): void {
   );
   byId('steps').replaceChildren(...answer.nextSteps.map((step) => create('li', '', step)));
   setText(byId('moment'), L('Result as of {time}.', { time: formatDateTime(answer.asOf ?? at) }));
+  byId('moment').hidden = answer.isUnconfirmed === true && !answer.asOf;
   setText(byId('shared'), '');
   byId('again').hidden = hasVerdict;
   byId('share').hidden = !hasVerdict;

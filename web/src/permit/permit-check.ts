@@ -35,8 +35,10 @@ type Verdict = (
   | { readonly kind: 'upcoming'; readonly permit: Permit }
   | { readonly kind: 'invalid' }
 ) & {
-  /** Set if the source of dossiers is late, with the time at which it last answered, if any. */
-  readonly outdated?: { readonly since: string | undefined };
+  /** When the verdict was last known to be current, if it depends on a source of dossiers. */
+  readonly asOf?: string | undefined;
+  /** Whether that source is overdue, so that the verdict is only the last known one. */
+  readonly mayBeOutdated?: boolean | undefined;
 };
 
 interface CheckResponse {
@@ -65,7 +67,7 @@ export async function checkPermit({ number, born }: PermitQuery): Promise<CheckR
   const answer = result.kind === 'ok' ? result.value : null;
   const verdict = answer && readVerdict(answer);
   if (!verdict) return { kind: 'unchecked', outage: findOutage(result) ?? 'service' };
-  return answer.may_be_outdated ? { ...verdict, outdated: { since: answer.data_until } } : verdict;
+  return { ...verdict, asOf: answer.data_until, mayBeOutdated: answer.may_be_outdated };
 }
 
 function readVerdict({ status, data, upcoming }: CheckResponse): Verdict | null {

@@ -7,6 +7,8 @@ import type { CheckResult, Permit } from './permit-check';
 export interface ResultTexts {
   /** Whether the texts show what a valid answer looks like, for the permit of the sample data. */
   readonly isSample?: boolean;
+  /** Whether the API's verdict is only the last known one. */
+  readonly isUnconfirmed?: boolean;
   readonly verdict: string;
   readonly explanation: string;
   readonly details: readonly PermitDetail[];
@@ -30,12 +32,22 @@ const applicationLanguage = 'fr';
 
 export function describeCheckResult(outcome: CheckResult, query: PermitQuery, at: Date): ResultTexts {
   const texts = describeOutcome(outcome, query, at);
-  if (!('outdated' in outcome) || !outcome.outdated || texts.isSample) return texts;
-  const warning = L(
-    'The office’s latest decisions may not have reached this service yet, so this result may be out of date.',
-  );
-  return { ...texts, explanation: `${texts.explanation} ${warning}`, asOf: outcome.outdated.since };
+  if (outcome.kind === 'limited' || outcome.kind === 'unchecked' || texts.isSample) return texts;
+  return { ...(outcome.mayBeOutdated ? describeUnconfirmed(texts) : texts), asOf: outcome.asOf };
 }
+
+const describeUnconfirmed = (known: ResultTexts): ResultTexts => ({
+  isUnconfirmed: true,
+  verdict: L('Could not be confirmed'),
+  explanation: L(
+    'The office’s latest decisions have not reached this service, so the permit may or may not be valid.',
+  ),
+  details: [
+    { name: L('Last known result'), value: `${known.verdict}. ${known.explanation}` },
+    ...known.details,
+  ],
+  nextSteps: [L('Check again later, or ask the issuing office.')],
+});
 
 function describeOutcome(outcome: CheckResult, query: PermitQuery, at: Date): ResultTexts {
   switch (outcome.kind) {

@@ -136,11 +136,17 @@ describe('a check', () => {
   it.each([
     { status: 'valid', data: [permit] },
     { status: 'invalid', data: [] },
-  ])('says that $status may be out of date while the source is late', async (body) => {
+  ])('does not confirm $status while the source is overdue, and says what was last known', async (body) => {
     answer(200, JSON.stringify({ ...body, may_be_outdated: true, data_until: '2027-01-28T09:00:00Z' }));
     const texts = describeCheckResult(await checkPermit(question), question, today);
-    expect(texts.explanation).toContain('may be out of date');
-    expect(texts.asOf).toBe('2027-01-28T09:00:00Z');
+    expect(texts).toMatchObject({ verdict: 'Could not be confirmed', asOf: '2027-01-28T09:00:00Z' });
+    expect(texts.details[0]?.value).toMatch(body.status === 'valid' ? /^Valid\./ : /^Not valid\./);
+  });
+
+  it('dates a verdict by the last read of its dossier', async () => {
+    answer(200, JSON.stringify({ status: 'valid', data: [permit], data_until: '2026-12-17T14:00:00Z' }));
+    const texts = describeCheckResult(await checkPermit(question), question, today);
+    expect(texts).toMatchObject({ verdict: 'Valid', asOf: '2026-12-17T14:00:00Z' });
   });
 
   const upcoming = { ...permit, has_not_begun: true };

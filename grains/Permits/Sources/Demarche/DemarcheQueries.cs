@@ -19,6 +19,18 @@ internal static class DemarcheQueries
             }
             """ + DossierFragments;
 
+    /// <summary>The same page as <see cref="Dossiers"/>, without the fields that can make an item fail.</summary>
+    public const string DossierNumbers = """
+        query DossierNumbers($demarcheNumber: Int!, $first: Int!, $after: String, $updatedSince: ISO8601DateTime!) {
+          demarche(number: $demarcheNumber) {
+            dossiers(first: $first, after: $after, updatedSince: $updatedSince) {
+              pageInfo { hasNextPage endCursor }
+              nodes { number }
+            }
+          }
+        }
+        """;
+
     /// <summary>The dossiers in the bin. They are no longer in <see cref="Dossiers"/>, but can be restored.</summary>
     public const string PendingDeletedDossiers = """
         query PendingDeleted($demarcheNumber: Int!, $first: Int!, $after: String, $deletedSince: ISO8601DateTime!) {

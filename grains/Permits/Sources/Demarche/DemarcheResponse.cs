@@ -31,7 +31,8 @@ internal sealed class DemarcheResponse(JsonElement json, DateTimeOffset? sourceT
             items.Add(isComplete ? node : (LenientJsonValue?)null);
         }
 
-        return new DemarchePage(items, next, sourceTime);
+        var numbers = nodes.GetItems().Select(node => node["number"].GetNumber()).OfType<long>();
+        return new DemarchePage(items, next, sourceTime) { Numbers = [.. numbers] };
     }
 
     /// <summary>Reads the index from a path such as <c>["demarche", "dossiers", "nodes", 3, "champs"]</c>.</summary>

@@ -46,7 +46,10 @@ internal sealed class DemarcheSource(
             changes.Changed + pending.Changed + deletions.Changed,
             new SourceCursor(changes.Next, pending.Next, deletions.Next),
             changes.Unreadable + pending.Unreadable + deletions.Unreadable
-        );
+        )
+        {
+            UnreadNumbers = [.. changes.UnreadNumbers, .. pending.UnreadNumbers, .. deletions.UnreadNumbers],
+        };
 
         Task<long> SaveAsync(IEnumerable<LenientJsonValue> items, DateTimeOffset requestedAt) =>
             writer.SaveAsync(items.Select(ToRecord), mapping, origin, requestedAt, cancellationToken);
@@ -102,6 +105,7 @@ internal sealed class DemarcheSource(
         var guard = new PagingGuard(RunError.DemarcheInvalidResponse);
         var changed = 0L;
         var unreadable = 0;
+        var unreadNumbers = new List<long>();
         DateTimeOffset? newest = null;
         DateTimeOffset? sourceTime = null;
         string? after = null;
@@ -116,6 +120,7 @@ internal sealed class DemarcheSource(
                 return await ReadListAsync(list, since: null, apply, cancellationToken);
             }
 
+            unreadNumbers.AddRange(await IdentifyUnreadAsync(list, page, since, after, cancellationToken));
             changed += await apply(page.Items.OfType<LenientJsonValue>(), requestedAt);
             foreach (var item in page.Items)
             {
@@ -133,7 +138,7 @@ internal sealed class DemarcheSource(
             if (page.Next is null)
             {
                 var next = newest is { } last ? SourceCursor.GetNext(last, sourceTime, s_overlap) : since;
-                return new ListResult(changed, unreadable, next);
+                return new ListResult(changed, unreadable, unreadNumbers, next);
             }
 
             guard.Visit(page.Next);
@@ -141,5 +146,34 @@ internal sealed class DemarcheSource(
         }
     }
 
-    private sealed record ListResult(long Changed, int Unreadable, DateTimeOffset? Next);
+    /// <summary>Returns the numbers of a page's unreadable items, as far as they are certain.</summary>
+    private async Task<long[]> IdentifyUnreadAsync(
+        DemarcheList list,
+        DemarchePage page,
+        DateTimeOffset? since,
+        string? after,
+        CancellationToken cancellationToken
+    )
+    {
+        var known = page.ListUnreadNumbers();
+        if (known.Length == page.UnreadableCount || list != DemarcheList.Dossiers)
+        {
+            return known;
+        }
+
+        // An error in a required field makes the whole item null, so the page is requested again for its numbers.
+        var numbered = await client.GetPageAsync(
+            list with
+            {
+                Query = DemarcheQueries.DossierNumbers,
+            },
+            since ?? DateTimeOffset.UnixEpoch,
+            after,
+            cancellationToken
+        );
+        var unread = (page with { Numbers = numbered.Numbers }).ListUnreadNumbers();
+        return unread.Length == page.UnreadableCount ? unread : known;
+    }
+
+    private sealed record ListResult(long Changed, int Unreadable, List<long> UnreadNumbers, DateTimeOffset? Next);
 }

@@ -91,11 +91,35 @@ internal sealed class KintoSource(
         }
 
         changed += await ApplyDeletionsAsync(run, cancellationToken);
-        return new SyncResult(changed, new SourceCursor(next)) { HasSkipped = run.HasSkipped };
+
+        // The cursor stays while a stored dossier's record is unreadable, so that the record is requested again.
+        var unread = await ListUnreadNumbersAsync(run, cancellationToken);
+        return new SyncResult(changed, unread.IsEmpty ? new SourceCursor(next) : cursor, unread.Length)
+        {
+            UnreadNumbers = unread,
+            HasSkipped = run.HasSkipped,
+        };
     }
 
     /// <summary>Parses a record. An invalid one becomes an undefined value, which the reader rejects.</summary>
     private static JsonElement ParseSample(byte[] record) => PartnerJson.Parse(record, MaxRecordTokens).Root;
+
+    private async Task<ImmutableArray<long>> ListUnreadNumbersAsync(SyncRun run, CancellationToken cancellationToken)
+    {
+        var numbers = new List<long>();
+        foreach (var id in run.UnreadableRecordIds)
+        {
+            if (
+                await dossiers.FindKeyBySourceIdAsync(id, cancellationToken) is { } key
+                && await dossiers.ReadAsync(key, cancellationToken) is { Record.Number: { } number }
+            )
+            {
+                numbers.Add(number);
+            }
+        }
+
+        return [.. numbers];
+    }
 
     private async Task<(long Changed, KintoPage<Dossier> First)> ImportPagesAsync(
         Uri address,
@@ -210,6 +234,7 @@ internal sealed class KintoSource(
     /// </summary>
     private Dossier? ParseRecord(ReadOnlyMemory<byte> element, SyncRun run)
     {
+        string? id = null;
         try
         {
             var root = PartnerJson.Parse(element.Span, MaxRecordTokens).Root;
@@ -218,6 +243,8 @@ internal sealed class KintoSource(
                 throw new JsonException("The record is too large, or is not valid JSON.");
             }
 
+            // The ID is truncated like that of a stored dossier.
+            id = new LenientJsonValue(root, "", new DossierFaultCollector())["id"].GetText();
             if (root.TryGetProperty("last_modified", out var modified))
             {
                 run.NewestModified = KintoClient.ParseTimestamp(modified.GetRawText()) ?? run.NewestModified;
@@ -225,8 +252,7 @@ internal sealed class KintoSource(
 
             if (root.TryGetProperty("deleted", out var deleted) && deleted.ValueKind is JsonValueKind.True)
             {
-                // The ID is truncated like that of a stored dossier.
-                if (new LenientJsonValue(root, "", new DossierFaultCollector())["id"].GetText() is { } id)
+                if (id is not null)
                 {
                     run.DeletedRecordIds.Add(id);
                 }
@@ -246,6 +272,11 @@ internal sealed class KintoSource(
         catch (Exception exception) when (exception is JsonException || Failures.IsCausedByInvalidItem(exception))
         {
             run.HasSkipped = true;
+            if (id is not null)
+            {
+                run.UnreadableRecordIds.Add(id);
+            }
+
             skipped.RecordSkippedItem(nameof(KintoSource), "an unreadable record", exception);
             return null;
         }
@@ -267,5 +298,7 @@ internal sealed class KintoSource(
         public DateTimeOffset? NewestModified { get; set; }
 
         public bool HasSkipped { get; set; }
+
+        public HashSet<string> UnreadableRecordIds { get; } = [];
     }
 }

@@ -21,7 +21,12 @@ public sealed class PermitSheetTests
         );
         PermitResponse[] permits =
         [
-            PermitResponse.From(new(record, WithdrawnAt: null, Certificate: null), day, baseUrl: ""),
+            PermitResponse.From(
+                new(record, WithdrawnAt: null, Certificate: null),
+                confirmation: null,
+                day,
+                baseUrl: ""
+            ),
         ];
         var export = new PermitWorkbook(permits.ToAsyncEnumerable(), details: [], usesDossiers, Language.English);
 

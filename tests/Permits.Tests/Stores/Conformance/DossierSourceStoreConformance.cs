@@ -42,6 +42,22 @@ public abstract class DossierSourceStoreConformance<THarness> : StorageConforman
     }
 
     [Fact]
+    public async Task Readings_AreKeptForEachOrigin_UntilOneIsNeitherCurrentNorUsed()
+    {
+        var unread = new Dictionary<long, DateTimeOffset> { [7] = PermitSample.Noon.AddDays(-1) };
+        await Source.SaveReadingAsync("earlier", new(PermitSample.Noon, unread), Cancellation);
+        await Source.SaveReadingAsync("current", new(PermitSample.Noon, unread), Cancellation);
+
+        await Source.DeleteUnusedReadingsAsync("current", Cancellation);
+
+        var (origin, reading) = Assert.Single(await Source.ListReadingsAsync(Cancellation));
+        Assert.Equal(
+            ("current", unread[7], PermitSample.Noon),
+            (origin, reading.GetCurrentUntil(7), reading.GetCurrentUntil(8))
+        );
+    }
+
+    [Fact]
     public async Task FindCompleteOrigin_AnotherReadingHasBegun_ReturnsNull()
     {
         await Source.SaveCursorAsync("old", new SourceCursor(PermitSample.Noon), "origin", Cancellation);

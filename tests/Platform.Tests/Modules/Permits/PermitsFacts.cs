@@ -55,6 +55,7 @@ internal sealed class PermitsFacts : ModuleFacts
             admin                     GET    /api/permits/source/
             admin                     PUT    /api/permits/source/
             admin                     GET    /api/permits/source/earlier-dossiers
+            admin                     POST   /api/permits/source/earlier-dossiers/keep
             admin                     POST   /api/permits/source/earlier-dossiers/purge
             admin                     POST   /api/permits/source/test
             anyone                    GET    /api/readiness
@@ -80,7 +81,11 @@ internal sealed class PermitsFacts : ModuleFacts
         [("PUT /api/permits/source/", """{"mapping":{}}""")];
 
     public override string[] TemporaryChanges =>
-        ["POST /api/permits/source/earlier-dossiers/purge", "POST /api/permits/source/test"];
+        [
+            "POST /api/permits/source/earlier-dossiers/keep",
+            "POST /api/permits/source/earlier-dossiers/purge",
+            "POST /api/permits/source/test",
+        ];
 
     public override string[] CacheableRoutes => ["GET /permit"];
 
@@ -129,7 +134,7 @@ internal sealed class PermitsFacts : ModuleFacts
         """
             permit_merged
             permit_alert permit_expired permit_lookup permit_removed_count permit_report permit_run
-            permit_source_cursor permit_total state:permit-undo-intent state:schedule
+            permit_source_cursor permit_source_reading permit_total state:permit-undo-intent state:schedule
             permit_reminder permit_reminder_setting
             """;
 }

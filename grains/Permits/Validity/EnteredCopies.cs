@@ -1,0 +1,58 @@
+namespace Actors.Permits;
+
+/// <summary>The rules for an entered permit that has the number and the holder of a dossier.</summary>
+internal static class EnteredCopies
+{
+    /// <summary>An entered permit needs a last day. This is the latest that staff can enter.</summary>
+    private static readonly DateOnly s_distantEnd = new(2999, 12, 31);
+
+    /// <summary>Returns the key that a dossier's entered copy has or would have, or null if it can have none.</summary>
+    public static string? FindKey(Dossier dossier) =>
+        dossier is { Number: > 0 and { } number, BirthDate: not null } ? ManualPermits.GetKey(number) : null;
+
+    /// <summary>Returns a dossier's permit as an entered one, or null if there is none or it has ended.</summary>
+    /// <remarks>
+    /// It has no time of issue, because the figures count the dossier. It has no email address, because the applicant
+    /// did not give it for reminders. The dossier's key becomes its reference, so that the check still accepts that key.
+    /// </remarks>
+    public static KeptPermit? Create(StoredDossier stored, DateOnly today)
+    {
+        var dossier = stored.Record;
+        if (
+            FindKey(dossier) is not { } key
+            || PermitRules.CreatePermit(dossier) is not { } permit
+            || permit.Ends < today
+        )
+        {
+            return null;
+        }
+
+        var entry = ManualPermits.ToEntry(dossier) with
+        {
+            Starts = permit.Starts ?? today,
+            Ends = permit.Ends ?? s_distantEnd,
+            Reference = dossier.Key,
+            Email = null,
+        };
+        var record = ManualPermits.ToDossier(key, entry) with { Group = ManualPermits.Group, Fields = dossier.Fields };
+        return new KeptPermit(record, stored.WithdrawnAt, stored.Certificate, stored.RevokedCertificates);
+    }
+
+    /// <summary>Returns whether an entered permit already is the kept one, as it is after an interruption.</summary>
+    public static bool IsSame(StoredDossier entered, KeptPermit kept) =>
+        entered.Record.Reference == kept.Record.Reference
+        && entered.Record.BirthDate == kept.Record.BirthDate
+        && entered.Record.Ends == kept.Record.Ends
+        && entered.WithdrawnAt == kept.WithdrawnAt
+        && (kept.Certificate is null || entered.Certificate?.Id == kept.Certificate.Id);
+
+    /// <summary>Returns whether a new version refuses a dossier, or changes whether it is accepted.</summary>
+    /// <remarks>Only a change counts, so that staff can reinstate a copy against the dossier.</remarks>
+    public static bool IsNewDecision(Dossier? old, Dossier next) =>
+        old?.State != next.State
+        && (
+            next.State is DossierState.Refused
+            || old?.State is DossierState.Closed
+            || (old is not null && next.State is DossierState.Closed)
+        );
+}
