@@ -22,7 +22,7 @@ internal static class PrintStatisticsEndpoints
             .WithName("exportPrintReport")
             .WithAuditAction(PrintAudit.GetStatistics)
             .WithSummary("Returns the print statistics as a workbook, with the period, released sheets and totals.")
-            .WithDescription("It includes member numbers if the caller also has the scope `print.user.update`.")
+            .WithDescription("A member is named by the surname and at most the last two characters of the number.")
             .RequireScope(PrintScopes.TerminalService)
             .ProducesFile(Workbook.ContentType);
         api.MapGet("/report", ReadPeriodReportAsync)
@@ -34,7 +34,7 @@ internal static class PrintStatisticsEndpoints
             .WithName("exportPrintPeriodReport")
             .WithAuditAction(PrintAudit.GetStatistics)
             .WithSummary("Returns the report of a period as a workbook, with further sheets by day and by member.")
-            .WithDescription("It includes member numbers if the caller also has the scope `print.user.update`.")
+            .WithDescription("A member is named by the surname and at most the last two characters of the number.")
             .RequireScope(PrintScopes.TerminalService)
             .ProducesFile(Workbook.ContentType);
     }
@@ -79,8 +79,7 @@ internal static class PrintStatisticsEndpoints
         async Task<PrintStatisticsWorkbook> CreateSheetAsync(PrintSumBy by)
         {
             var statistics = await service.GetStatisticsAsync(caller, by, report.From, report.To, cancellationToken);
-            var listed = await service.ListMembersAsync(caller, statistics, cancellationToken);
-            return new(statistics, listed, organisation.Current, texts);
+            return new(statistics, texts);
         }
     }
 
@@ -96,11 +95,8 @@ internal static class PrintStatisticsEndpoints
     )
     {
         var statistics = await ReadAsync(query, caller, service, time, publicOptions, cancellationToken);
-        var members = await service.ListMembersAsync(caller, statistics, cancellationToken);
         var report = new PrintStatisticsWorkbook(
             statistics,
-            members,
-            organisation.Current,
             Languages.Find(language, "console/print") ?? organisation.Current.DefaultLanguage
         );
         return Results.Stream(

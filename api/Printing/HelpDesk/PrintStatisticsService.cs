@@ -113,24 +113,6 @@ internal sealed class PrintStatisticsService(
         }
     }
 
-    /// <summary>Returns the members of the rows by key, if the caller may also read the list of members.</summary>
-    /// <remarks>A surname and a number are enough to print in a member's name.</remarks>
-    public async Task<Dictionary<string, PrintOwner>> ListMembersAsync(
-        Caller caller,
-        PrintStatistics statistics,
-        CancellationToken cancellationToken
-    )
-    {
-        actions.Authorize(caller, PrintScopes.TerminalService);
-        if (statistics.By is not PrintSumBy.Member || !caller.HasScope(PrintScopes.UserUpdate))
-        {
-            return [];
-        }
-
-        var ids = statistics.Rows.Select(row => row.Key).Where(key => key.Length > 0).Select(long.Parse);
-        return (await members.ListAsync(ids, cancellationToken)).ToDictionary(member => $"{member.Id}");
-    }
-
     private static void ValidatePeriod(DateOnly from, DateOnly to)
     {
         if (from.Year < 1970 || to.Year > MaxYear || to <= from || to.DayNumber - from.DayNumber > MaxStatisticsDays)

@@ -6,13 +6,7 @@ using SpreadCheetah.Worksheets;
 namespace Actors.Api.Printing;
 
 /// <summary>Writes print statistics as a report: the period, a table and its totals.</summary>
-/// <param name="members">The members whose numbers are shown, by row key.</param>
-internal sealed class PrintStatisticsWorkbook(
-    PrintStatistics statistics,
-    IReadOnlyDictionary<string, PrintOwner> members,
-    OrganisationProfile organisation,
-    Language language
-)
+internal sealed class PrintStatisticsWorkbook(PrintStatistics statistics, Language language)
 {
     private const int ColumnWidth = 24;
 
@@ -38,8 +32,7 @@ internal sealed class PrintStatisticsWorkbook(
         var text = book.AddStyle(Workbook.TextStyle);
         var bold = book.AddStyle(new Style { Font = { Bold = true } });
         var date = book.AddStyle(new Style { Format = NumberFormat.Standard(StandardNumberFormat.ShortDate) });
-        var nameTitles = GetNameTitles();
-        string[] titles = [.. nameTitles, .. GetFigureTitles(language)];
+        string[] titles = [GetNameTitle(), .. GetFigureTitles(language)];
         var options = new WorksheetOptions();
         for (var column = 1; column <= titles.Length; column++)
         {
@@ -53,16 +46,15 @@ internal sealed class PrintStatisticsWorkbook(
         await AddRowAsync([.. titles.Select(Title)]);
         foreach (var row in statistics.SortRows())
         {
-            Cell[] names =
+            var name =
                 statistics.By is PrintSumBy.Day
-                    ? [Day(DateOnly.ParseExact(row.Key, "O"))]
-                    : [.. GetNames(row).Select(name => Workbook.CreateTextCell(name, text))];
-            await AddRowAsync([.. names, new(row.Prints), new(row.Sheets), new(row.Released), new(row.Refunded)]);
+                    ? Day(DateOnly.ParseExact(row.Key, "O"))
+                    : Workbook.CreateTextCell(row.GetName(statistics.By, language), text);
+            await AddRowAsync([name, new(row.Prints), new(row.Sheets), new(row.Released), new(row.Refunded)]);
         }
 
         await AddRowAsync([
             Title(language.L("Total")),
-            .. new Cell[nameTitles.Length - 1],
             new(statistics.Prints, bold),
             new(statistics.Sheets, bold),
             new(statistics.Released, bold),
@@ -74,29 +66,13 @@ internal sealed class PrintStatisticsWorkbook(
         ValueTask AddRowAsync(Cell[] cells) => book.AddRowAsync(cells, cancellationToken);
     }
 
-    private string[] GetNameTitles() =>
+    private string GetNameTitle() =>
         statistics.By switch
         {
-            PrintSumBy.Day => [language.L("Day")],
-            PrintSumBy.Member when members.Count > 0 =>
-            [
-                language.L("Member"),
-                organisation.GetMemberNumberLabel(language),
-            ],
-            PrintSumBy.Member => [language.L("Member")],
-            _ => [language.L("Print terminal")],
+            PrintSumBy.Day => language.L("Day"),
+            PrintSumBy.Member => language.L("Member"),
+            _ => language.L("Print terminal"),
         };
-
-    private string[] GetNames(PrintStatisticsRow row)
-    {
-        if (members.TryGetValue(row.Key, out var member))
-        {
-            return [member.Surname, member.UnionNumber ?? member.StudentNumber ?? ""];
-        }
-
-        var name = row.GetName(statistics.By, language);
-        return members.Count > 0 ? [name, ""] : [name];
-    }
 
     private string DescribeCut() =>
         language.N(

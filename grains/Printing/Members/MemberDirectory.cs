@@ -13,12 +13,13 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
     /// Returns a display name for a member: the surname and the last two characters of the member's number.
     /// </summary>
     /// <remarks>
-    /// The rest of the number is hidden, because the surname and number are the member's only credentials.
+    /// The rest of the number is hidden, because the surname and number are the member's only credentials. A short
+    /// number is hidden entirely. Its padding does not count, because <c>0000042</c> also signs in as <c>42</c>.
     /// </remarks>
     public static string GetDisplayName(PrintOwner member)
     {
         var number = member.UnionNumber ?? member.StudentNumber;
-        var suffix = number is { Length: > 4 } ? number[^2..] : "";
+        var suffix = NormalizeNumber(number) is { Length: > 4 } ? number![^2..] : "";
         return $"{member.Surname} …{suffix}";
     }
 

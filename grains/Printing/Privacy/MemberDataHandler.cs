@@ -71,7 +71,7 @@ internal sealed class MemberDataHandler(
         var displayNames = identities
             .Where(identity => (identity.UnionNumber ?? identity.StudentNumber) is not null)
             .SelectMany(numbered => identities.Select(identity => numbered with { Surname = identity.Surname }))
-            .Select(MemberDirectory.GetDisplayName)
+            .SelectMany(ListAuditedNames)
             .Distinct();
         var ownPrinters = await data.ListPrintersAsync(member, cancellationToken);
         var codes = await data.ListMailCodesAsync(member, cancellationToken);
@@ -144,4 +144,10 @@ internal sealed class MemberDataHandler(
         identities.AddRange((await ListAuditedNamesAsync(cancellationToken)).Where(named => named.Id == member));
         return [.. identities.Distinct()];
     }
+
+    /// <summary>An audit event keeps its original text, which may show the end of a padded number.</summary>
+    private static string[] ListAuditedNames(PrintOwner owner) =>
+        (owner.UnionNumber ?? owner.StudentNumber) is { Length: > 4 } number
+            ? [MemberDirectory.GetDisplayName(owner), $"{owner.Surname} …{number[^2..]}"]
+            : [MemberDirectory.GetDisplayName(owner)];
 }

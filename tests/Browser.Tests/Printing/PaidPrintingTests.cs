@@ -75,8 +75,8 @@ public sealed class PaidPrintingTests
         Assert.Matches(@"^From\|\d+ To\|\d+$", $"{report[0]} {report[1]}");
         Assert.Equal(
             [
-                "Member|Member number|Prints|Sheets|Of which released|Of which refunded",
-                "IVANOV|1015000|1|14|4|0",
+                "Member|Prints|Sheets|Of which released|Of which refunded",
+                "IVANOV …00|1|14|4|0",
                 "Guests|1|12|2|0",
                 "Total|2|26|6|0",
             ],

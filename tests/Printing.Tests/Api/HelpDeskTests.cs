@@ -99,30 +99,21 @@ public sealed class HelpDeskTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Report_ShowsMemberNumbers_OnlyToThoseWhoManageMembers()
+    public async Task Reports_EvenForAnAdministrator_MaskMemberNumbers()
     {
         var (_, _, pin) = await NewMemberWithFileAsync("Reported");
         using var printed = await api.EnterPinAtTerminalAsync((await api.NewTerminalAsync()).Token, pin);
-        var key = await SendExpectingStatusAsync(
-            Created,
-            "POST",
-            "/api/tokens",
-            new { name = "Technician", scopes = (string[])["print.terminal.service"] }
-        );
-        using var technician = api.Server.CreateClient(admin: false);
-        technician.DefaultRequestHeaders.Authorization = new("Bearer", (string)key["token"]!);
-        var report = "/api/print/statistics.xlsx?by=member".ToUri();
 
-        Assert.Contains(
-            "REPORTED|REPORTED-1|1|2|0|0",
-            PrintReport.ReadRows(await api.AdminClient.GetByteArrayAsync(report, Cancellation))
-        );
-        Assert.Contains(
-            "REPORTED …-1|1|2|0|0",
-            PrintReport.ReadRows(await technician.GetByteArrayAsync(report, Cancellation))
-        );
-        var periodReport = await technician.GetByteArrayAsync("/api/print/report.xlsx".ToUri(), Cancellation);
-        Assert.Contains("REPORTED …-1|1|2|0|0", PrintReport.ReadRows(periodReport, sheetNumber: 3));
+        var statistics = await DownloadAsync("statistics.xlsx?by=member");
+        var report = await DownloadAsync("report.xlsx");
+        var csv = Encoding.UTF8.GetString(await DownloadAsync("statistics.csv?by=member"));
+
+        Assert.Contains("REPORTED …-1|1|2|0|0", PrintReport.ReadRows(statistics));
+        Assert.Contains("REPORTED …-1|1|2|0|0", PrintReport.ReadRows(report, sheetNumber: 3));
+        Assert.Contains("\"REPORTED …-1\",1,2", csv, StringComparison.Ordinal);
+
+        Task<byte[]> DownloadAsync(string path) =>
+            api.AdminClient.GetByteArrayAsync($"/api/print/{path}".ToUri(), Cancellation);
     }
 
     [Fact]
