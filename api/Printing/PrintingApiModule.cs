@@ -66,6 +66,7 @@ public sealed class PrintingApiModule : IApiModule
             services.AddSingleton<MailboxConnector>();
             services.AddSingleton<UnknownSenderReplies>();
             services.AddSingleton<MailboxLease>();
+            services.AddSingleton<OwnMailFinder>();
             services.AddSingleton<PrintMailProcessor>();
             services.AddHostedService<PrintMailbox>();
         }

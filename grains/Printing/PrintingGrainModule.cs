@@ -79,6 +79,7 @@ public sealed class PrintingGrainModule : IGrainModule
             .AddSingleton<GuestStore>()
             .AddSingleton<PrinterStore>()
             .AddSingleton<MailCodeStore>()
+            .AddSingleton<MailboxStartStore>()
             .AddSingleton<TerminalIndex>()
             .AddSingleton<TerminalPrinterList>()
             .AddSingleton<BadgePairingStore>()

@@ -3,6 +3,15 @@ namespace Actors.Api.Printing;
 /// <summary>The mailbox to which members email documents. Printing by email is off unless a host is set.</summary>
 internal sealed class MailboxOptions : ISettings
 {
+    /// <summary>The domains of Exchange Online: worldwide, for the US government, and in China.</summary>
+    private static readonly string[] s_microsoftDomains =
+    [
+        ".office365.com",
+        ".office.com",
+        ".office365.us",
+        ".outlook.cn",
+    ];
+
     public static string Section => "Mailbox";
 
     /// <summary>The host name of the IMAP server. Default: none.</summary>
@@ -90,9 +99,21 @@ internal sealed class MailboxOptions : ISettings
                 + "Use AlwaysAdded only if the provider adds it to every message, including those from its own users.";
         }
 
+        if (Host is not null && Trust is MailboxTrust.Microsoft365 && !MayBeExchangeOnline(Host))
+        {
+            yield return $"Mailbox:Trust is Microsoft365, but Mailbox:Host is '{Host}'. "
+                + "At another provider, a sender can forge the headers of Exchange Online. "
+                + "Use outlook.office365.com, or another value of Mailbox:Trust.";
+        }
+
         if (Address is not null && !MailAddresses.IsValid(Address))
         {
             yield return $"Mailbox:Address is '{Address}', which is not a valid email address.";
         }
     }
+
+    /// <summary>A local host may be a tunnel or a proxy.</summary>
+    private static bool MayBeExchangeOnline(string host) =>
+        MailOptions.IsLoopback(host)
+        || s_microsoftDomains.Any(domain => host.EndsWith(domain, StringComparison.OrdinalIgnoreCase));
 }

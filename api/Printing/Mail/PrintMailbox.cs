@@ -7,12 +7,14 @@ namespace Actors.Api.Printing;
 
 /// <summary>Polls the mailbox, stores members' attachments as print files, and replies with the PINs.</summary>
 /// <remarks>
-/// A member's message is deleted once the reply is queued. All other messages are marked as read, and deleted at the
-/// end of their retention period. Only a verified sender gets a reply, because any other address may be forged.
-/// Processing is idempotent, so a retry creates no second file or reply.
+/// It sees only the messages that <see cref="OwnMailFinder"/> finds. A member's message is deleted once the reply is
+/// queued. The others are marked as read, and deleted at the end of their retention period. Only a verified sender gets
+/// a reply, because any other address may be forged. Processing is idempotent, so a retry creates no second file or
+/// reply.
 /// </remarks>
 internal sealed partial class PrintMailbox(
     MailboxLease lease,
+    OwnMailFinder ownMail,
     PrintMailProcessor processor,
     MailboxOptions mailbox,
     MailboxConnector connector,
@@ -56,7 +58,11 @@ internal sealed partial class PrintMailbox(
         await connector.ConnectAsync(client, cancellationToken);
         var inbox = client.Inbox!;
         await inbox.OpenAsync(FolderAccess.ReadWrite, cancellationToken);
-        var unread = await inbox.SearchAsync(SearchQuery.NotSeen.And(SearchQuery.NotDeleted), cancellationToken);
+        var unread = await ownMail.SearchAsync(
+            inbox,
+            SearchQuery.NotSeen.And(SearchQuery.NotDeleted),
+            cancellationToken
+        );
         foreach (var gone in _failedMails.Keys.Except(unread).ToList())
         {
             _failedMails.Remove(gone);
@@ -110,7 +116,7 @@ internal sealed partial class PrintMailbox(
 
         // Use the arrival date, because a sender chooses the Date header. IMAP compares whole days.
         var query = SearchQuery.DeliveredBefore(cutoff.UtcDateTime).And(SearchQuery.Seen.Or(SearchQuery.Deleted));
-        foreach (var batch in (await inbox.SearchAsync(query, cancellationToken)).Chunk(MaxMailsPerDeletion))
+        foreach (var batch in (await ownMail.SearchAsync(inbox, query, cancellationToken)).Chunk(MaxMailsPerDeletion))
         {
             await inbox.AddFlagsAsync(batch, MessageFlags.Deleted, silent: true, cancellationToken);
             await inbox.ExpungeAsync(batch, cancellationToken);

@@ -277,6 +277,15 @@ CREATE INDEX print_mail_code_member ON print_mail_code (member);
 CREATE INDEX print_mail_code_recipient ON print_mail_code (recipient);
 CREATE INDEX print_mail_code_caller ON print_mail_code (caller);
 
+-- Where Actors began to read the print mailbox, in at most one row. See MailboxStart.
+CREATE TABLE print_mailbox (
+  id               integer NOT NULL PRIMARY KEY,
+  account          text,
+  uid_validity     bigint  NOT NULL,
+  last_foreign_uid bigint  NOT NULL,
+  connected_at     bigint  NOT NULL
+);
+
 -- Terminals and badges ------------------------------------------------------------------------------------------------
 
 -- The terminals whose grains may have stored state, including removed ones.

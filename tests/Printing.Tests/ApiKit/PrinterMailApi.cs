@@ -12,6 +12,8 @@ internal partial class PrinterMailApi : IAsyncDisposable
 
     public HttpClient Client { get; private set; } = null!;
 
+    protected IServiceProvider Services => _server!.Services;
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [GeneratedRegex("[0-9]{8}", RegexOptions.NonBacktracking)]

@@ -1,3 +1,4 @@
+using MailKit;
 using MailKit.Search;
 
 namespace Actors.SystemTests.Printing;
@@ -107,6 +108,7 @@ public sealed class MailboxTests : IAsyncDisposable
     public async Task Microsoft365_WithOAuth_ReusesItsToken_AndReplacesARevokedOne()
     {
         await _server.StartLikeMicrosoft365Async(TokenEndpointDouble.ClientSecret);
+        await _server.WaitUntilConnectedAsync();
         await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync(), "ann@gmail.com");
 
         await PrintAsync();
@@ -207,6 +209,7 @@ public sealed class MailboxTests : IAsyncDisposable
     public async Task Message_FromAStranger_IsDeletedAfterThirtyDays()
     {
         await _server.StartAsync();
+        await _server.ChangeStartAsync(ConnectedFortyDaysAgo);
 
         await _server.DeliverOldEmailAsync(daysAgo: 27);
         await _server.DeliverOldEmailAsync(daysAgo: 33);
@@ -214,6 +217,75 @@ public sealed class MailboxTests : IAsyncDisposable
 
         await Eventually.TrueAsync(async () => await _server.CountMessagesAsync(SearchQuery.All) == 1);
         Assert.Equal(1, await _server.CountMessagesAsync(SearchQuery.SubjectContains("27 days")));
+    }
+
+    [Fact]
+    public async Task Messages_ThatWereThereBeforeTheFirstConnection_AreNeitherReadNorDeleted()
+    {
+        await _server.StartMailboxAsync();
+        await _server.DeliverOldEmailAsync(daysAgo: 35, MessageFlags.Seen);
+        await _server.DeliverOldEmailAsync(daysAgo: 34, MessageFlags.Deleted);
+        await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, "earlier", PdfAttachment);
+        await _server.StartPollingAsync();
+        await _server.WaitUntilConnectedAsync();
+        await _server.ChangeStartAsync(ConnectedFortyDaysAgo);
+
+        await WaitForDeletionOfAnOwnEmailAsync();
+
+        Assert.Equal(3, await _server.CountMessagesAsync(SearchQuery.All));
+        Assert.Equal(1, await _server.CountMessagesAsync(SearchQuery.Seen));
+    }
+
+    [Fact]
+    public async Task OldMessages_ThatAreMovedIntoTheInbox_AreNeitherReadNorDeleted()
+    {
+        await _server.StartAsync();
+        await _server.ChangeStartAsync(ConnectedFortyDaysAgo);
+
+        await _server.DeliverOldEmailAsync(daysAgo: 50, MessageFlags.Seen);
+        await _server.DeliverOldEmailAsync(daysAgo: 50);
+        await WaitForDeletionOfAnOwnEmailAsync();
+
+        Assert.Equal(2, await _server.CountMessagesAsync(SearchQuery.All));
+        Assert.Equal(1, await _server.CountMessagesAsync(SearchQuery.Seen));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Messages_OfAnotherAccountOrARenumberedInbox_AreNotDeleted(bool isRenumbered)
+    {
+        await _server.StartAsync();
+        await _server.DeliverOldEmailAsync(daysAgo: 35, MessageFlags.Seen);
+
+        await _server.ChangeStartAsync(start =>
+            ConnectedFortyDaysAgo(isRenumbered ? start with { UidValidity = 1 } : start with { Account = "other" })
+        );
+        await _server.WaitUntilConnectedAsync();
+        await _server.ChangeStartAsync(ConnectedFortyDaysAgo);
+        await WaitForDeletionOfAnOwnEmailAsync();
+
+        Assert.Equal(1, await _server.CountMessagesAsync(SearchQuery.All));
+    }
+
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(2, 1)]
+    public async Task Message_ThatWaitsAfterAnUpgrade_IsReadOnlyIfTheUpgradeIsRecent(int upgradeDaysAgo, int unread)
+    {
+        await _server.StartMailboxAsync();
+        await _server.DeliverOldEmailAsync(daysAgo: 35, MessageFlags.Seen);
+        await _server.DeliverOldEmailAsync(daysAgo: 0);
+        await _server.StartPollingAsync();
+        await _server.WaitUntilConnectedAsync();
+
+        await _server.ChangeStartAsync(start => new(Account: null, 0, 0, start.ConnectedAt.AddDays(-upgradeDaysAgo)));
+        await _server.WaitUntilConnectedAsync();
+        await _server.ChangeStartAsync(ConnectedFortyDaysAgo);
+        await WaitForDeletionOfAnOwnEmailAsync();
+
+        Assert.Equal(2, await _server.CountMessagesAsync(SearchQuery.All));
+        Assert.Equal(unread, await _server.CountMessagesAsync(SearchQuery.NotSeen));
     }
 
     [Fact]
@@ -230,5 +302,20 @@ public sealed class MailboxTests : IAsyncDisposable
         await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, "works", PdfAttachment);
 
         Assert.Matches("^PIN .*: essay.pdf", (string?)(await _server.WaitForNextMailAsync())["text"]);
+    }
+
+    private static MailboxStart ConnectedFortyDaysAgo(MailboxStart start) =>
+        start with
+        {
+            ConnectedAt = start.ConnectedAt.AddDays(-40),
+        };
+
+    /// <summary>Proves that a whole poll has run since the earlier emails were delivered.</summary>
+    private async Task WaitForDeletionOfAnOwnEmailAsync()
+    {
+        await _server.DeliverOldEmailAsync(daysAgo: 33);
+        await Eventually.TrueAsync(async () =>
+            await _server.CountMessagesAsync(SearchQuery.SubjectContains("33 days")) == 0
+        );
     }
 }

@@ -20,8 +20,11 @@ internal sealed class PrintMailboxServer : PrinterMailApi
     private readonly ElapsedTimeClock _clock = new();
     private readonly ImapClient _imap = new();
     private Process? _dovecot;
+    private int _port;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private MailboxStartStore Starts => Services.GetRequiredService<MailboxStartStore>();
 
     /// <summary>Issues the access tokens that Dovecot accepts instead of the password.</summary>
     public TokenEndpointDouble Tokens { get; private set; } = null!;
@@ -29,8 +32,8 @@ internal sealed class PrintMailboxServer : PrinterMailApi
     /// <summary>Starts with the settings for Microsoft 365: OAuth instead of the password, and its headers.</summary>
     public async Task StartLikeMicrosoft365Async(string secret)
     {
-        Tokens = await TokenEndpointDouble.StartAsync("print@counter.test");
-        await StartAsync(
+        await StartMailboxAsync();
+        await StartPollingAsync(
             "--Mailbox:Password=",
             "--Mailbox:AuthServId=",
             "--Mailbox:Trust=Microsoft365",
@@ -40,16 +43,41 @@ internal sealed class PrintMailboxServer : PrinterMailApi
         );
     }
 
+    /// <summary>Starts the mailbox and the API, and waits until the API has connected.</summary>
     public async Task StartAsync(params string[] settings)
     {
-        var port = LoopbackPorts.Allocate();
-        Tokens ??= await TokenEndpointDouble.StartAsync("print@counter.test");
-        _dovecot = await StartDovecotAsync(_folder, port, Tokens.IntrospectionUrl);
-        await StartApiAsync(_clock, [$"--Mailbox:Port={port}", $"--Mailbox:Interval={PollInterval}", .. settings]);
-        await _imap.ConnectAsync("127.0.0.1", port, SecureSocketOptions.None, Cancellation);
+        await StartMailboxAsync();
+        await StartPollingAsync(settings);
+        await WaitUntilConnectedAsync();
+    }
+
+    public async Task StartMailboxAsync()
+    {
+        _port = LoopbackPorts.Allocate();
+        Tokens = await TokenEndpointDouble.StartAsync("print@counter.test");
+        _dovecot = await StartDovecotAsync(_folder, _port, Tokens.IntrospectionUrl);
+        await _imap.ConnectAsync("127.0.0.1", _port, SecureSocketOptions.None, Cancellation);
         _imap.AuthenticationMechanisms.Remove("XOAUTH2");
         await _imap.AuthenticateAsync("print@counter.test", "right", Cancellation);
         await _imap.Inbox!.OpenAsync(FolderAccess.ReadOnly, Cancellation);
+    }
+
+    public Task StartPollingAsync(params string[] settings) =>
+        StartApiAsync(_clock, [$"--Mailbox:Port={_port}", $"--Mailbox:Interval={PollInterval}", .. settings]);
+
+    /// <summary>Waits until the API has stored where it begins to read this mailbox.</summary>
+    public Task WaitUntilConnectedAsync() =>
+        Eventually.TrueAsync(async () =>
+            await Starts.FindAsync(Cancellation) is { Account: { } account } start
+            && account.Contains("127.0.0.1", StringComparison.Ordinal)
+            && start.UidValidity == _imap.Inbox!.UidValidity
+        );
+
+    /// <summary>Changes what the API has stored about its first connection.</summary>
+    public async Task ChangeStartAsync(Func<MailboxStart, MailboxStart> change)
+    {
+        var start = await Starts.FindAsync(Cancellation);
+        await Starts.SaveAsync(change(start!), Cancellation);
     }
 
     /// <summary>Simulates slow processing, by adding to the elapsed time that the API measures.</summary>
@@ -84,14 +112,14 @@ internal sealed class PrintMailboxServer : PrinterMailApi
     }
 
     /// <summary>Puts a stranger's email into the mailbox, as if it had arrived some days ago.</summary>
-    public async Task DeliverOldEmailAsync(int daysAgo)
+    public async Task DeliverOldEmailAsync(int daysAgo, MessageFlags flags = MessageFlags.None)
     {
         using var message = new MimeMessage
         {
             Subject = $"{daysAgo} days old",
             Body = new TextPart { Text = "Hello" },
         };
-        var request = new AppendRequest(message, MessageFlags.None, _clock.GetUtcNow().AddDays(-daysAgo));
+        var request = new AppendRequest(message, flags, _clock.GetUtcNow().AddDays(-daysAgo));
         await _imap.Inbox!.AppendAsync(request, Cancellation);
     }
 

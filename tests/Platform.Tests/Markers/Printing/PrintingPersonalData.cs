@@ -26,6 +26,7 @@ internal sealed class PrintingPersonalData : ModulePersonalData
             new("print_guest_file", NotPlanted, "Device hash and IP address of a guest, whom no request can name"),
             new("print_guest_setting", NotPersonal, "The limits of guest printing"),
             new("print_general_limit", NotPersonal, "The limits of all members"),
+            new("print_mailbox", NotPersonal, "Where Actors began to read the print mailbox"),
             new("print_release", Pseudonymous, "The sheets released for a file, by its random ID"),
             new("print_content", Pseudonymous, "Size and random name of a document"),
             new("print_badge", Pseudonymous, "Which ticket's badge was printed, until the ticket is erased"),

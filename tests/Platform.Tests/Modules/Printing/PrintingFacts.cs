@@ -141,7 +141,7 @@ internal sealed class PrintingFacts : ModuleFacts
     public override string StorageWithoutWithdrawals =>
         """
             print_badge print_chunk print_content print_deleted_member print_fact print_file print_file_expiry
-            print_general_limit print_grant print_guest_file print_kept print_mail_code print_printer_job
+            print_general_limit print_grant print_guest_file print_kept print_mail_code print_mailbox print_printer_job
             print_terminal print_terminal_printer state:pairing state:print-quota state:print-submission
             state:qr-token print_import print_import_change state:member-undo-intent print_refund_request
             """;
