@@ -40,6 +40,8 @@ public sealed class NotificationsPage : PhonePageUnderFault
         _devTools = await Phone.Browser.NewCDPSessionAsync(Page);
         await OpenFromPortalAsync();
         await Expect(Count).ToHaveTextAsync("1 new notification");
+        // On a shared device, a change of the date would end the visit.
+        await Page.Locator("#own-device").CheckAsync();
         await SaveButton.ClickAsync();
         await Expect(Page.GetByText("Preferences saved.")).ToBeVisibleAsync();
     }

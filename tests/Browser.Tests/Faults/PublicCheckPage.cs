@@ -35,6 +35,11 @@ public sealed class PublicCheckPage : PhonePageUnderFault
     protected override async Task AskAgainAsync(Fault fault)
     {
         await Page.Locator("#number").FillAsync(MadeUpNumber);
+        if (fault == Fault.WrongDate)
+        {
+            await EnterDetailsAgainAsync();
+        }
+
         _hasKeptVerdictWhileTyping = await Verdict.IsVisibleAsync();
         if (fault == Fault.NetworkSilent)
         {
@@ -63,6 +68,12 @@ public sealed class PublicCheckPage : PhonePageUnderFault
 
     protected override async Task ExpectRecoveryAsync(Fault fault)
     {
+        if (fault == Fault.WrongDate)
+        {
+            await EnterDetailsAgainAsync();
+            await AskAsync(MadeUpNumber);
+        }
+
         await Expect(Verdict).ToBeVisibleAsync();
         if (await Page.Locator("#again").IsVisibleAsync())
         {
@@ -73,6 +84,13 @@ public sealed class PublicCheckPage : PhonePageUnderFault
             .ToContainTextAsync($"No currently valid permit matches the number {MadeUpNumber}");
         await AskAsync(ValidNumber);
         await Expect(Verdict).ToHaveTextAsync("Valid");
+    }
+
+    /// <summary>The page cannot tell a change of the date from a long sleep, after which it empties its form.</summary>
+    private async Task EnterDetailsAgainAsync()
+    {
+        await Expect(Page.Locator("#born")).ToHaveValueAsync("");
+        await Page.Locator("#born").FillAsync("10/12/1990");
     }
 
     private async Task AskAsync(string number)

@@ -24,6 +24,8 @@ public sealed class UploadPage : PrintingPageUnderFault
         _terminalToken = (string)(await CreateMemberAndTerminalAsync())["token"]!;
         await OpenBrowserAsync();
         await ScanTerminalAsync();
+        // On a shared device, a change of the date would end the visit.
+        await Page.Locator("#own-device").CheckAsync();
         await Form.FillMemberDetailsAsync(Surname, MemberNumber);
         await Form.ChooseFilesAsync(("essay.pdf", PdfBuilder.WithPageCount(1)));
         await Expect(Page.Locator(".expiry")).ToContainTextAsync("Valid until");

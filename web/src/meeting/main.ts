@@ -1,12 +1,12 @@
 import languages from 'virtual:catalogs/meeting';
 import { L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
+import { removeSavedMeetingName } from '../migrations/saved-visitor';
 import { ClockJumpDetector } from '../shared/clock';
 import { request, sleep } from '../ui/http';
 import { byId, create, markAsOrganiserText, setPageTitle, setText } from '../ui/dom';
 import { OutageNotice } from '../ui/outage-notice';
 import { pollWhileVisible } from '../ui/polling';
-import { localData } from '../ui/site-data';
 import { DeclineButton } from './decline';
 import {
   applyLobbyChange,
@@ -31,7 +31,6 @@ import { createVisitId, trackVisit } from './visit';
 const pollIntervalMs = 10_000;
 const retryDelayMs = 5_000;
 const renderIntervalMs = 1_000;
-const nameStorageKey = 'actors.meeting.name';
 
 const linkKey = parseLinkKey(location.hash);
 const meetingId = decodeURIComponent(location.pathname.split('/')[2] ?? '');
@@ -133,7 +132,6 @@ byId('enter').addEventListener('submit', (event) => {
   event.preventDefault();
   if (!lobby) return;
   const name = byId<HTMLInputElement>('full-name').value;
-  if (lobby.asksName) localData.setItem(nameStorageKey, name);
   location.assign(buildJoinUrl(lobby.joinUrl, lobby.asksName ? name : ''));
 });
 
@@ -160,7 +158,7 @@ async function run(): Promise<void> {
   await setUpLanguage(languages, show);
   show();
   const linkedName = new URLSearchParams(location.hash.slice(1)).get('name');
-  byId<HTMLInputElement>('full-name').value = linkedName ?? localData.getItem(nameStorageKey) ?? '';
+  byId<HTMLInputElement>('full-name').value = linkedName ?? '';
   await refresh();
   while (!lobby && !linkError) {
     await sleep(retryDelayMs);
@@ -177,4 +175,5 @@ async function run(): Promise<void> {
 
 // A new link to the same meeting differs only in its fragment, so the browser does not load it.
 window.addEventListener('hashchange', () => location.reload());
+removeSavedMeetingName();
 void run();

@@ -1,5 +1,5 @@
 import languages from 'virtual:catalogs/notifications';
-import { L } from '../i18n';
+import { L, N } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import { ReconnectingHub } from '../shared/hub';
 import { closeNotifications, loadDeviceRegistration } from '../shared/push';
@@ -10,7 +10,10 @@ import { describeUnconfirmedChange, findOutageInError } from '../ui/outage';
 import { OutageNotice } from '../ui/outage-notice';
 import { pollWhileVisible } from '../ui/polling';
 import { byId, setPageTitle, setText } from '../ui/dom';
-import { sessionData } from '../ui/site-data';
+import { maxIdleMinutes } from '../ui/idle-watch';
+import { Visit } from '../ui/visit';
+import { showVisit } from '../ui/visit-view';
+import { loadUserToken, saveUserToken, setOwnDevice } from '../ui/visitor-storage';
 import type { NotificationClient } from './api';
 import { DevicesView } from './devices-view';
 import { NotificationListView } from './notification-list-view';
@@ -18,8 +21,8 @@ import { PreferencesView } from './preferences-view';
 import { describePushState, describeSubscriptionError } from './texts';
 
 const pollIntervalMs = 15_000;
-const tokenStorageKey = 'actors.user-token';
 
+const visit = new Visit({ hasVisitor, onCheck: showDevice });
 const token = takeUserToken();
 let pushState: PushState | 'loading' = 'loading';
 /** Returns the current error message. It is a function, so that the message follows a language change. */
@@ -38,13 +41,28 @@ const preferences = new PreferencesView(service);
 function takeUserToken(): string {
   const linkToken = new URLSearchParams(location.hash.replace(/^#/, '')).get('token');
   if (linkToken) {
-    sessionData.setItem(tokenStorageKey, linkToken);
+    saveUserToken(linkToken);
     history.replaceState(null, '', location.pathname + location.search);
   }
-  return sessionData.getItem(tokenStorageKey) ?? '';
+  return loadUserToken() ?? '';
+}
+
+function hasVisitor(): boolean {
+  return token !== '';
+}
+
+function showDevice(): void {
+  const help = N(
+    'Otherwise, this page signs you out after {count} minute without use.',
+    'Otherwise, this page signs you out after {count} minutes without use.',
+    maxIdleMinutes,
+  );
+  byId('device').hidden = describeFatalError !== null;
+  showVisit(visit, describeFatalError === null, help);
 }
 
 function show(): void {
+  showDevice();
   setText(byId('problem'), (describeFatalError ?? describeError)?.() ?? '');
   setText(byId('outage'), describeFatalError ? '' : notice.describe());
   if (describeFatalError) setPageTitle(L('Notifications'));
@@ -88,10 +106,10 @@ async function runAndShowErrors(action: () => Promise<void>): Promise<void> {
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     if (error.code === 'user_token_expired') {
-      sessionData.removeItem(tokenStorageKey);
+      saveUserToken(null);
       showFatalError(() => L('Your session has expired. Open this page again from your portal.'));
     } else if (error.code === 'user_token_needed') {
-      sessionData.removeItem(tokenStorageKey);
+      saveUserToken(null);
       showFatalError(() =>
         L('This link is incomplete or no longer valid. Open this page again from your portal.'),
       );
@@ -195,6 +213,10 @@ async function run(): Promise<void> {
   pollWhileVisible(poll, pollIntervalMs);
 }
 
+byId('own-device').addEventListener('change', () => {
+  setOwnDevice(byId<HTMLInputElement>('own-device').checked);
+  showDevice();
+});
 byId('push-on').addEventListener('click', () => void changeSubscription(() => subscribe({ token })));
 byId('push-off').addEventListener('click', () => void changeSubscription(() => unsubscribe()));
 // Reload when the URL fragment changes, because the new fragment may hold another user's token.

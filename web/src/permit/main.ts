@@ -3,6 +3,7 @@ import { formatDateTime, L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import { byId, create, setPageTitle, setText } from '../ui/dom';
 import { getApiTime } from '../ui/http';
+import { getIdleMs, maxIdleMs, watchIdleness } from '../ui/idle-watch';
 import { OutageNotice } from '../ui/outage-notice';
 import { checkPermit, type CheckResult } from './permit-check';
 import {
@@ -31,6 +32,8 @@ let pendingQuery: PermitQuery | null = null;
 let isLinkIncomplete = false;
 /** The fields that failed validation at the last submission. */
 let invalidFields: readonly ('number' | 'born')[] = [];
+
+let activeAt = Date.now();
 
 const notice = new OutageNotice(show);
 
@@ -85,7 +88,20 @@ function discardCheck(): void {
   pendingQuery = null;
 }
 
+/** The next person at a shared computer must find neither the result nor the details that give it again. */
+function clearIfIdle(): void {
+  if (getIdleMs(activeAt) < maxIdleMs) return;
+  activeAt = Date.now();
+  byId<HTMLFormElement>('check').reset();
+  byId('facts').replaceChildren();
+  setText(byId('meaning'), '');
+  invalidFields = [];
+  discardCheck();
+  show();
+}
+
 async function runCheck(query: PermitQuery): Promise<void> {
+  activeAt = Date.now();
   discardCheck();
   pendingQuery = query;
   isLinkIncomplete = false;
@@ -160,4 +176,5 @@ byId('share').addEventListener('click', () => {
 window.addEventListener('hashchange', checkSharedLink);
 await setUpLanguage(languages, show);
 show();
+watchIdleness(clearIfIdle, () => (activeAt = Date.now()));
 checkSharedLink();

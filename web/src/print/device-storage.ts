@@ -1,5 +1,6 @@
 import type { FileOwner } from './print-api';
-import { localData } from '../ui/site-data';
+import { takeSealedPrintVisitor } from '../migrations/saved-visitor';
+import { loadVisitorValue, saveVisitorValue } from '../ui/visitor-storage';
 
 /** A file that was sent from this device. */
 export interface SavedFile {
@@ -9,24 +10,23 @@ export interface SavedFile {
   readonly expiresAt: number;
 }
 
-const filesKey = 'actors.print.files';
-const ownerKey = 'actors.print.owner';
-const printerKey = 'actors.print.printer';
-const printerFromLinkKey = 'actors.print.printer-from-link';
+const filesKey = 'print.files';
+const ownerKey = 'print.owner';
+const printerKey = 'print.printer';
+const printerFromLinkKey = 'print.printer-from-link';
 const maxFiles = 50;
 
 /** Returns the unexpired files, newest first. */
 export function loadSavedFiles(now: number): readonly SavedFile[] {
-  const files = readJson(filesKey);
-  return (Array.isArray(files) ? (files as (Partial<SavedFile> | null)[]) : [])
-    .filter((file): file is SavedFile => typeof file?.pin === 'string' && typeof file.name === 'string')
+  return parseFiles(loadVisitorValue(filesKey))
     .filter(({ expiresAt }) => expiresAt > now)
+    .filter((file, index, all) => all.findIndex(({ pin }) => pin === file.pin) === index)
     .slice(0, maxFiles);
 }
 
 /** Returns false if storage is unavailable. */
 export function addSavedFile(file: SavedFile, now: number): boolean {
-  return writeJson(
+  return saveVisitorValue(
     filesKey,
     [file, ...loadSavedFiles(now).filter(({ pin }) => pin !== file.pin)].slice(0, maxFiles),
   );
@@ -34,24 +34,24 @@ export function addSavedFile(file: SavedFile, now: number): boolean {
 
 export function removeSavedFile(pinToForget: string, now: number): void {
   const others = loadSavedFiles(now).filter(({ pin }) => pin !== pinToForget);
-  writeJson(filesKey, others);
+  saveVisitorValue(filesKey, others);
 }
 
 export function loadOwner(): FileOwner | null {
-  const owner = readJson(ownerKey) as Partial<FileOwner> | null;
+  const owner = loadVisitorValue(ownerKey) as Partial<FileOwner> | null;
   return typeof owner?.surname === 'string' && typeof owner.number === 'string' ? (owner as FileOwner) : null;
 }
 
-/** Saves the member's surname and number on this device. Returns false if storage is unavailable. */
+/** Saves the member's surname and number. Returns false if storage is unavailable. */
 export function saveOwner(owner: FileOwner): boolean {
-  return writeJson(ownerKey, owner);
+  return saveVisitorValue(ownerKey, owner);
 }
 
 /**
  * Returns the secret that identifies the member's personal printer, or null if none is saved on this device.
  */
 export function loadPrinterSecret(): string | null {
-  const secret = readJson(printerKey);
+  const secret = loadVisitorValue(printerKey);
   return typeof secret === 'string' ? secret : null;
 }
 
@@ -59,30 +59,27 @@ export function loadPrinterSecret(): string | null {
  * Returns true if the saved personal printer came from a link, and false if it was created on this device.
  */
 export function isPrinterFromLink(): boolean {
-  return readJson(printerFromLinkKey) === true;
+  return loadVisitorValue(printerFromLinkKey) === true;
 }
 
 /** Saves the printer's secret. Returns false if storage is unavailable. */
 export function savePrinterSecret(secret: string | null, isFromLink: boolean): boolean {
-  return writeJson(printerFromLinkKey, isFromLink) && writeJson(printerKey, secret);
+  return saveVisitorValue(printerFromLinkKey, isFromLink) && saveVisitorValue(printerKey, secret);
 }
 
-/** Deletes the saved owner, files and printer from this device. */
-export function clearDeviceStorage(): void {
-  localData.removeItem(ownerKey);
-  localData.removeItem(filesKey);
-  localData.removeItem(printerKey);
-  localData.removeItem(printerFromLinkKey);
+/** Returns the files and the printer that this member has left in the browser under an earlier release. */
+export async function takeEarlierValues(owner: FileOwner, now: number) {
+  const values = await takeSealedPrintVisitor(owner);
+  const secret = values?.['printer'];
+  return {
+    files: parseFiles(values?.['files']).filter(({ expiresAt }) => expiresAt > now),
+    printer:
+      typeof secret === 'string' ? { secret, isFromLink: values?.['printer-from-link'] === true } : null,
+  };
 }
 
-function readJson(key: string): unknown {
-  try {
-    return JSON.parse(localData.getItem(key) ?? 'null');
-  } catch {
-    return null;
-  }
-}
-
-function writeJson(key: string, value: unknown): boolean {
-  return localData.setItem(key, JSON.stringify(value));
+function parseFiles(value: unknown): readonly SavedFile[] {
+  return (Array.isArray(value) ? (value as (Partial<SavedFile> | null)[]) : []).filter(
+    (file): file is SavedFile => typeof file?.pin === 'string' && typeof file.name === 'string',
+  );
 }

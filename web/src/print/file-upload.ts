@@ -408,8 +408,7 @@ export class FileUpload {
     // `savedBefore` holds the options that were saved when this poll started. If the user has changed the
     // options since that save, keep the user's. Otherwise use the API's.
     if (this.options === savedBefore) this.options = this.savedOptions = info.options;
-    // Add the file to the list in local storage only once. Adding it at every poll would bring it back after
-    // the user clears the list.
+    // Add the file to the saved list only once. Adding it at every poll would reorder the list.
     if (!this.isSavedOnDevice)
       this.isPinUnsaved = !addSavedFile(
         { pin: info.pin, name: this.name, expiresAt: this.expiresAt },

@@ -1,7 +1,7 @@
 import { toHex } from '../shared/hex';
 import { localData } from '../ui/site-data';
 
-/** "Clear my details" keeps this key. It names no person, and a new key would reset the daily limit. */
+/** The key outlives a visit. It names no person, and a new key would reset the daily limit. */
 const storageKey = 'actors.print.guest';
 const keyBytes = 16;
 

@@ -1,20 +1,33 @@
 import catalogs from 'virtual:catalogs/print';
 import { getDateFormat, getLanguage, joinFacts, L, N } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
+import { sealSavedPrintVisitor } from '../migrations/saved-visitor';
 import { isJobInProgress, type PrintConfiguration } from '../printing/jobs';
 import { takeShareTargetFiles } from '../shared/share-target';
-import { getApiTime, getUntilSuccessful, request } from '../ui/http';
+import { getApiTime, getUntilSuccessful, request, sleep } from '../ui/http';
 import { byId, create, setPageTitle, setText } from '../ui/dom';
+import { maxIdleMinutes, maxIdleMs } from '../ui/idle-watch';
 import { offerInstallWhenAvailable } from '../ui/install-offer';
 import { OutageNotice } from '../ui/outage-notice';
 import { pollWhileVisible } from '../ui/polling';
-import { clearDeviceStorage, loadSavedFiles, loadOwner, saveOwner } from './device-storage';
+import { Visit } from '../ui/visit';
+import { showVisit } from '../ui/visit-view';
+import { isOwnDevice, setOwnDevice } from '../ui/visitor-storage';
+import {
+  addSavedFile,
+  loadSavedFiles,
+  loadOwner,
+  loadPrinterSecret,
+  saveOwner,
+  takeEarlierValues,
+} from './device-storage';
 import { FileCard } from './file-card';
 import { summariseFormats } from './format-names';
 import { getAcceptedTypes } from './formats';
 import { isGuestKeySaved } from './guest-key';
 import { PrintApi, type FileOwner } from './print-api';
 import { parseQrTokenFromHash, PrintDialog } from './print-dialog';
+import { stopPrinterNotifications } from './printer-notifications';
 import { PrinterPanel } from './printer-panel';
 import { describeProblem, type Problem, type ProblemKey } from './problem-messages';
 import { createProblem, toMegabytes, toProblem } from './problems';
@@ -39,7 +52,11 @@ const retryDelayMs = 5_000;
 const configurationUrl = '/api/print/configuration';
 const maxFilesPerJob = 10;
 const printerPollMs = 5_000;
+/** How long an outage may delay "Clear my details". */
+const maxUnsubscribeMs = 3_000;
 
+const visit = new Visit({ hasVisitor, isBusy: isUploading, onCheck: showDevice });
+const sealing = sealSavedPrintVisitor();
 /** The number of the sample member, who is never saved: later files on this device are real ones. */
 const sampleNumber = /^#sample=(SAMPLE-\w+)$/.exec(location.hash)?.[1];
 let owner = sampleNumber ? { surname: 'SAMPLE', number: sampleNumber } : loadOwner();
@@ -63,6 +80,65 @@ const getGuestSheets = (): number | null => printConfiguration?.guestSheets ?? n
 
 const isGuest = (): boolean => getGuestSheets() !== null && owner === null && !isOwnerRequested;
 
+function hasVisitor(): boolean {
+  const hasTyped = getInput('surname').value !== '' || getInput('number').value !== '';
+  return hasTyped || owner !== null || cards.length > 0 || printerPanel?.hasPrinter === true;
+}
+
+function isUploading(): boolean {
+  return cards.some(({ file }) => ['waiting', 'sending', 'checking'].includes(file.phase));
+}
+
+function showDevice(): void {
+  const help = N(
+    'Otherwise, this page forgets your details and PINs when you close it, or after {count} minute without use.',
+    'Otherwise, this page forgets your details and PINs when you close it, or after {count} minutes without use.',
+    maxIdleMinutes,
+  );
+  showVisit(visit, hasVisitor(), help);
+  byId('forgotten').hidden = !visit.followsExpiry || hasVisitor();
+  const isOwn = isOwnDevice();
+  setText(
+    byId('keep-pin'),
+    isOwn ? L('Take your phone, or write down your PIN.') : L('Write down your PIN first.'),
+  );
+  // Notifications would go on after the visit.
+  byId('printer-notify').hidden = !isOwn;
+}
+
+function changeDevice(isOwn: boolean): void {
+  if (!setOwnDevice(isOwn)) byId('no-storage').hidden = false;
+  if (!isOwn) void stopNotifications();
+  showDevice();
+}
+
+async function stopNotifications(): Promise<void> {
+  const secret = loadPrinterSecret();
+  if (secret !== null) await stopPrinterNotifications(secret).catch(console.warn);
+}
+
+async function clearDetails(): Promise<void> {
+  const question = L(
+    'Clear your details and file list from this device? Your files can still be printed until they expire, so write down any PINs you need.',
+  );
+  if (!window.confirm(question)) return;
+  await Promise.race([stopNotifications(), sleep(maxUnsubscribeMs)]);
+  visit.clearEverywhere();
+}
+
+/** Gives a member the files and the printer that an earlier release has kept in this browser. */
+async function recoverEarlierValues(context: PrintContext, member: FileOwner): Promise<void> {
+  await sealing;
+  const { files, printer } = await takeEarlierValues(member, getApiTime());
+  if (files.length === 0 && !printer) return;
+  context.onOwnerAccepted(member);
+  for (const saved of files.toReversed()) {
+    addSavedFile(saved, getApiTime());
+    addExistingFile(context, saved);
+  }
+  if (printer) await printerPanel?.recoverPrinter(printer.secret, printer.isFromLink);
+}
+
 function showOutage(): void {
   setText(byId('outage'), notice.describe());
   printDialog?.showOutage(notice.describe());
@@ -70,6 +146,7 @@ function showOutage(): void {
 
 function show(): void {
   showOutage();
+  showDevice();
   showOwnerAndLimits();
   printerPanel?.show();
   showClaim();
@@ -371,7 +448,9 @@ function addEventListeners(context: PrintContext): void {
     picker.value = '';
   });
   byId('owner').addEventListener('change', () => {
-    if (!readOwnerForm()) return;
+    const member = readOwnerForm();
+    if (!member) return;
+    void recoverEarlierValues(context, member);
     setText(byId('owner-problem'), '');
     retryUploads('not-a-member', 'owner-missing');
   });
@@ -405,8 +484,7 @@ function addEventListeners(context: PrintContext): void {
     window.addEventListener(event, () => void claimTerminalFromLink(context));
   window.addEventListener('online', () => retryUploads('outage'));
   window.addEventListener('beforeunload', (event) => {
-    const isSending = cards.some(({ file }) => ['waiting', 'sending', 'checking'].includes(file.phase));
-    if (isSending) event.preventDefault();
+    if (isUploading() && !visit.hasEnded) event.preventDefault();
   });
   document.addEventListener('visibilitychange', () => {
     if (!document.hidden) void refreshAllFiles();
@@ -417,6 +495,12 @@ async function refreshAllFiles(): Promise<void> {
   for (const { file } of cards) await file.refresh();
 }
 
+function addExistingFile(context: PrintContext, { pin, name }: { pin: string; name: string }): void {
+  const file = FileUpload.fromExistingPin(context, { pin, name, expiresAt: null });
+  addCard(file, true);
+  void file.refresh();
+}
+
 function createPrinterPanel(context: PrintContext): PrinterPanel {
   return new PrinterPanel({
     ...context,
@@ -424,11 +508,8 @@ function createPrinterPanel(context: PrintContext): PrinterPanel {
       promptForOwner(reason);
       getInput('surname').focus();
     },
-    addFile: (pin, name) => {
-      const file = FileUpload.fromExistingPin(context, { pin, name, expiresAt: null });
-      addCard(file, true);
-      void file.refresh();
-    },
+    addFile: (pin, name) => addExistingFile(context, { pin, name }),
+    keepOnDevice: () => changeDevice(true),
   });
 }
 
@@ -443,7 +524,7 @@ async function initialise(): Promise<void> {
   void printerPanel.refresh();
   show();
   // Add the files that another app shared with this page. If the browser blocks storage, there are none.
-  addFiles(context, await takeShareTargetFiles().catch(() => []));
+  addFiles(context, await takeShareTargetFiles(maxIdleMs).catch(() => []));
   if (location.hash === '#share-lost')
     setText(byId('page-problem'), L('The shared file could not be received. Choose it here instead.'));
   await refreshAllFiles();
@@ -477,20 +558,8 @@ function onLanguageChanged(): void {
 }
 
 await setUpLanguage(catalogs, onLanguageChanged);
-byId('forget').addEventListener('click', () => {
-  if (
-    !window.confirm(
-      L(
-        'Clear your details and file list from this device? Your files can still be printed until they expire, so write down any PINs you need.',
-      ),
-    )
-  )
-    return;
-  clearDeviceStorage();
-  // Clear the storage again when the page unloads, because a request still in progress may write to it.
-  window.addEventListener('pagehide', clearDeviceStorage);
-  location.reload();
-});
+byId('forget').addEventListener('click', () => void clearDetails());
+byId('own-device').addEventListener('change', () => changeDevice(getInput('own-device').checked));
 byId('owner').addEventListener('submit', (event) => event.preventDefault());
 localiseApp();
 show();

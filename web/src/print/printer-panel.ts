@@ -2,8 +2,10 @@ import { getLanguage, L } from '../i18n';
 import type { PrintConfiguration } from '../printing/jobs';
 import { request, type ApiResult } from '../ui/http';
 import { byId, setText } from '../ui/dom';
+import { isOwnDevice } from '../ui/visitor-storage';
 import { isPrinterFromLink, loadPrinterSecret, savePrinterSecret } from './device-storage';
 import type { FileOwner } from './print-api';
+import { requestNotificationToken } from './printer-notifications';
 import { describeProblem, type Problem } from './problem-messages';
 import { createProblem, createProblemFromCode, toProblem } from './problems';
 
@@ -48,6 +50,8 @@ export interface PrintPageContext {
   promptForOwner(reason: 'not-a-member' | 'printer-who'): void;
   /** Adds a file that was received by IPP or email. */
   addFile(pin: string, name: string): void;
+  /** Records that the device is the visitor's own. */
+  keepOnDevice(): void;
 }
 
 const printersRoute = '/api/print/printers';
@@ -76,6 +80,17 @@ export class PrinterPanel {
     this.setUpMailForm('mail-confirm', 'PUT', 'mail', 'code');
     document.addEventListener('visibilitychange', () => void this.refresh());
     window.addEventListener('hashchange', () => void this.refresh());
+  }
+
+  get hasPrinter(): boolean {
+    return this.secret !== null;
+  }
+
+  /** Uses a printer that the member had in this browser before, unless there is another by now. */
+  async recoverPrinter(secret: string, isFromLink: boolean): Promise<void> {
+    if (this.secret !== null) return;
+    this.setPrinter(secret, null, isFromLink);
+    await this.refresh();
   }
 
   /** Fetches the printer's state and keeps polling while the page is visible. */
@@ -195,7 +210,7 @@ export class PrinterPanel {
     if (linked === this.secret) return;
     // Never let a link replace the printer saved on this device. A stranger can create a printer in the
     // member's name, send the link, and then read the member's documents.
-    if (await this.hasPrinter()) {
+    if (await this.hasWorkingPrinter()) {
       this.problem = createProblem('printer-kept');
       return;
     }
@@ -212,7 +227,7 @@ export class PrinterPanel {
       this.setPrinter(linked, null, true);
   }
 
-  private async hasPrinter(): Promise<boolean> {
+  private async hasWorkingPrinter(): Promise<boolean> {
     if (this.secret === null) return false;
     const result = await request(`${printersRoute}/${this.secret}`);
     return result.kind !== 'refused' || result.code !== 'printer_unknown';
@@ -235,9 +250,8 @@ export class PrinterPanel {
 
   /** Requests a token for this printer's push notifications and opens the notifications page with it. */
   private async openNotificationSettings(): Promise<void> {
-    const result = await request<{ token: string }>(`${printersRoute}/${this.secret}/tokens`, {
-      method: 'POST',
-    });
+    if (this.secret === null) return;
+    const result = await requestNotificationToken(this.secret);
     if (result.kind === 'ok') location.assign(`/notifications#token=${result.value.token}`);
     this.problem = this.toProblem(result);
     this.show();
@@ -260,12 +274,21 @@ export class PrinterPanel {
   }
 
   private setPrinter(secret: string | null, reason: Problem | null = null, isFromLink = false): void {
+    if (secret !== null) this.offerToKeepPrinter();
     this.isFromLink = isFromLink;
     this.secret = secret;
     this.printer = null;
     this.mailProblem = null;
     const isStored = savePrinterSecret(secret, isFromLink);
     this.problem = isStored || secret === null ? reason : createProblem('printer-no-storage');
+  }
+
+  /** A member cannot sign in to a printer again, so one that the page forgets shows its PINs nowhere. */
+  private offerToKeepPrinter(): void {
+    const question = L(
+      'Is this your own device? Select OK to keep your printer on it. Otherwise, this page will forget the printer, and no longer show its PINs.',
+    );
+    if (!isOwnDevice() && window.confirm(question)) this.page.keepOnDevice();
   }
 
   private toProblem(result: ApiResult<unknown>): Problem | null {

@@ -2,7 +2,6 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { PrintConfiguration, PrintJob } from '../../src/printing/jobs';
 import type { FileOwner, PrintApi, PrintFile } from '../../src/print/print-api';
 import {
-  clearDeviceStorage,
   removeSavedFile,
   loadSavedFiles,
   addSavedFile,
@@ -11,6 +10,8 @@ import {
 } from '../../src/print/device-storage';
 import { FileUpload, type PrintContext } from '../../src/print/file-upload';
 import type { ApiResult } from '../../src/ui/http';
+import { clearTabValues, saveVisitorValue } from '../../src/ui/visitor-storage';
+import { FakeStorage } from '../kit/fake-storage';
 
 const now = Date.parse('2026-11-23T03:00:00Z');
 const ok = { kind: 'ok', value: null } as const;
@@ -92,12 +93,7 @@ let owner: FileOwner | null;
 let service: PrintContext;
 
 beforeEach(() => {
-  const kept = new Map<string, string>();
-  vi.stubGlobal('localStorage', {
-    getItem: (key: string) => kept.get(key) ?? null,
-    setItem: (key: string, value: string) => void kept.set(key, value),
-    removeItem: (key: string) => void kept.delete(key),
-  });
+  vi.stubGlobal('sessionStorage', new FakeStorage());
   vi.useFakeTimers({ now });
   server = new FakeServer();
   owner = { surname: 'Ivanov', number: '1' };
@@ -474,14 +470,14 @@ describe('my files', () => {
   });
 
   it('tolerate corrupt storage', () => {
-    for (const text of ['{', '{}', '[null,{"pin":1}]', '"x"']) {
-      localStorage.setItem('actors.print.files', text);
-      localStorage.setItem('actors.print.owner', text);
+    for (const value of [{}, [null, { pin: 1 }], 'x']) {
+      saveVisitorValue('print.files', value);
+      saveVisitorValue('print.owner', value);
       expect(loadSavedFiles(now)).toEqual([]);
       expect(loadOwner()).toBeNull();
     }
-    clearDeviceStorage();
-    expect(localStorage.getItem('actors.print.files')).toBeNull();
+    sessionStorage.setItem('actors.visitor', '{');
+    expect(loadSavedFiles(now)).toEqual([]);
   });
 
   it('are neither restored nor reordered by later responses', async () => {
@@ -491,7 +487,7 @@ describe('my files', () => {
     expect(loadSavedFiles(now).map(({ pin }) => pin)).toEqual(['NEW', 'OLD']);
     const sent = chosen();
     await sent.upload();
-    clearDeviceStorage();
+    clearTabValues();
     for (const file of [...files, sent]) await file.refresh();
     expect(loadSavedFiles(now)).toEqual([]);
   });
