@@ -196,8 +196,19 @@ internal sealed partial class CampaignGrain(
         return occupancy.Counter.ReservePlace(zone, capacity, eventId, time.GetUtcNow());
     }
 
-    public async Task<CampaignLifecycle?> SetArchivedAsync(bool isArchived) =>
-        _savedState is null ? null : await lifecycle.SetArchivedAsync(isArchived);
+    public async Task<CampaignLifecycle?> SetArchivedAsync(bool isArchived)
+    {
+        if (_savedState is null)
+        {
+            return null;
+        }
+
+        var stored = await lifecycle.SetArchivedAsync(isArchived);
+
+        // Phones must know the new end of their links before they go offline.
+        GrainFactory.GetReaderDirectoryGrain(Slug).NotifyConfigurationAsync().Ignore();
+        return stored;
+    }
 
     public async Task<CampaignLifecycle?> PostponeAsync(DateTimeOffset until) =>
         _savedState is null ? null : await lifecycle.PostponeAsync(until);

@@ -17,6 +17,7 @@ internal sealed partial class ReaderGrain(
     SyncProcessor sync,
     SpeedMonitor speed,
     DeviceTracker devices,
+    LinkEndTracker linkEnds,
     LocalScanGateway gateway,
     TimeProvider time,
     ILogger<ReaderGrain> logger
@@ -54,11 +55,15 @@ internal sealed partial class ReaderGrain(
         {
             ApplyState(state.State);
             devices.BeginLoad(_reader!);
+            linkEnds.BeginLoad(_reader!);
             await RepairReaderListAsync();
         }
     }
 
     public Task<ReaderInfo?> GetAsync() => Task.FromResult(_reader);
+
+    public async Task<ReaderAccess?> GetAccessAsync(bool mayUseCache) =>
+        _reader is { } reader ? new(reader, await linkEnds.GetAsync(reader, mayUseCache)) : null;
 
     public async Task<SaveReaderStatus> CreateAsync(ReaderInfo reader)
     {
@@ -90,7 +95,8 @@ internal sealed partial class ReaderGrain(
         }
 
         var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
-        await StoreAsync(ReaderRules.Save(_reader, reader, now));
+        var next = ReaderRules.Save(_reader, reader, now);
+        await StoreAsync(_reader is null ? await EnsureLinkIsOpenAsync(next) : next);
 
         await _watchers.NotifyAsync(new ConfigurationPush());
         await this.WriteOrDeactivateAsync(UpdateReaderListAsync);
@@ -105,7 +111,16 @@ internal sealed partial class ReaderGrain(
 
     public Task<ReaderInfo?> EndAsync() => ChangeAsync(reader => ReaderRules.End(reader, time.GetUtcNow()));
 
-    public Task<ReaderInfo?> ReopenAsync() => ChangeAsync(reader => ReaderRules.Reopen(reader, time.GetUtcNow()));
+    public async Task<ReaderInfo?> ReopenAsync()
+    {
+        if (_reader is not { } reader)
+        {
+            return null;
+        }
+
+        var reopened = await EnsureLinkIsOpenAsync(ReaderRules.Reopen(reader, time.GetUtcNow()));
+        return await ChangeAsync(_ => reopened);
+    }
 
     public async Task<ReaderInfo?> ReplaceAsync()
     {
@@ -183,6 +198,11 @@ internal sealed partial class ReaderGrain(
             return new(status, []);
         }
 
+        if (await linkEnds.GetAsync(_reader!, mayUseCache: true) is { } end && now >= end.At)
+        {
+            return await StoreEarlierScansAsync(command, end.At, now, cancellationToken);
+        }
+
         if (!command.Relayed)
         {
             RecordContact(now);
@@ -202,22 +222,14 @@ internal sealed partial class ReaderGrain(
                 speed,
                 gossip,
                 command,
+                isLate: false,
                 now,
                 cancellationToken
             );
         }
 
         await TrackDeviceAsync(command, results, now);
-        if (command.Unsent is { } notInBatch)
-        {
-            // Unconfirmed scans stay queued on the page, so count them as unsent too.
-            var unsent = notInBatch + results.Count(static result => !result.IsConfirmed);
-            if (_unsentScanCount != unsent)
-            {
-                _unsentScanCount = unsent;
-                RecordContact(time.GetUtcNow());
-            }
-        }
+        TrackUnsentScans(command, results);
 
         var events = command.List is { } list
             ? await gossip.ReadEventsAsync(list, !command.Events.IsEmpty).WaitAsync(cancellationToken)
@@ -291,6 +303,62 @@ internal sealed partial class ReaderGrain(
     {
         _watchers.Remove(subscription);
         return _reader is null ? Task.CompletedTask : gossip.UnwatchAsync(subscription);
+    }
+
+    /// <summary>Staff who create or reopen a reader mean it to work, even if its campaign's links have ended.</summary>
+    private async Task<ReaderInfo> EnsureLinkIsOpenAsync(ReaderInfo reader)
+    {
+        var end = await linkEnds.GetAsync(reader, mayUseCache: false);
+        var now = time.GetUtcNow();
+        return now >= end?.At ? reader with { ReopenedAt = now } : reader;
+    }
+
+    /// <summary>Stores the scans from before the link's end. The reader gets no events or counters in return.</summary>
+    private async Task<SyncOutcome> StoreEarlierScansAsync(
+        SyncScans command,
+        DateTimeOffset end,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        var earlier = LateUploads.SelectEarlier(command, end, now);
+        if (earlier.Events.IsEmpty)
+        {
+            return new(ReaderStatus.Expired, []);
+        }
+
+        var stored = await sync.ProcessScansAsync(
+            this,
+            _reader!,
+            _syncTracker,
+            speed,
+            gossip,
+            earlier,
+            isLate: true,
+            now,
+            cancellationToken
+        );
+        var results = LateUploads.CompleteResults(command, stored);
+        await TrackDeviceAsync(command, results, now);
+        TrackUnsentScans(command, results);
+        var events = command.List is { } list ? new EventPage(list.After, More: false, []) : null;
+        return new(ReaderStatus.Usable, results, Counters: null, events, _reader!.ZoneId, gateway.Id);
+    }
+
+    private void TrackUnsentScans(SyncScans command, ImmutableArray<ScanResult> results)
+    {
+        if (command.Unsent is not { } notInBatch)
+        {
+            return;
+        }
+
+        // Unconfirmed scans stay queued on the page, so count them as unsent too.
+        var unsent = notInBatch + results.Count(static result => !result.IsConfirmed);
+        if (_unsentScanCount != unsent)
+        {
+            _unsentScanCount = unsent;
+            RecordContact(time.GetUtcNow());
+        }
     }
 
     private void RecordContact(DateTimeOffset now) =>

@@ -55,6 +55,7 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddSingleton<ErasureRepeater>();
         services.AddTransient<SpeedMonitor>();
         services.AddTransient<DeviceTracker>();
+        services.AddTransient<LinkEndTracker>();
         services.AddTransient<OccupancyTracker>();
         services.AddTransient<LifecycleTracker>();
         services.AddSingleton<WalkInIssuer>();
@@ -111,6 +112,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<BulkScanStore>()
             .AddSingleton<WalkInStore>()
             .AddSingleton<SpeedWarningStore>()
+            .AddSingleton<LinkDatesStore>()
             .AddSingleton<RecoveryStore>()
             .AddSingleton<ShopScanStore>()
             .AddSingleton<ShopScanOverviewStore>()

@@ -24,4 +24,45 @@ public static class Base45
 
         return new string(text);
     }
+
+    /// <summary>Returns the bytes, or null if the text is not valid Base45.</summary>
+    public static byte[]? Decode(ReadOnlySpan<char> text)
+    {
+        if (text.Length % 3 == 1)
+        {
+            return null;
+        }
+
+        var bytes = new byte[text.Length * 2 / 3];
+        var length = 0;
+        for (var start = 0; start < text.Length; start += 3)
+        {
+            var isPair = start + 2 < text.Length;
+            var value = 0;
+            for (var index = start + (isPair ? 2 : 1); index >= start; index--)
+            {
+                var digit = Alphabet.IndexOf(text[index], StringComparison.Ordinal);
+                if (digit < 0)
+                {
+                    return null;
+                }
+
+                value = value * 45 + digit;
+            }
+
+            if (value > (isPair ? ushort.MaxValue : byte.MaxValue))
+            {
+                return null;
+            }
+
+            if (isPair)
+            {
+                bytes[length++] = (byte)(value >> 8);
+            }
+
+            bytes[length++] = (byte)value;
+        }
+
+        return bytes;
+    }
 }

@@ -42,6 +42,8 @@ internal static class Examples
 
     public const string BarcodeLookupRequest = """{"barcode":"zzndgffgyw4tdgcacx6bb3bgemq69cxj"}""";
 
+    public const string QrCodeLookupRequest = """{"text":"AC1:RRQ 90-60KL0YVN6PF"}""";
+
     public const string ShortCodeLookupResponse = """
         {"err":0,"data":{"certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","data":{"name":"Ada"},
         "validityStart":null,"validityEnd":null,"revoked":false,"version":1795350000,"type":"saturday","blocked":false,

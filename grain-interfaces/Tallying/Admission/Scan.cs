@@ -36,6 +36,10 @@ namespace Actors.Tallying;
 /// Whether the reader has used up its allowance of events that change nothing. The scan is then answered as usual, but
 /// logged only if it can change who is present. This flag is not saved in the scan log.
 /// </param>
+/// <param name="IsLate">
+/// Whether the scan was uploaded after its reader's link had ended. The log stores this flag only so that the scan does
+/// not open the link again, and does not return it.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan")]
 public sealed record Scan(
     Guid EventId,
@@ -56,7 +60,8 @@ public sealed record Scan(
     ScanAnswer? Answer = null,
     ScanAnswer[]? Override = null,
     EntryTerms? Terms = null,
-    bool IsOverAllowance = false
+    bool IsOverAllowance = false,
+    bool IsLate = false
 )
 {
     public string ZoneId => Zone ?? Tallying.Zone.MainId;

@@ -6,10 +6,11 @@ public sealed class TallyingOptions : ISettings
     public static string Section => "Tally";
 
     /// <summary>
-    /// How long a phone may connect directly to other phones after it last registered with the API. Default: 12 hours.
+    /// How long a phone may connect directly to other phones after it last registered with the API. Default: until
+    /// the event's end, but at least 12 hours and at most seven days.
     /// </summary>
     [Range(typeof(TimeSpan), "00:01:00", "7.00:00:00")]
-    public TimeSpan PassLifetime { get; set; } = TimeSpan.FromHours(12);
+    public TimeSpan? PassLifetime { get; set; }
 
     /// <summary>
     /// The number of distinct certificates whose metadata a reader may read per minute. Default: 120.

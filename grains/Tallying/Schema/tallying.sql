@@ -26,6 +26,7 @@ CREATE TABLE tally_campaign_details (
 -- campaign stays, so that its slug is never used again.
 -- stage: a CampaignStage. anonymise_at: the time that staff have been warned of.
 -- log_cursor, change_cursor: the positions up to which tally_event and tally_certificate have been anonymised.
+-- archived_at: when the campaign was archived, or NULL if it is not.
 -- Owner: grains/Tallying/Events
 CREATE TABLE tally_campaign_lifecycle (
   campaign        $key$    NOT NULL PRIMARY KEY,
@@ -34,7 +35,8 @@ CREATE TABLE tally_campaign_lifecycle (
   anonymise_at    bigint,
   postponed_until bigint,
   log_cursor      bigint   NOT NULL DEFAULT 0,
-  change_cursor   bigint   NOT NULL DEFAULT 0
+  change_cursor   bigint   NOT NULL DEFAULT 0,
+  archived_at     bigint
 );
 
 -- generation: rises after a bulk erasure, so that phones replace their snapshots. A campaign without a row has 0.
@@ -201,6 +203,10 @@ CREATE INDEX tally_certificate_identity
   WHERE session_id IS NOT NULL AND import_baseline IS NOT NULL;
 -- The tickets for every session hold places, and are told of changes.
 CREATE INDEX tally_certificate_every_session ON tally_certificate (campaign) WHERE scope = 1;
+
+-- Finds the last dated ticket. Queries must repeat the expression: see LinkDatesStore.
+CREATE INDEX tally_certificate_dated ON tally_certificate (campaign, coalesce(validity_end, validity_start))
+  WHERE coalesce(validity_end, validity_start) IS NOT NULL AND session_id IS NULL AND NOT revoked;
 
 -- The index of tally_certificate.barcodes. It is written in the same transaction as that column, so its primary key
 -- guarantees that a barcode belongs to one certificate of a campaign.
@@ -640,6 +646,7 @@ CREATE TABLE tally_speed_warning (
 -- terms, waived: JSON. What the rules said about an entry, and the refusals that a supervisor overrode.
 -- state: JSON. The certificate's check-in state after this row.
 -- counts, conflicts: JSON. What this row adds to its zone's counts, and the conflicts that it opens and closes.
+-- is_late: TRUE if the scan was uploaded after its reader's link had ended, or else NULL.
 -- Owner: grains/Tallying/Events
 CREATE TABLE tally_event (
   campaign      $key$    NOT NULL,
@@ -669,6 +676,7 @@ CREATE TABLE tally_event (
   state         text,
   counts        text,
   conflicts     text,
+  is_late       boolean,
   -- There is no index on id alone. PostgreSQL would scan all of it for a reader or a campaign without rows.
   PRIMARY KEY (campaign, id),
   UNIQUE (certificate, number)

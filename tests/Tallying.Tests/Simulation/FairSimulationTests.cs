@@ -25,6 +25,7 @@ public sealed class FairSimulationTests : SimulationTests
                 "POST /api/campaigns/{slug}/shop/preview",
                 "POST /api/campaigns/{slug}/sign-up/preview",
                 "POST /pointage/barcode",
+                "POST /pointage/qr-code",
                 "POST /pointage/search",
             ],
             ["It builds the world, whose setup varies the timetable and the entry rules."] =

@@ -178,13 +178,19 @@ async function startReader(reader: StoredReader, mayBeOutdated: boolean): Promis
 async function onSessionChanged(): Promise<void> {
   if (!session || !controller || isOutdated) return;
   await session.correctForClockJump();
+  const validityEnd = await session.findEnd();
+  if (isOutdated) return;
   const { reader, readerRejection, clockState, now } = session;
-  const validity = getValidityAt(reader, now);
+  const validity = getValidityAt({ validityStart: reader.validityStart, validityEnd }, now);
   if (validity !== 'valid' && !isClockDoubt(clockState)) {
     controller.stopScanning();
-    const time = validity === 'expired' ? reader.validityEnd : reader.validityStart;
+    const time = validity === 'expired' ? validityEnd : reader.validityStart;
     const deviceTime = clockState === 'measured' || readerRejection ? null : now;
-    startScreen.show({ kind: validity, time: time!, deviceTime }, await countUnsentScans(reader.uuid));
+    const canUpload = reader.linkEnd !== undefined && !readerRejection;
+    startScreen.show(
+      { kind: validity, time: time!, deviceTime, canUpload },
+      await countUnsentScans(reader.uuid),
+    );
   } else if (readerRejection) {
     controller.stopScanning();
     await showReaderRejection(reader.uuid, readerRejection);

@@ -368,7 +368,7 @@ export class ReaderController {
   private async showName(result: ScanResult): Promise<void> {
     const named = await this.session.evaluator.downloadName(result);
     if (!named) return;
-    this.resultView.showName(named);
+    this.resultView.showName(named, this.session.reader, this.session.now);
     this.reloadRecentScans();
   }
 

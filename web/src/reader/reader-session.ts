@@ -15,6 +15,7 @@ import { ReconnectingHub } from '../shared/hub';
 import { hasScansToRelay } from '../shared/relay';
 import {
   fetchCertificateByBarcode,
+  fetchCertificateByQrCode,
   fetchCertificateByShortCode,
   fetchReaderConfiguration,
   fetchReadersLastSeen,
@@ -38,6 +39,7 @@ import { loadOccupancy, saveCounters } from '../shared/tally/counters';
 import { isIncomplete, loadCursor } from '../shared/tally/cursors';
 import { loadEpochState } from '../shared/tally/epoch';
 import { removeObsoleteNames, saveConfigurationReply } from '../shared/tally/erasure';
+import { findLinkEnd } from '../shared/tally/link-end';
 import { listNewestScans, listOtherReaders, type OtherReader } from '../shared/tally/other-readers';
 import { countPending, saveClockOffset } from '../shared/tally/outbox';
 import { countOpenQuestions } from '../shared/tally/questions';
@@ -179,8 +181,22 @@ export class ReaderSession {
     return this.isStorageFull || isClockDoubt(this.clockState);
   }
 
+  /**
+   * Returns the time from which this device stops scanning, or null. A doubtful clock does not end a link that has no
+   * end of its own, because the door may be running. The operator is asked to confirm the date instead.
+   */
+  async findEnd(): Promise<number | null> {
+    const { reader } = this;
+    if (!reader.linkEnd || isClockDoubt(this.clockState)) return reader.validityEnd;
+    return this.now < reader.linkEnd.at
+      ? reader.linkEnd.at
+      : runWithDatabase((db) => findLinkEnd(db, reader));
+  }
+
   confirmClock(): void {
     this.clock.confirm(this.reader);
+    // The link may have ended by that date. The sync then deletes its snapshot.
+    this.syncLoop.requestSync();
     this.onChange();
   }
 
@@ -368,6 +384,12 @@ export class ReaderSession {
     return 'unsynced-barcode';
   }
 
+  async findByQrCode(text: string): Promise<StoredCertificate | null> {
+    if (this.isApiDown) return null;
+    const reply = await fetchCertificateByQrCode(this.reader.uuid, text);
+    return reply.kind === 'ok' ? { ...reply.value, campaign: this.reader.campaign.slug } : null;
+  }
+
   /** Fetches a certificate's metadata. Returns null if the API is unreachable. */
   async fetchMetadata(certificate: string, scannedText: string): Promise<Record<string, string> | null> {
     const digest = new Uint8Array(
@@ -535,8 +557,12 @@ export class ReaderSession {
     const db = await openDatabase();
     await this.evaluator.unsavedScans.moveTo(db);
     await this.evaluator.interruptedScan.undoIfStored(db);
+    // The end may have moved since the configuration was downloaded.
+    const mayHaveEnded = this.now >= (this.reader.linkEnd?.at ?? Infinity);
+    if (mayHaveEnded && !this.isApiDown && !this.readerRejection) await this.refreshConfiguration();
+    if (mayHaveEnded) this.needsConfigurationRefresh = true;
     // A full disk must not keep scans from being uploaded.
-    await removeObsoleteNames(db).catch(console.error);
+    await removeObsoleteNames(db, isClockDoubt(this.clockState)).catch(console.error);
     const result = await this.synchroniser.run(db, this.reader);
     const { snapshot } = await loadCursor(db, this.reader.uuid);
     // The snapshot may be newer than the configuration, if the notification of a change was lost.

@@ -21,9 +21,11 @@ import {
 import { isStorageFull } from '../shared/database-connection';
 import { hashBarcode } from '../shared/barcode-hash';
 import type { EventReply } from '../shared/reader-api';
+import type { Snapshot } from '../shared/snapshot/snapshot';
 import { loadSnapshot, loadSnapshotAt } from '../shared/snapshot/storage';
 import {
   findCertificateByBarcode,
+  hasOutdatedData,
   merge,
   mergeWithoutSaving,
   rememberCertificate,
@@ -72,6 +74,8 @@ export interface ReaderSessionView {
    * @param immediate Whether to skip the wait for a connected shop. Only the first reading of a scan waits.
    */
   findByBarcode(barcode: string, immediate: boolean): Promise<StoredCertificate | BarcodeProblem>;
+  /** Asks the API for the current state of a scanned QR code's ticket. Returns null without an answer. */
+  findByQrCode(text: string): Promise<StoredCertificate | null>;
   findByShortCode(code: string): Promise<StoredCertificate | ShortCodeProblem>;
   /**
    * Sends a question to the API. Returns the hub's reply for the caller to store, `asked` if any reply is stored
@@ -89,6 +93,8 @@ export class ScanEvaluator {
   readonly unsavedScans = new UnsavedScans(() => this.session.reader);
   /** The barcodes by which the tickets of current scans were found on this device. They are never stored. */
   private readonly barcodes = new WeakMap<StoredCertificate, string>();
+  /** The texts of the QR codes of current scans. They are never stored either. */
+  private readonly qrCodes = new WeakMap<StoredCertificate, string>();
   private cachedVerifier: { keys: readonly SigningKey[]; verifier: CertificateVerifier } | null = null;
 
   constructor(
@@ -107,7 +113,7 @@ export class ScanEvaluator {
     if (verification.kind !== 'signed')
       return this.evaluateBarcode([text, ...alternatives], verification.kind);
     const { certificate, issuedAt, notBefore, expires, data } = verification.claims;
-    return this.evaluateCertificate({
+    const presented = {
       certificate,
       campaign: this.session.reader.campaign.slug,
       version: issuedAt,
@@ -116,7 +122,9 @@ export class ScanEvaluator {
       validityEnd: expires,
       data,
       dataVersion: issuedAt,
-    });
+    };
+    this.qrCodes.set(presented, text);
+    return this.evaluateCertificate(presented);
   }
 
   /** Evaluates an authentic certificate: from a verified QR code, a lookup or a search. */
@@ -144,16 +152,27 @@ export class ScanEvaluator {
   }
 
   /**
-   * Downloads the name for a scanned barcode, which unlike a QR code contains none. Call it once the result is shown.
+   * Downloads the name and the other data of a scanned ticket, if they may have been corrected since this device got
+   * them, or if the code was a barcode, which contains none. Call it once the result is shown.
    * @returns The ticket with its name, or null if nothing was downloaded.
    */
   async downloadName({ attempt, certificate }: ScanResult): Promise<StoredCertificate | null> {
-    const barcode = attempt && this.barcodes.get(attempt.certificate);
-    if (!barcode || certificate?.data || !this.session.reader.searchesOnline) return null;
-    const found = await this.session.findByBarcode(barcode, true);
-    if (typeof found === 'string') return null;
+    const found = attempt && certificate && (await this.findCurrentData(attempt.certificate, certificate));
+    if (!found) return null;
     const db = await this.getDatabase();
-    return rememberCertificate(db, await loadSnapshot(db, this.session.reader), found);
+    return rememberIfPossible(db, await loadSnapshot(db, this.session.reader), found);
+  }
+
+  private async findCurrentData(
+    presented: StoredCertificate,
+    known: StoredCertificate,
+  ): Promise<StoredCertificate | null> {
+    const qrCode = this.qrCodes.get(presented);
+    if (qrCode) return hasOutdatedData(known) ? this.session.findByQrCode(qrCode) : null;
+    const barcode = this.barcodes.get(presented);
+    const needsData = known.data ? hasOutdatedData(known) : this.session.reader.searchesOnline;
+    const found = barcode && needsData ? await this.session.findByBarcode(barcode, true) : null;
+    return typeof found === 'string' ? null : found;
   }
 
   /** @param problem Why the code is not one of the campaign's signed QR codes. */
@@ -476,11 +495,7 @@ export class ScanEvaluator {
   /** Combines the presented certificate with what this device knows about it. */
   private async checkCertificate(db: ActorsDb, attempt: ScanAttempt): Promise<CheckedCertificate> {
     const { snapshot, incomplete } = await this.loadDownloadedData(db);
-    const presented = attempt.certificate;
-    const certificate = await rememberCertificate(db, snapshot, presented).catch((error: unknown) => {
-      if (!isStorageFull(error)) throw error;
-      return mergeWithoutSaving(db, snapshot, presented);
-    });
+    const certificate = await rememberIfPossible(db, snapshot, attempt.certificate);
     // A full database has missed the latest changes.
     return this.toChecked(attempt, certificate, incomplete || this.session.isStorageFull);
   }
@@ -517,5 +532,11 @@ export class ScanEvaluator {
     return { attempt, zone, certificate: attempt.certificate, outdated: false, incomplete: true };
   }
 }
+
+const rememberIfPossible = (db: ActorsDb, snapshot: Snapshot, entry: StoredCertificate) =>
+  rememberCertificate(db, snapshot, entry).catch((error: unknown) => {
+    if (!isStorageFull(error)) throw error;
+    return mergeWithoutSaving(db, snapshot, entry);
+  });
 
 const toScan = ({ attempt, certificate }: CheckedCertificate): Scan => ({ ...attempt, certificate });

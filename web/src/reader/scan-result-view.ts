@@ -1,6 +1,7 @@
 import { isolate, isolatePhoneNumbers, L, N, P } from '../i18n';
 import { getZoneFor } from '../shared/admission/rules';
 import type { StoredCertificate, StoredReader } from '../shared/database';
+import { hasOutdatedData } from '../shared/tally/certificates';
 import { readHolder } from '../shared/ticket-holder';
 import { byId, create, setText, setIcon } from '../ui/dom';
 import { describeRelianceOnClock, explainFault } from './fault-texts';
@@ -151,13 +152,7 @@ export class ScanResultView {
     byId('answer-type').replaceChildren(...createTicketTypeLabel(context.rules, certificate));
     const showsNote = !this.isKioskMode && ['note', 'refused', 'duplicate', 'unchecked'].includes(tone);
     setText(byId('answer-ticket-note'), showsNote ? isolatePhoneNumbers(certificate?.note ?? '') : '');
-    setText(byId('answer-name'), readHolder(certificate?.data).name);
-    const fields = listLabelledFields(certificate?.data).filter(
-      (entry) => !isReplacedByTicketType(entry, context),
-    );
-    byId('answer-data').replaceChildren(...createDefinitionRows(fields));
-    const lines = [tone === 'admitted' ? this.getCapacityWarning() : '', ...getRemarks(result, context)];
-    setText(byId('answer-notes'), lines.filter(Boolean).join('\n'));
+    this.renderAttendee(result, context);
     this.renderButtons(result, reader);
     byId('answer-metadata').replaceChildren();
     if (!this.dialog.open) this.dialog.showModal();
@@ -186,10 +181,29 @@ export class ScanResultView {
     );
   }
 
-  /** Adds a name that arrived after the result, if that ticket is still on the screen. */
-  showName({ certificate, data }: StoredCertificate): void {
-    if (this.result?.certificate?.certificate !== certificate) return;
-    setText(byId('answer-name'), readHolder(data).name);
+  /** Shows the name and the data that arrived after the result, if that ticket is still on the screen. */
+  showName(ticket: StoredCertificate, reader: StoredReader, now: number): void {
+    const { result } = this;
+    if (result?.certificate?.certificate !== ticket.certificate) return;
+    this.renderAttendee(
+      result,
+      { rules: reader.rules, zone: result.zone ?? reader.zone, ticket, now },
+      ticket,
+    );
+  }
+
+  /** @param ticket The state to take the data from, which may be newer than the result's. */
+  private renderAttendee(result: ScanResult, context: RefusalContext, ticket = result.certificate): void {
+    setText(byId('answer-name'), readHolder(ticket?.data).name);
+    const fields = listLabelledFields(ticket?.data).filter(
+      (entry) => !isReplacedByTicketType(entry, context),
+    );
+    byId('answer-data').replaceChildren(...createDefinitionRows(fields));
+    const capacityWarning = result.tone === 'admitted' ? this.getCapacityWarning() : '';
+    setText(
+      byId('answer-notes'),
+      [capacityWarning, ...getRemarks(result, context, ticket)].filter(Boolean).join('\n'),
+    );
   }
 
   /** Adds the button for the rest of the booking, if the result is still on the screen. */
@@ -387,7 +401,11 @@ function describeEarlierEntry(entry: EarlierEntry | null, context: RefusalContex
   return entry.pending ? [scanned, L('That scan has not synced yet.')] : [scanned];
 }
 
-function getRemarks(result: ScanResult, context: RefusalContext): string[] {
+function getRemarks(
+  result: ScanResult,
+  context: RefusalContext,
+  ticket: StoredCertificate | undefined,
+): string[] {
   const lines: string[] = [];
   if (isAcceptedScan(result) && result.local)
     lines.push(L('Scan saved. It will sync when you are back online.'));
@@ -398,7 +416,9 @@ function getRemarks(result: ScanResult, context: RefusalContext): string[] {
   if (result.incomplete && !isAcceptedWithIncompleteData(result))
     lines.push(L('This scanner has not downloaded all tickets and scans yet.'));
   if (result.reliesOnClock && result.tone !== 'unchecked') lines.push(describeRelianceOnClock(context.now));
-  if (result.outdated) lines.push(L('Old QR code. Showing the latest details.'));
+  if (ticket && hasOutdatedData(ticket))
+    lines.push(L('This ticket has changed. Its name and details may be out of date here.'));
+  else if (result.outdated) lines.push(L('Old QR code. Showing the latest details.'));
   const end = result.certificate?.validityEnd ?? null;
   if (end !== null && !result.certificate?.sessionId && result.tone !== 'refused' && result.tone !== 'left') {
     lines.push(L('Expires: {time}', { time: formatEventEnd(end, context) }));

@@ -14,8 +14,16 @@ type StartScreenState =
   | { readonly kind: 'loading' | 'insecure' | 'unknown' | 'offline' | 'silent' | 'storage' | 'storage-full' }
   /** A newer page has upgraded the database. */
   | { readonly kind: 'outdated' }
-  /** `time` is when the reader expired or becomes valid. `deviceTime` is set if only the device clock says so. */
-  | { readonly kind: 'expired' | 'early'; readonly time: number; readonly deviceTime: number | null }
+  /**
+   * `time` is when the reader expired or becomes valid. `deviceTime` is set if only the device clock says so.
+   * `canUpload` is set if the link has ended by itself, so that the API still takes its earlier scans.
+   */
+  | {
+      readonly kind: 'expired' | 'early';
+      readonly time: number;
+      readonly deviceTime: number | null;
+      readonly canUpload: boolean;
+    }
   /** The reader is not valid at `time`, which comes from a doubtful clock. */
   | { readonly kind: 'clock'; readonly doubt: ClockDoubt; readonly time: number }
   /** `code` is the API's error code. */
@@ -81,6 +89,15 @@ function explainRejection(code: string, hasUnsentScans: boolean): string {
   return `${cause} ${remedy}`;
 }
 
+function explainExpiry(time: string, hasUnsentScans: boolean, canUpload: boolean): string {
+  if (!hasUnsentScans) return L('Expired: {time}. Ask the organiser for a new link.', { time });
+  return canUpload
+    ? L('Expired: {time}. Go online and keep this page open, so that its scans can sync.', { time })
+    : L('Expired: {time}. Ask the organiser to reopen this scanner. A new link cannot send its scans.', {
+        time,
+      });
+}
+
 function describeState(
   state: StartScreenState,
   hasUnsentScans: boolean,
@@ -100,12 +117,7 @@ function describeState(
     case 'expired':
       return {
         title: L('Scanner link expired'),
-        text: hasUnsentScans
-          ? L(
-              'Expired: {time}. Ask the organiser to reopen this scanner. A new link cannot send its scans.',
-              { time: formatEnd(state.time) },
-            )
-          : L('Expired: {time}. Ask the organiser for a new link.', { time: formatEnd(state.time) }),
+        text: explainExpiry(formatEnd(state.time), hasUnsentScans, state.canUpload),
       };
     case 'early':
       return {

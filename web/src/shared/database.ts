@@ -189,6 +189,8 @@ export interface StoredReader {
   readonly shownDetails?: readonly string[];
   readonly validityStart: number | null;
   readonly validityEnd: number | null;
+  /** When a link without a `validityEnd` ends by itself, as the API last computed it. See `findLinkEnd`. */
+  readonly linkEnd?: { readonly at: number; readonly secondsAfterScan: number } | undefined;
   readonly campaign: { readonly slug: string; readonly name: string };
   /** The Unix time until which scans precede the event, if it has dates. */
   readonly earlyUntil?: number | undefined;

@@ -230,6 +230,13 @@ export const fetchCertificateByBarcode = (
 ): Promise<ApiReply<CertificateRecord>> =>
   request(`/pointage/barcode?uuid=${reader}`, parseCertificate, timeoutMs, createJsonPost(lookup));
 
+/** Downloads the current data of a ticket. The text of its QR code proves that it was presented. */
+export const fetchCertificateByQrCode = (
+  reader: string,
+  text: string,
+): Promise<ApiReply<CertificateRecord>> =>
+  request(`/pointage/qr-code?uuid=${reader}`, parseCertificate, silenceMs, createJsonPost({ text }));
+
 export interface FoundCertificates {
   readonly certificates: readonly CertificateRecord[];
   /** Whether more certificates match than are listed. */
@@ -496,6 +503,7 @@ function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReade
     ...(Array.isArray(reader.shownDetails) && { shownDetails: asStringList(reader.shownDetails) }),
     validityStart: parseUnixSeconds(reader.validityStart),
     validityEnd: parseUnixSeconds(reader.validityEnd),
+    linkEnd: parseLinkEnd(reader.linkEnd),
     campaign: { slug: asString(campaign.slug), name: asString(campaign.name) },
     keys: asObjectList(body.keys).filter(
       (key): key is JsonObject & SigningKey => typeof key.kid === 'string',
@@ -505,6 +513,12 @@ function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReade
     openedAt: deviceNow,
     configuredAt: parseUnixSeconds(body.now) ?? deviceNow,
   };
+}
+
+function parseLinkEnd(value: unknown): StoredReader['linkEnd'] {
+  if (!isJsonObject(value)) return undefined;
+  const at = parseUnixSeconds(value.at);
+  return at === null ? undefined : { at, secondsAfterScan: asNumber(value.secondsAfterScan) };
 }
 
 function parseRelayStatuses(data: unknown): Map<string, RelayStatus> | null {

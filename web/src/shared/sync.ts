@@ -152,7 +152,10 @@ async function relayPeerScans(
   if (!(await hasScansToRelay(db, reader))) return { kind: 'ok', value: null };
   const read = await downloadScanLog(db, reader, maxPages);
   // A phone that is still behind relays once it has caught up.
-  if (read.kind === 'ok' && !read.value.more) await relayScans(db, reader);
+  const hasCaughtUp = read.kind === 'ok' && !read.value.more;
+  // A link that has ended by itself cannot read the log, but may still relay earlier scans.
+  const hasEnded = read.kind === 'refused' && read.code === 'reader_expired' && reader.linkEnd !== undefined;
+  if (hasCaughtUp || hasEnded) await relayScans(db, reader);
   return read;
 }
 

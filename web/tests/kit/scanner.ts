@@ -26,6 +26,7 @@ export async function createScanner(keys: readonly SigningKey[] = []) {
     refreshKeys: () => Promise.resolve(false),
     refreshRulesAndCertificates: async () =>
       void (await syncCertificates(db, session.reader, { isForScan: true })),
+    findByQrCode: () => Promise.resolve(null),
     findByShortCode: () => Promise.resolve('not-found'),
     findByBarcode: () => Promise.resolve(session.isApiDown ? 'unsynced-barcode' : 'unknown-barcode'),
     ask: async (question) => {

@@ -8,9 +8,10 @@ import { loadSnapshot, markSnapshotOutdated } from '../../src/shared/snapshot/st
 import { applyCertificates, findCertificateByBarcode } from '../../src/shared/tally/certificates';
 import { loadCursor } from '../../src/shared/tally/cursors';
 import { removeObsoleteNames, saveConfigurationReply } from '../../src/shared/tally/erasure';
+import { findLinkEnd } from '../../src/shared/tally/link-end';
 import { countPending } from '../../src/shared/tally/outbox';
 import { recordWalkIn } from '../../src/shared/tally/walk-ins';
-import { scanOf, south } from '../kit/readers';
+import { record, scanOf, south } from '../kit/readers';
 import { createScanner, type Scanner } from '../kit/scanner';
 
 const ada = '33333333-3333-4333-8333-333333333333';
@@ -218,5 +219,54 @@ describe('removeObsoleteNames', () => {
 
     expect(await dump()).toMatch(/Turing/);
     expect(await dump()).not.toMatch(/lovelace/i);
+  });
+});
+
+describe('a link that ends by itself', () => {
+  const day = 86_400;
+  const week = 7 * day;
+  const passDays = (days: number) =>
+    configure({ clockOffset: scanner.session.reader.clockOffset + days * day });
+  const hasSnapshot = async () => (await scanner.db.count('snapshotPages')) > 0;
+
+  beforeEach(() => configure({ linkEnd: { at: Date.now() / 1000 + week, secondsAfterScan: week } }));
+
+  it('drops its names and its snapshot offline, but keeps its unsent scans', async () => {
+    const { db, session } = scanner;
+    await scanCode(late, 'Turing');
+    await passDays(8);
+
+    await removeObsoleteNames(db);
+
+    expect(await dump()).not.toMatch(/lovelace|hopper|turing|wheelchair/i);
+    expect(await hasSnapshot()).toBe(false);
+    expect(await countPending(db, session.reader.uuid)).toBe(1);
+  });
+
+  it('lasts while this phone or a linked one scans offline', async () => {
+    const { db, session } = scanner;
+    await passDays(6);
+    await scanCode(late, 'Turing');
+    await passDays(6);
+    await removeObsoleteNames(db);
+    expect(await dump()).toMatch(/lovelace/i);
+
+    const time = Date.now() / 1000 + session.reader.clockOffset;
+    await db.put('pointage', record({ reader: south, own: false, sent: 1, time, timestamp: time }));
+    await passDays(6);
+    await removeObsoleteNames(db);
+    expect(await dump()).toMatch(/lovelace/i);
+    expect(await findLinkEnd(db, session.reader)).toBe(time + week);
+  });
+
+  it('keeps a snapshot without names until a doubtful date is confirmed', async () => {
+    await passDays(400);
+
+    await removeObsoleteNames(scanner.db, true);
+    expect(await dump()).not.toMatch(/lovelace|hopper|wheelchair/i);
+    expect(await hasSnapshot()).toBe(true);
+
+    await removeObsoleteNames(scanner.db, false);
+    expect(await hasSnapshot()).toBe(false);
   });
 });

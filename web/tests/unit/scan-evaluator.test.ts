@@ -7,7 +7,7 @@ import type { ActorsDb } from '../../src/shared/database';
 import { yieldThread, yieldToScans } from '../../src/shared/scan-priority';
 import { Snapshot } from '../../src/shared/snapshot/snapshot';
 import { syncCertificates, syncReader } from '../../src/shared/sync';
-import { rememberCertificate } from '../../src/shared/tally/certificates';
+import { hasOutdatedData, rememberCertificate } from '../../src/shared/tally/certificates';
 import { countPending } from '../../src/shared/tally/outbox';
 import { questionLifetimeSeconds } from '../../src/shared/tally/questions';
 import { applyPush } from '../../src/shared/tally/scan-log';
@@ -262,6 +262,55 @@ describe('an offline scan', () => {
   it('marks an older code and shows the newest data', async () => {
     await scan(await issuer.sign({ certificate, issuedAt: 200, data: { name: 'Jeanne D.' } }));
     expect(await scan()).toMatchObject({ outdated: true, certificate: { data: { name: 'Jeanne D.' } } });
+  });
+
+  describe('of a ticket that was corrected since', () => {
+    const data = { name: 'Jeanne Dupont', table: '4' };
+    const corrected = {
+      ...scanOf(certificate).certificate,
+      version: 200,
+      revision: 2,
+      data,
+      dataVersion: 200,
+    };
+
+    beforeEach(() => door.tickets.set(certificate, { version: 200, revision: 2 }));
+
+    it('gets the latest data after the result, and keeps it for offline scans', async () => {
+      const lookUp = vi.fn(() => Promise.resolve(corrected));
+      session.findByQrCode = lookUp;
+      session.isApiDown = false;
+      const result = await scan();
+      expect([result.tone, hasOutdatedData(result.certificate!)]).toEqual(['admitted', true]);
+
+      expect(await evaluator.downloadName(result)).toMatchObject({ data });
+      session.isApiDown = true;
+      const again = await scan();
+      await evaluator.downloadName(again);
+
+      expect(again).toMatchObject({ outdated: true, certificate: { data } });
+      expect(hasOutdatedData(again.certificate!)).toBe(false);
+      expect(lookUp).toHaveBeenCalledExactlyOnceWith(code);
+    });
+
+    it('is known to be out of date offline if the feed has the change, but no names', async () => {
+      door.feed.push({ certificate, version: 200, revision: 2 });
+      await syncCertificates(db, session.reader);
+      session.isApiDown = true;
+
+      const result = await scan();
+
+      expect(await evaluator.downloadName(result)).toBeNull();
+      expect(hasOutdatedData(result.certificate!)).toBe(true);
+    });
+
+    it('needs no lookup if it is the new code', async () => {
+      session.findByQrCode = vi.fn();
+
+      await evaluator.downloadName(await scan(await issuer.sign({ certificate, issuedAt: 200, data })));
+
+      expect(session.findByQrCode).not.toHaveBeenCalled();
+    });
   });
 
   it('is not accepted if it cannot be stored', async () => {

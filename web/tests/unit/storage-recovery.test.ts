@@ -75,6 +75,7 @@ describe.each(['hub', 'HTTP', 'offline'])('a scan that loses its connection (%s)
     isStorageFull: false,
     refreshKeys: () => Promise.resolve(false),
     refreshRulesAndCertificates: () => Promise.resolve(),
+    findByQrCode: () => Promise.resolve(null),
     findByShortCode: () => Promise.resolve('not-found'),
     findByBarcode: () => Promise.resolve('unknown-barcode'),
     async ask(question) {

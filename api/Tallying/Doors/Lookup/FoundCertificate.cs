@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>A certificate that a reader has looked up.</summary>
-/// <param name="Details">In a search result, the metadata that the reader shows beside the name.</param>
+/// <param name="Details">For a search or a QR code, the metadata that the reader shows beside the name.</param>
 internal sealed record FoundCertificate(
     Guid Certificate,
     Dictionary<string, string> Data,

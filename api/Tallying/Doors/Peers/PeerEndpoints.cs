@@ -37,7 +37,7 @@ internal static class PeerEndpoints
     /// <summary>Uploads scans signed by other phones. Each scan is attributed to the reader that made it.</summary>
     private static async Task<IResult> RelayAsync(HttpContext http, PeerService peers, string? uuid)
     {
-        var (reader, problem) = await peers.AuthorizeReaderAsync(http, uuid);
+        var (reader, problem) = await peers.AuthorizeRelayAsync(http, uuid);
         if (reader is null)
         {
             return problem!.ToResult();

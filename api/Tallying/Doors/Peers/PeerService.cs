@@ -8,6 +8,7 @@ internal sealed class PeerService(
     IGrainFactory grains,
     CertificateSecrets secrets,
     CampaignStore store,
+    EntryRulesLookup rules,
     TallySync sync,
     IOptions<TallyingOptions> options,
     TimeProvider time
@@ -18,13 +19,15 @@ internal sealed class PeerService(
     /// <summary>Looks up a reader by UUID. Returns an error instead if the reader may not record scans now.</summary>
     public async Task<(ReaderInfo? Reader, Problem? Problem)> AuthorizeReaderAsync(HttpContext http, string? uuid)
     {
-        var (reader, problem) = await grains.FindValidReaderAsync(uuid, time);
-        if (reader is not null)
-        {
-            BodyLease.ChargeToDevice(http, reader.Id);
-        }
+        var (reader, problem) = await grains.FindValidReaderAsync(uuid, time, isPartOfScan: true);
+        return RequireTallying(http, reader, problem);
+    }
 
-        return reader is { Tally: false } ? (null, TallyProblems.ReaderNotTallying) : (reader, problem);
+    /// <summary>Like <see cref="AuthorizeReaderAsync"/>, but a link that has ended by itself may still relay scans.</summary>
+    public async Task<(ReaderInfo? Reader, Problem? Problem)> AuthorizeRelayAsync(HttpContext http, string? uuid)
+    {
+        var (access, problem) = await grains.FindUploaderAsync(uuid, time);
+        return RequireTallying(http, access?.Reader, problem);
     }
 
     /// <summary>Adds a phone to the campaign's list of online phones, and issues its peer credential.</summary>
@@ -51,7 +54,9 @@ internal sealed class PeerService(
             .ReportAsync(new PeerReport(phone, readerId, network, calls));
 
         var now = time.GetUtcNow();
-        var expires = now + options.Value.PassLifetime;
+        var lifetime = options.Value.PassLifetime
+            ?? PeerCredentialLifetime.GetDefault(await rules.GetCurrentAsync(reader.Campaign), now);
+        var expires = now + lifetime;
         if (reader.ValidityEnd is { } validityEnd && validityEnd < expires)
         {
             expires = validityEnd;
@@ -147,6 +152,20 @@ internal sealed class PeerService(
         }
 
         return outcomes;
+    }
+
+    private static (ReaderInfo? Reader, Problem? Problem) RequireTallying(
+        HttpContext http,
+        ReaderInfo? reader,
+        Problem? problem
+    )
+    {
+        if (reader is not null)
+        {
+            BodyLease.ChargeToDevice(http, reader.Id);
+        }
+
+        return reader is { Tally: false } ? (null, TallyProblems.ReaderNotTallying) : (reader, problem);
     }
 
     private static PeerCall ValidateSignallingMessage(PeerCall? call)

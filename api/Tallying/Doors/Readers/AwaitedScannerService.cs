@@ -33,8 +33,8 @@ internal sealed class AwaitedScannerService(
         var awaited = new List<AwaitedScanner>();
         foreach (var scanner in scanners)
         {
-            var isClosed = scanner.Status is "ended";
-            if (isClosed && now - scanner.ValidityEnd > s_maxSuspicion)
+            var isClosed = scanner.IsClosed;
+            if (now - (scanner.ValidityEnd ?? scanner.LinkEnd) > s_maxSuspicion)
             {
                 continue;
             }
@@ -76,9 +76,10 @@ internal sealed class AwaitedScannerService(
         }
     }
 
-    /// <summary>Returns from when until when a closed scanner was offline, or null if it was not.</summary>
+    /// <summary>Returns from when until its end a scanner was offline, or null if it was not.</summary>
     private static TimeWindow? GetSilenceBeforeClosing(ReaderLine scanner) =>
-        scanner is { Status: "ended", Tally: true, LastSeen: { } seenAt, ValidityEnd: { } closedAt }
+        scanner is { Status: "ended", Tally: true, LastSeen: { } seenAt }
+        && (scanner.ValidityEnd ?? scanner.LinkEnd) is { } closedAt
         && closedAt - seenAt >= (scanner.Unsent == 0 ? s_timeToPackUp : ReaderService.OnlineThreshold)
             ? new TimeWindow(seenAt, closedAt)
             : null;

@@ -36,6 +36,7 @@ internal sealed class ReaderConfiguration(
 
         var campaign = (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!;
         var currentRules = await rules.GetCurrentAsync(reader.Campaign);
+        var linkEnd = (await grains.GetReaderGrain(reader.Id).GetAccessAsync(mayUseCache: true))?.LinkEnd;
         var secret = (await secrets.FindAsync(reader.Campaign))!;
         var content = SnapshotContent.For(reader, campaign.Doors);
         var details = ShownDetails.For(reader, campaign.Doors);
@@ -60,7 +61,8 @@ internal sealed class ReaderConfiguration(
                 PrintsBadges: printsBadges,
                 SearchesOnline: ReaderRules.GetNameSearch(reader, campaign.Doors) == NameSearch.Online,
                 ShownDetails: details.IsEmpty ? null : details.Keys,
-                Zones: reader.Zones
+                Zones: reader.Zones,
+                LinkEnd: linkEnd is null ? null : new(Times.Format(linkEnd.At)!, (int)linkEnd.AfterScan.TotalSeconds)
             ),
             new ConfiguredCampaign(campaign.Slug, campaign.Name, Times.Format(EarlyEntry.GetCutoff(currentRules))),
             JwkSet.From(campaign.Keys).Keys,

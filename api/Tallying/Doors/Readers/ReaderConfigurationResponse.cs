@@ -26,6 +26,7 @@ internal sealed record ReaderConfigurationResponse(
 /// <param name="SearchesOnline">Whether the reader may search through the API although it holds no names.</param>
 /// <param name="ShownDetails">The metadata keys that come with names, if any. Delete the values of other keys.</param>
 /// <param name="Zones">The zones that a scan may name, if there are several. <c>zone</c> is the default.</param>
+/// <param name="LinkEnd">When a link without a <c>validityEnd</c> ends by itself. Omitted if it does not.</param>
 internal sealed record ConfiguredReader(
     Guid Uuid,
     Guid Id,
@@ -43,8 +44,14 @@ internal sealed record ConfiguredReader(
     bool PrintsBadges,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool SearchesOnline = false,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? ShownDetails = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Zones = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Zones = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ConfiguredLinkEnd? LinkEnd = null
 );
+
+/// <summary>When a reader's link ends by itself. It moves with the event's dates and scans.</summary>
+/// <param name="At">The time in ISO 8601, as things stand.</param>
+/// <param name="SecondsAfterScan">How long each further scan keeps the link open at least.</param>
+internal sealed record ConfiguredLinkEnd(string At, int SecondsAfterScan);
 
 /// <summary>The reader's campaign.</summary>
 /// <param name="EarlyUntil">Scans before this time precede the event. It is omitted without dates.</param>

@@ -10,7 +10,7 @@ internal sealed class ReaderCredentialValidator(IGrainFactory grains, TimeProvid
             return false;
         }
 
-        var reader = await grains.GetReaderGrain(id).GetAsync();
-        return ReaderRules.GetValidityStatus(reader, time.GetUtcNow()) is ReaderStatus.Usable;
+        var access = await grains.GetReaderGrain(id).GetAccessAsync(mayUseCache: true);
+        return ReaderRules.GetAccessStatus(access, time.GetUtcNow()) is ReaderStatus.Usable;
     }
 }

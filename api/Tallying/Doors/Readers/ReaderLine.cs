@@ -22,6 +22,10 @@ namespace Actors.Api.Tallying.Doors;
 /// reader's scans, or by dismissing the warning.
 /// </param>
 /// <param name="NameSearch"><c>none</c>, <c>online</c> or <c>offline</c>, within the campaign's limit.</param>
+/// <param name="LinkEnd">
+/// When the link ends or has ended by itself, as the event's dates and scans stand now. Null if the reader has a
+/// <c>validityEnd</c>, or if the event has no end and is not archived.
+/// </param>
 public sealed record ReaderLine(
     Guid Id,
     string Name,
@@ -44,11 +48,15 @@ public sealed record ReaderLine(
     IReadOnlyList<string> ReadableMetadata,
     bool OfflineRoster,
     DateTimeOffset? SpeedWarningAt = null,
-    string NameSearch = "none"
+    string NameSearch = "none",
+    DateTimeOffset? LinkEnd = null
 )
 {
     /// <inheritdoc cref="ReaderInfo.AwaitedDevices"/>
     internal IReadOnlyList<AwaitedDevice> AwaitedDevices { get; init; } = [];
+
+    /// <summary>Whether staff or its own validity ended the reader. It then cannot even upload earlier scans.</summary>
+    internal bool IsClosed => Status is "ended" && LinkEnd is null;
 
     /// <summary>Returns whether the phone may have scans of an event that it has yet to upload.</summary>
     internal bool MayHoldScans(TimeWindow eventSpan, DateTimeOffset now) =>

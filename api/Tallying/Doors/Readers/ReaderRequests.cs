@@ -6,16 +6,34 @@ public static class ReaderRequests
     /// <summary>
     /// Looks up a reader by UUID. Returns an error instead if the reader is unknown, expired or not valid yet.
     /// </summary>
+    /// <param name="isPartOfScan">Whether a door makes this request as it scans, so that it must cost no query.</param>
     public static async Task<(ReaderInfo? Reader, Problem? Problem)> FindValidReaderAsync(
+        this IGrainFactory grains,
+        string? uuid,
+        TimeProvider time,
+        bool isPartOfScan = false
+    )
+    {
+        var access = await grains.FindAccessAsync(uuid, mayUseCache: isPartOfScan);
+        return TallyProblems.FromStatus(ReaderRules.GetAccessStatus(access, time.GetUtcNow())) is { } problem
+            ? (null, problem)
+            : (access!.Reader, null);
+    }
+
+    /// <summary>
+    /// Like <see cref="FindValidReaderAsync"/>, but also returns a reader whose link has ended by itself. Such a reader
+    /// may still upload what it recorded before then, and must get no data in return.
+    /// </summary>
+    internal static async Task<(ReaderAccess? Access, Problem? Problem)> FindUploaderAsync(
         this IGrainFactory grains,
         string? uuid,
         TimeProvider time
     )
     {
-        var reader = Uuids.TryParse(uuid, out var id) ? await grains.GetReaderGrain(id).GetAsync() : null;
-        return TallyProblems.FromStatus(ReaderRules.GetValidityStatus(reader, time.GetUtcNow())) is { } problem
+        var access = await grains.FindAccessAsync(uuid, mayUseCache: true);
+        return TallyProblems.FromStatus(ReaderRules.GetValidityStatus(access?.Reader, time.GetUtcNow())) is { } problem
             ? (null, problem)
-            : (reader, null);
+            : (access, null);
     }
 
     /// <summary>Returns the reader's identity for the audit log, which must not contain its UUID.</summary>
@@ -23,4 +41,10 @@ public static class ReaderRequests
         new Caller(TallyAuditSubjects.GetActorId(ReaderRules.GetPublicId(reader.Id)), reader.Name, []).WithRequest(
             http
         );
+
+    private static async Task<ReaderAccess?> FindAccessAsync(
+        this IGrainFactory grains,
+        string? uuid,
+        bool mayUseCache
+    ) => Uuids.TryParse(uuid, out var id) ? await grains.GetReaderGrain(id).GetAccessAsync(mayUseCache) : null;
 }

@@ -9,6 +9,7 @@ public sealed class ReaderService(
     CampaignStore store,
     EntryRulesLookup rules,
     SpeedWarningStore speedWarnings,
+    LinkDatesStore linkDates,
     IReaderBadgePrinting badges,
     PollCache cache,
     CampaignActions actions,
@@ -222,8 +223,8 @@ public sealed class ReaderService(
     private async Task<ReaderInfo> GetStoredAsync(Guid uuid) =>
         await grains.GetReaderGrain(uuid).GetAsync() ?? throw new ProblemException(TallyProblems.ReaderUnknown);
 
-    private bool HasExpired(ReaderInfo reader) =>
-        ReaderRules.GetValidityStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired;
+    private bool HasExpired(ReaderInfo reader, LinkEnd? linkEnd) =>
+        ReaderRules.GetAccessStatus(new(reader, linkEnd), time.GetUtcNow()) == ReaderStatus.Expired;
 
     /// <summary>Looks up a reader and runs an audited operation on it.</summary>
     /// <param name="readerId">The reader's public ID or its UUID.</param>
@@ -304,15 +305,17 @@ public sealed class ReaderService(
             warning => warning.ReaderId,
             warning => (DateTimeOffset?)warning.DetectedAt
         );
+        var dates = await linkDates.ReadAsync(slug, await rules.GetCurrentAsync(slug), cancellationToken);
         return
         [
             .. readers
-                .OrderBy(HasExpired)
+                .OrderBy(reader => HasExpired(reader, dates.GetEnd(reader)))
                 .ThenBy(reader => NameKey.From(reader.Name))
                 .ThenBy(reader => reader.Id)
                 .Select(reader =>
                     ToReaderLine(
                         ReaderRules.ApplyCampaignPermissions(reader, doors),
+                        dates.GetEnd(reader),
                         contacts[reader.Id].MaxBy(contact => contact.At),
                         counts.GetValueOrDefault(reader.Id)
                     )
@@ -322,13 +325,13 @@ public sealed class ReaderService(
         ];
     }
 
-    private ReaderLine ToReaderLine(ReaderInfo reader, ReaderContact? contact, ReaderCount? count)
+    private ReaderLine ToReaderLine(ReaderInfo reader, LinkEnd? linkEnd, ReaderContact? contact, ReaderCount? count)
     {
         var now = time.GetUtcNow();
         var seen = contact?.At ?? count?.LastReceivedAt;
         var status = ReaderRules.CheckCanRecordScans(reader, now) switch
         {
-            ReaderStatus.Expired => "ended",
+            _ when HasExpired(reader, linkEnd) => "ended",
             ReaderStatus.Early => "early",
             ReaderStatus.NotTallying => "verifying",
             _ when seen is null => "unused",
@@ -356,7 +359,8 @@ public sealed class ReaderService(
             reader.FollowsCampaign,
             reader.ReadableMetadata,
             reader.OfflineRoster,
-            NameSearch: WireNames.Format(reader.NameSearch)
+            NameSearch: WireNames.Format(reader.NameSearch),
+            LinkEnd: linkEnd?.At
         )
         {
             AwaitedDevices = reader.AwaitedDevices ?? [],

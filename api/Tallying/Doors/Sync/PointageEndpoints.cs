@@ -82,6 +82,16 @@ internal static class PointageEndpoints
             .WithSummary("Looks up a certificate by the barcode of another ticket shop.")
             .WithDescription("Returns 429 after the reader has sent too many unknown barcodes.");
         pages
+            .MapPost("/pointage/qr-code", FindByQrCodeAsync)
+            .Produces<Enveloped<FoundCertificate>>()
+            .WithExample(Examples.QrCodeLookupRequest, Examples.ShortCodeLookupResponse)
+            .WithName("readerQrCode")
+            .WithSummary("Returns the current data of a certificate whose QR code the reader has scanned.")
+            .WithDescription(
+                "Use it if the certificate's `version` is later than the QR code's claim 6 (iat), for example because "
+                    + "the name was corrected. It needs no right to names, and records no scan."
+            );
+        pages
             .MapPost("/pointage/search", SearchAsync)
             .Produces<Enveloped<FoundCertificates>>()
             .WithExample(Examples.ReaderSearchRequest, Examples.ReaderSearchResponse)
@@ -242,7 +252,7 @@ internal static class PointageEndpoints
         BarcodeResolver resolver,
         TimeProvider time,
         string? uuid
-    ) => WithValidReaderAsync(grains, time, uuid, async reader =>
+    ) => WithScanningReaderAsync(grains, time, uuid, async reader =>
         {
             var body = await RequestBodies.BindAsync<BarcodeLookupRequest>(http, BarcodeLookupRequest.MaxBytes);
             if (QrTextHint.AppliesTo(body.Barcode))
@@ -264,6 +274,33 @@ internal static class PointageEndpoints
 
             await AuditReadAsync(http, reader, certificate.Id);
             return Envelope.Success(ReaderCertificates.ForReader(certificate));
+        });
+
+    /// <summary>Every reader knows all UUIDs, so only the signature shows that the ticket was presented.</summary>
+    private static Task<IResult> FindByQrCodeAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        ShownAnswerStore shownAnswers,
+        TimeProvider time,
+        string? uuid
+    ) => WithScanningReaderAsync(grains, time, uuid, async reader =>
+        {
+            var body = await RequestBodies.BindAsync<QrCodeLookupRequest>(http, QrCodeLookupRequest.MaxBytes);
+            var campaign = await grains.GetCampaignGrain(reader.Campaign).GetAsync();
+            var id = campaign is null ? null : CertificateVerifier.Verify(body.Text, campaign.Keys);
+            var certificate = id is null ? null : await grains.GetCertificateGrain(id.Value).GetAsync();
+            if (certificate is null || certificate.Campaign != reader.Campaign)
+            {
+                return TallyProblems.CodeUnknown.ToResult();
+            }
+
+            // A reader that searches may hold details from an earlier search, which these replace.
+            var doors = campaign!.Doors;
+            var searches = ReaderRules.GetNameSearch(reader, doors) != NameSearch.None;
+            var details = searches ? ShownDetails.For(reader, doors) : ShownDetails.None;
+            var answers = await shownAnswers.ReadAsync(reader.Campaign, [certificate.Id], details, http.RequestAborted);
+            await AuditReadAsync(http, reader, certificate.Id);
+            return Envelope.Success(ReaderCertificates.ForSearch(certificate, details, answers));
         });
 
     private static Task<IResult> SearchAsync(
@@ -293,7 +330,7 @@ internal static class PointageEndpoints
         string reader,
         string? certificate,
         string? scanned
-    ) => WithValidReaderAsync(grains, time, reader, async opened =>
+    ) => WithScanningReaderAsync(grains, time, reader, async opened =>
         {
             if (opened.Campaign != campaign)
             {
@@ -381,6 +418,17 @@ internal static class PointageEndpoints
     )
     {
         var (reader, problem) = await grains.FindValidReaderAsync(uuid, time);
+        return reader is null ? problem!.ToResult() : await handler(reader);
+    }
+
+    private static async Task<IResult> WithScanningReaderAsync(
+        IGrainFactory grains,
+        TimeProvider time,
+        string? uuid,
+        Func<ReaderInfo, Task<IResult>> handler
+    )
+    {
+        var (reader, problem) = await grains.FindValidReaderAsync(uuid, time, isPartOfScan: true);
         return reader is null ? problem!.ToResult() : await handler(reader);
     }
 }

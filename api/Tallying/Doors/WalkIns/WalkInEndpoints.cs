@@ -56,15 +56,15 @@ internal static class WalkInEndpoints
         string? uuid
     )
     {
-        var (reader, problem) = await grains.FindValidReaderAsync(uuid, time);
-        if (reader is null)
+        var (access, problem) = await grains.FindUploaderAsync(uuid, time);
+        if (access is null)
         {
             return problem!.ToResult();
         }
 
-        BodyLease.ChargeToDevice(http, reader.Id);
+        BodyLease.ChargeToDevice(http, access.Reader.Id);
         var body = await RequestBodies.BindAsync<WalkInsRequest>(http, RequestBodies.MaxEntityBytes);
-        var response = await walkIns.IssueAsync(reader.ToCaller(http), reader, body, http.RequestAborted);
+        var response = await walkIns.IssueAsync(access.Reader.ToCaller(http), access, body, http.RequestAborted);
         return Envelope.Success(response);
     }
 }

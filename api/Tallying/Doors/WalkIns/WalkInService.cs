@@ -24,17 +24,30 @@ internal sealed partial class WalkInService(
     private const int MaxConcurrentWalkIns = 8;
 
     /// <summary>Returns the outcomes by certificate UUID. An item that fails does not affect the others.</summary>
+    /// <remarks>
+    /// After its link has ended, a reader can only upload earlier walk-ins, who get no email. Later ones are unconfirmed,
+    /// so that the phone keeps them until staff reopen the reader.
+    /// </remarks>
     /// <param name="caller">The reader, as the audit log shows it.</param>
     public async Task<WalkInsResponse> IssueAsync(
         Caller caller,
-        ReaderInfo reader,
+        ReaderAccess access,
         WalkInsRequest request,
         CancellationToken cancellationToken
     )
     {
         var items = request.WalkIns.Select(WalkInItem.Parse).OfType<WalkInItem>().DistinctBy(item => item.Key).ToList();
+        var reader = access.Reader;
+        var now = time.GetUtcNow();
+        var hasLinkEnded = now >= access.LinkEnd?.At;
+        if (hasLinkEnded && items.TrueForAll(IsAfterLinkEnd))
+        {
+            throw new ProblemException(TallyProblems.ReaderExpired);
+        }
+
         var sendsMail =
-            mailServer.Current.Host is not null
+            !hasLinkEnded
+            && mailServer.Current.Host is not null
             && reader.WalkIns is true
             && items.Exists(item => item.Email is not null);
         if (sendsMail)
@@ -42,7 +55,6 @@ internal sealed partial class WalkInService(
             await EnsureMailTemplateAsync(reader.Campaign, cancellationToken);
         }
 
-        var now = time.GetUtcNow();
         var outcomes = new ConcurrentDictionary<string, WalkInOutcome>();
         var joined = new ConcurrentDictionary<Guid, Guid?>();
         var parallelism = new ParallelOptions
@@ -51,18 +63,15 @@ internal sealed partial class WalkInService(
             CancellationToken = cancellationToken,
         };
         await Parallel.ForEachAsync(items, parallelism, async (item, _) =>
-            outcomes[item.Key] = await IssueOneAsync(
-                caller,
-                reader,
-                item,
-                item.GetVisitTime(now, request.Now),
-                sendsMail,
-                joined
-            )
+            outcomes[item.Key] = IsAfterLinkEnd(item)
+                ? WalkInOutcome.Unconfirmed
+                : await IssueOneAsync(caller, reader, item, item.GetVisitTime(now, request.Now), sendsMail, joined)
         );
         var issued = items.Select(item => item.Certificate).OfType<Guid>().Where(joined.ContainsKey).ToList();
         var session = issued.Select(id => joined[id]).LastOrDefault();
         return new(outcomes, await places.FindOverbookedAsync(reader.Campaign, session, issued));
+
+        bool IsAfterLinkEnd(WalkInItem item) => item.GetVisitTime(now, request.Now) >= access.LinkEnd?.At;
     }
 
     /// <inheritdoc cref="WalkInRenewer.RenewAsync" path="/summary"/>

@@ -15,6 +15,14 @@ public interface IReaderGrain : IWatchedGrain
     [Alias("get"), Idempotent, AlwaysInterleave]
     Task<ReaderInfo?> GetAsync();
 
+    /// <summary>Returns the reader with the end of its link, or null if it does not exist.</summary>
+    /// <param name="mayUseCache">
+    /// Whether the campaign's dates may be a few minutes old, which saves a query. A link is never reported as ended
+    /// from such dates.
+    /// </param>
+    [Alias("get-access"), Idempotent, AlwaysInterleave]
+    Task<ReaderAccess?> GetAccessAsync(bool mayUseCache);
+
     /// <summary>Creates the reader. A reader that already exists in the same campaign is left unchanged.</summary>
     [Alias("create"), Idempotent]
     Task<SaveReaderStatus> CreateAsync(ReaderInfo reader);
@@ -35,7 +43,7 @@ public interface IReaderGrain : IWatchedGrain
     [Alias("end"), Idempotent]
     Task<ReaderInfo?> EndAsync();
 
-    /// <summary>Makes an expired reader valid again by clearing its expiry time.</summary>
+    /// <summary>Makes an expired reader valid again, whether it was closed or its link ended by itself.</summary>
     [Alias("reopen"), Idempotent]
     Task<ReaderInfo?> ReopenAsync();
 
@@ -52,7 +60,8 @@ public interface IReaderGrain : IWatchedGrain
 
     /// <summary>
     /// Processes a batch of scans and returns once the decisions are durable. A scan that could not be decided in time
-    /// has no <see cref="ScanResult.Summary"/>.
+    /// has no <see cref="ScanResult.Summary"/>. A reader whose link has ended by itself can only upload the scans that
+    /// it made before then.
     /// </summary>
     /// <param name="cancellationToken">
     /// The caller's deadline. It removes a waiting batch from the grain's queue, and stops a running one.

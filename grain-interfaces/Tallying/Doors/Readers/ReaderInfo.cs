@@ -36,6 +36,9 @@ namespace Actors.Tallying;
 /// default zone.
 /// </param>
 /// <param name="AwaitedDevices">The devices that may still hold scans, oldest first, or null. Set by the grain.</param>
+/// <param name="ReopenedAt">
+/// When staff created or reopened the reader although its campaign's links had ended, or null. Set by the grain.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
 public sealed record ReaderInfo(
     string Campaign,
@@ -58,7 +61,8 @@ public sealed record ReaderInfo(
     NameSearch NameSearch = NameSearch.OnlyWithRoster,
     DateTimeOffset? ValidityChangedAt = null,
     string[]? Zones = null,
-    AwaitedDevice[]? AwaitedDevices = null
+    AwaitedDevice[]? AwaitedDevices = null,
+    DateTimeOffset? ReopenedAt = null
 )
 {
     [JsonIgnore]

@@ -74,6 +74,7 @@ public static class ReaderRules
             PastDirections = DirectionRules.GetPastDirectionsAfterSave(stored?.AsOf(now), reader.Direction, now),
             CreatedAt = stored is null ? GetCreationTime(reader, now) : stored.CreatedAt,
             AwaitedDevices = stored?.AwaitedDevices,
+            ReopenedAt = stored is null ? null : reader.ReopenedAt ?? stored.ReopenedAt,
             Supervisor = reader.Supervisor ?? stored?.Supervisor,
             WalkIns = reader.Tally ? walkIns : null,
             ValidityChangedAt = GetValidityChangedAt(stored, reader, now),
@@ -138,7 +139,7 @@ public static class ReaderRules
             ? stored?.ValidityChangedAt
             : now;
 
-    /// <summary>Returns whether the reader exists and is within its validity period.</summary>
+    /// <summary>Returns whether the reader exists and is within its own validity period.</summary>
     public static ReaderStatus GetValidityStatus(ReaderInfo? reader, DateTimeOffset now) =>
         reader switch
         {
@@ -147,6 +148,10 @@ public static class ReaderRules
             _ when now < reader.ValidityStart => ReaderStatus.Early,
             _ => ReaderStatus.Usable,
         };
+
+    /// <summary>Like <see cref="GetValidityStatus"/>, but a link that has ended by itself is expired too.</summary>
+    public static ReaderStatus GetAccessStatus(ReaderAccess? access, DateTimeOffset now) =>
+        now >= access?.LinkEnd?.At ? ReaderStatus.Expired : GetValidityStatus(access?.Reader, now);
 
     /// <summary>Checks whether the reader may record scans.</summary>
     public static ReaderStatus CheckCanRecordScans(ReaderInfo? reader, DateTimeOffset now) =>

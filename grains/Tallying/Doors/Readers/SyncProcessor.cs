@@ -17,6 +17,7 @@ internal sealed class SyncProcessor(
 )
 {
     /// <summary>Returns one result per scan, in the order of the command.</summary>
+    /// <param name="isLate">See <see cref="Scan.IsLate"/>.</param>
     public async Task<ImmutableArray<ScanResult>> ProcessScansAsync(
         IReaderGrain grain,
         ReaderInfo reader,
@@ -24,6 +25,7 @@ internal sealed class SyncProcessor(
         SpeedMonitor speed,
         ReaderGossip gossip,
         SyncScans command,
+        bool isLate,
         DateTimeOffset now,
         CancellationToken deadline
     )
@@ -53,6 +55,11 @@ internal sealed class SyncProcessor(
                     Scan = received.Scan with { IsOverAllowance = true },
                 }
             );
+        }
+
+        if (isLate)
+        {
+            scans = scans.ConvertAll(received => received with { Scan = received.Scan with { IsLate = true } });
         }
 
         var dispatcher = new ScanDispatcher(grains, tallyLog, time, options.Value, logger);

@@ -14,7 +14,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         + "received_at bigint, time bigint, effect int, first text, displaced text, "
         + "zone text, answer int, terms text, waived text, state text, counts text, conflicts text";
 
-    public const string ColumnDefinitions = RowColumnDefinitions + ", passage int";
+    public const string ColumnDefinitions = RowColumnDefinitions + ", passage int, is_late boolean";
 
     /// <summary>
     /// How much history a client receives when it reads the log without a cursor. A day covers the current event, and
@@ -230,6 +230,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             Json(row.Counts),
             Json(row.Conflicts),
             isIndexedPassage ? (int)scan.Type : null,
+            scan.IsLate ? true : null,
         ];
 
         static string? Json<T>(T? value) => value is null ? null : ColumnTypes.ToJson(value);

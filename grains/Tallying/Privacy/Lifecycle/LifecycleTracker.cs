@@ -8,6 +8,7 @@ internal sealed partial class LifecycleTracker(
     CampaignLifecycleStore lifecycles,
     ErasureStore erasures,
     CertificateSecrets secrets,
+    TimeProvider time,
     ILogger<LifecycleTracker> logger
 )
 {
@@ -28,8 +29,11 @@ internal sealed partial class LifecycleTracker(
         Current = await lifecycles.GetAsync(Slug, cancellationToken);
     }
 
-    public Task<CampaignLifecycle> SetArchivedAsync(bool isArchived) =>
-        StoreAsync(Current with { IsArchived = isArchived });
+    public Task<CampaignLifecycle> SetArchivedAsync(bool isArchived)
+    {
+        DateTimeOffset? archivedAt = isArchived ? Current.ArchivedAt ?? time.GetUtcNow() : null;
+        return StoreAsync(Current with { IsArchived = isArchived, ArchivedAt = archivedAt });
+    }
 
     public Task<CampaignLifecycle> PostponeAsync(DateTimeOffset until) =>
         StoreAsync(Current with { AnonymiseAt = null, PostponedUntil = until });

@@ -22,7 +22,7 @@ internal static class TallyingRestoreKinds
     private static readonly ComparedTable s_lifecycles = new(
         "tally_campaign_lifecycle",
         "campaign",
-        "stage, is_archived, postponed_until"
+        "stage, is_archived, postponed_until, archived_at"
     );
     private static readonly ComparedTable s_scans = new("tally_event", "campaign, id", "type")
     {
@@ -76,10 +76,11 @@ internal static class TallyingRestoreKinds
             Translatable("archived events"),
             s_lifecycles,
             """
-            INSERT INTO tally_campaign_lifecycle (campaign, stage, is_archived)
-            SELECT campaign, 0, TRUE FROM replaced.tally_campaign_lifecycle
+            INSERT INTO tally_campaign_lifecycle (campaign, stage, is_archived, archived_at)
+            SELECT campaign, 0, TRUE, archived_at FROM replaced.tally_campaign_lifecycle
             WHERE is_archived AND campaign IN (SELECT slug FROM main.tally_campaign_list)
-            ON CONFLICT (campaign) DO UPDATE SET is_archived = TRUE WHERE NOT is_archived
+            ON CONFLICT (campaign) DO UPDATE SET is_archived = TRUE, archived_at = excluded.archived_at
+            WHERE NOT is_archived
             """
         ),
         RestoreKind.FromSql(

@@ -4,7 +4,7 @@ namespace Actors.Tallying.Ticketing;
 
 /// <summary>
 /// Creates the text of a certificate's QR code: <c>AC1:</c> followed by a COSE_Sign1 message (RFC 9052, ES256) in
-/// Base45. Only reader pages verify the signature, which they can do offline.
+/// Base45. Reader pages verify the signature themselves, which they can do offline.
 /// </summary>
 internal static class CertificateText
 {

@@ -46,6 +46,19 @@ internal static class ClaimsCodec
         }
     }
 
+    /// <summary>Returns the UUID in the claims that <see cref="Encode"/> has written.</summary>
+    public static Guid ReadCertificateId(ReadOnlyMemory<byte> claims)
+    {
+        var reader = new CborReader(claims);
+        reader.ReadStartMap();
+        while (reader.ReadInt32() != CertificateIdClaim)
+        {
+            reader.SkipValue();
+        }
+
+        return new Guid(reader.ReadByteString(), bigEndian: true);
+    }
+
     /// <summary>Returns how many bytes a certificate's key-value pairs take when they are encoded as CBOR.</summary>
     public static int GetEncodedByteCount(ImmutableArray<TextPair> data)
     {

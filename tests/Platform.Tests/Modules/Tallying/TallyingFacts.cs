@@ -183,6 +183,7 @@ internal sealed class TallyingFacts : ModuleFacts
             own reader                GET    /pointage/code/{code}
             reader                    GET    /pointage/configuration
             reader                    POST   /pointage/peers
+            reader                    POST   /pointage/qr-code
             reader                    GET    /pointage/readers
             reader                    POST   /pointage/relay
             reader                    POST   /pointage/search

@@ -9,6 +9,16 @@ public sealed class Base45Tests
     [InlineData("base-45", "UJCLQE7W581")]
     [InlineData("ietf!", "QED8WEX0")]
     [InlineData("", "")]
-    public void Encode_Rfc9285Examples_ReturnsTheExpectedText(string plain, string encoded) =>
+    public void EncodeAndDecode_Rfc9285Examples_ReturnTheOtherForm(string plain, string encoded)
+    {
         Assert.Equal(encoded, Base45.Encode(Encoding.ASCII.GetBytes(plain)));
+        Assert.Equal(Encoding.ASCII.GetBytes(plain), Base45.Decode(encoded));
+    }
+
+    [Theory]
+    [InlineData("GGW")]
+    [InlineData("BB8A")]
+    [InlineData("bb8")]
+    [InlineData("::")]
+    public void Decode_InvalidText_ReturnsNull(string text) => Assert.Null(Base45.Decode(text));
 }

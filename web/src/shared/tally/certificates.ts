@@ -168,6 +168,13 @@ async function removeErasedAttendees(
 export const hasPersonalData = ({ data, details, note }: StoredCertificate): boolean =>
   Boolean(data ?? details ?? note);
 
+/**
+ * Returns whether the data is from an earlier version than the certificate's, so that it may have been corrected. What
+ * was typed for a walk-in has no version.
+ */
+export const hasOutdatedData = ({ data, dataVersion, version, erased }: StoredCertificate): boolean =>
+  data !== null && dataVersion > 0 && dataVersion < version && !erased;
+
 export const withoutNames = (certificate: StoredCertificate): StoredCertificate => ({
   ...certificate,
   data: null,

@@ -9,9 +9,16 @@ import type { ActorsDb, StoredCertificate, StoredReader } from '../database';
 import type { ApiReply } from '../reader-api';
 import { processInSteps, yieldToScans } from '../scan-priority';
 import { redactPage } from '../snapshot/redaction';
-import { deleteUnusedPages, loadSnapshot, markSnapshotOutdated, rewritePages } from '../snapshot/storage';
+import {
+  deleteSnapshot,
+  deleteUnusedPages,
+  loadSnapshot,
+  markSnapshotOutdated,
+  rewritePages,
+} from '../snapshot/storage';
 import { hasPersonalData, readStoredCertificates, withoutNames, withoutPersonalData } from './certificates';
 import { loadCursor, updateCursor } from './cursors';
+import { findLinkEnd } from './link-end';
 import { listUnissuedCertificates } from './walk-ins';
 
 /** Why a reader's names must be removed. It is stored, so that an interrupted removal is repeated. */
@@ -56,24 +63,34 @@ function outdatesNames(previous: StoredReader, next: StoredReader): boolean {
   return hasLostNames || hasLostSearch || hasLostDetails || next.dataGeneration > previous.dataGeneration;
 }
 
-/** Removes the names of every reader on this device that has ended or whose names are outdated. Works offline. */
-export async function removeObsoleteNames(db: ActorsDb): Promise<void> {
+/**
+ * Removes the names of every reader on this device that has ended or whose names are outdated. A link that has ended
+ * by itself also loses its snapshot. Works offline.
+ * @param isClockInDoubt Whether the door may still be running. It then keeps a snapshot without names.
+ */
+export async function removeObsoleteNames(db: ActorsDb, isClockInDoubt = false): Promise<void> {
   const readers = await Promise.all(
     (await db.getAll('readers')).map(async (reader) => {
       const state = ((await db.get('meta', getStateKey(reader.uuid))) ?? {}) as NameState;
       const hasEnded =
-        state.isRejected === true || estimateApiTime(reader) >= (reader.validityEnd ?? Infinity);
+        state.isRejected === true || estimateApiTime(reader) >= ((await findLinkEnd(db, reader)) ?? Infinity);
       return { reader, state, hasEnded };
     }),
   );
   for (const { reader, state, hasEnded } of readers) {
-    const isDue = state.isOutdated === true || (hasEnded && !state.isCleared);
+    const losesSnapshot =
+      hasEnded &&
+      reader.linkEnd !== undefined &&
+      (state.isRejected === true || !isClockInDoubt) &&
+      (await db.count('snapshotHeaders', reader.uuid)) > 0;
+    const isDue = state.isOutdated === true || (hasEnded && !state.isCleared) || losesSnapshot;
     if (isDue) {
       const usable = readers
         .filter((other) => !other.hasEnded && other.reader.campaign.slug === reader.campaign.slug)
         .map((other) => other.reader);
       await removeNames(db, reader, usable);
     }
+    if (losesSnapshot) await deleteSnapshot(db, reader.uuid);
     if (isDue || (state.isCleared && !hasEnded)) {
       const tx = db.transaction('meta', 'readwrite');
       const current = (await tx.store.get(getStateKey(reader.uuid))) as NameState | undefined;

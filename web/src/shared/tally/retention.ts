@@ -5,6 +5,7 @@ import { deleteSnapshot, loadSnapshot } from '../snapshot/storage';
 import { findCertificate } from './certificates';
 import { getCountersKey } from './counters';
 import { loadCursor } from './cursors';
+import { findLinkEnd } from './link-end';
 import { isOpenQuestion } from './questions';
 import { maxResendAgeSeconds } from './resend';
 
@@ -77,7 +78,8 @@ async function deleteScansWithoutTicket(
 async function isInUse(db: ActorsDb, reader: StoredReader, now: number): Promise<boolean> {
   const { lastSync, certificatesAt = 0, refusal } = await loadCursor(db, reader.uuid);
   const lastUsed = Math.max(reader.openedAt + reader.clockOffset, lastSync ?? 0, certificatesAt);
-  const endedAt = refusal?.code === 'reader_unknown' ? lastUsed : (reader.validityEnd ?? Infinity);
+  const endedAt =
+    refusal?.code === 'reader_unknown' ? lastUsed : ((await findLinkEnd(db, reader)) ?? Infinity);
   return now < endedAt + endedReaderRetentionSeconds && now < lastUsed + unusedReaderRetentionSeconds;
 }
 
