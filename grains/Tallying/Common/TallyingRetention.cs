@@ -24,7 +24,10 @@ public static class TallyingRetention
         new(
             "scan-log",
             Translatable("Scans"),
-            Translatable("A scan is deleted this long after it was received, unless the entry rules still need it."),
+            Translatable(
+                "A scan is deleted this long after it was received, unless the entry rules still need it "
+                    + "or the event’s anonymisation is postponed."
+            ),
             TimeSpan.FromDays(365)
         )
         {

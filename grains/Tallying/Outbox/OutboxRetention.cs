@@ -15,11 +15,18 @@ internal sealed class OutboxRetention(Tables tables, TimeProvider time)
             var rows = await tables.ListAsync<long>(
                 $"""
                 SELECT m.id FROM tally_message l CROSS JOIN tally_outbox m
-                WHERE m.message = l.id AND l.created_at < @cutoff
+                WHERE m.message = l.id AND l.created_at < @cutoff AND NOT {CampaignLifecycleStore.IsKeptSql(
+                    "l.campaign"
+                )}
                   AND (l.expires_at IS NOT NULL OR (m.is_sign_up AND NOT {OutboxConditions.HasSignUp}))
                 LIMIT @limit
                 """,
-                new { cutoff, limit },
+                new
+                {
+                    cutoff,
+                    now = time.GetUtcNow(),
+                    limit,
+                },
                 cancellationToken
             );
             if (!rows.IsEmpty)
@@ -34,11 +41,12 @@ internal sealed class OutboxRetention(Tables tables, TimeProvider time)
     private async Task DeleteAsync(IEnumerable<long> ids, DateTimeOffset cutoff, CancellationToken cancellationToken)
     {
         var deleteEmptyMessages = new SqlStatement(
-            """
+            $"""
             DELETE FROM tally_message AS l
             WHERE created_at < @cutoff AND NOT EXISTS (SELECT 1 FROM tally_outbox m WHERE m.message = l.id)
+              AND NOT {CampaignLifecycleStore.IsKeptSql("l.campaign")}
             """,
-            new { cutoff }
+            new { cutoff, now = time.GetUtcNow() }
         );
         await tables.WriteAsync(
             [

@@ -128,7 +128,8 @@ internal sealed class StorageFaults : GrainStateFaults
         }
     }
 
-    private sealed class LogRetentionSpy(Tables tables, StorageFaults faults) : LogRetentionStore(tables)
+    private sealed class LogRetentionSpy(Tables tables, TimeProvider time, StorageFaults faults)
+        : LogRetentionStore(tables, time)
     {
         public override Task<long> DeleteBeforeAsync(
             DateTimeOffset before,

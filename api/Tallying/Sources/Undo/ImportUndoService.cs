@@ -30,6 +30,14 @@ internal sealed class ImportUndoService(
         }
 
         var expiresAt = import.StartedAt.AddDays(ImportJournalStore.RetentionDays);
+        if (
+            await grains.GetCampaignGrain(slug).GetAsync() is { Lifecycle.PostponedUntil: { } keptUntil }
+            && keptUntil > expiresAt
+        )
+        {
+            expiresAt = keptUntil;
+        }
+
         return new(
             import.Id,
             import.StartedAt,

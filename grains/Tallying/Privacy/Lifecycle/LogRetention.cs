@@ -38,7 +38,7 @@ internal sealed partial class LogRetention(
     private async Task DeleteLostTicketsAsync(CancellationToken cancellationToken)
     {
         var cutoff = await periods.GetCutoffAsync(TallyingRetention.Campaigns, cancellationToken);
-        await lostTickets.DeleteObsoleteAsync(cutoff, cancellationToken);
+        await lostTickets.DeleteObsoleteAsync(cutoff, Time.GetUtcNow(), cancellationToken);
     }
 
     private async Task DeleteScansAsync(CancellationToken cancellationToken)

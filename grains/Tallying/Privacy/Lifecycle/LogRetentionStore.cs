@@ -1,13 +1,13 @@
 namespace Actors.Tallying.Privacy;
 
 /// <summary>Deletes the expired rows of the scan log.</summary>
-internal class LogRetentionStore(Tables tables)
+internal class LogRetentionStore(Tables tables, TimeProvider time)
 {
     private const int DeleteBatchSize = 1_000;
 
     /// <summary>
     /// Deletes the rows stored before a given time, in small batches. The rows that later answers depend on are kept
-    /// (see <see cref="RetentionSql"/>).
+    /// (see <see cref="RetentionSql"/>), and so are those of a campaign whose anonymisation is postponed.
     /// </summary>
     /// <param name="getHighestLimit">Returns the <see cref="EntryRulesHistory.HighestLimit"/> of a campaign.</param>
     /// <returns>The number of deleted rows.</returns>
@@ -61,8 +61,11 @@ internal class LogRetentionStore(Tables tables)
     private async Task DeleteTicksAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
         var holderIds = await tables.ListAsync<Guid>(
-            "SELECT DISTINCT holder_id FROM tally_tick WHERE ticked_at < @before",
-            new { before = ColumnTypes.ToTicks(before) },
+            $"""
+            SELECT DISTINCT holder_id FROM tally_tick t
+            WHERE ticked_at < @before AND NOT {CampaignLifecycleStore.IsKeptSql("t.campaign")}
+            """,
+            new { before = ColumnTypes.ToTicks(before), now = time.GetUtcNow() },
             cancellationToken
         );
         foreach (var batch in holderIds.Chunk(DeleteBatchSize))
@@ -106,6 +109,7 @@ internal class LogRetentionStore(Tables tables)
             $"""
             SELECT max(id) FROM (
               SELECT id FROM tally_event WHERE campaign = @campaign AND id > @from AND id < @before
+                AND NOT {CampaignLifecycleStore.IsKeptSql("@campaign")}
               ORDER BY id LIMIT {DeleteBatchSize}) AS step
             """,
             new
@@ -113,6 +117,7 @@ internal class LogRetentionStore(Tables tables)
                 campaign,
                 from,
                 before,
+                now = time.GetUtcNow(),
             },
             cancellationToken
         );

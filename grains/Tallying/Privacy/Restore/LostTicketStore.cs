@@ -89,15 +89,21 @@ public sealed class LostTicketStore(Tables tables)
     }
 
     /// <summary>Deletes the rows that were listed before a time, and those of tickets that were issued again.</summary>
-    internal Task DeleteObsoleteAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+    internal Task DeleteObsoleteAsync(DateTimeOffset before, DateTimeOffset now, CancellationToken cancellationToken) =>
         Tables.DeleteInBatchesAsync(limit =>
             tables.WriteAsync(
                 $"""
                 DELETE FROM tally_lost_ticket WHERE certificate IN (
                   SELECT t.certificate FROM tally_lost_ticket t
-                  WHERE t.listed_at < @before OR NOT ({IsStillLostSql}) LIMIT @limit)
+                  WHERE (t.listed_at < @before AND NOT {CampaignLifecycleStore.IsKeptSql("t.campaign")})
+                    OR NOT ({IsStillLostSql}) LIMIT @limit)
                 """,
-                new { before, limit },
+                new
+                {
+                    before,
+                    now,
+                    limit,
+                },
                 cancellationToken
             )
         );

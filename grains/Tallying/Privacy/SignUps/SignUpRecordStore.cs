@@ -56,11 +56,13 @@ internal sealed class SignUpRecordStore(Tables tables, SignUpWriter writer, Time
     /// <param name="waitingCutoff">Applies to the end of a waiting entry's session, or else to its creation.</param>
     public Task<int> DeleteObsoleteAsync(DateTimeOffset waitingCutoff, CancellationToken cancellationToken)
     {
-        var unconfirmedCutoff = time.GetUtcNow() - SignUpLimits.UnconfirmedLifetime;
+        var now = time.GetUtcNow();
+        var unconfirmedCutoff = now - SignUpLimits.UnconfirmedLifetime;
         var isObsolete = $"""
             ((s.state <= {(int)SignUpState.Held} AND s.created_at < @unconfirmedCutoff)
               OR (s.state = {(int)SignUpState.Waiting} AND @waitingCutoff > coalesce(
-                (SELECT ends_at FROM tally_session WHERE id = s.session_id), s.created_at))
+                (SELECT ends_at FROM tally_session WHERE id = s.session_id), s.created_at)
+                AND NOT {CampaignLifecycleStore.IsKeptSql("s.campaign")})
               OR (s.state = {(int)SignUpState.Booked} AND (s.former_session_id IS NULL OR s.caller = '')
                 AND NOT EXISTS (
                   SELECT 1 FROM tally_certificate c WHERE c.campaign = s.campaign AND c.booking = s.booking)))
@@ -74,6 +76,7 @@ internal sealed class SignUpRecordStore(Tables tables, SignUpWriter writer, Time
                 {
                     unconfirmedCutoff,
                     waitingCutoff,
+                    now,
                     limit,
                 },
                 cancellationToken
@@ -89,6 +92,7 @@ internal sealed class SignUpRecordStore(Tables tables, SignUpWriter writer, Time
                 {
                     unconfirmedCutoff,
                     waitingCutoff,
+                    now,
                     ids = tables.SelectIds(ids),
                 }
             );

@@ -140,10 +140,15 @@ public sealed class BulkActionStore(Tables tables, TimeProvider time)
     internal ValueTask<ImmutableArray<BulkAction>> ListOldAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(
             $"""
-            {SelectSql} WHERE finished_at < @weekAgo OR (dismissed AND finished_at < @hourAgo)
-              OR (finished_at IS NULL AND requested_at < @hourAgo)
+            {SelectSql} WHERE (finished_at < @weekAgo AND NOT {CampaignLifecycleStore.IsKeptSql("campaign")})
+              OR (dismissed AND finished_at < @hourAgo) OR (finished_at IS NULL AND requested_at < @hourAgo)
             """,
-            new { weekAgo = time.GetUtcNow().AddDays(-7), hourAgo = time.GetUtcNow().AddHours(-1) },
+            new
+            {
+                now = time.GetUtcNow(),
+                weekAgo = time.GetUtcNow().AddDays(-7),
+                hourAgo = time.GetUtcNow().AddHours(-1),
+            },
             (ActionRow row) => row.ToAction(),
             cancellationToken
         );

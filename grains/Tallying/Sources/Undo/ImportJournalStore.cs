@@ -9,16 +9,24 @@ public sealed class ImportJournalStore(Tables tables, ImportBaselineStore baseli
     private const string IsObsoleteSql =
         "import_id IS NOT NULL AND import_id NOT IN (SELECT id FROM tally_import_journal)";
 
+    private static readonly string s_isExpiredSql =
+        $"started_at <= @Cutoff AND NOT {CampaignLifecycleStore.IsKeptSql("campaign")}";
+
     private DateTimeOffset Cutoff => time.GetUtcNow().AddDays(-RetentionDays);
 
     /// <summary>Returns the latest import, unless it has expired.</summary>
     public ValueTask<RecordedImport?> FindAsync(string campaign, CancellationToken cancellationToken) =>
         tables.FindAsync(
-            """
+            $"""
             SELECT id, started_at, state, settings, resume_key FROM tally_import_journal
-            WHERE campaign = @campaign AND started_at > @Cutoff
+            WHERE campaign = @campaign AND NOT ({s_isExpiredSql})
             """,
-            new { campaign, Cutoff },
+            new
+            {
+                campaign,
+                Cutoff,
+                now = time.GetUtcNow(),
+            },
             (JournalRow row) =>
                 new RecordedImport(
                     row.Id,
@@ -131,10 +139,10 @@ public sealed class ImportJournalStore(Tables tables, ImportBaselineStore baseli
     {
         await tables.WriteAsync(
             $"""
-            DELETE FROM tally_import_journal WHERE started_at <= @Cutoff;
+            DELETE FROM tally_import_journal WHERE {s_isExpiredSql};
             DELETE FROM tally_import_batch WHERE {IsObsoleteSql}
             """,
-            new { Cutoff },
+            new { Cutoff, now = time.GetUtcNow() },
             cancellationToken
         );
         const string FromObsolete = $"FROM tally_certificate WHERE {IsObsoleteSql}";

@@ -214,9 +214,9 @@ public abstract class WithdrawalConformance : IDisposable
         var store = restored.GetRequiredService<LostTicketStore>();
 
         await store.ClearAsync("another-event", Cancellation);
-        await store.DeleteObsoleteAsync(listedAt, Cancellation);
+        await store.DeleteObsoleteAsync(listedAt, listedAt, Cancellation);
         Assert.Single(await store.ListStoredAsync(Cancellation));
-        await store.DeleteObsoleteAsync(listedAt.AddTicks(1), Cancellation);
+        await store.DeleteObsoleteAsync(listedAt.AddTicks(1), listedAt, Cancellation);
         Assert.Empty(await store.ListStoredAsync(Cancellation));
     }
 

@@ -137,6 +137,58 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
     }
 
     [Fact]
+    public async Task Retention_WhileTheAnonymisationIsPostponed_KeepsThatCampaignsScansAndTicks()
+    {
+        foreach (var campaign in (string[])[Campaign, "gala"])
+        {
+            var ticket = await CreateAttendeeAsync(campaign);
+            var scans = new SampleScans(Storage) { Campaign = campaign };
+            await scans.EnterAsync(ticket, Storage.Clock.GetUtcNow().AddMinutes(1));
+            Assert.True(await Storage.GetService<AttendanceIndex>().TryCatchUpAsync(campaign, Cancellation));
+        }
+
+        var postponed = new CampaignLifecycle(PostponedUntil: Storage.Clock.GetUtcNow().AddDays(2));
+        await Lifecycles.SaveAsync(Campaign, postponed, Cancellation);
+        var before = await CountRowsAsync(Campaign);
+
+        await ApplyADayLaterAsync();
+        Assert.Equal(before, await CountRowsAsync(Campaign));
+        var remaining = await CountRowsAsync("gala");
+        Assert.All(before.Zip(remaining), counts => Assert.True(counts.Second < counts.First));
+
+        await ApplyADayLaterAsync();
+        Assert.Equal(remaining, await CountRowsAsync(Campaign));
+
+        Task ApplyADayLaterAsync()
+        {
+            Storage.Clock.Advance(TimeSpan.FromDays(1));
+            var store = Storage.GetService<LogRetentionStore>();
+            return store.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), _ => Task.FromResult(1), Cancellation);
+        }
+
+        Task<long[]> CountRowsAsync(string campaign)
+        {
+            string[] tables = ["tally_event", "tally_entry", "tally_open_conflict", "tally_tick"];
+            return Task.WhenAll(tables.Select(table => CountAsync(table, campaign)));
+        }
+    }
+
+    [Fact]
+    public async Task LinkDates_OfAnArchivedCampaign_HaveItsLastSessionAndScan()
+    {
+        await CreateAttendeeAsync(Campaign);
+        var archivedAt = DateTimeOffset.UnixEpoch.AddDays(1);
+        await Lifecycles.SaveAsync(Campaign, new(IsArchived: true, ArchivedAt: archivedAt), Cancellation);
+        var rules = EntryRules.CreateDefault("UTC") with { Event = new("UTC", new(1969, 1, 1)) };
+
+        var dates = await Storage.GetService<LinkDatesStore>().ReadAsync(Campaign, rules, Cancellation);
+
+        Assert.Equal(DateTimeOffset.UnixEpoch.AddHours(1), dates.LastDate);
+        Assert.Equal(archivedAt, dates.ArchivedAt);
+        Assert.NotNull(dates.LastScanAt);
+    }
+
+    [Fact]
     public async Task Retention_ExpiredEntry_LeavesTheAttendeeListWithItsScan()
     {
         var ticket = await CreateAttendeeAsync(Campaign);

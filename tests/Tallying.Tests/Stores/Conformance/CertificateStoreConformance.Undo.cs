@@ -28,6 +28,23 @@ public abstract partial class CertificateStoreConformance<THarness>
     }
 
     [Fact]
+    public async Task Journal_WhileTheAnonymisationIsPostponed_IsKept()
+    {
+        await RecordImportAsync();
+        var postponed = new CampaignLifecycle(PostponedUntil: Storage.Clock.GetUtcNow().AddDays(30));
+        await Storage.GetService<CampaignLifecycleStore>().SaveAsync("expo", postponed, Cancellation);
+
+        Storage.Clock.Advance(TimeSpan.FromDays(29));
+        await Journal.DeleteObsoleteAsync(Cancellation);
+        Assert.NotNull(await Journal.FindAsync("expo", Cancellation));
+        Assert.NotNull((await ReadUsageAsync()).BeforeImport);
+
+        Storage.Clock.Advance(TimeSpan.FromDays(1));
+        await Journal.DeleteObsoleteAsync(Cancellation);
+        Assert.Null((await ReadUsageAsync()).BeforeImport);
+    }
+
+    [Fact]
     public async Task Journal_OldValues_AreFoundByADataRequestAndErasedWithTheTicket()
     {
         var ticket = (await RecordImportAsync()).Ticket;

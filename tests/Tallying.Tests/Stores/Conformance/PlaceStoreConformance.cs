@@ -286,6 +286,12 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         await JoinAsync(SignUpForms.Create() with { Sessions = [session.Id] });
 
         Assert.Equal(0, await records.DeleteObsoleteAsync(session.End, Cancellation));
+
+        var lifecycles = Storage.GetService<CampaignLifecycleStore>();
+        await lifecycles.SaveAsync(Campaign, new(PostponedUntil: Now.AddDays(500)), Cancellation);
+        Assert.Equal(0, await records.DeleteObsoleteAsync(session.End.AddDays(1), Cancellation));
+
+        await lifecycles.SaveAsync(Campaign, new(PostponedUntil: Storage.Clock.GetUtcNow()), Cancellation);
         Assert.Equal(1, await records.DeleteObsoleteAsync(session.End.AddDays(1), Cancellation));
     }
 

@@ -100,7 +100,7 @@ public abstract partial class OutboxConformance<THarness>
     }
 
     [Fact]
-    public async Task CallOff_WaitingPartiesWithoutSignUps_AreErasedOnRequestOrAfterAWeek()
+    public async Task CallOff_WaitingPartiesWithoutSignUps_AreErasedOnRequestOrOnceThePeriodHasPassed()
     {
         var session = await AddSessionAsync(day: 3);
         await AddSignUpAsync("ada@example.org", session);
@@ -115,7 +115,13 @@ public abstract partial class OutboxConformance<THarness>
         await retention.ApplyAsync(Cancellation);
         Assert.Equal(["bob@example.org"], await QueueMessageAsync());
 
+        var postponed = new CampaignLifecycle(PostponedUntil: Storage.Clock.GetUtcNow().AddDays(9));
+        await Storage.GetService<CampaignLifecycleStore>().SaveAsync("expo", postponed, Cancellation);
         Storage.Clock.Advance(TimeSpan.FromDays(8));
+        await retention.ApplyAsync(Cancellation);
+        Assert.Single((await Messages.ListAsync("expo", new(), Cancellation)).Items);
+
+        Storage.Clock.Advance(TimeSpan.FromDays(1));
         await retention.ApplyAsync(Cancellation);
         Assert.Null(await Queue.ReadAsync("bob@example.org", Cancellation));
         Assert.Empty((await Messages.ListAsync("expo", new(), Cancellation)).Items);
