@@ -69,6 +69,13 @@ internal static class MeetingProblems
         410,
         Translatable("This link has been revoked. Ask for a new one.")
     );
+    public static readonly Problem HostChanged = new(
+        "host_changed",
+        410,
+        Translatable(
+            "This link was replaced, because the meeting’s host has changed. Read the meeting to get the new one."
+        )
+    );
     public static readonly Problem InvitationOnly = new(
         "invitation_only",
         403,

@@ -33,6 +33,7 @@ public sealed class MeetingsApiModule : IApiModule
             .AddSingleton<MeetingLinkService>()
             .AddSingleton<MeetingStaffService>()
             .AddSingleton<HostService>()
+            .AddSingleton<IDepartureContributor, HostDeparture>()
             .AddSingleton<RecordingService>()
             .AddSingleton<BbbServerService>()
             .AddHostedService<ServerWatch>()

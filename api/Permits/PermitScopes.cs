@@ -16,7 +16,7 @@ internal static class PermitScopes
             Scopes = [Read, Write, Admin, Lookup],
             Roles =
             [
-                new("permits", Translatable("Handles permits"), Read, Write, Admin),
+                new(PermitStaffMails.Role, Translatable("Handles permits"), Read, Write, Admin),
                 new("warden", Translatable("Only looks up permits, as a warden"), Lookup),
             ],
         };

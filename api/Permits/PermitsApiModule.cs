@@ -31,6 +31,7 @@ public sealed class PermitsApiModule : IApiModule
         services.AddSingleton<DossierSearchService>();
         services.AddSingleton<PermitReportService>();
         services.AddSingleton<ReportMailService>();
+        services.AddSingleton<IDepartureContributor, RecipientDeparture>();
         services.AddSingleton<PermitScheduleService>();
         services.AddSingleton<PermitReminderService>();
         services.AddSingleton<DossierSourceService>();

@@ -1,8 +1,8 @@
 namespace Actors.Meetings;
 
 /// <summary>
-/// A meeting, keyed by its GUID. Its join links never change. When a participant joins, the grain creates a new
-/// BigBlueButton conference if the previous one has ended or its server has failed.
+/// A meeting, keyed by its GUID. Its join links outlast its conferences: when a participant joins, the grain creates a
+/// new BigBlueButton conference if the previous one has ended or its server has failed.
 /// </summary>
 [Alias("actors.meetings.meeting")]
 public interface IMeetingGrain : IWatchedGrain
@@ -49,12 +49,15 @@ public interface IMeetingGrain : IWatchedGrain
     /// Invites a member of the team as a host, revokes all links of the replaced host, and updates the guests'
     /// invitations. A replaced host who has already joined stays in the conference.
     /// </summary>
+    /// <remarks>It also replaces the shared link for agents, unless the new host only joins other personal hosts.</remarks>
     /// <returns><c>UnknownLink</c> if the replaced host has been removed or replaced by another person.</returns>
     [Alias("assign-host"), Idempotent]
     Task<LinkStatus> AssignHostAsync(AssignHost command);
 
     /// <summary>Revokes a personal link. By default, a holder who was invited gets a cancellation.</summary>
-    /// <remarks>A participant who has already joined stays in the conference.</remarks>
+    /// <remarks>
+    /// A participant who has already joined stays in the conference. Removing a host replaces the shared link for agents.
+    /// </remarks>
     [Alias("revoke-link"), AtMostOnce]
     Task<LinkOutcome> RevokeLinkAsync(string id, bool notifies = true);
 

@@ -7,7 +7,7 @@ namespace Actors.Meetings;
 /// </param>
 /// <param name="LastTimeRunning">When the conference was last seen running, or null if it never was.</param>
 /// <param name="UserKey">The secret in the shared join link for users.</param>
-/// <param name="AgentKey">The secret in the shared join link for agents.</param>
+/// <param name="AgentKey">The secret in the shared join link for agents. It changes when a host is replaced or removed.</param>
 /// <param name="CreateAnswer">The elements of BigBlueButton's <c>create</c> response, by XML element name.</param>
 /// <param name="Server">The name of the BigBlueButton server that hosts the conference.</param>
 /// <param name="Closed">When the meeting was permanently closed, or null if it is open.</param>

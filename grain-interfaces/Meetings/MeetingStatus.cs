@@ -45,4 +45,7 @@ public enum MeetingStatus
 
     /// <summary>Users need a personal link.</summary>
     InvitationOnly = 13,
+
+    /// <summary>The shared link for agents was replaced, because the meeting's hosts have changed.</summary>
+    HostChanged = 14,
 }

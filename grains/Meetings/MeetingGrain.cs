@@ -205,9 +205,14 @@ internal sealed partial class MeetingGrain(
             return obstacle;
         }
 
-        await CommitAsync(
-            assignment.ChangesAnything ? await ApplyAsync(assignment.ToChange(time.GetUtcNow())) : _saved
-        );
+        if (!assignment.ChangesAnything)
+        {
+            await ReconcileAsync();
+            return LinkStatus.Done;
+        }
+
+        var assigned = await ApplyAsync(assignment.ToChange(time.GetUtcNow()));
+        await CommitAsync(assignment.IsHandOver ? SharedHostLink.Replace(assigned) : assigned);
         return LinkStatus.Done;
     }
 
@@ -319,9 +324,16 @@ internal sealed partial class MeetingGrain(
 
     public async Task<JoinOutcome> JoinAsync(JoinMeeting command)
     {
-        if (_saved.Meeting is not { } meeting || !await Keys.IsJoinKeyAsync(command.Role, command.Key))
+        if (_saved.Meeting is not { } meeting)
         {
             return new(MeetingStatus.Unknown);
+        }
+
+        if (!await Keys.IsJoinKeyAsync(_saved, command.Role, command.Key))
+        {
+            var isReplaced =
+                command.Role is MeetingRole.Agent && await Keys.IsReplacedAgentKeyAsync(_saved, command.Key);
+            return new(isReplaced ? MeetingStatus.HostChanged : MeetingStatus.Unknown);
         }
 
         var rejection = JoinRules.RejectSharedLink(meeting, command.Role, _saved.IsInvitationOnly)
@@ -364,7 +376,7 @@ internal sealed partial class MeetingGrain(
     public async Task ReportRefusalAsync(string key)
     {
         var link = await Keys.FindLinkAsync(_saved.Links, key);
-        if (link?.Revoked is null && (link?.Content.Role ?? await Keys.FindSharedRoleAsync(key)) is { } role)
+        if (link?.Revoked is null && (link?.Content.Role ?? await Keys.FindSharedRoleAsync(_saved, key)) is { } role)
         {
             Observe(link, role, VisitKind.ReportedRefusal);
         }
@@ -504,7 +516,7 @@ internal sealed partial class MeetingGrain(
         {
             // Register the reminder first, so that no crash can leave a stored change without its effects.
             await this.RegisterRetryReminderAsync(ReminderName);
-            await StoreAsync(next);
+            await StoreAsync(SharedHostLink.ReplaceIfHostIsRemoved(_saved, next));
         }
 
         await ReconcileAsync();
@@ -715,8 +727,8 @@ internal sealed partial class MeetingGrain(
             watch.IsRunning,
             watch.LastSeenRunning ?? meeting.LastTimeRunning,
             watch.Presence?.Participants ?? 0,
-            await Keys.DeriveJoinKeyAsync(MeetingRole.User),
-            await Keys.DeriveJoinKeyAsync(MeetingRole.Agent),
+            await Keys.DeriveJoinKeyAsync(_saved, MeetingRole.User),
+            await Keys.DeriveJoinKeyAsync(_saved, MeetingRole.Agent),
             meeting.CreateAnswer,
             meeting.Server,
             meeting.Closed,

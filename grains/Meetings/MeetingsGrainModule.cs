@@ -84,6 +84,8 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddSingleton(new SecretGrainState(MeetingState.Name, typeof(MeetingState)))
             .AddSingleton<MeetingList>()
             .AddSingleton<AppointmentStore>()
+            .AddSingleton<InvitationLog>()
+            .AddSingleton<IMailFailureRecorder>(provider => provider.GetRequiredService<InvitationLog>())
             .AddSingleton<MeetingRecordIndex>()
             .AddSingleton<RecordingDeletionQueue>()
             .AddSingleton<IRemoteErasures>(provider => provider.GetRequiredService<RecordingDeletionQueue>())

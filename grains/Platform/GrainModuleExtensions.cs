@@ -50,6 +50,7 @@ public static class GrainModuleExtensions
         services.AddPrivacy();
         services.AddHostedService<StaffCleanUp>();
         services.AddSingleton<IMailReviewer, StaffLinkReviewer>();
+        services.AddSingleton(new StaffMailKind(StaffAccount.NoticeMailIdPrefix));
         foreach (var module in modules)
         {
             module.AddSiloServices(services);

@@ -6,6 +6,9 @@ public sealed record OutgoingMail(string Id, ImmutableArray<MailParty> To, strin
 {
     public ImmutableArray<MailParty> Cc { get; init; } = [];
 
+    /// <summary>In an email of a <see cref="StaffMailKind"/>, the address of a member of the public, or null.</summary>
+    public string? PublicRecipient { get; init; }
+
     /// <summary>The address for replies, or null for the organisation's contact address.</summary>
     public MailParty? ReplyTo { get; init; }
 

@@ -169,6 +169,8 @@ internal static class JoinEndpoints
                 return page?.RenderLinkUsed() ?? MeetingProblems.LinkAlreadyUsed.ToResult();
             case MeetingStatus.Revoked:
                 return page?.RenderLinkRevoked() ?? MeetingProblems.LinkRevoked.ToResult();
+            case MeetingStatus.HostChanged:
+                return page?.RenderHostChanged() ?? MeetingProblems.HostChanged.ToResult();
             case MeetingStatus.InvitationOnly:
                 return page?.RenderInvitationOnly() ?? MeetingProblems.InvitationOnly.ToResult();
             case MeetingStatus.Cancelled:

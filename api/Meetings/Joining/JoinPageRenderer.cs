@@ -91,6 +91,13 @@ internal sealed class JoinPageRenderer
             StatusCodes.Status410Gone
         );
 
+    public IResult RenderHostChanged() =>
+        CreatePage(
+            _language.L("This link is no longer valid"),
+            _language.L("The meeting’s host has changed. If you are hosting it, ask the organiser for the new link."),
+            StatusCodes.Status410Gone
+        );
+
     public IResult RenderInvitationOnly() =>
         CreatePage(
             _language.L("This meeting is by invitation only"),

@@ -12,7 +12,8 @@ namespace Actors.Api.Meetings;
 /// <param name="LobbyUrl">The meeting page, on which users wait and join.</param>
 /// <param name="JoinUserUrl">The join link that all users share.</param>
 /// <param name="JoinAgentUrl">
-/// The join link that all agents share. Null after rescheduling without the <c>meetings.read</c> scope.
+/// The join link that all agents share. It changes when a host is replaced or removed. Null after rescheduling
+/// without the <c>meetings.read</c> scope.
 /// </param>
 internal sealed record MeetingResponse(
     Guid Id,

@@ -12,6 +12,7 @@ internal sealed class MeetingStaffService(
     BbbServerProvider servers,
     MeetingList list,
     AppointmentStore appointments,
+    InvitationLog invitations,
     SampleSetStore samples,
     PublicOptions organisation,
     StaffActions actions,
@@ -190,7 +191,7 @@ internal sealed class MeetingStaffService(
             meeting.Server,
             (await server.GetStatusAsync()).Answers,
             await server.GetAttendeesAsync(meeting.Id),
-            await list.ListInvitationStatusesAsync(meeting.Id, cancellationToken),
+            await invitations.ListAsync(meeting.Id, cancellationToken),
             await grains.GetMeetingGrain(meeting.Id).GetAttendanceAsync(),
             await grains.GetMeetingGrain(meeting.Id).GetWaitsAsync()
         );

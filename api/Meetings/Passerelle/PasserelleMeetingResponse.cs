@@ -7,7 +7,8 @@ namespace Actors.Api.Meetings;
 /// The join URL that all users share. Once the meeting has had a personal link, anonymous callers do not get it.
 /// </param>
 /// <param name="JoinAgentUrl">
-/// The join URL that all agents share. A GET request returns it only if the caller has the <c>meetings.read</c> scope.
+/// The join URL that all agents share. It changes when a host is replaced or removed. A GET request returns it only
+/// if the caller has the <c>meetings.read</c> scope.
 /// </param>
 /// <param name="BbbMeetingInfo">The elements of BigBlueButton's <c>create</c> response, with snake_case names.</param>
 internal sealed record PasserelleMeetingResponse(

@@ -35,6 +35,9 @@ public sealed record AlertResponse(
     /// <summary>Since when the dossier or the message has waited, which can be long before the alert was opened.</summary>
     public DateTimeOffset WaitingSince { get; init; }
 
+    /// <summary>Whether the queued email failed for one of its recipients. It is known only in the list of alerts.</summary>
+    public bool? MailFailed { get; init; }
+
     /// <summary>The applicant's name. Null if the dossier has none, and in the response to a change.</summary>
     public string? ApplicantName { get; init; }
 

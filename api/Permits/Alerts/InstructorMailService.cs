@@ -3,6 +3,7 @@ namespace Actors.Api.Permits;
 /// <summary>Authorizes, validates and audits the settings of the instructors' morning email.</summary>
 internal sealed class InstructorMailService(
     InstructorMailSettings settings,
+    StaffRecipients staff,
     MailServerProvider mailServer,
     StaffActions actions,
     TimeProvider time
@@ -31,10 +32,12 @@ internal sealed class InstructorMailService(
     }
 
     /// <summary>Returns who would be emailed if it were morning now.</summary>
-    public Task<InstructorMailAudience> FindAudienceAsync(Caller caller, CancellationToken cancellationToken)
+    public async Task<InstructorMailAudience> FindAudienceAsync(Caller caller, CancellationToken cancellationToken)
     {
         actions.Authorize(caller, PermitScopes.Read);
-        return settings.FindAudienceAsync(time.GetUtcNow(), cancellationToken);
+        var audience = await settings.FindAudienceAsync(time.GetUtcNow(), cancellationToken);
+        var leavers = await staff.ListLeaversAsync(audience.Instructors, PermitStaffMails.Role, cancellationToken);
+        return audience with { Leavers = leavers };
     }
 
     /// <param name="isEnabled">Null keeps the stored choice.</param>

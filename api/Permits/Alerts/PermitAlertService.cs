@@ -6,6 +6,7 @@ namespace Actors.Api.Permits;
 internal sealed class PermitAlertService(
     IGrainFactory grains,
     AlertStore alerts,
+    FailedPermitMails failedMails,
     DossierSearchStore dossiers,
     StaffAccountStore accounts,
     DossierLinkProvider linkProvider,
@@ -31,8 +32,12 @@ internal sealed class PermitAlertService(
         var page = await alerts.SearchAsync(search, query, time.GetUtcNow(), cancellationToken);
         var dossierLinks = await linkProvider.GetAsync(cancellationToken);
         var byKey = await dossiers.FindAsync(page.Items.Select(alert => alert.Key), cancellationToken);
+        var hasMailFailed = await failedMails.ReadAsync(page.Items, cancellationToken);
         return page.Select(alert =>
-            AlertResponse.From(alert, byKey.GetValueOrDefault(alert.Key), dossierLinks, language)
+            AlertResponse.From(alert, byKey.GetValueOrDefault(alert.Key), dossierLinks, language) with
+            {
+                MailFailed = hasMailFailed(alert),
+            }
         );
     }
 

@@ -4,6 +4,7 @@ namespace Actors.Api.Permits;
 /// <param name="Month">The month, such as <c>2026-01</c>.</param>
 /// <param name="Revision">Starts at 1 and increases each time the content changes.</param>
 /// <param name="MailedAt">When this revision was emailed, or null.</param>
+/// <param name="MailFailed">Whether that email failed for one of its recipients.</param>
 /// <param name="AcceptedLong">The number of accepted permits that last 91 days or more.</param>
 /// <param name="AcceptedShort">The number of accepted permits that last 90 days or less, or have no dates.</param>
 /// <param name="Filed">The number of dossiers dismissed without a decision.</param>
@@ -14,6 +15,7 @@ public sealed record MonthlyReportResponse(
     int Revision,
     DateTimeOffset ComputedAt,
     DateTimeOffset? MailedAt,
+    bool MailFailed,
     int AcceptedLong,
     int AcceptedShort,
     int Refused,
@@ -21,7 +23,7 @@ public sealed record MonthlyReportResponse(
     string Url
 )
 {
-    public static MonthlyReportResponse From(StoredReport stored)
+    public static MonthlyReportResponse From(StoredReport stored, bool hasMailFailed)
     {
         var report = stored.Report;
         var group = Uri.EscapeDataString(report.Group.Id);
@@ -32,6 +34,7 @@ public sealed record MonthlyReportResponse(
             stored.Revision,
             stored.ComputedAt,
             stored.MailedAt,
+            hasMailFailed,
             report.AcceptedLong.Keys.Length,
             report.AcceptedShort.Keys.Length,
             report.Refused.Keys.Length,

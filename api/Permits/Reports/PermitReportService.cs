@@ -4,6 +4,7 @@ namespace Actors.Api.Permits;
 internal sealed class PermitReportService(
     IGrainFactory grains,
     ReportStore reports,
+    FailedPermitMails failedMails,
     OverviewBuilder overviews,
     ReportDocuments documents,
     WorkCalendar calendar,
@@ -58,7 +59,8 @@ internal sealed class PermitReportService(
     {
         actions.Authorize(caller, PermitScopes.Read);
         var stored = await reports.ListAsync(from, until, cancellationToken);
-        return [.. stored.Select(MonthlyReportResponse.From)];
+        var hasMailFailed = await failedMails.ReadAsync(stored, cancellationToken);
+        return [.. stored.Select(report => MonthlyReportResponse.From(report, hasMailFailed(report)))];
     }
 
     /// <summary>Returns a page of the reports for a range of months, inclusive.</summary>
@@ -74,7 +76,8 @@ internal sealed class PermitReportService(
     {
         actions.Authorize(caller, PermitScopes.Read);
         var page = await reports.SearchAsync(from, until, group, query, cancellationToken);
-        return page.Select(MonthlyReportResponse.From);
+        var hasMailFailed = await failedMails.ReadAsync(page.Items, cancellationToken);
+        return page.Select(report => MonthlyReportResponse.From(report, hasMailFailed(report)));
     }
 
     /// <summary>Returns the report of a past month, as the dossiers are now.</summary>

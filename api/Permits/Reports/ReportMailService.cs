@@ -3,6 +3,7 @@ namespace Actors.Api.Permits;
 /// <summary>Authorizes, validates and audits the recipients of the figures, and tries their emails.</summary>
 internal sealed class ReportMailService(
     ReportRecipients recipients,
+    StaffRecipients staff,
     PermitMailer mails,
     OverviewBuilder overviews,
     ReportDocuments documents,
@@ -32,6 +33,14 @@ internal sealed class ReportMailService(
             await recipients.SaveAsync(new(Normalize(typed.Monthly), Normalize(typed.Weekly)), CancellationToken.None);
             return true;
         });
+
+    /// <summary>Returns the listed addresses that get nothing, because their owners have left or lost the role.</summary>
+    public async Task<IReadOnlyList<string>> ListLeaversAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        var lists = await GetRecipientsAsync(caller, cancellationToken);
+        var listed = MailAddresses.Split($"{lists.Monthly},{lists.Weekly}");
+        return await staff.ListLeaversAsync(listed, PermitStaffMails.Role, cancellationToken);
+    }
 
     /// <summary>Returns the email with the figures of the last week or month, as they are now.</summary>
     /// <param name="template">That of the weekly email or of the monthly report.</param>

@@ -25,6 +25,12 @@ public sealed record Appointment(
     /// <summary>The number of guests who have said that they cannot come.</summary>
     public int DeclinedGuests { get; init; }
 
+    /// <summary>Whether the latest invitation or cancellation of a guest has failed.</summary>
+    public bool HasFailedGuestMail { get; init; }
+
+    /// <summary>Whether the latest invitation or cancellation of a host has failed.</summary>
+    public bool HasFailedHostMail { get; init; }
+
     public string HostNames => string.Join(", ", Hosts.Select(host => host.Name));
 
     public IEnumerable<MeetingHost> PersonalHosts => Hosts.Where(host => host.HasPersonalLink);

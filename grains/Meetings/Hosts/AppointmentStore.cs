@@ -20,6 +20,11 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
             OR account.roles LIKE '%"role":"{StaffAccount.AdminRole}"%'))
         """;
 
+    private const string FailedMailsSql = """
+        SELECT 1 FROM meeting_invitation invitation
+        WHERE invitation.meeting = meeting.id AND invitation.has_failed AND invitation.is_listed
+        """;
+
     private const string HostColumns = "link integer, host_key text, name text, created bigint, stands_in_for text";
 
     /// <summary>Adds the people to listed meetings, and keeps their order.</summary>
@@ -40,8 +45,10 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
         };
         var details = await tables.ListAsync<DetailsRow>(
             $"""
-            SELECT number, ends, guest_names, guest_links, declined_guests, waited_from, waited_until FROM meeting
-            WHERE id IN {tables.JsonValuesSql("@ids")}
+            SELECT number, ends, guest_names, guest_links, declined_guests, waited_from, waited_until,
+              EXISTS ({FailedMailsSql} AND NOT invitation.is_host) AS has_failed_guest_mail,
+              EXISTS ({FailedMailsSql} AND invitation.is_host) AS has_failed_host_mail
+            FROM meeting WHERE id IN {tables.JsonValuesSql("@ids")}
             """,
             parameters,
             cancellationToken
@@ -69,6 +76,8 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
             {
                 GuestWait = row is { WaitedFrom: { } first, WaitedUntil: { } last } ? new(first, last) : null,
                 DeclinedGuests = row.DeclinedGuests,
+                HasFailedGuestMail = row.HasFailedGuestMail,
+                HasFailedHostMail = row.HasFailedHostMail,
             };
         return [.. appointments];
     }
@@ -180,7 +189,9 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
         int GuestLinks,
         DateTimeOffset? WaitedFrom,
         DateTimeOffset? WaitedUntil,
-        int DeclinedGuests
+        int DeclinedGuests,
+        bool HasFailedGuestMail,
+        bool HasFailedHostMail
     );
 
     private sealed record HostRow(

@@ -11,6 +11,9 @@ internal sealed class HostAssignment(
 {
     public bool ChangesAnything => !IsHostAlready || (Replaced is { } replaced && replaced.Key != account.Id);
 
+    /// <summary>Whether the new host takes the meeting over, as opposed to joining its other hosts.</summary>
+    public bool IsHandOver => Replaced is not null || SharedHostLink.IsOnlyHostLink(state);
+
     private MeetingHost? Replaced => hosts.Find(host => host.Link == command.ReplacedLink);
 
     /// <summary>Joining from the console does not make a member of the team the host.</summary>

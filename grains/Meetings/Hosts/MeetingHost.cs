@@ -12,7 +12,7 @@ public sealed record MeetingHost(int Link, string Key, string Name, DateTimeOffs
 
     public bool IsTeamMember => StaffAccount.IsAccountId(Key);
 
-    /// <summary>The shared link cannot be revoked, and its name may be a label such as "Front desk".</summary>
+    /// <summary>The name on the shared link may be a label such as "Front desk".</summary>
     public bool HasPersonalLink => Link != MeetingRecord.NoLink;
 
     public static string GetOutsideKey(string name) => $"name:{NameKey.From(ColumnText.Truncate(name))}";

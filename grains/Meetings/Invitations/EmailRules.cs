@@ -33,7 +33,7 @@ internal static class EmailRules
     public static bool WantsReminder(StoredLink link) => link.Declined is null && !link.IsSpent();
 
     /// <summary>Returns the numbers of the active links whose latest email is unsent, or left only after the start.</summary>
-    /// <remarks>An email that the queue no longer lists was finished long ago, and counts as sent.</remarks>
+    /// <remarks>An email without a status was sent long ago. See <see cref="InvitationLog"/>.</remarks>
     public static ImmutableArray<int> ListUnreached(
         IEnumerable<StoredLink> links,
         IEnumerable<InvitationMailStatus> mails,

@@ -16,7 +16,7 @@ internal sealed class InvitationSender(
 
     /// <summary>Returns the meeting that an email is about, or null for any other email.</summary>
     public static Guid? FindMeeting(string mailId) =>
-        mailId.Split('-') is ["meeting", var meeting, ..] ? Guid.Parse(meeting) : null;
+        mailId.Split('-') is ["meeting", var meeting, ..] && Guid.TryParse(meeting, out var id) ? id : null;
 
     /// <summary>Returns whether an invitation belongs to a link, and no later one has been queued for it.</summary>
     public static bool IsLatest(string mailId, Guid meeting, StoredLink link)

@@ -5,7 +5,7 @@ namespace Actors.Meetings;
 /// <summary>Completes a meeting's evidence at its end, and queues the <c>meeting.outcome</c> webhook event.</summary>
 internal sealed class OutcomeAnnouncer(
     Tables tables,
-    MeetingList list,
+    InvitationLog invitations,
     ConferenceMonitor monitor,
     IOptions<PublicOptions> organisation,
     TimeProvider time
@@ -31,7 +31,7 @@ internal sealed class OutcomeAnnouncer(
         )
         {
             var from = new[] { rules.Hours.Start, meeting.Created + s_firstPollAllowance }.Max();
-            var mails = await list.ListInvitationStatusesAsync(meetingId, CancellationToken.None);
+            var mails = await invitations.ListAsync(meetingId, CancellationToken.None);
             var evidence = state.Evidence with
             {
                 WasReachable = server.ReachableSince <= from,

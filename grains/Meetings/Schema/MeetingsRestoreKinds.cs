@@ -4,6 +4,11 @@ namespace Actors.Meetings;
 internal static class MeetingsRestoreKinds
 {
     private static readonly ComparedTable s_meetings = ComparedTable.ForState(MeetingState.Name);
+    private static readonly ComparedTable s_invitations = new(
+        "meeting_invitation",
+        "meeting, link",
+        "mail_id, has_failed"
+    );
 
     public static IReadOnlyList<RestoreKind> Withdrawals { get; } =
     [
@@ -11,8 +16,14 @@ internal static class MeetingsRestoreKinds
         new(
             "withdrawn-meeting-links",
             Translatable("meetings with revoked or used links"),
-            [s_meetings],
+            [s_meetings, s_invitations],
             KeepWithdrawnLinksAsync
+        ),
+        new(
+            "replaced-host-links",
+            Translatable("meetings whose shared host link was replaced"),
+            [s_meetings],
+            KeepReplacedHostLinksAsync
         ),
         RestoreKind.FromDeletions(
             "removed-bbb-servers",
@@ -59,6 +70,16 @@ internal static class MeetingsRestoreKinds
 
     private static async Task<int> KeepWithdrawnLinksAsync(RestoreComparison comparison)
     {
+        // A link keeps the sequence of its latest email, which is not sent again, so that email's failure must stay too.
+        await comparison.ExecuteAsync(
+            """
+            UPDATE meeting_invitation AS own SET mail_id = other.mail_id, has_failed = TRUE
+            FROM replaced.meeting_invitation other
+            WHERE other.meeting = own.meeting AND other.link = own.link AND other.has_failed
+              AND other.mail_id <> own.mail_id
+            """
+        );
+
         var count = 0;
         foreach (var pair in await comparison.ReadStatesAsync<MeetingState>(s_meetings))
         {
@@ -84,6 +105,27 @@ internal static class MeetingsRestoreKinds
 
             if (hasWithdrawals)
             {
+                count++;
+            }
+        }
+
+        return count;
+    }
+
+    /// <summary>
+    /// Ends every shared host link so far, because the latest was granted after the backup. A meeting that the restore
+    /// loses keeps the count too, because creating it again gives it the same keys.
+    /// </summary>
+    private static async Task<int> KeepReplacedHostLinksAsync(RestoreComparison comparison)
+    {
+        var count = 0;
+        foreach (var pair in await comparison.ReadStatesAsync<MeetingState>(s_meetings))
+        {
+            var state = pair.Restored ?? new MeetingState();
+            if (pair.Replaced is { } later && later.HostLinkRenewals > state.HostLinkRenewals)
+            {
+                var next = state with { HostLinkRenewals = later.HostLinkRenewals + 1 };
+                await comparison.WriteStateAsync(s_meetings, pair.Key, next);
                 count++;
             }
         }

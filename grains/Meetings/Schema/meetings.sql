@@ -46,6 +46,18 @@ CREATE TABLE meeting_host (
   PRIMARY KEY (meeting, link)
 );
 
+-- The latest invitation or cancellation of each personal link. Its failure outlasts its row in the mail queue.
+-- mail_id: without the recipient. is_listed: whether the list of meetings shows the link's holder.
+CREATE TABLE meeting_invitation (
+  meeting    $key$   NOT NULL,
+  link       integer NOT NULL,
+  mail_id    text    NOT NULL,
+  is_host    boolean NOT NULL,
+  is_listed  boolean NOT NULL,
+  has_failed boolean NOT NULL,
+  PRIMARY KEY (meeting, link)
+);
+
 -- Finds people in the state of meeting grains. link: the number of a personal link, or 0 for the meeting's own texts.
 -- id: a hash that names the record in data-subject requests, because the meeting's ID grants access.
 CREATE TABLE meeting_record (

@@ -4,6 +4,7 @@ namespace Actors.Meetings;
 internal sealed class MeetingIndexer(
     MeetingList list,
     AppointmentStore appointments,
+    InvitationLog invitations,
     HostAccounts hosts,
     MeetingRecordIndex records,
     MeetingEndedWebhooks events,
@@ -63,6 +64,7 @@ internal sealed class MeetingIndexer(
             outcomes.FindGuestWait()
         );
         await appointments.SaveAsync(meetingId, details, CancellationToken.None);
+        await invitations.SaveAsync(meetingId, state.Links, listed: links, CancellationToken.None);
     }
 
     private Task UpdateRecordsAsync(Guid meetingId, MeetingState state)

@@ -6,22 +6,40 @@ internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
     /// <summary>How many replaced keys of a link are reported as used. Older ones are unknown.</summary>
     private const int MaxReplacedKeys = 10;
 
-    /// <summary>Derives the key of the link that all participants with this role share.</summary>
-    public ValueTask<string> DeriveJoinKeyAsync(MeetingRole role) =>
-        DeriveAsync(role is MeetingRole.Agent ? "join-agent" : "join-user");
+    /// <summary>The same for the link that agents share, which every change of hosts replaces.</summary>
+    private const int MaxReplacedAgentKeys = 100;
 
-    public async Task<bool> IsJoinKeyAsync(MeetingRole role, string key) =>
-        SecretText.AreEqual(await DeriveJoinKeyAsync(role), key);
+    /// <summary>Derives the current key of the link that all participants with this role share.</summary>
+    public ValueTask<string> DeriveJoinKeyAsync(MeetingState state, MeetingRole role) =>
+        role is MeetingRole.Agent ? DeriveAgentKeyAsync(state.HostLinkRenewals) : DeriveAsync("join-user");
+
+    public async Task<bool> IsJoinKeyAsync(MeetingState state, MeetingRole role, string key) =>
+        SecretText.AreEqual(await DeriveJoinKeyAsync(state, role), key);
+
+    /// <summary>Returns whether the shared link for agents had this key before a change of hosts.</summary>
+    public async Task<bool> IsReplacedAgentKeyAsync(MeetingState state, string key)
+    {
+        var oldest = Math.Max(0, state.HostLinkRenewals - MaxReplacedAgentKeys);
+        for (var renewals = oldest; renewals < state.HostLinkRenewals; renewals++)
+        {
+            if (SecretText.AreEqual(await DeriveAgentKeyAsync(renewals), key))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>Returns the role of the shared link that has this key, or null.</summary>
-    public async Task<MeetingRole?> FindSharedRoleAsync(string key)
+    public async Task<MeetingRole?> FindSharedRoleAsync(MeetingState state, string key)
     {
-        if (await IsJoinKeyAsync(MeetingRole.Agent, key))
+        if (await IsJoinKeyAsync(state, MeetingRole.Agent, key))
         {
             return MeetingRole.Agent;
         }
 
-        return await IsJoinKeyAsync(MeetingRole.User, key) ? MeetingRole.User : null;
+        return await IsJoinKeyAsync(state, MeetingRole.User, key) ? MeetingRole.User : null;
     }
 
     public ValueTask<string> DerivePasswordAsync(MeetingRole role) =>
@@ -81,6 +99,9 @@ internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
         var purpose = $"link-{number}-{created.UtcTicks}{suffix}";
         return $"{number}-{await DeriveAsync(purpose)}";
     }
+
+    private ValueTask<string> DeriveAgentKeyAsync(int renewals) =>
+        DeriveAsync(renewals == 0 ? "join-agent" : $"join-agent-{renewals}");
 
     private ValueTask<string> DeriveAsync(string purpose) =>
         secrets.DeriveAsync(purpose, meetingId, CancellationToken.None);

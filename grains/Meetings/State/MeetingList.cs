@@ -46,7 +46,11 @@ public sealed class MeetingList(Tables tables)
 
     internal async Task RemoveAsync(Guid id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "DELETE FROM meeting_host WHERE meeting = @id; DELETE FROM meeting WHERE id = @id",
+            """
+            DELETE FROM meeting_host WHERE meeting = @id;
+            DELETE FROM meeting_invitation WHERE meeting = @id;
+            DELETE FROM meeting WHERE id = @id
+            """,
             new { id = $"{id}" },
             cancellationToken
         );
@@ -186,40 +190,6 @@ public sealed class MeetingList(Tables tables)
         );
     }
 
-    /// <summary>
-    /// Returns the delivery status of the latest invitation or cancellation of each personal link of a meeting. Emails
-    /// that the mail queue has already deleted are omitted.
-    /// </summary>
-    public async Task<IReadOnlyList<InvitationMailStatus>> ListInvitationStatusesAsync(
-        Guid meeting,
-        CancellationToken cancellationToken
-    )
-    {
-        // Mail IDs have the form meeting-{guid}-{link}-{created}-{sequence}>{recipient}. Sort by length first, so that
-        // sequence 10 counts as later than 9. Each link's latest email then comes first.
-        var mails = await tables.ListAsync(
-            """
-            SELECT id, state, last_error, next_attempt_at AS finished_at FROM mail WHERE id > @first AND id < @last
-            ORDER BY length(id) DESC, id DESC LIMIT 10000
-            """,
-            new { first = $"meeting-{meeting:N}-", last = $"meeting-{meeting:N}." },
-            (MailRow row) => row,
-            cancellationToken
-        );
-        var invitations =
-            from row in mails
-            let parts = row.Id.Split('>')
-            where InvitationSender.FindSequence(parts[0]) is not null
-            select new InvitationMailStatus(
-                parts[0].Split('-')[2],
-                parts[1],
-                row.State,
-                row.LastError,
-                row.State is MailState.Sent ? row.FinishedAt : null
-            );
-        return [.. invitations.DistinctBy(mail => mail.LinkNumber)];
-    }
-
     /// <remarks>
     /// To search all meetings, one pass over the participants is faster than a lookup per meeting. PostgreSQL makes
     /// that choice itself, but SQLite does not.
@@ -260,6 +230,4 @@ public sealed class MeetingList(Tables tables)
                 Outcome: (MeetingOutcome?)Outcome
             );
     }
-
-    private sealed record MailRow(string Id, MailState State, string? LastError, DateTimeOffset FinishedAt);
 }

@@ -44,6 +44,10 @@ internal sealed record MeetingState
     [Id(8)]
     public MeetingEvidence Evidence { get; init; } = MeetingEvidence.None;
 
+    /// <summary>How many times the shared link for agents has been replaced. See <see cref="SharedHostLink"/>.</summary>
+    [Id(9)]
+    public int HostLinkRenewals { get; init; }
+
     /// <summary>Returns the meeting, for rules that apply only to one that exists.</summary>
     public StoredMeeting GetMeeting() => Meeting ?? throw new InvalidOperationException("The meeting does not exist.");
 

@@ -4,7 +4,11 @@ namespace Actors.Permits;
 /// <param name="Domains">The domains, with their subdomains, and the single addresses to which it may go.</param>
 public sealed record InstructorMailAudience(IReadOnlyList<string> Instructors, IReadOnlyList<string> Domains)
 {
-    public IReadOnlyList<string> ListRecipients() => [.. Instructors.Where(address => MayEmail(address, Domains))];
+    /// <summary>The instructors whom <see cref="StaffRecipients"/> keeps the email from.</summary>
+    public IReadOnlyList<string> Leavers { get; init; } = [];
+
+    public IReadOnlyList<string> ListRecipients() =>
+        [.. Instructors.Except(Leavers, StringComparer.Ordinal).Where(address => MayEmail(address, Domains))];
 
     public IReadOnlyList<string> ListOutsiders() => [.. Instructors.Where(address => !MayEmail(address, Domains))];
 

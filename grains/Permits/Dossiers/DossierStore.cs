@@ -242,6 +242,7 @@ public sealed class DossierStore(Tables tables)
             {(ManualPermits.IsKey(key) ? PermitReminderSql.Drop($"r.key = @key AND {VersionMatches}") : "")}
             DELETE FROM permit_reminder WHERE key = @key AND {VersionMatches};
             DELETE FROM permit_alert WHERE key = @key AND {VersionMatches};
+            DELETE FROM permit_failed_mail WHERE key = @key AND {VersionMatches};
             DELETE FROM permit WHERE key = @key AND {VersionMatches};
             DELETE FROM permit_earlier_term WHERE key = @key AND {VersionMatches};
             DELETE FROM permit_merged WHERE key = @key AND {VersionMatches};

@@ -130,7 +130,7 @@ public sealed class PermitMailer(
         var id = PermitMailIds.ForAlert(dossier.Key, alert);
         var values = PermitMailValues.From(dossier, MailLanguage);
         var mail = await ComposeAsync(id, to, GetTemplateName(alert.Code), values, cancellationToken);
-        return to.IsEmpty ? null : mail with { Cc = copies };
+        return to.IsEmpty ? null : mail with { Cc = copies, PublicRecipient = applicant.FirstOrDefault()?.Address };
     }
 
     /// <summary>Returns null if no recipient is set.</summary>

@@ -207,6 +207,15 @@ CREATE TABLE permit_report (
   PRIMARY KEY (month, group_id)
 );
 
+-- The emails of alerts and reports that failed for a recipient. mail_id: without that recipient.
+-- key: the dossier of an alert, or empty for a report.
+CREATE TABLE permit_failed_mail (
+  mail_id $key$ NOT NULL PRIMARY KEY,
+  key     $key$ NOT NULL
+);
+
+CREATE INDEX permit_failed_mail_key ON permit_failed_mail (key);
+
 -- How many erased and expired dossiers belong in each line of a monthly report. month: its first day.
 CREATE TABLE permit_removed_count (
   month       integer  NOT NULL,

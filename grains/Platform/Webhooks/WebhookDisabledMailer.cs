@@ -13,6 +13,8 @@ internal sealed class WebhookDisabledMailer(
 {
     private const string MailIdPrefix = "webhook-";
 
+    public static StaffMailKind MailKind { get; } = new(MailIdPrefix, StaffAccount.AdminRole);
+
     public async Task EnqueueAsync(Webhook hook, string result, CancellationToken cancellationToken)
     {
         var retentionDays = await WebhookRetentionRules.GetDaysAsync(periods, cancellationToken);

@@ -13,6 +13,7 @@ internal static class WebhookServiceCollectionExtensions
         return services
             .AddSingleton<WebhookSender>()
             .AddSingleton<WebhookDisabledMailer>()
+            .AddSingleton(WebhookDisabledMailer.MailKind)
             .AddSingleton<IMailReviewer>(provider => provider.GetRequiredService<WebhookDisabledMailer>())
             .AddScoped<WebhookFeedReader>()
             .AddSingleton<ICopyEraser, WebhookCopyEraser>()

@@ -4,7 +4,12 @@ namespace Actors.Mail;
 
 /// <summary>Stores the rows of the mail outbox. A row whose id already exists is not added again.</summary>
 /// <remarks>Other owners change the table only through <see cref="MailStatements"/>.</remarks>
-public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds, TimeProvider time)
+public class MailStore(
+    Tables tables,
+    IEnumerable<UnownedMailKind> unownedKinds,
+    IEnumerable<IMailFailureRecorder> failureRecorders,
+    TimeProvider time
+)
 {
     private const string Columns = "id, payload, tries, next_attempt_at, state, last_error, mailing, faults";
     private const int EraseBatchSize = 500;
@@ -27,11 +32,7 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds,
 
     /// <summary>Deletes rows that have not been sent. Unlike an erasure, it lets their IDs be queued again.</summary>
     public async Task RecallAsync(IReadOnlyCollection<string> ids, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            $"DELETE FROM mail WHERE id IN {tables.JsonValuesSql("@ids")} AND state = {(int)MailState.Queued}",
-            new { ids = ColumnTypes.ToJson(ids) },
-            cancellationToken
-        );
+        await tables.WriteAsync([DeleteQueued(ids)], cancellationToken);
 
     /// <summary>Makes the emails due whose next attempt was planned while the clock was ahead.</summary>
     public async Task WakeMisdatedAsync(DateTimeOffset now, CancellationToken cancellationToken) =>
@@ -183,18 +184,19 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds,
         var outcome = retryAt is null
             ? $"state = {(int)MailState.Failed}, payload = @empty, next_attempt_at = @now"
             : "next_attempt_at = @retryAt";
-        await tables.WriteAsync(
+        var update = new SqlStatement(
             $"UPDATE mail SET last_error = @reason, {outcome} WHERE id = @id AND state = {(int)MailState.Queued}",
             new
             {
                 id,
                 reason,
-                retryAt,
+                retryAt = retryAt.GetValueOrDefault(),
                 empty = Array.Empty<byte>(),
                 now = time.GetUtcNow(),
-            },
-            cancellationToken
+            }
         );
+        var records = retryAt is null ? RecordFailure(id) : [];
+        await tables.WriteAsync([.. records, update], cancellationToken);
     }
 
     /// <summary>Returns whether emails with this id prefix were attempted, and the latest of them all failed.</summary>
@@ -248,16 +250,23 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds,
     /// happens while no mail server is set, or while sending is paused.
     /// </summary>
     /// <returns>The number of rows deleted.</returns>
-    public ValueTask<int> DeleteUnsentAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
-        tables.WriteAsync(
+    public async ValueTask<int> DeleteUnsentAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken)
+    {
+        var ids = await tables.ListAsync<string>(
             $"""
-            DELETE FROM mail WHERE id IN (
-              SELECT id FROM mail WHERE state = {(int)MailState.Queued}
-                AND coalesce(held_since, next_attempt_at) < @before LIMIT @limit)
+            SELECT id FROM mail
+            WHERE state = {(int)MailState.Queued} AND coalesce(held_since, next_attempt_at) < @before LIMIT @limit
             """,
             new { before, limit },
             cancellationToken
         );
+        if (!ids.IsEmpty)
+        {
+            await tables.WriteAsync([.. ids.SelectMany(RecordFailure), DeleteQueued(ids)], cancellationToken);
+        }
+
+        return ids.Length;
+    }
 
     /// <summary>Deletes up to <paramref name="limit"/> expired emails, whether or not they were sent.</summary>
     /// <returns>The number of rows deleted.</returns>
@@ -355,6 +364,22 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds,
     }
 
     internal static string GetTombstoneId(string id) => $"erased-{TextHash.ToHex(id.Split('>')[0])}";
+
+    private SqlStatement DeleteQueued(IReadOnlyCollection<string> ids) =>
+        new(
+            $"DELETE FROM mail WHERE id IN {tables.JsonValuesSql("@ids")} AND state = {(int)MailState.Queued}",
+            new { ids = ColumnTypes.ToJson(ids) }
+        );
+
+    /// <summary>Returns the statements that tell a row's owner of its failure. Run them while it is still queued.</summary>
+    private IEnumerable<SqlStatement> RecordFailure(string id)
+    {
+        var isQueued = new SqlStatement(
+            $"SELECT 1 FROM mail WHERE id = @id AND state = {(int)MailState.Queued}",
+            new { id }
+        );
+        return failureRecorders.Select(recorder => recorder.Record(id.Split('>')[0], isQueued));
+    }
 
     private bool IsUnowned(string id) =>
         unownedKinds.Any(kind => id.StartsWith(kind.IdPrefix, StringComparison.Ordinal));

@@ -149,7 +149,7 @@ internal static class PlatformRestoreKinds
     {
         var accounts = await comparison.ListAsync<RolesRow>(
             """
-            SELECT id, own.roles, other.roles AS later_roles
+            SELECT id, own.roles, own.former_roles, other.roles AS later_roles
             FROM staff_account own JOIN replaced.staff_account other USING (id) WHERE own.roles <> other.roles
             """
         );
@@ -161,12 +161,17 @@ internal static class PlatformRestoreKinds
             RoleAssignment[] kept = [.. roles.SelectMany(role => Restrict(role, later ?? roles))];
             if (!kept.SequenceEqual(roles))
             {
+                var former = ColumnTypes.FromJson<string[]>(account.FormerRoles);
                 count += await comparison.ExecuteAsync(
-                    "UPDATE staff_account SET roles = @roles, is_admin = @isAdmin, admin_until = @until WHERE id = @Id",
+                    """
+                    UPDATE staff_account SET roles = @roles, former_roles = @former, is_admin = @isAdmin, admin_until = @until
+                    WHERE id = @Id
+                    """,
                     new
                     {
                         account.Id,
                         roles = ColumnTypes.ToJson(kept),
+                        former = ColumnTypes.ToJson(StaffAccount.ListFormerRoles(former, roles, kept)),
                         isAdmin = StaffAccountStore.HasPermanentAdminRole(kept),
                         until = StaffAccountStore.GetAdminRoleEnd(kept),
                     }
@@ -281,7 +286,7 @@ internal static class PlatformRestoreKinds
         return periods;
     }
 
-    private sealed record RolesRow(string Id, string Roles, string LaterRoles);
+    private sealed record RolesRow(string Id, string Roles, string FormerRoles, string LaterRoles);
 
     private sealed record PeriodRow(string Rule, int Days);
 

@@ -133,6 +133,8 @@ CREATE TABLE used_nonce (
 -- password_hash: NULL until the invitation is accepted. stamp: changes when the account's sessions must end.
 -- roles: a JSON array of RoleAssignment. is_admin: whether they include an admin role that does not expire.
 -- admin_until: when the last admin role ends. It is in the past if there is none.
+-- former_roles: a JSON array of the names of the roles that were taken away at some time.
+-- mail_failed: whether the email with the latest link that an administrator issued has failed.
 -- Owner: infrastructure/Storage/Security
 CREATE TABLE staff_account (
   id             $key$   NOT NULL PRIMARY KEY,
@@ -150,7 +152,15 @@ CREATE TABLE staff_account (
   created_at     bigint  NOT NULL,
   invited_at     bigint  NOT NULL,
   signed_in_at   bigint,
-  deactivated_at bigint
+  deactivated_at bigint,
+  former_roles   text    NOT NULL DEFAULT '[]',
+  mail_failed    boolean NOT NULL DEFAULT FALSE
+);
+
+-- Keyed hashes of the addresses of deleted accounts, so that emails for staff do not resume with the deletion.
+-- Owner: infrastructure/Storage/Security
+CREATE TABLE former_staff (
+  address_hash $key$ NOT NULL PRIMARY KEY
 );
 
 -- One-time links that set a password. account_id: empty for a link that creates the first administrator.

@@ -11,6 +11,9 @@ public sealed record SecretSetting(string Name)
 
     public static SecretSetting DataProtectionKey { get; } = new("data-protection-key");
 
+    /// <summary>The key with which <see cref="FormerStaff"/> hashes addresses.</summary>
+    public static SecretSetting FormerStaffKey { get; } = new("former-staff-key");
+
     /// <summary>The seed from which the credentials of the sample data are derived.</summary>
     public static SecretSetting SampleData { get; } = new("sample-data");
 }

@@ -16,6 +16,7 @@ public static class SecretsServiceCollectionExtensions
         services
             .AddSingleton(SecretSetting.ClusterCertificate)
             .AddSingleton(SecretSetting.DataProtectionKey)
+            .AddSingleton(SecretSetting.FormerStaffKey)
             .AddSingleton(SecretSetting.SampleData)
             .AddSingleton<SecretConverter>()
             .AddSingleton<DataKeyManager>()

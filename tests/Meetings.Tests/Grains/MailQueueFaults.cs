@@ -13,12 +13,17 @@ internal sealed class MailQueueFaults
     public void Install(IServiceCollection services) =>
         services.AddSingleton<MailStore>(provider => new Store(
             provider.GetRequiredService<Tables>(),
+            provider.GetServices<IMailFailureRecorder>(),
             this,
             provider.GetRequiredService<TimeProvider>()
         ));
 
-    private sealed class Store(Tables tables, MailQueueFaults faults, TimeProvider time)
-        : MailStore(tables, unownedKinds: [], time)
+    private sealed class Store(
+        Tables tables,
+        IEnumerable<IMailFailureRecorder> recorders,
+        MailQueueFaults faults,
+        TimeProvider time
+    ) : MailStore(tables, unownedKinds: [], recorders, time)
     {
         public override async ValueTask<bool> EnqueueAsync(
             PreparedMail mail,

@@ -78,6 +78,11 @@ internal sealed class AdmissionInvariants(CentreWorld world, Dictionary<string, 
                 booking.HostUrl,
                 GetSharedPromise(world, booking, isGuest: false)
             );
+            foreach (var url in booking.FormerHostUrls)
+            {
+                await CheckLinkAsync($"a replaced hosts' link to {booking.Topic}", url, Admission.Refuses);
+            }
+
             await CheckIdAloneAsync(booking);
         }
     }

@@ -16,6 +16,12 @@ internal sealed record Booking(Topic Topic, string Id, DateTimeOffset FirstStart
 {
     public const int FirstMinutes = 30;
 
+    /// <summary>The shared link for hosts, as the organisers last read it.</summary>
+    public string HostUrl { get; set; } = HostUrl;
+
+    /// <summary>The shared links for hosts that have been replaced.</summary>
+    public ImmutableHashSet<string> FormerHostUrls { get; set; } = [];
+
     public BookingState State { get; set; }
 
     public string Subject { get; set; } = $"{Topic}";

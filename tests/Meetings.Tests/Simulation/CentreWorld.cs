@@ -272,6 +272,8 @@ internal sealed class CentreWorld(AdviceCentre setup) : World(setup.FirstStart.A
             State = now.State is BookingState.Expired ? then.State : now.State,
             EndedAt = now.State is BookingState.Expired ? then.EndedAt : now.EndedAt,
             IsInvitationOnly = then.IsInvitationOnly || now.IsInvitationOnly,
+            HostUrl = now.HostUrl,
+            FormerHostUrls = now.FormerHostUrls,
             MayBeHeld = true,
             Attendees = now.Attendees,
             DeletableRecordings = int.MaxValue,

@@ -24,6 +24,11 @@ internal sealed record AssignHost(Topic Topic, Person Person, bool Replaces) : M
             .ToList();
         ending.ForEach(link => link.End(Ending.Revoked, world.Now, isAnnounced: true));
         world.Announced.Add(booking.Topic);
+        if (replaced is not null)
+        {
+            booking.FormerHostUrls = booking.FormerHostUrls.Add(booking.HostUrl);
+        }
+
         if (world.GetActiveLinks(booking.Topic, host).Any(link => !link.IsOwn))
         {
             return;

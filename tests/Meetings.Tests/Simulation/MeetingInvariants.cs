@@ -108,6 +108,13 @@ internal sealed class MeetingInvariants(CentreWorld world, Dictionary<string, st
         Agree("invitation only", booking.IsInvitationOnly, meeting.Flag("invitationOnly"));
         Agree("waiting", world.Setup.WaitsForHost, meeting.Flag("waitForAgent"), foreign.Flag("wait_for_agent"));
         Agree("the guests' link", booking.GuestUrl, meeting.Text("joinUserUrl"), foreign.Text("join_user_url"));
+        var hasHadHost = world.Links.Exists(link => link.Topic == booking.Topic && !link.Person.IsGuest());
+        if (hasHadHost && meeting.Text("joinAgentUrl") != booking.HostUrl)
+        {
+            booking.FormerHostUrls = booking.FormerHostUrls.Add(booking.HostUrl);
+            booking.HostUrl = meeting.Text("joinAgentUrl");
+        }
+
         Agree("the hosts' link", booking.HostUrl, meeting.Text("joinAgentUrl"), foreign.Text("join_agent_url"));
 
         var period = world.Setup.LimitsJoining ? AdmissionInvariants.GetMeetingPeriod(booking) : null;

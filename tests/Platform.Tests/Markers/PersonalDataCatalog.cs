@@ -16,6 +16,7 @@ public static class PersonalDataCatalog
         .. Modules.SelectMany(module => module.Tables),
         // Staff
         new("staff_account", Deleted, "Name, email address and password hash"),
+        new("former_staff", Pseudonymous, "A keyed hash of a deleted account's address"),
         new("staff_passkey", Deleted, "Name and public key of a passkey"),
         new("staff_link", Deleted, "An account's invitation and reset links"),
         new("staff_challenge", Deleted, "Name and email address while a passkey is added"),

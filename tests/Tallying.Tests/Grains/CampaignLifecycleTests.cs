@@ -130,6 +130,11 @@ public sealed class CampaignLifecycleTests(CampaignLifecycleTests.Fixture shared
         var reviewer = services.GetServices<IMailReviewer>().Single(one => one.CanReview(warning.Mail.Id));
         Assert.NotNull(await reviewer.ReviewAsync(warning, Cancellation));
 
+        var accounts = services.GetRequiredService<StaffAccountStore>();
+        await accounts.TrySetRolesAsync(coordinator, [new("tallying", ["gala"])], Cancellation);
+        Assert.Null(await reviewer.ReviewAsync(warning, Cancellation));
+        await accounts.TrySetRolesAsync(coordinator, [new("tallying", [world.Slug])], Cancellation);
+
         var afterDowntime = await ApplyRetentionAsync(world, afterDays: 30);
         Assert.Null(await reviewer.ReviewAsync(warning, Cancellation));
         Assert.Equal(world.Now.AddDays(14), afterDowntime.AnonymiseAt);

@@ -30,6 +30,7 @@ internal static class AccountExtensions
         services.AddSingleton<PasswordService>();
         services.AddSingleton<SignInLimiter>();
         services.AddSingleton<TeamService>();
+        services.AddSingleton<IDepartureContributor, PlatformDeparture>();
         services.AddScoped<PasskeyService>();
     }
 

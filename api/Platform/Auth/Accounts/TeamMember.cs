@@ -10,6 +10,7 @@ namespace Actors.Api.Auth;
 /// <param name="SignedInAt">When the person last signed in, or null if never.</param>
 /// <param name="LinkExpiresAt">When the invitation or reset link expires, or null if there is no usable link.</param>
 /// <param name="LockedUntil">When the password can be used again after too many wrong ones, or null.</param>
+/// <param name="EmailFailed">Whether the email with the latest invitation or reset link from an administrator failed.</param>
 public sealed record TeamMember(
     string Id,
     string Email,
@@ -19,7 +20,8 @@ public sealed record TeamMember(
     DateTimeOffset CreatedAt,
     DateTimeOffset? SignedInAt,
     DateTimeOffset? LinkExpiresAt,
-    DateTimeOffset? LockedUntil
+    DateTimeOffset? LockedUntil,
+    bool EmailFailed
 )
 {
     internal static TeamMember From(StaffAccount account, DateTimeOffset now) =>
@@ -37,7 +39,8 @@ public sealed record TeamMember(
             account.CreatedAt,
             account.SignedInAt,
             account.LinkExpiresAt > now ? account.LinkExpiresAt : null,
-            account.LockedUntil > now ? account.LockedUntil : null
+            account.LockedUntil > now ? account.LockedUntil : null,
+            account.HasMailFailed
         );
 }
 

@@ -11,6 +11,7 @@ internal sealed class TeamService(
     RoleAssignmentValidator validator,
     TokenService tokens,
     ErasureStore erasures,
+    IEnumerable<IDepartureContributor> departures,
     StaffActions actions,
     AuditTrail audit,
     TimeProvider time
@@ -130,6 +131,26 @@ internal sealed class TeamService(
             },
             changed => Describe(changed.Id, changed.Roles)
         );
+
+    /// <summary>Returns what ends when the account is deactivated, and what goes on.</summary>
+    public async Task<IReadOnlyList<DepartureEffect>> ListDepartureEffectsAsync(
+        Caller caller,
+        string id,
+        CancellationToken cancellationToken
+    )
+    {
+        actions.Authorize(caller, Scopes.Admin);
+        List<DepartureEffect> effects = [];
+        if (await accounts.FindAsync(id, cancellationToken) is { } account)
+        {
+            foreach (var contributor in departures)
+            {
+                effects.AddRange(await contributor.ListEffectsAsync(account, cancellationToken));
+            }
+        }
+
+        return effects;
+    }
 
     /// <summary>Ends the account's sessions and links, and stops it from signing in.</summary>
     /// <param name="force">Whether it may be the last administrator, if the caller's access is permanent.</param>

@@ -42,10 +42,19 @@ internal sealed class AnonymisationMailer(
 
     public bool CanReview(string mailId) => mailId.Split(':') is ["staff-notice", .., Topic, _, _];
 
-    /// <summary>Recalls a warning that has been lifted or postponed. A new date has its own email.</summary>
+    /// <summary>
+    /// Recalls a warning that has been lifted or postponed, or whose recipient no longer has the campaign. A new date
+    /// has its own email.
+    /// </summary>
     public async Task<OutgoingMail?> ReviewAsync(WaitingMail waiting, CancellationToken cancellationToken)
     {
         var parts = waiting.Mail.Id.Split(':');
+        var account = await accounts.FindAsync(string.Join(':', parts[1..^3]), cancellationToken);
+        if (account is null || !IsRecipient(account, campaign: parts[^2]))
+        {
+            return null;
+        }
+
         var day = DateOnly.FromDayNumber(int.Parse(parts[^1], CultureInfo.InvariantCulture));
         var lifecycle = await lifecycles.GetAsync(campaign: parts[^2], cancellationToken);
         var isAnnounced = lifecycle is { Stage: CampaignStage.Open, AnonymiseAt: { } at } && GetDay(at) == day;

@@ -14,6 +14,9 @@ public sealed record StaffAccount(
     public const string IdPrefix = "staff:";
     public const string AdminRole = "admin";
 
+    /// <summary>How the IDs of all emails that notify an account start.</summary>
+    public const string NoticeMailIdPrefix = "staff-notice:";
+
     /// <summary>The password's hash, or null until the invitation is accepted.</summary>
     public string? PasswordHash { get; init; }
 
@@ -29,6 +32,12 @@ public sealed record StaffAccount(
     /// <summary>When the latest unused invitation or reset link expires. It can be in the past.</summary>
     public DateTimeOffset? LinkExpiresAt { get; init; }
 
+    /// <summary>Whether the email with the latest link that an administrator issued has failed.</summary>
+    public bool HasMailFailed { get; init; }
+
+    /// <summary>The names of the roles that were taken away at some time. The account may have them again.</summary>
+    public IReadOnlyList<string> FormerRoles { get; init; } = [];
+
     public bool IsActive => PasswordHash is not null && DeactivatedAt is null;
 
     public static string CreateId() => IdPrefix + RandomNumberGenerator.GetHexString(16, lowercase: true);
@@ -36,7 +45,28 @@ public sealed record StaffAccount(
     public static string CreateStamp() => RandomNumberGenerator.GetHexString(32);
 
     /// <summary>Returns how the IDs of the emails that notify an account start. Erasing it deletes them.</summary>
-    public static string GetNoticeMailIdPrefix(string id) => $"staff-notice:{id}:";
+    public static string GetNoticeMailIdPrefix(string id) => $"{NoticeMailIdPrefix}{id}:";
 
     public static bool IsAccountId(string id) => id.StartsWith(IdPrefix, StringComparison.Ordinal);
+
+    /// <summary>Returns whether the account once had a role and no longer does. The admin role counts as any role.</summary>
+    public bool HasLostRole(string role, DateTimeOffset now)
+    {
+        var held = Roles.Select(assignment => assignment.Role).Concat(FormerRoles);
+        var current = Roles.Where(assignment => !(assignment.ExpiresAt <= now)).Select(assignment => assignment.Role);
+        return held.Any(Covers) && !current.Any(Covers);
+
+        bool Covers(string name) => name == role || name is AdminRole;
+    }
+
+    /// <summary>Returns the <see cref="FormerRoles"/> after a change of the roles.</summary>
+    internal static string[] ListFormerRoles(
+        IEnumerable<string> former,
+        IEnumerable<RoleAssignment> before,
+        IEnumerable<RoleAssignment> after
+    )
+    {
+        var removed = before.Select(role => role.Role).Except(after.Select(role => role.Role), StringComparer.Ordinal);
+        return [.. former.Union(removed, StringComparer.Ordinal)];
+    }
 }

@@ -7,7 +7,7 @@ namespace Actors.Storage;
 /// Each command checks its conditions in SQL and writes only its own columns, so concurrent requests cannot undo each
 /// other. Commands that depend on other rows share one lock.
 /// </remarks>
-public sealed class StaffAccountStore(Tables tables, TimeProvider time)
+public sealed class StaffAccountStore(Tables tables, FormerStaff formerStaff, TimeProvider time)
 {
     /// <summary>The number of consecutive wrong passwords that locks an account's password.</summary>
     public const int MaxFailures = 10;
@@ -18,6 +18,7 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
 
     private const string Columns = """
         id, email, name, roles, stamp, password_hash, created_at, signed_in_at, deactivated_at, locked_until,
+        former_roles, mail_failed,
         (SELECT max(l.expires_at) FROM staff_link l WHERE l.account_id = staff_account.id) AS link_expires_at
         """;
     private const string InsertSql = """
@@ -167,6 +168,7 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
             """
             DELETE FROM staff_link WHERE account_id = @id;
             UPDATE staff_account SET invited_at = @now WHERE id = @id AND password_hash IS NULL;
+            UPDATE staff_account SET mail_failed = FALSE WHERE id = @id AND deactivated_at IS NULL;
             INSERT INTO staff_link (hash, account_id, created_at, expires_at, issued_by)
             SELECT @Hash, id, @now, @ExpiresAt, @IssuedBy FROM staff_account WHERE id = @id AND deactivated_at IS NULL
             RETURNING account_id
@@ -220,7 +222,8 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
     public Task<bool> TryUseLinkAsync(StaffAccount changed, byte[] hash, CancellationToken cancellationToken) =>
         TryWriteAsync(
             $"""
-            UPDATE staff_account SET password_hash = @PasswordHash, stamp = @stamp, failures = 0, locked_until = NULL
+            UPDATE staff_account SET password_hash = @PasswordHash, stamp = @stamp, failures = 0, locked_until = NULL,
+              mail_failed = FALSE
             WHERE id = @id AND deactivated_at IS NULL
               AND EXISTS (SELECT 1 FROM staff_link l WHERE l.hash = @hash AND l.account_id = @id AND {IsValidLinkSql});
             DELETE FROM staff_link WHERE (account_id = @id OR issued_by = @id) AND {HasStampSql};
@@ -253,7 +256,8 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
     ) =>
         TryWriteAsync(
             $"""
-            UPDATE staff_account SET password_hash = @passwordHash, stamp = @stamp WHERE id = @id AND stamp = @oldStamp;
+            UPDATE staff_account SET password_hash = @passwordHash, stamp = @stamp, mail_failed = FALSE
+            WHERE id = @id AND stamp = @oldStamp;
             DELETE FROM staff_link WHERE account_id = @id AND {HasStampSql};
             DELETE FROM staff_link WHERE issued_by = @id AND NOT @keepPasskeysAndLinks AND {HasStampSql};
             DELETE FROM staff_passkey WHERE account_id = @id AND NOT @keepPasskeysAndLinks AND {HasStampSql};
@@ -316,20 +320,24 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
     /// Replaces the roles. Returns false if the account is unknown, or if no active account would keep an admin role
     /// that does not expire.
     /// </summary>
-    public Task<bool> TrySetRolesAsync(
+    public async Task<bool> TrySetRolesAsync(
         string id,
         IReadOnlyList<RoleAssignment> roles,
         CancellationToken cancellationToken
     ) =>
-        TryWriteAsync(
+        await FindAsync(id, cancellationToken) is { } account
+        && await TryWriteAsync(
             $"""
-            UPDATE staff_account SET roles = @roles, is_admin = @isAdmin, admin_until = @adminUntil
+            UPDATE staff_account SET roles = @roles, former_roles = @formerRoles, is_admin = @isAdmin, admin_until = @adminUntil
             WHERE id = @id AND (@isAdmin OR NOT {IsLastAdminSql}) RETURNING id
             """,
             new
             {
                 id,
                 roles = ColumnTypes.ToJson(roles),
+                formerRoles = ColumnTypes.ToJson(
+                    StaffAccount.ListFormerRoles(account.FormerRoles, account.Roles, roles)
+                ),
                 isAdmin = HasPermanentAdminRole(roles),
                 adminUntil = GetAdminRoleEnd(roles),
             },
@@ -383,7 +391,7 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
             {GetDeleteSql($"NOT {IsLastAdminSql}")}
             SELECT id FROM staff_account WHERE id = @id
             """,
-            new { id = ColumnText.Truncate(id) },
+            new { id = ColumnText.Truncate(id), addressHash = await HashAddressAsync(id, cancellationToken) },
             cancellationToken
         );
         return !isKept;
@@ -431,12 +439,16 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
             .Max();
 
     /// <summary>Returns the statements that delete the account <c>@id</c> if it meets a condition.</summary>
+    /// <remarks>They store <c>@addressHash</c> in <see cref="FormerStaff"/>, unless the person never joined.</remarks>
     private static string GetDeleteSql(string condition)
     {
         const string IsDeletedSql = $"""
             @id LIKE '{StaffAccount.IdPrefix}%' AND NOT EXISTS (SELECT 1 FROM staff_account WHERE id = @id)
             """;
         return $"""
+            INSERT INTO former_staff (address_hash)
+            SELECT @addressHash FROM staff_account WHERE id = @id AND password_hash IS NOT NULL AND {condition}
+            ON CONFLICT DO NOTHING;
             DELETE FROM staff_account WHERE id = @id AND {condition};
             DELETE FROM staff_link WHERE (account_id = @id OR issued_by = @id) AND {IsDeletedSql};
             DELETE FROM staff_passkey WHERE account_id = @id AND {IsDeletedSql};
@@ -465,11 +477,17 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
                     id,
                     before,
                     now,
+                    addressHash = await HashAddressAsync(id, cancellationToken),
                 },
                 cancellationToken
             );
         }
     }
+
+    private async Task<string> HashAddressAsync(string id, CancellationToken cancellationToken) =>
+        await FindAsync(id, cancellationToken) is { } account
+            ? await formerStaff.HashAsync(account.Email, cancellationToken)
+            : "";
 
     private ValueTask<StaffAccount?> FindWhereAsync(
         string condition,
@@ -520,6 +538,8 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
         DateTimeOffset? SignedInAt,
         DateTimeOffset? DeactivatedAt,
         DateTimeOffset? LockedUntil,
+        string FormerRoles,
+        bool MailFailed,
         DateTimeOffset? LinkExpiresAt
     )
     {
@@ -532,6 +552,8 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
                 DeactivatedAt = DeactivatedAt,
                 LockedUntil = LockedUntil,
                 LinkExpiresAt = LinkExpiresAt,
+                FormerRoles = ColumnTypes.FromJson<string[]>(FormerRoles),
+                HasMailFailed = MailFailed,
             };
     }
 }

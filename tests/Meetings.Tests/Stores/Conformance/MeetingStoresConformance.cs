@@ -72,10 +72,37 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
             .MarkFailedAsync($"meeting-{id:N}-3-1-10>a@example.org", "550", retryAt: null, Cancellation);
         Assert.Equal(
             [new InvitationMailStatus("3", "a@example.org", MailState.Failed, "550")],
-            await list.ListInvitationStatusesAsync(id, Cancellation)
+            await Storage.GetService<InvitationLog>().ListAsync(id, Cancellation)
         );
         await list.RemoveAsync(id, Cancellation);
         Assert.Null(await list.FindAsync(listed.Number, Cancellation));
+    }
+
+    [Fact]
+    public async Task FailedInvitation_OutlastsTheMailQueue_UntilALaterEmail()
+    {
+        var (id, now) = (Guid.NewGuid(), Storage.Clock.GetUtcNow());
+        var mails = Storage.GetService<MailStore>();
+        var log = Storage.GetService<InvitationLog>();
+        var content = new LinkDefinition("m", MeetingRole.User, "M", "m@example.org", null, false, null, null, "en");
+        var link = LinkRules.Create(new(), new(content, Invites: true, "https://example.org"), account: null, now);
+        var row = $"{InvitationSender.GetMailIdPrefix(id, link.Number, now)}0>m@example.org";
+        await Storage
+            .GetService<MeetingRecordIndex>()
+            .ReplaceAsync(id, [MeetingRecord.ForLink(id, link)], Cancellation);
+        await log.SaveAsync(id, [link], [link], Cancellation);
+        await mails.EnqueueAsync(row, [1], now, Cancellation);
+
+        await mails.MarkFailedAsync(row, "550", retryAt: null, Cancellation);
+        await mails.DeleteFinishedAsync(now.AddDays(1), 10, Cancellation);
+        await log.SaveAsync(id, [link], [link], Cancellation);
+
+        Assert.Equal(
+            [new InvitationMailStatus("1", "m@example.org", MailState.Failed, Error: null)],
+            await log.ListAsync(id, Cancellation)
+        );
+        await log.SaveAsync(id, [link.Invite(address: null, now)], [link], Cancellation);
+        Assert.Empty(await log.ListAsync(id, Cancellation));
     }
 
     [Fact]

@@ -24,6 +24,29 @@ public abstract class PermitReminderConformance<THarness> : StorageConformance<T
     private MailStore Mails => Storage.GetService<MailStore>();
 
     [Fact]
+    public async Task FailedEmail_OfAnAlert_OutlastsTheMailQueue()
+    {
+        await SaveAsync(Expiring);
+        var now = Storage.Clock.GetUtcNow();
+        var failed = new PermitAlert
+        {
+            Key = Key,
+            Code = AlertCode.EndMissing,
+            Group = new("75", "Paris"),
+            OpenedAt = now,
+        };
+        var reopened = failed with { OpenedAt = now.AddDays(1) };
+        var row = $"{PermitMailIds.ForAlert(Key, failed)}>iris@example.org";
+        await Mails.EnqueueAsync(row, [1], now, Cancellation);
+
+        await Mails.MarkFailedAsync(row, "550", retryAt: null, Cancellation);
+        await Mails.DeleteFinishedAsync(now.AddDays(1), 10, Cancellation);
+
+        var hasFailed = await Storage.GetService<FailedPermitMails>().ReadAsync([failed, reopened], Cancellation);
+        Assert.Equal((true, false), (hasFailed(failed), hasFailed(reopened)));
+    }
+
+    [Fact]
     public async Task ExpiringPermits_AreListedAndReminded_UnlessRenewedOrWithdrawn()
     {
         await SaveAsync(Expiring with { Ends = Today.AddDays(30) });

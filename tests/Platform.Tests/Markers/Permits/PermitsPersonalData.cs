@@ -14,6 +14,7 @@ internal sealed class PermitsPersonalData : ModulePersonalData
             new("permit_merged", Pseudonymous, "The keys of a permit's separately issued terms, deleted with it"),
             new("permit_alert", Deleted, "Dossier key, comment and instructors"),
             new("permit_lookup", Deleted, "Dossier number and IP address of a check"),
+            new("permit_failed_mail", NotPlanted, "The key of a dossier whose alert could not be emailed"),
             new("permit_report", Blanked, "Dossier keys"),
             new("permit_reminder", Deleted, "The holder's address, and when a reminder was sent"),
             new("permit_reminder_setting", NotPersonal, "Whether reminders are sent, and their text"),

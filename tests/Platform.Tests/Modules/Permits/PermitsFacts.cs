@@ -133,7 +133,7 @@ internal sealed class PermitsFacts : ModuleFacts
     public override string StorageWithoutWithdrawals =>
         """
             permit_merged
-            permit_alert permit_expired permit_lookup permit_removed_count permit_report permit_run
+            permit_alert permit_expired permit_failed_mail permit_lookup permit_removed_count permit_report permit_run
             permit_source_cursor permit_source_reading permit_total state:permit-undo-intent state:schedule
             permit_reminder permit_reminder_setting
             """;

@@ -20,6 +20,7 @@ public abstract class SecretsConformance : IDisposable
     [
         SecretSetting.ClusterCertificate,
         SecretSetting.DataProtectionKey,
+        SecretSetting.FormerStaffKey,
         SecretSetting.SampleData,
         .. TestModules.CreateAll<ModuleSecrets>().SelectMany(module => module.Keys),
     ];

@@ -31,6 +31,42 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
+    public async Task FailedInvitation_OutlastsItsEmailAndItsLink_UntilANewLinkIsIssued()
+    {
+        var mails = Storage.GetService<MailStore>();
+        var account = CreateAccount("mistyped");
+        var link = new StaffLink(new byte[32], Now.AddDays(7), IssuedBy: "token");
+        var row = $"{link.GetMailId(account.Id)}>{account.Email}";
+        Assert.True(await Accounts.TryInviteAsync(account, link, Cancellation));
+        await mails.EnqueueAsync(row, [1], Now, Cancellation);
+        await mails.MarkFailedAsync(row, "451", Now, Cancellation);
+        Assert.False(await HasFailedAsync());
+
+        await mails.MarkFailedAsync(row, "550", retryAt: null, Cancellation);
+        Storage.Clock.Advance(TimeSpan.FromDays(31));
+        await mails.DeleteFinishedAsync(Now, 10, Cancellation);
+        await Accounts.DeleteSpentLinksAsync(Cancellation);
+
+        Assert.True(await HasFailedAsync());
+        Assert.True(await Accounts.TryReplaceLinksAsync(account.Id, CreateLink(), Cancellation));
+        Assert.False(await HasFailedAsync());
+
+        async Task<bool> HasFailedAsync() => (await Accounts.FindAsync(account.Id, Cancellation))!.HasMailFailed;
+    }
+
+    [Fact]
+    public async Task DeletedAccount_IsRecognisedByItsAddress()
+    {
+        var account = await JoinAsync("leaver");
+        Assert.True(await Accounts.TryDeactivateAsync(account.Id, allowLastAdmin: true, Cancellation));
+
+        Assert.True(await Accounts.TryDeleteAsync(account.Id, Cancellation));
+
+        Assert.True(await Storage.GetService<FormerStaff>().ContainsAsync("LEAVER@example.org", Cancellation));
+        Assert.False(await Storage.GetService<FormerStaff>().ContainsAsync("other@example.org", Cancellation));
+    }
+
+    [Fact]
     public async Task SetupLinks_OfSeveralProcesses_CreateOneAccount()
     {
         StaffLink[] links = [CreateLink(), CreateLink()];

@@ -260,6 +260,7 @@ public abstract class WithdrawalConformance : IDisposable
         var account = (await services.GetRequiredService<StaffAccountStore>().FindAsync("demoted", Cancellation))!;
         var role = Assert.Single(account.Roles);
         Assert.Equal(("tallying", "b"), (role.Role, Assert.Single(role.Campaigns)));
+        Assert.True(account.HasLostRole(StaffAccount.AdminRole, BackupSample.Now));
         Assert.Equal(0xFF, Convert.FromBase64String(account.PasswordHash!)[0]);
         Assert.Empty(await sample.ListAsync("SELECT id FROM staff_passkey"));
         Assert.Equal(["unchanged"], await sample.ListAsync("SELECT id FROM webhook WHERE enabled"));
@@ -324,6 +325,9 @@ public abstract class WithdrawalConformance : IDisposable
         var meeting = await sample.ReadStateAsync<MeetingState>("meeting", $"meeting:{WithdrawalSample.Meeting}");
         Assert.True(meeting is { Meeting.IsCancelled: true, Links: [{ Revoked: not null }, { Renewals: 1 }] });
         Assert.True(meeting.Links[1].IsSpent());
+        Assert.True(meeting.HostLinkRenewals > 1);
+        var lostMeeting = await sample.ReadStateAsync<MeetingState>("meeting", $"meeting:{AddedMeeting}");
+        Assert.True(lostMeeting is { Meeting: null, HostLinkRenewals: > 3 });
         Assert.Single(await sample.ListAsync("SELECT id FROM meeting WHERE cancelled"));
 
         Assert.Equal("b", Assert.Single((await sample.ReadStateAsync<UserState>("user", "user:ada")).Devices).Id);

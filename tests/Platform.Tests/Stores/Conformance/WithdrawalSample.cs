@@ -21,6 +21,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
     public static readonly Guid DemotedReader = Guid.NewGuid();
     public static readonly Guid AddedAndEndedReader = Guid.NewGuid();
     public static readonly Guid Meeting = Guid.NewGuid();
+    public static readonly Guid AddedMeeting = Guid.NewGuid();
 
     private static readonly Guid s_session = Guid.NewGuid();
     private static readonly DateTimeOffset s_now = BackupSample.Now;
@@ -173,7 +174,18 @@ internal sealed class WithdrawalSample(IServiceProvider services)
                 },
                 CreateLink(1).Revoke(s_now),
                 CreateLink(2).Use("browser", s_now).RenewIfSpent()
-            )
+            ) with
+            {
+                HostLinkRenewals = 1,
+            }
+        );
+        await WriteStateAsync(
+            "meeting",
+            $"meeting:{AddedMeeting}",
+            CreateMeeting(s_meeting) with
+            {
+                HostLinkRenewals = 3,
+            }
         );
         await WriteStateAsync("user", "user:ada", new UserState { Devices = [CreateDevice("b"), CreateDevice("c")] });
         await WriteStateAsync("terminal", "terminal:hall", TerminalState.Empty with { IsRemoved = true });
