@@ -111,6 +111,21 @@ public sealed class ClusterBackupTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Nightly_InASiloWithoutThePassphraseOfTheApiProcesses_MakesNoBackupInClear()
+    {
+        await RunAsync(Start("shared", passphrase: "six words that nobody will guess"));
+        var silo = Start("shared", isSilo: true);
+        _clock.Advance(TimeSpan.FromDays(1));
+
+        await RunAsync(silo);
+        _clock.Advance(TimeSpan.FromMinutes(15));
+        await RunAsync(silo);
+
+        var backup = await File.ReadAllBytesAsync(Assert.Single(ListFiles()), Cancellation);
+        Assert.True(BackupPassphrase.IsMissingOrWrong(backup, passphrase: null));
+    }
+
+    [Fact]
     public async Task TryMake_WhileAnotherProcessHoldsTheLock_MakesNone()
     {
         var catalog = Start("api").GetRequiredService<BackupCatalog>();
@@ -174,10 +189,14 @@ public sealed class ClusterBackupTests : IAsyncLifetime
 
     private string[] ListFiles() => Directory.GetFiles(_folder.Path, "*.backup", SearchOption.AllDirectories);
 
-    private ServiceProvider Start(string? folder, bool isSilo = false)
+    private ServiceProvider Start(string? folder, bool isSilo = false, string? passphrase = null)
     {
         var data = new DataOptions { Path = Path.Combine(_folder.Path, $"data-{_processes.Count}") };
-        var options = new BackupOptions { Folder = folder is null ? null : Path.Combine(_folder.Path, folder) };
+        var options = new BackupOptions
+        {
+            Folder = folder is null ? null : Path.Combine(_folder.Path, folder),
+            Passphrase = passphrase,
+        };
         var process = new ServiceCollection()
             .AddLogging()
             .AddSingleton<TimeProvider>(_clock)

@@ -23,12 +23,13 @@ internal sealed class BackupStatusCheck(
         var own = state.NewestAt is { } madeAt ? new BackupInfo(madeAt, "Actors") : null;
         var isOwnNewer = own is not null && (recorded is null || recorded.At.IsMisdated(now) || own.At > recorded.At);
         var isOwnLocal = own is not null && (state.NewerElsewhere?.IsOnLocalDisk ?? catalog.Folder!.IsOnDataDisk());
+        var makesNightly = options.Automatic && catalog.Folder is not null;
         var isMadeElsewhere = state.NewerElsewhere is not null && IsRecent(own, now);
         return stored with
         {
             LastBackup = isOwnNewer ? own : recorded,
             BackupsShareTheDisk = isOwnLocal && !IsRecent(recorded, now),
-            HasNightlyBackups = options.Automatic && (catalog.Folder is not null || isMadeElsewhere),
+            HasNightlyBackups = !makesNightly && isMadeElsewhere ? null : makesNightly,
             ClusterBackupProblem = state.ClusterProblem,
             SecretsAreUnencrypted = !cipher.IsEncrypting,
             ExternalBackupProblem = await store.ReadBackupFailureAsync(cancellationToken),
@@ -83,7 +84,7 @@ internal sealed class BackupStatusCheck(
                 StatusSubjects.Backup,
                 Warning,
                 Translatable("No backup was recorded in the last two days."),
-                status.IsStandalone || stored.HasNightlyBackups
+                status.IsStandalone || stored.HasNightlyBackups is true
                     ? Translatable("Make a backup now, and have one made every night. See System status › Backups.")
                     : Translatable("Actors is not backing up PostgreSQL. To change that, see System status › Backups.")
             );

@@ -26,8 +26,8 @@ public sealed record StoredStatus(long DatabaseBytes, QueueInfo Mail, QueueInfo 
     /// <summary>Whether Actors keeps its backups on the database's disk, and no other recent one is recorded.</summary>
     public bool BackupsShareTheDisk { get; init; }
 
-    /// <summary>Whether Actors makes a backup every night.</summary>
-    internal bool HasNightlyBackups { get; init; }
+    /// <summary>Whether Actors makes a backup every night. Null if that depends on another process's settings.</summary>
+    internal bool? HasNightlyBackups { get; init; }
 
     /// <summary>Why the last backup that a process of the cluster attempted failed, or null.</summary>
     internal string? ClusterBackupProblem { get; init; }

@@ -13,7 +13,7 @@ public abstract class BackupCatalog
 
     /// <summary>Makes and verifies a backup, and updates the list of erasures beside it.</summary>
     /// <param name="unlessMadeSince">The time from which another process's backup is enough, or null.</param>
-    /// <returns>Null if another process is making a backup, or has made one that is enough.</returns>
+    /// <returns>Null if the backup is left to another process.</returns>
     /// <exception cref="IOException">No backup was made. The message says why.</exception>
     public abstract Task<StoredBackup?> TryMakeAsync(
         BackupReason reason,
@@ -41,4 +41,8 @@ public sealed record BackupState(IReadOnlyList<StoredBackup> Own, ClusterBackup?
 
 /// <summary>The last backup that any process of a cluster has made.</summary>
 /// <param name="IsOnLocalDisk">The result of <see cref="BackupFolder.IsOnDataDisk"/> in that process.</param>
-public sealed record ClusterBackup(DateTimeOffset MadeAt, string Machine, string Folder, bool IsOnLocalDisk);
+public sealed record ClusterBackup(DateTimeOffset MadeAt, string Machine, string Folder, bool IsOnLocalDisk)
+{
+    /// <summary>Whether an API process encrypted it, which shows that the operator wants no backup in clear.</summary>
+    public bool IsEncryptedByApi { get; init; }
+}

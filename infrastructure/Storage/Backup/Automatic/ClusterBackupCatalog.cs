@@ -13,7 +13,8 @@ internal sealed class ClusterBackupCatalog(
     IErasureSource erasures,
     Tables tables,
     SettingStore settings,
-    TimeProvider time
+    TimeProvider time,
+    NightlyBackup.Standby? standby = null
 ) : BackupCatalog
 {
     public const string LastSetting = "cluster-backup";
@@ -65,6 +66,11 @@ internal sealed class ClusterBackupCatalog(
             return null;
         }
 
+        if (await WouldBypassEncryptionAsync(cancellationToken))
+        {
+            return null;
+        }
+
         StoredBackup backup;
         try
         {
@@ -79,7 +85,10 @@ internal sealed class ClusterBackupCatalog(
             throw new IOException(exception.Message, exception);
         }
 
-        var made = new ClusterBackup(backup.MadeAt, Environment.MachineName, folder.FullPath, folder.IsOnDataDisk());
+        var made = new ClusterBackup(backup.MadeAt, Environment.MachineName, folder.FullPath, folder.IsOnDataDisk())
+        {
+            IsEncryptedByApi = standby is null && options.Passphrase is not null,
+        };
         await SaveSettingAsync(LastSetting, made, cancellationToken);
         await SaveSettingAsync<Failure>(FailureSetting, value: null, cancellationToken);
         return backup;
@@ -92,6 +101,12 @@ internal sealed class ClusterBackupCatalog(
         await listLock.AcquireAsync(cancellationToken);
         return folder.AddErasures(await erasures.ListAsync(cancellationToken));
     }
+
+    /// <summary>A silo has settings of its own, and the operator may not expect it to need the passphrase.</summary>
+    private async Task<bool> WouldBypassEncryptionAsync(CancellationToken cancellationToken) =>
+        standby is not null
+        && options.Passphrase is null
+        && await ReadSettingAsync<ClusterBackup>(LastSetting, cancellationToken) is { IsEncryptedByApi: true };
 
     private async Task<IReadOnlyList<StoredBackup>> ListOwnAsync(CancellationToken cancellationToken)
     {
