@@ -49,6 +49,7 @@ public static class ApiHost
         var modules = app.Services.GetRequiredService<IReadOnlyList<IApiModule>>();
         app.UseLocalNetwork();
         app.UseProxies();
+        app.UseMiddleware<PlainHttpGuard>();
         foreach (var module in modules)
         {
             module.UseSockets(app);

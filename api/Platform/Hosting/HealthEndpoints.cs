@@ -10,6 +10,7 @@ namespace Actors.Api.Hosting;
 /// </remarks>
 internal static class HealthEndpoints
 {
+    public const string LivenessPath = "/healthz";
     public const string ReadinessPath = "/readyz";
 
     private const string StorageCheck = "storage";
@@ -25,7 +26,7 @@ internal static class HealthEndpoints
 
     public static void MapHealth(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/healthz", () => Results.Ok(new LivenessResponse("ok")))
+        app.MapGet(LivenessPath, () => Results.Ok(new LivenessResponse("ok")))
             .WithTags("Health")
             .WithName("health")
             .WithSummary("Liveness probe. Always succeeds while the process is running.")

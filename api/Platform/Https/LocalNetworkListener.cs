@@ -6,8 +6,8 @@ using Microsoft.AspNetCore.Server.Kestrel.Https;
 namespace Actors.Api.Https;
 
 /// <summary>
-/// A second Kestrel host, for the local network. It passes HTTPS requests to the API's pipeline, and answers plain HTTP
-/// itself, with only the certificate and its instructions (ADR 185).
+/// A second Kestrel host, for one subnet of the local network. It passes HTTPS requests to the API's pipeline, and answers plain HTTP
+/// itself, with only the certificate and its instructions.
 /// </summary>
 internal sealed class LocalNetworkListener : IAsyncDisposable
 {
@@ -16,12 +16,15 @@ internal sealed class LocalNetworkListener : IAsyncDisposable
 
     private readonly WebApplication _host;
     private readonly RequestDelegate _api;
+    private readonly MachineNamesSource _names;
     private ListenOptions? _secure;
     private ListenOptions? _plain;
 
-    private LocalNetworkListener(IServiceProvider services, RequestDelegate api)
+    private LocalNetworkListener(IServiceProvider services, RequestDelegate api, IPNetwork subnet)
     {
         _api = api;
+        _names = services.GetRequiredService<MachineNamesSource>();
+        Subnet = subnet;
         var builder = WebApplication.CreateEmptyBuilder(new() { ContentRootPath = AppContext.BaseDirectory });
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => Listen(kestrel, services));
         builder.Services.AddConnectionLimits(services.GetRequiredService<LimitsOptions>());
@@ -35,6 +38,8 @@ internal sealed class LocalNetworkListener : IAsyncDisposable
         _host.UseWhen(http => !http.Request.IsHttps, plain => plain.UseSecurityHeaders());
         _host.Run(ServeAsync);
     }
+
+    public IPNetwork Subnet { get; }
 
     public int HttpsPort => _secure!.IPEndPoint!.Port;
 
@@ -50,9 +55,13 @@ internal sealed class LocalNetworkListener : IAsyncDisposable
         };
 
     /// <summary>Opens both ports. If that fails, neither stays open.</summary>
-    public static async Task<LocalNetworkListener> StartAsync(IServiceProvider services, RequestDelegate api)
+    public static async Task<LocalNetworkListener> StartAsync(
+        IServiceProvider services,
+        RequestDelegate api,
+        IPNetwork subnet
+    )
     {
-        var listener = new LocalNetworkListener(services, api);
+        var listener = new LocalNetworkListener(services, api, subnet);
         try
         {
             await listener._host.StartAsync(CancellationToken.None);
@@ -65,26 +74,19 @@ internal sealed class LocalNetworkListener : IAsyncDisposable
         }
     }
 
-    /// <summary>Returns whether a connection stays within a private network.</summary>
+    /// <summary>Returns whether a connection is from this machine, or has both its ends in the subnet.</summary>
     /// <remarks>
-    /// A router may forward a port to this machine. The machine may also have a public address, which a provider's other
-    /// customers reach from their private ones.
+    /// A router may forward a port to this machine. The subnet of a later network may also lie inside the chosen one,
+    /// so the machine must still be on exactly that subnet.
     /// </remarks>
-    public static bool IsPrivate(EndPoint? local, EndPoint? peer) =>
-        local is IPEndPoint own
-        && peer is IPEndPoint other
-        && !NameConstraints.IsPublic(own.Address)
-        && !NameConstraints.IsPublic(other.Address);
+    public static bool IsAllowed(IPNetwork subnet, MachineNamesSource names, IPAddress own, IPAddress peer) =>
+        IPAddress.IsLoopback(peer) || (subnet.Contains(peer) && names().FindSubnet(own) == subnet);
 
     public async ValueTask DisposeAsync()
     {
         await _host.StopAsync(CancellationToken.None);
         await _host.DisposeAsync();
     }
-
-    private static ConnectionDelegate AcceptOnlyPrivatePeers(ConnectionDelegate next) =>
-        connection =>
-            IsPrivate(connection.LocalEndPoint, connection.RemoteEndPoint) ? next(connection) : Task.CompletedTask;
 
     private static Task ServeCertificateAsync(HttpContext http)
     {
@@ -98,23 +100,30 @@ internal sealed class LocalNetworkListener : IAsyncDisposable
         return result.ExecuteAsync(http);
     }
 
+    private ConnectionDelegate AcceptOnlySubnet(ConnectionDelegate next) =>
+        connection =>
+            connection is { LocalEndPoint: IPEndPoint own, RemoteEndPoint: IPEndPoint peer }
+            && IsAllowed(Subnet, _names, own.Address, peer.Address)
+                ? next(connection)
+                : Task.CompletedTask;
+
     private void Listen(KestrelServerOptions kestrel, IServiceProvider services)
     {
         var port = services.GetRequiredService<HttpsOptions>().Port;
         var certificate = services.GetRequiredService<LocalCertificate>();
         var tls = new HttpsConnectionAdapterOptions { ServerCertificateSelector = (_, _) => certificate.Current };
 
-        // Listen on every IPv4 interface, so that the ports stay open when the machine gets another address.
+        // Listen on every IPv4 interface, so that the ports stay open when the machine gets another address in the subnet.
         kestrel.Listen(IPAddress.Any, port, endpoint =>
         {
             _secure = endpoint;
-            endpoint.Use(AcceptOnlyPrivatePeers);
+            endpoint.Use(AcceptOnlySubnet);
             endpoint.UseHttps(tls);
         });
         kestrel.Listen(IPAddress.Any, GetHttpPort(port), endpoint =>
         {
             _plain = endpoint;
-            endpoint.Use(AcceptOnlyPrivatePeers);
+            endpoint.Use(AcceptOnlySubnet);
         });
     }
 

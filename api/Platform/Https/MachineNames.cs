@@ -7,6 +7,9 @@ namespace Actors.Api.Https;
 /// <summary>The DNS names and IP addresses under which other devices can reach this machine.</summary>
 internal sealed record MachineNames(IReadOnlyList<string> DnsNames, IReadOnlyList<IPAddress> Addresses)
 {
+    /// <summary>The subnets of the local networks that this machine is on. <see cref="DiscoverPrivate"/> sets them.</summary>
+    public IReadOnlyList<IPNetwork> Subnets { get; init; } = [];
+
     /// <param name="publicUrl">
     /// Public:Url, never the console's address: a new name can replace the authority that all phones trust.
     /// </param>
@@ -32,7 +35,7 @@ internal sealed record MachineNames(IReadOnlyList<string> DnsNames, IReadOnlyLis
             ],
             [
                 .. new[] { IPAddress.Loopback, IPAddress.IPv6Loopback }
-                    .Concat(GetInterfaceAddresses())
+                    .Concat(GetInterfaceAddresses().Select(unicast => unicast.Address))
                     .Concat(addresses)
                     .Distinct(),
             ]
@@ -45,13 +48,25 @@ internal sealed record MachineNames(IReadOnlyList<string> DnsNames, IReadOnlyLis
     /// </summary>
     public static MachineNames DiscoverPrivate()
     {
-        var addresses = GetInterfaceAddresses()
-            .Where(address =>
-                address.AddressFamily is AddressFamily.InterNetwork && !NameConstraints.IsPublic(address)
-            );
+        var interfaces = GetInterfaceAddresses()
+            .Where(unicast =>
+                unicast.Address.AddressFamily is AddressFamily.InterNetwork
+                && !NameConstraints.IsPublic(unicast.Address)
+            )
+            .ToArray();
+        var addresses = interfaces.Select(unicast => unicast.Address).Prepend(IPAddress.Loopback);
 
         // A CA whose constraints name no host at all would be trusted for every host name.
-        return new MachineNames(["localhost"], [.. addresses.Prepend(IPAddress.Loopback).Distinct()]);
+        return new MachineNames(["localhost"], [.. addresses.Distinct()])
+        {
+            // A VPN's address often has a subnet to itself, in which there can be no phone.
+            Subnets =
+            [
+                .. interfaces
+                    .Where(unicast => unicast.PrefixLength < 32)
+                    .Select(unicast => new IPNetwork(unicast.Address, unicast.PrefixLength)),
+            ],
+        };
     }
 
     /// <summary>Addresses that a phone on the same network could open, IPv4 first.</summary>
@@ -67,7 +82,15 @@ internal sealed record MachineNames(IReadOnlyList<string> DnsNames, IReadOnlyLis
             var address => address.ToString(),
         };
 
-    private static IEnumerable<IPAddress> GetInterfaceAddresses() =>
+    /// <summary>Returns the subnet of one of this machine's addresses, or null if it is on no local network.</summary>
+    public IPNetwork? FindSubnet(IPAddress address) =>
+        Subnets
+            .Where(subnet => subnet.Contains(address))
+            .OrderByDescending(subnet => subnet.PrefixLength)
+            .Cast<IPNetwork?>()
+            .FirstOrDefault();
+
+    private static IEnumerable<UnicastIPAddressInformation> GetInterfaceAddresses() =>
         NetworkInterface
             .GetAllNetworkInterfaces()
             .Where(adapter => adapter.OperationalStatus is OperationalStatus.Up or OperationalStatus.Unknown)
@@ -75,10 +98,10 @@ internal sealed record MachineNames(IReadOnlyList<string> DnsNames, IReadOnlyLis
             // Adapters of containers and virtual machines usually have no gateway.
             .OrderBy(adapter => adapter.GatewayAddresses.Count == 0)
             .SelectMany(adapter => adapter.UnicastAddresses)
-            .Select(unicast => unicast.Address)
             // Link-local IPv6 addresses need a zone index, which browsers do not support.
-            .Where(address =>
-                address.AddressFamily is AddressFamily.InterNetwork
-                || (address.AddressFamily is AddressFamily.InterNetworkV6 && !address.IsIPv6LinkLocal)
+            .Where(unicast =>
+                unicast.Address
+                    is { AddressFamily: AddressFamily.InterNetwork }
+                        or { AddressFamily: AddressFamily.InterNetworkV6, IsIPv6LinkLocal: false }
             );
 }

@@ -11,7 +11,10 @@ public sealed class LocalAuthorityTests
     [Fact]
     public async Task Administrator_WithTheKeyboard_ReplacesABroadAuthorityAndIsLedThroughThePhones()
     {
-        MachineNames names = new(["localhost"], [IPAddress.Loopback, IPAddress.Parse("192.168.1.20")]);
+        MachineNames names = new(["localhost"], [IPAddress.Loopback, IPAddress.Parse("192.168.1.20")])
+        {
+            Subnets = [IPNetwork.Parse("192.168.1.0/24")],
+        };
         await using var api = await ApiServer.StartAsync(
             services => services.AddSingleton<MachineNamesSource>(() => names),
             "--Https:Port=0"

@@ -70,6 +70,13 @@ public sealed class FeteTests
         var moved = new UriBuilder(scanner) { Host = "192.168.77.50" }.Uri;
         await reader.OpenAsync(moved);
 
+        // A second network reaches the laptop, and Actors stays closed to it.
+        await laptop.RunAsync("ip address add 10.20.0.1/24 dev wlan0");
+        await phoneHost.RunAsync("ip address add 10.20.0.2/24 dev wlan0");
+        Assert.Equal("000 1", await ProbeAsync(phoneHost, "http://10.20.0.1:5444/ca"));
+        Assert.Equal("000 1", await ProbeAsync(phoneHost, "https://10.20.0.1:5443/console/sign-in"));
+        Assert.Equal("200 1", await ProbeAsync(phoneHost, "https://192.168.77.50:5443/console/sign-in"));
+
         await desk.Page.GotoAsync("/console/settings/address");
         await desk.ClickAsync("Close to the local network");
         await desk.SubmitDialogAsync();

@@ -28,7 +28,10 @@ public sealed class LocalAuthorityTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        MachineNames names = new(["localhost"], [IPAddress.Loopback, IPAddress.Parse("192.168.1.20")]);
+        MachineNames names = new(["localhost"], [IPAddress.Loopback, IPAddress.Parse("192.168.1.20")])
+        {
+            Subnets = [IPNetwork.Parse("192.168.1.0/24")],
+        };
         _server = await ApiServer.StartAsync(
             services =>
                 services.AddSingleton<MachineNamesSource>(() => names).AddSingleton<IUnsyncedScanners>(_scanners),

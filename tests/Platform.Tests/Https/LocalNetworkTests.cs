@@ -13,7 +13,7 @@ namespace Actors.Platform.Tests.Https;
 public sealed class LocalNetworkTests : IAsyncLifetime
 {
     private readonly string[] _settings = ["--Https:Port=0"];
-    private string[] _addresses = ["192.168.1.20"];
+    private string[] _addresses = ["192.168.1.20/24"];
     private ApiServer _server = null!;
     private Caller _admin = null!;
 
@@ -26,10 +26,7 @@ public sealed class LocalNetworkTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _server = await ApiServer.StartAsync(
-            services =>
-                services.AddSingleton<MachineNamesSource>(() =>
-                    new(["localhost"], [IPAddress.Loopback, .. _addresses.Select(IPAddress.Parse)])
-                ),
+            services => services.AddSingleton<MachineNamesSource>(() => CreateNames(_addresses)),
             _settings
         );
         _admin = await CreateCallerAsync(Scopes.Admin);
@@ -55,12 +52,32 @@ public sealed class LocalNetworkTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("192.168.1.20", "192.168.1.31", true)]
-    [InlineData("192.168.1.20", "203.0.113.9", false)]
-    [InlineData("203.0.113.1", "100.64.9.9", false)]
-    [InlineData("203.0.113.1", "10.1.2.3", false)]
-    public void IsPrivate_Connection_NeedsTwoPrivateAddresses(string local, string peer, bool expected) =>
-        Assert.Equal(expected, LocalNetworkListener.IsPrivate(IPEndPoint.Parse(local), IPEndPoint.Parse(peer)));
+    [InlineData("192.168.1.0/24", "192.168.1.20/24", "192.168.1.31", true)]
+    [InlineData("192.168.1.0/24", "192.168.1.20/24", "203.0.113.9", false)]
+    [InlineData("192.168.1.0/24", "192.168.1.20/24", "192.168.2.31", false)]
+    [InlineData("192.168.1.0/24", "10.0.0.7/24", "10.0.0.8", false)]
+    [InlineData("192.168.1.0/24", "10.0.0.7/24", "192.168.1.31", false)]
+    [InlineData("192.168.1.0/24", "192.168.1.20/16", "192.168.1.31", false)]
+    [InlineData("10.0.0.0/8", "10.5.5.20/24", "10.5.5.31", false)]
+    [InlineData("10.0.0.0/8", "10.5.5.20/8", "10.9.9.31", true)]
+    public void IsAllowed_Connection_NeedsBothEndsOnTheChosenSubnet(
+        string chosen,
+        string own,
+        string peer,
+        bool expected
+    )
+    {
+        var names = CreateNames([own]);
+
+        var isAllowed = LocalNetworkListener.IsAllowed(
+            IPNetwork.Parse(chosen),
+            () => names,
+            names.ReachableAddresses.Single(),
+            IPAddress.Parse(peer)
+        );
+
+        Assert.Equal(expected, isAllowed);
+    }
 
     [Fact]
     public async Task Open_OverPlainHttp_ServesOnlyTheCertificateAndItsPage()
@@ -216,13 +233,52 @@ public sealed class LocalNetworkTests : IAsyncLifetime
 
         _addresses = [];
         Assert.Contains("not on a local network", Assert.Single(Status.Warnings).English, StringComparison.Ordinal);
-        _addresses = ["10.0.0.7"];
+        _addresses = ["192.168.1.77/24"];
 
         Assert.Contains("address has changed", Assert.Single(Status.Warnings).English, StringComparison.Ordinal);
-        Assert.Equal("10.0.0.7", Status.Access!.Address);
-        Assert.True(_server.Services.GetRequiredService<LocalCertificate>().Current.MatchesHostname("10.0.0.7"));
+        Assert.Equal("192.168.1.77", Status.Access!.Address);
+        Assert.True(_server.Services.GetRequiredService<LocalCertificate>().Current.MatchesHostname("192.168.1.77"));
         await Service.OpenAsync(_admin);
         Assert.Empty(Status.Warnings);
+    }
+
+    [Fact]
+    public async Task Status_OnAnotherNetwork_IsClosedUntilItIsOpenedThere()
+    {
+        await Service.OpenAsync(_admin);
+
+        _addresses = ["10.0.0.7/22"];
+        await _server.RestartAsync(_settings);
+
+        Assert.Null(Status.Access);
+        Assert.Contains("(192.168.1.0/24)", $"{Assert.Single(Status.Warnings)}", StringComparison.Ordinal);
+        await Assert.ThrowsAsync<ProblemException>(() => Service.OpenAsync(_admin));
+        _addresses = ["192.168.1.20/24"];
+        Assert.Empty(Status.Warnings);
+        _addresses = ["10.0.0.7/22"];
+        await Service.OpenAsync(_admin, Status.AddressOnOtherNetwork);
+        await _server.RestartAsync(_settings);
+        Assert.Equal("10.0.0.7", Status.Access!.Address);
+        _addresses = ["192.168.1.20/24"];
+        Assert.Null(Status.Access);
+    }
+
+    [Theory]
+    [InlineData("192.168.1.20/24", true)]
+    [InlineData("192.168.8.20/24", false)]
+    public async Task Start_ChoiceWithoutAPrefixLength_BelongsToTheSubnetOfItsAddress(string own, bool isOpen)
+    {
+        await File.WriteAllTextAsync(
+            Path.Combine(_server.DataPath, LocalNetworkChoice.FileName),
+            """{"Address":"192.168.1.20","Port":5443,"Fingerprint":"AB:CD"}""",
+            Cancellation
+        );
+        _addresses = [own];
+
+        await _server.RestartAsync(_settings);
+
+        Assert.True(Status.IsChosen);
+        Assert.Equal(isOpen, Status.Access is not null);
     }
 
     [Fact]
@@ -241,7 +297,7 @@ public sealed class LocalNetworkTests : IAsyncLifetime
     [Fact]
     public async Task Open_OnSeveralNetworks_UsesTheChosenAddressOnlyIfItIsThisMachines()
     {
-        _addresses = ["192.168.1.20", "10.0.0.7"];
+        _addresses = ["192.168.1.20/24", "10.0.0.7/24"];
 
         await Service.OpenAsync(_admin, "attacker.example");
         Assert.Equal("192.168.1.20", Status.Access!.Address);
@@ -250,6 +306,13 @@ public sealed class LocalNetworkTests : IAsyncLifetime
 
         Assert.Equal("10.0.0.7", Status.Access!.Address);
     }
+
+    /// <param name="addresses">This machine's addresses, each with the length of its subnet's prefix.</param>
+    private static MachineNames CreateNames(string[] addresses) =>
+        new(["localhost"], [IPAddress.Loopback, .. addresses.Select(address => IPAddress.Parse(address.Split('/')[0]))])
+        {
+            Subnets = [.. addresses.Select(IPNetwork.Parse)],
+        };
 
     private static async Task AssertClosedAsync(int port)
     {

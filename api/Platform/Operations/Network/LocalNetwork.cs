@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Sockets;
 using Actors.Api.Https;
 using Microsoft.AspNetCore.Connections;
@@ -6,7 +7,7 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 
 namespace Actors.Api.Operations;
 
-/// <summary>Opens this process to the local network while it runs, and closes it again (ADR 185).</summary>
+/// <summary>Opens this process to one subnet of the local network while it runs, and closes it again.</summary>
 /// <remarks>Staff change it only through <see cref="LocalNetworkService"/>.</remarks>
 internal sealed partial class LocalNetwork(
     IServiceProvider services,
@@ -58,21 +59,32 @@ internal sealed partial class LocalNetwork(
             return new();
         }
 
+        var addresses = ListAddresses();
+        if (addresses.Length == 0)
+        {
+            return new() { IsChosen = true, Warnings = [s_noAddress] };
+        }
+
+        if (FindOnSubnet(addresses, choice) is not { } own)
+        {
+            return new()
+            {
+                IsChosen = true,
+                AddressOnOtherNetwork = addresses[0].Address,
+                Warnings = [DescribeOtherNetwork(choice)],
+            };
+        }
+
         if (_listener is not { } listener)
         {
             return new() { IsChosen = true, Warnings = _startFailure is { } failure ? [failure] : [] };
         }
 
-        if (ListAddresses() is not [var preferred, ..] addresses)
-        {
-            return new() { IsChosen = true, Warnings = [s_noAddress] };
-        }
-
         // The certificate must cover a new address before a QR code shows it.
         certificate.Refresh();
         var access = new LocalNetworkAccess(
-            addresses.Contains(choice.Address, StringComparer.Ordinal) ? choice.Address : preferred,
-            addresses,
+            own.Address,
+            [.. addresses.Select(known => known.Address)],
             listener.HttpsPort,
             listener.HttpPort,
             certificate.AuthorityFingerprint
@@ -86,7 +98,9 @@ internal sealed partial class LocalNetwork(
     }
 
     /// <summary>Opens the ports if necessary, and stores the address and certificate that phones get now.</summary>
-    /// <param name="address">One of this machine's addresses, or null to keep the current one if possible.</param>
+    /// <param name="address">
+    /// One of this machine's addresses, whose subnet replaces the chosen one. Null never changes the subnet.
+    /// </param>
     /// <exception cref="ProblemException">The network cannot be opened. Nothing has changed.</exception>
     public async Task<LocalNetworkChoice> OpenAsync(string? address)
     {
@@ -103,13 +117,20 @@ internal sealed partial class LocalNetwork(
                 );
             }
 
-            if (ListAddresses() is not [var preferred, ..] addresses)
+            var addresses = ListAddresses();
+            if (addresses.Length == 0)
             {
                 throw new ProblemException(Problem.Conflict, s_noAddress);
             }
 
-            var wanted = address ?? _choice?.Address;
-            return await ListenAndStoreAsync(Array.Find(addresses, known => known == wanted) ?? preferred);
+            var wanted = Array.Find(addresses, known => known.Address == address);
+            if (wanted is null && _choice is { } choice)
+            {
+                wanted = FindOnSubnet(addresses, choice)
+                    ?? throw new ProblemException(Problem.Conflict, DescribeOtherNetwork(choice));
+            }
+
+            return await ListenAndStoreAsync(wanted ?? addresses[0]);
         }
         finally
         {
@@ -159,7 +180,7 @@ internal sealed partial class LocalNetwork(
             }
 
             _choice = stored;
-            _listener ??= await ListenAsync();
+            _listener ??= await ListenAsync(stored.Subnet);
         }
         catch (ProblemException exception)
         {
@@ -195,6 +216,17 @@ internal sealed partial class LocalNetwork(
 
     public void Dispose() => _changing.Dispose();
 
+    /// <summary>Returns this machine's address in the chosen subnet, preferring the one that phones were given.</summary>
+    private static OwnAddress? FindOnSubnet(OwnAddress[] addresses, LocalNetworkChoice choice) =>
+        addresses.Where(own => own.Subnet == choice.Subnet).MaxBy(own => own.Address == choice.Address);
+
+    private static LocalizableText DescribeOtherNetwork(LocalNetworkChoice choice) =>
+        Translatable(
+            "Phones cannot connect, because this computer has left the network to which Actors was opened ({subnet}). "
+                + "Actors stays closed to any other network until an administrator opens it there.",
+            choice.Subnet.ToString()
+        );
+
     private static IEnumerable<LocalizableText> ListChanges(LocalNetworkChoice choice, LocalNetworkAccess access)
     {
         if (choice.Address != access.Address || choice.Port != access.HttpsPort)
@@ -224,19 +256,46 @@ internal sealed partial class LocalNetwork(
     [LoggerMessage(Level = LogLevel.Warning, Message = "The choice to open the local network could not be deleted.")]
     private static partial void LogNotForgotten(ILogger logger, Exception exception);
 
-    private string[] ListAddresses() => [.. names().ReachableAddresses.Select(address => address.ToString())];
-
-    private async Task<LocalNetworkChoice> ListenAndStoreAsync(string address)
+    private OwnAddress[] ListAddresses()
     {
-        _listener ??= await ListenAsync();
+        var machine = names();
+        return
+        [
+            .. machine
+                .ReachableAddresses.Select(address =>
+                    machine.FindSubnet(address) is { } subnet ? new OwnAddress(address.ToString(), subnet) : null
+                )
+                .OfType<OwnAddress>(),
+        ];
+    }
+
+    private async Task<LocalNetworkChoice> ListenAndStoreAsync(OwnAddress own)
+    {
+        if (_listener?.Subnet != own.Subnet)
+        {
+            // This also ends the connections from the former subnet.
+            await StopListeningAsync();
+        }
+
         try
         {
-            var choice = new LocalNetworkChoice(address, _listener.HttpsPort, certificate.AuthorityFingerprint);
+            _listener ??= await ListenAsync(own.Subnet);
+            var choice = new LocalNetworkChoice(
+                own.Address,
+                _listener.HttpsPort,
+                certificate.AuthorityFingerprint,
+                own.Subnet.PrefixLength
+            );
             choice.Write(data);
             _choice = choice;
             return choice;
         }
-        catch when (_choice is null)
+        catch (ProblemException exception)
+        {
+            _startFailure = exception.Text;
+            throw;
+        }
+        catch when (_choice?.Subnet != own.Subnet)
         {
             // The console would not show these ports, nor offer to close them.
             await StopListeningAsync();
@@ -244,12 +303,12 @@ internal sealed partial class LocalNetwork(
         }
     }
 
-    private async Task<LocalNetworkListener> ListenAsync()
+    private async Task<LocalNetworkListener> ListenAsync(IPNetwork subnet)
     {
         try
         {
             certificate.Refresh();
-            return await LocalNetworkListener.StartAsync(services, Pipeline);
+            return await LocalNetworkListener.StartAsync(services, Pipeline, subnet);
         }
         catch (IOException exception) when (exception.InnerException is AddressInUseException)
         {
@@ -289,4 +348,6 @@ internal sealed partial class LocalNetwork(
             await listener.DisposeAsync();
         }
     }
+
+    private sealed record OwnAddress(string Address, IPNetwork Subnet);
 }

@@ -1,11 +1,18 @@
+using System.Net;
+using System.Text.Json.Serialization;
+
 namespace Actors.Api.Operations;
 
-/// <summary>An administrator's choice to open Actors to the local network, with what phones were given then.</summary>
+/// <summary>An administrator's choice to open Actors to one subnet, with what phones were given then.</summary>
 /// <remarks>It is a file outside the database and the folder <c>https</c>, because backups contain both.</remarks>
 /// <param name="Fingerprint">The fingerprint of the certificate authority.</param>
-internal sealed record LocalNetworkChoice(string Address, int Port, string Fingerprint)
+/// <param name="PrefixLength">The length of the subnet's prefix. The default is that of most Wi-Fi networks.</param>
+internal sealed record LocalNetworkChoice(string Address, int Port, string Fingerprint, int PrefixLength = 24)
 {
     public const string FileName = "local-network.json";
+
+    [JsonIgnore]
+    public IPNetwork Subnet => new(IPAddress.Parse(Address), PrefixLength);
 
     /// <summary>Returns the stored choice. A missing or unreadable file leaves the network closed.</summary>
     public static LocalNetworkChoice? Read(DataOptions data)
@@ -13,7 +20,8 @@ internal sealed record LocalNetworkChoice(string Address, int Port, string Finge
         try
         {
             var choice = JsonSerializer.Deserialize<LocalNetworkChoice>(File.ReadAllBytes(GetPath(data)));
-            return choice is { Address: not null, Fingerprint: not null } ? choice : null;
+            var isComplete = choice is { Fingerprint: not null, PrefixLength: > 0 and < 32 };
+            return isComplete && IPAddress.TryParse(choice!.Address, out _) ? choice : null;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or JsonException)
         {

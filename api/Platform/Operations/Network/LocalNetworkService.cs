@@ -4,7 +4,9 @@ namespace Actors.Api.Operations;
 internal sealed class LocalNetworkService(LocalNetwork network, TokenService tokens, StaffActions actions)
 {
     /// <summary>The choice outlives the caller's access, so only a permanent administrator may make it.</summary>
-    /// <param name="address">One of this machine's addresses, or null to keep the current one if possible.</param>
+    /// <param name="address">
+    /// One of this machine's addresses, whose subnet replaces the chosen one. Null never changes the subnet.
+    /// </param>
     public Task OpenAsync(Caller caller, string? address = null) =>
         actions.RunAsync(
             caller,
@@ -16,7 +18,7 @@ internal sealed class LocalNetworkService(LocalNetwork network, TokenService tok
                 await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
                 return await network.OpenAsync(address);
             },
-            choice => $"{choice.Address}:{choice.Port}"
+            choice => $"{choice.Address}:{choice.Port} ({choice.Subnet})"
         );
 
     public Task CloseAsync(Caller caller) =>

@@ -9,6 +9,9 @@ internal sealed record LocalNetworkStatus
     /// <summary>What phones need, or null if they cannot connect.</summary>
     public LocalNetworkAccess? Access { get; init; }
 
+    /// <summary>This machine's address, if it has left the chosen subnet for one to which Actors is closed.</summary>
+    public string? AddressOnOtherNetwork { get; init; }
+
     /// <summary>Why phones cannot connect, or what has changed since they were set up.</summary>
     public IReadOnlyList<LocalizableText> Warnings { get; init; } = [];
 }
