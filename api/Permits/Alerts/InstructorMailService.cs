@@ -15,6 +15,8 @@ internal sealed class InstructorMailService(
 
     public bool HasMailServer => mailServer.Current.Host is not null;
 
+    public bool IsSendingEnabled => mailServer.Current.IsSendingEnabled;
+
     public bool AreDomainsConfigured => settings.AreDomainsConfigured;
 
     /// <summary>Splits a typed list. A domain can be written as <c>@town.example</c> or <c>*.town.example</c>.</summary>

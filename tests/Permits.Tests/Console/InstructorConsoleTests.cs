@@ -147,6 +147,7 @@ public sealed class InstructorConsoleTests(ConsoleHost host)
             .GetDossierGrain("123-610071")
             .ChangeAlertAsync(new(AlertCode.ReceivedTooLong, "Ann", IsHandled: null, "Called.", SnoozedUntil: null));
 
+        await page.FillAsync("Internal comment", "Wrote.");
         await page.SubmitExpectingErrorAsync("changed while you were editing");
     }
 
