@@ -19,6 +19,7 @@ public sealed class PermitSimulationTests : SimulationTests
                 "POST /api/permits/source/test",
                 "POST /api/permits/source/earlier-dossiers/purge",
                 "POST /api/permits/source/earlier-dossiers/keep",
+                "DossierSourceService.DisconnectSourceAsync",
             ],
             ["work-in-france's names for running a job, which has a step."] =
             [
