@@ -9,6 +9,7 @@ namespace Actors.Permits;
 /// </summary>
 internal sealed partial class DossierGrain(
     DossierPersistence persistence,
+    DossierSourceStore sources,
     PermitCertificates permitCertificates,
     AlertRules rules,
     WorkCalendar calendar,
@@ -89,10 +90,10 @@ internal sealed partial class DossierGrain(
         }
 
         // The entered permit comes first, so that a crash leaves the permit twice, and never without its certificate.
-        var isMoved =
-            EnteredCopies.Create(stored, calendar.GetLocalDate(time.GetUtcNow())) is { } kept
-            && await GrainFactory.GetDossierGrain(kept.Record.Key).AdoptAsync(kept);
-        await ChangeAsync(old => ApplyAlertRules(old.Detach(isMoved)));
+        var kept = EnteredCopies.Create(stored, calendar.GetLocalDate(time.GetUtcNow()));
+        var isMoved = kept is not null && await GrainFactory.GetDossierGrain(kept.Record.Key).AdoptAsync(kept);
+        DateTimeOffset? confirmedUntil = kept is null || isMoved ? null : await GetCurrentUntilAsync(stored);
+        await ChangeAsync(old => ApplyAlertRules(old.Detach(isMoved, confirmedUntil)));
         DeactivateOnIdle();
         return true;
     }
@@ -340,6 +341,17 @@ internal sealed partial class DossierGrain(
         return FindAlert(code)?.Mail ?? AlertMail.None;
     }
 
+    public async Task RecallAlertMailAsync(AlertCode code, string mailId) =>
+        await ChangeAsync(code, alert =>
+            alert.Mail is AlertMail.Sent && PermitMailIds.ForAlert(Key, alert) == mailId
+                ? alert with
+                {
+                    Mail = AlertMail.Blocked,
+                    MailAt = time.GetUtcNow(),
+                }
+                : alert
+        );
+
     public async Task<IssuePermitOutcome> IssueCertificateAsync(string campaign)
     {
         if (_dossier is not { } stored)
@@ -397,6 +409,13 @@ internal sealed partial class DossierGrain(
         await permitCertificates.EraseAllAsync(old);
         await persistence.DeleteLookupsAsync(old);
         return old.EndHolder(time.GetUtcNow());
+    }
+
+    private async Task<DateTimeOffset> GetCurrentUntilAsync(StoredDossier stored)
+    {
+        var readings = await sources.ListReadingsAsync(CancellationToken.None);
+        var reading = readings.GetValueOrDefault(stored.Record.Origin ?? "");
+        return reading?.GetCurrentUntil(stored.Record.Number ?? 0) ?? stored.SavedAt;
     }
 
     /// <summary>Passes a decision on to the entered permit with the same number and birth date, if there is one.</summary>

@@ -12,7 +12,7 @@ public enum AlertMail
     /// <summary><c>to_send</c>: the next run of the <c>alert-mails</c> job sends the email.</summary>
     ToSend = 1,
 
-    /// <summary><c>sent</c>: the email was added to the mail queue.</summary>
+    /// <summary><c>sent</c>: the email was added to the mail queue, and has not been recalled.</summary>
     Sent = 2,
 
     /// <summary>

@@ -144,6 +144,10 @@ public sealed record Dossier
     [Id(62)]
     public bool IsPermitMoved { get; init; }
 
+    /// <summary>When a detached dossier that still grants its permit was last known to be current, or null.</summary>
+    [Id(63)]
+    public DateTimeOffset? ConfirmedUntil { get; init; }
+
     /// <summary>Identifies the source from which the dossier was imported. Null if it follows no source.</summary>
     [Id(25)]
     public string? Origin { get; init; }

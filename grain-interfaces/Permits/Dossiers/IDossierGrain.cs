@@ -52,6 +52,10 @@ public interface IDossierGrain : IGrainWithStringKey
     [Alias("mail-alert"), Idempotent]
     Task<AlertMail> MailAlertAsync(AlertCode code);
 
+    /// <summary>Notes that an alert's queued email will not be sent. A reopened alert is not changed.</summary>
+    [Alias("recall-alert-mail"), Idempotent]
+    Task RecallAlertMailAsync(AlertCode code, string mailId);
+
     /// <summary>
     /// Issues the permit as a certificate (signed QR code) that the campaign's readers can verify offline. A dossier
     /// has at most one certificate. Repeating the call returns the same certificate. A call with another campaign
@@ -84,7 +88,7 @@ public interface IDossierGrain : IGrainWithStringKey
 
     /// <summary>
     /// Stops following the dossier's source, and closes its alerts. A permit that has not ended becomes an entered one,
-    /// with its number and its certificate. If that number is taken, the permit stays with the dossier.
+    /// with its number and its certificate. If that number is taken, it stays with the dossier, unconfirmed.
     /// </summary>
     /// <param name="version">The only version that may be changed.</param>
     /// <returns>True if this call changed the dossier.</returns>

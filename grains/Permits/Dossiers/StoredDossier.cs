@@ -85,9 +85,16 @@ internal sealed record StoredDossier(
 
     /// <summary>Returns the dossier without its source.</summary>
     /// <param name="isPermitMoved">Whether an entered permit has taken over the permit and its certificates.</param>
-    public StoredDossier Detach(bool isPermitMoved)
+    /// <param name="confirmedUntil">See <see cref="Dossier.ConfirmedUntil"/>.</param>
+    public StoredDossier Detach(bool isPermitMoved, DateTimeOffset? confirmedUntil = null)
     {
-        var record = Record with { Origin = null, IsDetached = true, IsPermitMoved = isPermitMoved };
+        var record = Record with
+        {
+            Origin = null,
+            IsDetached = true,
+            IsPermitMoved = isPermitMoved,
+            ConfirmedUntil = confirmedUntil,
+        };
         return isPermitMoved
             ? this with
             {

@@ -11,7 +11,7 @@ public sealed class PermitConfirmations(
     /// <summary>Returns null if no source can change the verdict.</summary>
     public async Task<Confirmation?> FindAsync(RegisteredPermit permit, CancellationToken cancellationToken)
     {
-        if (FindOrigin(permit) is null)
+        if (!DependsOnSource(permit))
         {
             return null;
         }
@@ -24,8 +24,12 @@ public sealed class PermitConfirmations(
     public async Task<Func<RegisteredPermit, Confirmation?>> CreateLookupAsync(CancellationToken cancellationToken)
     {
         var readings = await store.ListReadingsAsync(cancellationToken);
-        return permit =>
-            FindOrigin(permit) is { } origin ? Confirm(readings.GetValueOrDefault(origin), permit.Number) : null;
+        return permit => DependsOnSource(permit) ? Confirm(GetCurrentUntil(permit)) : null;
+
+        DateTimeOffset? GetCurrentUntil(RegisteredPermit permit) =>
+            permit.Record.Origin is { } origin
+                ? readings.GetValueOrDefault(origin)?.GetCurrentUntil(permit.Number)
+                : permit.Record.ConfirmedUntil;
     }
 
     /// <summary>Says how certain it is that the source has granted no permit. Returns null if there is no source.</summary>
@@ -38,17 +42,16 @@ public sealed class PermitConfirmations(
 
         var readings = await store.ListReadingsAsync(cancellationToken);
         var isRead = await synchronizer.FindReadUntilAsync(cancellationToken) is not null;
-        return Confirm(isRead ? readings.GetValueOrDefault(DossierOrigin.Compute(source)) : null, number);
+        var reading = isRead ? readings.GetValueOrDefault(DossierOrigin.Compute(source)) : null;
+        return Confirm(reading?.GetCurrentUntil(number));
     }
 
     /// <summary>A withdrawal by staff outlasts whatever the source decides.</summary>
-    private static string? FindOrigin(RegisteredPermit permit) =>
-        permit.WithdrawnAt is null ? permit.Record.Origin : null;
+    private static bool DependsOnSource(RegisteredPermit permit) =>
+        permit.WithdrawnAt is null && permit.Record is not { Origin: null, ConfirmedUntil: null };
 
-    private Confirmation Confirm(SourceReading? reading, long number) =>
-        reading?.GetCurrentUntil(number) is { } until
-            ? new(until, gaps.IsOverdue(until))
-            : new(AsOf: null, IsOverdue: true);
+    private Confirmation Confirm(DateTimeOffset? currentUntil) =>
+        currentUntil is { } until ? new(until, gaps.IsOverdue(until)) : new(AsOf: null, IsOverdue: true);
 }
 
 /// <summary>How recent a verdict is that depends on a source of dossiers.</summary>

@@ -57,20 +57,25 @@ public sealed class DisconnectionTests
         Assert.Equal("Place du marché", (string?)check["data"]![0]!["champs"]![0]!["value"]);
     }
 
-    [Fact]
-    public async Task Keep_TheNumberBelongsToAnotherHolder_LosesNeitherPermit()
+    [Theory]
+    [InlineData("1970-01-01", "valid?")]
+    [InlineData(BirthDate, "valid")]
+    public async Task Keep_TheNumberIsTaken_LosesNeitherPermitAndConfirmsOnlyTheEnteredOne(string born, string verdict)
     {
         await using var office = await StartAsync();
-        await office.EnterAsync(7_000_003, birthDate: "1970-01-01");
+        await office.EnterAsync(7_000_003, born);
         office.Source.Put(new DemarcheDossier(7_000_003));
         await office.Clock.AdvanceAsync(TimeSpan.FromHours(1));
         await office.DisconnectAsync();
+        var readAt = (DateTimeOffset)(await office.GetAsync("/api/permits/4321-7000003"))["dataUntil"]!;
 
         await ChooseAsync(office, "keep");
 
         await office.Clock.AdvanceAsync(TimeSpan.FromHours(5));
-        Assert.Equal("valid", await office.GetVerdictAsync(7_000_003));
-        Assert.Equal("valid", await office.GetVerdictAsync(7_000_003, "1970-01-01"));
+        Assert.Equal(verdict, await office.GetVerdictAsync(7_000_003));
+        Assert.Equal("valid", await office.GetVerdictAsync(7_000_003, born));
+        var left = await office.GetAsync("/api/permits/4321-7000003");
+        Assert.Equal((true, readAt), ((bool)left["mayBeOutdated"]!, (DateTimeOffset)left["dataUntil"]!));
     }
 
     [Fact]

@@ -189,6 +189,39 @@ public sealed class ScheduleTests
         );
     }
 
+    [Theory]
+    [InlineData("ada@example.org", AlertMail.Blocked)]
+    [InlineData("agent@example.org", AlertMail.Sent)]
+    public async Task AlertMail_HandledWhileQueued_IsNotSentIfTheApplicantsCopyWasWaiting(
+        string waitingFor,
+        AlertMail expected
+    )
+    {
+        await using var world = await PermitWorld.StartAsync();
+        var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_firstOfJanuary, ends: null);
+        await world.SaveDossierAsync(dossier);
+        var grain = world.GetDossierGrain(dossier);
+        Assert.Equal(AlertMail.Sent, await grain.MailAlertAsync(AlertCode.EndMissing));
+        var alert = await grain.ChangeAlertAsync(
+            new(AlertCode.EndMissing, "Ann", IsHandled: true, Comment: null, SnoozedUntil: null)
+        );
+        var mail = new OutgoingMail(
+            PermitMailIds.ForAlert(dossier.Key, alert!),
+            [new("ada@example.org", Name: null)],
+            "Subject",
+            "Text"
+        );
+        var reviewer = ActivatorUtilities.CreateInstance<AlertMailReviewer>(world.Cluster.Services);
+
+        var reviewed = await reviewer.ReviewAsync(
+            new($"{mail.Id}>{waitingFor}", mail, world.Now),
+            TestContext.Current.CancellationToken
+        );
+
+        Assert.Null(reviewed);
+        Assert.Equal(expected, (await world.GetAlertAsync(dossier, AlertCode.EndMissing)).Mail);
+    }
+
     [Fact]
     public async Task AlertMailJob_ThatRunsTooLateForItsEmails_SaysSo()
     {

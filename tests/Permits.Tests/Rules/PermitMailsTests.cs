@@ -274,6 +274,7 @@ public sealed class PermitMailsTests : IDisposable
     [InlineData("address corrected", "new@example.org")]
     [InlineData("closed", null)]
     [InlineData("handled", null)]
+    [InlineData("recalled, then to do again", null)]
     [InlineData("another procedure", null)]
     [InlineData("reopened", null)]
     [InlineData("reopened too late for an email", "ada@example.org")]
@@ -286,6 +287,7 @@ public sealed class PermitMailsTests : IDisposable
         var changed = change switch
         {
             "closed" => alert with { ClosedAt = later },
+            "recalled, then to do again" => alert with { Mail = AlertMail.Blocked },
             "handled" => alert with { HandledAt = later },
             "reopened" => alert with { OpenedAt = later, Mail = AlertMail.ToSend },
             "reopened too late for an email" => alert with { OpenedAt = later, Mail = AlertMail.Blocked },
@@ -297,11 +299,9 @@ public sealed class PermitMailsTests : IDisposable
             "another procedure" => dossier with { SkipsAlertMails = true },
             _ => dossier,
         };
-        var dossiers = TestStorage.CreateStore<DossierStore>();
-        var stored = StoredDossier.From(old: null, record, later) with { Version = 1, Alerts = [changed] };
-        Assert.True(await dossiers.WriteAsync(stored, Cancellation));
+        var stored = StoredDossier.From(old: null, record, later) with { Alerts = [changed] };
 
-        var mail = await new AlertMailReviewer(dossiers, Mails).ReviewAsync(await ClaimAsync(), Cancellation);
+        var mail = await AlertMailReviewer.RewriteAsync(Mails, stored, (await ClaimAsync()).Mail.Id, Cancellation);
 
         Assert.Equal(recipient, mail?.To.Single().Address);
     }
