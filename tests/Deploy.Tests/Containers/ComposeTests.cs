@@ -56,6 +56,9 @@ public sealed class ComposeTests(ContainerEngine engine, ITestOutputHelper outpu
         await RunTimedStepAsync("a scan, a print, badges, the console", CheckBasicFeaturesAsync);
         await RunTimedStepAsync("a table and a photo, converted", CheckConversionAsync);
         await RunTimedStepAsync("the client's address", CheckClientAddressAsync);
+        await RunTimedStepAsync("the nightly backup, in the volume that a silo shares", () =>
+            engine.RetryUntilSuccessAsync("docker exec actors-silo-1 ls /backups | grep 'nightly.backup$'")
+        );
         await RunTimedStepAsync("a silo killed", () => KillContainersAndCheckRecoveryAsync("actors-silo-2"));
         await RunTimedStepAsync("an API process and Redis killed", async () =>
         {

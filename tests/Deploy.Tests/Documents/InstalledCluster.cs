@@ -13,6 +13,7 @@ public sealed class InstalledCluster : InstalledMachine
             systemctl daemon-reload && systemctl start postgresql
             runuser -u postgres -- psql -c "CREATE USER actors PASSWORD 'right one'" \
                 -c 'CREATE DATABASE actors OWNER actors'
+            echo 'Backup__Passphrase=nobody-will-guess-this' >>/etc/actors/secrets.env
             DATABASE='Host=127.0.0.1;Database=actors;Username=actors;Password=right one' ADDRESS=127.0.0.1
             """,
             Cancellation

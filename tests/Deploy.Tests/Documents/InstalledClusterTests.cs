@@ -11,6 +11,16 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task ApiProcess_ThatHadOnlyABackupPassphrase_GetsABackupFolder()
+    {
+        await using var guide = machine.OpenGuide("deploy/README.md");
+
+        var settings = await guide.RunCommandsAsync("cat /etc/actors/secrets.env", Cancellation);
+
+        Assert.Contains("Backup__Folder=/var/lib/actors/backups", settings, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task DatabaseOutage_IsReported_AndTheApiAndSiloKeepRunning()
     {
         const string Processes = "systemctl show actors actors-silo -p MainPID";
