@@ -265,10 +265,6 @@ public sealed class LocalNetworkTests : IAsyncLifetime
 
     [Theory]
     [InlineData("192.168.1.20/24", true)]
-    [InlineData("192.168.1.20/22", true)]
-    [InlineData("192.168.1.20/28", true)]
-    [InlineData("192.168.1.77/24", true)]
-    [InlineData("192.168.1.77/16", false)]
     [InlineData("192.168.8.20/24", false)]
     public async Task Start_ChoiceWithoutAPrefixLength_BelongsToTheSubnetOfItsAddress(string own, bool isOpen)
     {

@@ -179,15 +179,6 @@ internal sealed partial class LocalNetwork(
                 return;
             }
 
-            // A machine that still has the very address is on the chosen network, whatever its size.
-            if (
-                stored.PrefixLength is null
-                && Array.Find(ListAddresses(), known => known.Address == stored.Address) is { } own
-            )
-            {
-                stored = stored with { PrefixLength = own.Subnet.PrefixLength };
-            }
-
             _choice = stored;
             _listener ??= await ListenAsync(stored.Subnet);
         }

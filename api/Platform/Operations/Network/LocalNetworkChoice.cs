@@ -6,15 +6,13 @@ namespace Actors.Api.Operations;
 /// <summary>An administrator's choice to open Actors to one subnet, with what phones were given then.</summary>
 /// <remarks>It is a file outside the database and the folder <c>https</c>, because backups contain both.</remarks>
 /// <param name="Fingerprint">The fingerprint of the certificate authority.</param>
-/// <param name="PrefixLength">The length of the subnet's prefix, or null if the file does not record it.</param>
-internal sealed record LocalNetworkChoice(string Address, int Port, string Fingerprint, int? PrefixLength = null)
+/// <param name="PrefixLength">The length of the subnet's prefix. The default is that of most Wi-Fi networks.</param>
+internal sealed record LocalNetworkChoice(string Address, int Port, string Fingerprint, int PrefixLength = 24)
 {
     public const string FileName = "local-network.json";
 
-    private const int UsualPrefixLength = 24;
-
     [JsonIgnore]
-    public IPNetwork Subnet => new(IPAddress.Parse(Address), PrefixLength ?? UsualPrefixLength);
+    public IPNetwork Subnet => new(IPAddress.Parse(Address), PrefixLength);
 
     /// <summary>Returns the stored choice. A missing or unreadable file leaves the network closed.</summary>
     public static LocalNetworkChoice? Read(DataOptions data)
@@ -22,7 +20,7 @@ internal sealed record LocalNetworkChoice(string Address, int Port, string Finge
         try
         {
             var choice = JsonSerializer.Deserialize<LocalNetworkChoice>(File.ReadAllBytes(GetPath(data)));
-            var isComplete = choice is { Fingerprint: not null, PrefixLength: null or (> 0 and < 32) };
+            var isComplete = choice is { Fingerprint: not null, PrefixLength: > 0 and < 32 };
             return isComplete && IPAddress.TryParse(choice!.Address, out _) ? choice : null;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or JsonException)
