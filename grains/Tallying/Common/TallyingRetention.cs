@@ -24,10 +24,7 @@ public static class TallyingRetention
         new(
             "scan-log",
             Translatable("Scans"),
-            Translatable(
-                "A scan is deleted this long after it was received, unless the entry rules still need it "
-                    + "or the event’s anonymisation is postponed."
-            ),
+            Translatable("A scan is deleted this long after it was received, unless the entry rules still need it."),
             TimeSpan.FromDays(365)
         )
         {

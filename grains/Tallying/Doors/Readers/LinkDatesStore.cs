@@ -34,7 +34,9 @@ public sealed class LinkDatesStore(Tables tables)
             cancellationToken
         );
         var row = rows[0];
-        var lastDate = GetLastDate(rules, row);
+
+        // The sample event is dated to the day of its creation, and is there to be tried on any later day.
+        var lastDate = SampleIds.IsSample(campaign) ? null : GetLastDate(rules, row);
         DateTimeOffset?[] starts = [lastDate, row.ArchivedAt];
         var lastScanAt = starts.Min() is { } since ? await FindLastScanAsync(campaign, since, cancellationToken) : null;
         return new(lastDate, row.ArchivedAt, lastScanAt);

@@ -206,7 +206,7 @@ public abstract class WithdrawalConformance : IDisposable
     }
 
     [Fact]
-    public async Task LostTickets_AfterTheRetentionPeriod_AreDeleted()
+    public async Task LostTickets_AfterTheRetentionPeriodAndThePostponement_AreDeleted()
     {
         var (installation, backup) = await CreateWithdrawnAsync();
         var listedAt = (await installation.RestoreAsync(backup, replace: true)).Loss!.StartedAt;
@@ -214,9 +214,14 @@ public abstract class WithdrawalConformance : IDisposable
         var store = restored.GetRequiredService<LostTicketStore>();
 
         await store.ClearAsync("another-event", Cancellation);
-        await store.DeleteObsoleteAsync(listedAt, listedAt, Cancellation);
+        await store.DeleteObsoleteAsync(listedAt, DateTimeOffset.MaxValue, Cancellation);
         Assert.Single(await store.ListStoredAsync(Cancellation));
+
+        // The anonymisation of the event is postponed.
         await store.DeleteObsoleteAsync(listedAt.AddTicks(1), listedAt, Cancellation);
+        Assert.Single(await store.ListStoredAsync(Cancellation));
+
+        await store.DeleteObsoleteAsync(listedAt.AddTicks(1), DateTimeOffset.MaxValue, Cancellation);
         Assert.Empty(await store.ListStoredAsync(Cancellation));
     }
 
