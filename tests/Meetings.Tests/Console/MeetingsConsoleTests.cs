@@ -380,7 +380,11 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.ClickAsync("Edit");
         Assert.Equal("", page.FindField("Secret").GetAttribute("value"));
         await page.FillAsync("Secret", Bbb.Secret);
-        await page.FillAsync("Weight", "2.5");
+        await using var colleague = await host.OpenPageAsync("/console/meetings/servers");
+        await colleague.ClickAsync("bbb-2");
+        await colleague.ClickAsync("Edit");
+        await colleague.FillAsync("Weight", "2.5");
+        await colleague.SubmitAsync();
         await page.SubmitAsync();
         page.ShouldShow("Connection successful: BigBlueButton");
         page.ShouldHaveRow("bbb-2", "Video-d-ete", "Weight: 2.5", "In service");

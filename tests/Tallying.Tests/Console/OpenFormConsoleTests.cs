@@ -186,6 +186,144 @@ public sealed class OpenFormConsoleTests(ConsoleHost host) : IAsyncLifetime
         Assert.Equal(("Your place at the fair", "See you there."), ((string?)saved["subject"], (string?)saved["text"]));
     }
 
+    [Fact]
+    public async Task Validity_OfTicketsWithDifferentEnds_KeepsThemAndOpensAgainAsStored()
+    {
+        await IssueAsync("Ada", "2037-06-30");
+        await IssueAsync("Bob", "2037-09-30");
+        await using var page = await OpenAsync("people");
+        await page.RefreshUntilAsync(() => page.ShowsText("Ada") && page.ShowsText("Bob"));
+        await page.TickRowAsync("Select Ada");
+        await page.TickRowAsync("Select Bob");
+        await page.ClickAsync("Change validity");
+        page.ShouldShow("Each ticket keeps its own last day");
+
+        await page.FillAsync("First day", "2037-08-01");
+        await page.SubmitExpectingErrorAsync("The last day must not be before the first day.");
+        await page.FillAsync("First day", "2037-01-05");
+        await page.SubmitAsync();
+
+        await page.TickRowAsync("Select Bob");
+        await page.ClickAsync("Change validity");
+        Assert.Equal(["2037-01-05", "2037-09-30"], GetValues(page, "First day", "Last day"));
+
+        Task<JsonNode> IssueAsync(string name, string validityEnd) =>
+            host.PutAsync($"{Route}/certificates/{Guid.NewGuid()}", new { data = new { name }, validityEnd });
+    }
+
+    [Fact]
+    public async Task ShortBarcodes_AppliedUneditedAfterAColleaguesChoice_KeepAndShowIt()
+    {
+        await using var import = await OpenAsync("import");
+        await import.ChooseFileAsync("shop.csv", "Barcode;Product\n73914628;Regular"u8.ToArray());
+        await import.SelectAsync("Short barcodes", "Also check offline, and accept the risk");
+        await import.SubmitAsync();
+        await using var page = await OpenAsync("settings");
+        await using var colleague = await OpenAsync("settings");
+        await colleague.SelectAsync("Short barcodes", "Check online only");
+        await colleague.SubmitAsync("Apply this choice");
+
+        await page.SubmitAsync("Apply this choice");
+
+        Assert.Equal(["online"], GetValues(page, "Short barcodes"));
+    }
+
+    [Fact]
+    public async Task Preset_OpenedAfterAnother_ShowsItsOwnNumberOfEntries()
+    {
+        await using var page = await OpenAsync("rules");
+        await page.ClickAsync("Preview", within: "Fixed number of entries");
+        await page.FillAsync("Number of entries", "6");
+        await page.SubmitAsync();
+
+        await page.ClickAsync("Preview", within: "Cards and season passes");
+        Assert.Equal(["10"], GetValues(page, "Number of entries"));
+        await page.ClickAsync("Cancel");
+        await page.ClickAsync("Preview", within: "Fixed number of entries");
+        Assert.Equal(["6"], GetValues(page, "Number of entries"));
+    }
+
+    [Theory]
+    [InlineData("Choose days", null)]
+    [InlineData("Preview", "Several days")]
+    public async Task TypeDays_AfterAColleagueChangedAnotherType_KeepBoth(string button, string? within)
+    {
+        const string Guest = "Guest, Monday 5 January 2037";
+        const string Press = "Press, Tuesday 6 January 2037";
+        await host.PutAsync(
+            Route,
+            new
+            {
+                name = "Fair",
+                startDate = "2037-01-05",
+                endDate = "2037-01-06",
+            }
+        );
+        await host.PutAsync($"{Route}/ticket-types/guest", new { name = "Guest" });
+        await host.PutAsync($"{Route}/ticket-types/press", new { name = "Press" });
+        await using var page = await OpenAsync("rules");
+        await page.ClickAsync(button, within);
+        await using var colleague = await OpenAsync("rules");
+        await colleague.ClickAsync("Choose days");
+        await colleague.SetCheckboxAsync(Guest, isChecked: false);
+        await colleague.SubmitAsync();
+
+        await page.SetCheckboxAsync(Press, isChecked: false);
+        await page.SubmitAsync();
+
+        await page.ClickAsync("Choose days");
+        Assert.False(page.FindField(Guest).HasAttribute("checked"));
+        Assert.False(page.FindField(Press).HasAttribute("checked"));
+    }
+
+    [Fact]
+    public async Task Scanner_RenamedAfterAColleagueWithdrewARight_StaysWithoutIt()
+    {
+        await host.PostAsync($"{Route}/readers", new { name = "Paul", supervisor = true });
+        await using var page = await EditAsync();
+        await using var colleague = await EditAsync();
+        await colleague.SetCheckboxAsync("Supervisor", isChecked: false);
+        await colleague.SubmitAsync();
+
+        await page.FillAsync("Name", "Paula");
+        await page.SubmitAsync();
+
+        var saved = Assert.Single(await host.ListItemsAsync($"{Route}/readers"));
+        Assert.Equal(("Paula", false), ((string?)saved["name"], (bool?)saved["supervisor"]));
+
+        async Task<ConsolePage> EditAsync()
+        {
+            var opened = await OpenAsync("readers");
+            await opened.ClickAsync("Paul");
+            await opened.ClickAsync("Edit");
+            return opened;
+        }
+    }
+
+    [Fact]
+    public async Task Booking_AfterAColleagueChangedTheBuyersAddress_KeepsBothChanges()
+    {
+        var id = Guid.NewGuid();
+        await SaveAttendeeAsync(id, "Ada Byron", "ada@example.org");
+        await using var page = await OpenAsync($"people/{id}");
+        await page.ClickAsync("Add to a booking");
+        await page.FillAsync("Buyer’s name", "Jo Falk");
+        await page.FillAsync("Buyer’s email", "typo@example.org");
+        await page.SubmitAsync();
+        await page.RefreshUntilAsync(() => page.ShowsText("Edit booking"));
+        await page.ClickAsync("Edit booking");
+        await using var colleague = await OpenAsync($"people/{id}");
+        await colleague.ClickAsync("Edit booking");
+        await colleague.FillAsync("Buyer’s email", "jo@example.org");
+        await colleague.SubmitAsync();
+
+        await page.FillAsync("Buyer’s name", "Joanna Falk");
+        await page.SubmitAsync();
+
+        await page.ClickAsync("Edit booking");
+        Assert.Equal(["Joanna Falk", "jo@example.org"], GetValues(page, "Buyer’s name", "Buyer’s email"));
+    }
+
     private static string[] GetValues(ConsolePage page, params string[] labels) =>
         [.. labels.Select(label => page.FindField(label).GetAttribute("value") ?? "")];
 

@@ -125,6 +125,7 @@ public sealed class ReadinessConsoleTests(ConsoleHost host)
         Assert.Equal("1", message.GetDefinitionValue("No valid address"));
         await page.TickRowAsync("Select Bob");
         await page.ClickAsync("Change validity");
+        await page.FillAsync("Last day", "");
         await page.SubmitAsync();
 
         page.ShouldShow("No ticket has this problem any more.");

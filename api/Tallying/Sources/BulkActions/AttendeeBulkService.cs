@@ -122,27 +122,48 @@ internal sealed class AttendeeBulkService(
         );
     }
 
+    /// <summary>Returns the tickets whose validity can be changed.</summary>
+    public async Task<IReadOnlyList<CertificateInfo>> ListWithOwnValidityAsync(
+        Caller caller,
+        string slug,
+        IReadOnlyCollection<Guid> uuids,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Write);
+        AttendeeSelection.EnsureWithinLimit(uuids.Count);
+        var found = await FindAsync(slug, uuids, cancellationToken);
+        var tickets = found.Values.Where(BulkRules.HasValidTicket).Select(attendee => attendee.Certificate);
+        return [.. tickets.Where(ticket => ticket.SessionId is null)];
+    }
+
     /// <summary>Changes the validity of tickets. Their QR codes stay valid.</summary>
-    /// <param name="first">The first valid day, or null for no limit.</param>
-    /// <param name="last">The last valid day, or null for no limit.</param>
+    /// <param name="first">The first valid day, or null for no limit, unless each ticket keeps its own.</param>
+    /// <param name="last">The same for the last valid day.</param>
     public async Task<BulkActionResult> ChangeValidityAsync(
         Caller caller,
         string slug,
         IReadOnlyCollection<Guid> uuids,
-        DateOnly? first,
-        DateOnly? last,
+        (DateOnly? Day, bool IsKept) first,
+        (DateOnly? Day, bool IsKept) last,
         IProgress<WorkProgress>? progress
     )
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Editable);
-        if (last < first)
+        var current = await rules.GetCurrentAsync(slug);
+        var command = new BulkCommand(
+            BulkActionKind.ChangeValidity,
+            Validity: new OwnValidity(GetPeriod(first.Day)?.From, GetPeriod(last.Day)?.Until),
+            KeepsStart: first.IsKept,
+            KeepsEnd: last.IsKept
+        );
+        var tickets = await ListWithOwnValidityAsync(caller, slug, uuids, CancellationToken.None);
+        if (tickets.Any(ticket => BulkRules.GetValidity(command, ticket) is { } next && next.End <= next.Start))
         {
             throw new ProblemException(Problem.Invalid, Translatable("The last day must not be before the first day."));
         }
 
-        var current = await rules.GetCurrentAsync(slug);
-        var validity = new OwnValidity(GetPeriod(first)?.From, GetPeriod(last)?.Until);
-        return await ChangeAsync(caller, slug, uuids, new(BulkActionKind.ChangeValidity, Validity: validity), progress);
+        return await ChangeAsync(caller, slug, uuids, command, progress);
 
         TimeWindow? GetPeriod(DateOnly? day) =>
             day is { } date ? ZoneDays.GetPeriod(current, current.Zones[0], date) : null;

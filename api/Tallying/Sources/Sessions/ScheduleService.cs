@@ -194,6 +194,18 @@ internal sealed class ScheduleService(
         return await ReadSeriesAsync(slug, cancellationToken);
     }
 
+    public async Task<EventSessionView> GetAsync(
+        Caller caller,
+        string slug,
+        Guid id,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        var session = await GetSessionAsync(slug, id);
+        return (await ToViewsAsync(slug, new([session], Total: 1), cancellationToken)).Items[0];
+    }
+
     /// <summary>Returns the session that starts last, or null if the event has none.</summary>
     public async Task<EventSessionView?> FindLastAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {

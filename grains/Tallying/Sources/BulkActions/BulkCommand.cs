@@ -5,6 +5,8 @@ namespace Actors.Tallying.Sources;
 /// <param name="Type">The ID of the new ticket type, or an empty string to remove the type.</param>
 /// <param name="SessionId">The new session, or <see cref="Guid.Empty"/> to leave it for <paramref name="Scope"/>.</param>
 /// <param name="Scope">Without <paramref name="SessionId"/>, only tickets for which no one has chosen get it.</param>
+/// <param name="KeepsStart">Whether each ticket keeps its own start, in place of that of the validity.</param>
+/// <param name="KeepsEnd">The same for the end.</param>
 public sealed record BulkCommand(
     BulkActionKind Kind,
     string Zone = Tallying.Zone.MainId,
@@ -12,7 +14,9 @@ public sealed record BulkCommand(
     OwnValidity? Validity = null,
     ImportToUndo? Import = null,
     Guid? SessionId = null,
-    SessionScope? Scope = null
+    SessionScope? Scope = null,
+    bool KeepsStart = false,
+    bool KeepsEnd = false
 );
 
 /// <summary>An import, and the settings that it had changed when its undo was requested.</summary>

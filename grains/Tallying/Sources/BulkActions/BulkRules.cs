@@ -29,7 +29,7 @@ public static class BulkRules
             BulkActionKind.ClearStay => !attendee.State.GetVisit(command.Zone).IsNotCheckedOutAt(now),
             BulkActionKind.ChangeType => (ticket.Type ?? "") == command.Type,
             BulkActionKind.ChangeValidity => new OwnValidity(ticket.ValidityStart, ticket.ValidityEnd)
-                == command.Validity,
+                == GetValidity(command, ticket),
             BulkActionKind.ChangeSession => KeepsSessions(command, ticket),
             BulkActionKind.Block => ticket.Blocked,
             BulkActionKind.Unblock => !ticket.Blocked,
@@ -42,6 +42,15 @@ public static class BulkRules
 
         return new(id) { Revision = ChangesPresence(command) ? null : ticket.Revision };
     }
+
+    /// <summary>Returns the validity that a command gives a ticket, or null if it is about something else.</summary>
+    public static OwnValidity? GetValidity(BulkCommand command, CertificateInfo ticket) =>
+        command.Validity is { } stated
+            ? new OwnValidity(
+                command.KeepsStart ? ticket.ValidityStart : stated.Start,
+                command.KeepsEnd ? ticket.ValidityEnd : stated.End
+            )
+            : null;
 
     /// <summary>Returns whether staff ask for a value that an import has left, which its undo must then keep.</summary>
     public static bool ConfirmsImport(BulkCommand command, BulkItem item, Attendee? attendee) =>

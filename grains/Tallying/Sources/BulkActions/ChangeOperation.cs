@@ -68,7 +68,12 @@ internal sealed class ChangeOperation(
             BulkActionKind.Unblock => EditAsync(attendee.Certificate, new(Blocked: false)),
             _ => EditAsync(
                 attendee.Certificate,
-                new(Type: command.Type, Validity: command.Validity, SessionId: command.SessionId, Scope: command.Scope)
+                new(
+                    Type: command.Type,
+                    Validity: BulkRules.GetValidity(command, attendee.Certificate),
+                    SessionId: command.SessionId,
+                    Scope: command.Scope
+                )
             ),
         };
         return await change;

@@ -143,6 +143,54 @@ public sealed class ScheduleConsoleTests(ConsoleHost host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Change_AfterAColleagueMovedTheSession_IsRefusedForItsEndButNotForItsPlaces()
+    {
+        var ids = await AddWednesdaysAsync();
+        await using var page = await OpenAsync("sessions");
+        await page.ClickAsync("Change", within: "Wed 7 Jan");
+        Assert.Null(await SendAsync("PATCH", $"/sessions/{ids[0]}", """{"start":"2037-01-08T14:00"}"""));
+
+        await page.FillAsync("End", "2037-01-07T17:00");
+        await page.SubmitExpectingErrorAsync("This was changed while you were editing it");
+        await page.FillAsync("End", "2037-01-07T16:00");
+        await page.FillAsync("Number of places", "5");
+        await page.SubmitAsync();
+
+        Assert.Equal("2037-01-08T13:00:00+00:00", (await ListAsync("start"))[0]);
+        Assert.Equal(["5", "12"], await ListAsync("places"));
+    }
+
+    [Fact]
+    public async Task Resize_SavedUneditedAfterAColleaguesChange_KeepsIt()
+    {
+        var ids = await AddWednesdaysAsync();
+        await using var page = await OpenAsync("sessions");
+        await page.TickRowAsync("Select Wednesday 7 January 2037, 14:00–16:00");
+        await page.ClickAsync("Change the places");
+        Assert.Null(await SendAsync("PATCH", $"/sessions/{ids[0]}", """{"places":30}"""));
+
+        await page.SubmitAsync();
+
+        Assert.Equal(["30", "12"], await ListAsync("places"));
+    }
+
+    [Fact]
+    public async Task CallOff_OpenedAgain_HasNoEarlierReason()
+    {
+        var sessionId = (await AddWednesdaysAsync())[0];
+        var ticket = new { sessionId, metadata = new { email = "ada@example.org" } };
+        await host.PutAsync($"{Route}/certificates/{Guid.NewGuid()}", ticket);
+        await using var page = await OpenAsync("sessions");
+        await page.ClickAsync("Call off", within: "Wed 7 Jan");
+        await page.FillAsync("Reason (optional)", "The teacher is ill.");
+        await page.ClickAsync("Cancel");
+
+        await page.ClickAsync("Call off", within: "Wed 7 Jan");
+
+        Assert.Equal("", page.FindField("Reason (optional)").GetAttribute("value") ?? "");
+    }
+
+    [Fact]
     public async Task CallOffThenDelete_WithATicket_KeepsOnlyTheCalledOffSession()
     {
         await IssueAsync((await AddWednesdaysAsync())[0]);
