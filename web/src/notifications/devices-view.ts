@@ -139,8 +139,9 @@ export class DevicesView {
   }
 
   private async rename(device: Device): Promise<void> {
-    const name = window.prompt(L('Device name'), device.name ?? device.label);
-    if (name !== null) await this.updateDevice(device, { name: name.slice(0, 100) });
+    const shown = device.name ?? device.label;
+    const name = window.prompt(L('Device name'), shown);
+    if (name !== null && name !== shown) await this.updateDevice(device, { name: name.slice(0, 100) });
   }
 
   private updateDevice(device: Device, change: { name?: string; on?: boolean }): Promise<void> {
