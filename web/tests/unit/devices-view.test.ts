@@ -29,3 +29,18 @@ it('keeps a new device when the list from before its subscription arrives late',
 
   expect(noDevices.hidden).toBe(true);
 });
+
+it('saves a name only if it was edited', async () => {
+  const device = { id: 'phone', name: null, label: 'Firefox', lastSuccess: null, on: true };
+  const request = vi.fn(() => Promise.resolve({ items: [device] }));
+  const client = { request, runAndShowErrors: (action: () => Promise<void>) => action() };
+  const view = new DevicesView(client as unknown as NotificationClient, () => undefined);
+  const prompt = vi.fn().mockReturnValueOnce('Firefox').mockReturnValueOnce('Kitchen');
+  vi.stubGlobal('window', { prompt });
+
+  await view['rename'](device as never);
+  expect(request).not.toHaveBeenCalled();
+  await view['rename'](device as never);
+  expect(request).toHaveBeenCalledWith('PATCH', expect.stringContaining('phone'), { name: 'Kitchen' });
+  vi.unstubAllGlobals();
+});
