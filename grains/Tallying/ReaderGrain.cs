@@ -200,7 +200,7 @@ internal sealed partial class ReaderGrain(
 
         if (await linkEnds.GetAsync(_reader!, mayUseCache: true) is { } end && now >= end.At)
         {
-            return await StoreEarlierScansAsync(command, end.At, now, cancellationToken);
+            return await StoreEarlierScansAsync(command, end, now, cancellationToken);
         }
 
         if (!command.Relayed)
@@ -222,7 +222,7 @@ internal sealed partial class ReaderGrain(
                 speed,
                 gossip,
                 command,
-                isLate: false,
+                lateUntil: null,
                 now,
                 cancellationToken
             );
@@ -316,12 +316,12 @@ internal sealed partial class ReaderGrain(
     /// <summary>Stores the scans from before the link's end. The reader gets no events or counters in return.</summary>
     private async Task<SyncOutcome> StoreEarlierScansAsync(
         SyncScans command,
-        DateTimeOffset end,
+        LinkEnd end,
         DateTimeOffset now,
         CancellationToken cancellationToken
     )
     {
-        var earlier = LateUploads.SelectEarlier(command, end, now);
+        var earlier = LateUploads.SelectEarlier(command, end.At, now);
         if (earlier.Events.IsEmpty)
         {
             return new(ReaderStatus.Expired, []);
@@ -334,7 +334,7 @@ internal sealed partial class ReaderGrain(
             speed,
             gossip,
             earlier,
-            isLate: true,
+            lateUntil: now - end.AfterScan,
             now,
             cancellationToken
         );

@@ -37,8 +37,8 @@ namespace Actors.Tallying;
 /// logged only if it can change who is present. This flag is not saved in the scan log.
 /// </param>
 /// <param name="IsLate">
-/// Whether the scan was uploaded after its reader's link had ended. The log stores this flag only so that the scan does
-/// not open the link again, and does not return it.
+/// Whether the scan arrived after its reader's link had ended, and after the end that it would itself have given the
+/// link. The log stores this flag only so that the scan does not move the end, and does not return it.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan")]
 public sealed record Scan(

@@ -646,7 +646,7 @@ CREATE TABLE tally_speed_warning (
 -- terms, waived: JSON. What the rules said about an entry, and the refusals that a supervisor overrode.
 -- state: JSON. The certificate's check-in state after this row.
 -- counts, conflicts: JSON. What this row adds to its zone's counts, and the conflicts that it opens and closes.
--- is_late: TRUE if the scan was uploaded after its reader's link had ended, or else NULL.
+-- is_late: TRUE if the scan arrived too late to move the end of its reader's link, or else NULL.
 -- Owner: grains/Tallying/Events
 CREATE TABLE tally_event (
   campaign      $key$    NOT NULL,

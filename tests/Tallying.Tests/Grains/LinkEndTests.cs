@@ -91,13 +91,31 @@ public sealed class LinkEndTests(SharedCluster shared) : IClassFixture<SharedClu
     }
 
     [Fact]
-    public async Task Sync_AfterTheEnd_StoresEarlierScansWithoutOpeningTheLink()
+    public async Task Sync_DoorThatScannedOfflineAcrossTheEnd_IsNotLockedOut()
     {
         await using var world = await shared.CreateWorldAsync();
         var reader = await world.CreateReaderAsync();
         var ticket = await world.CreateCertificateAsync();
         var end = (await EndEventTonightAsync(world)).AddDays(7);
-        world.Advance(TimeSpan.FromDays(9));
+        world.Advance(TimeSpan.FromDays(10));
+        var earlier = CreateReport(world, ticket, end.AddDays(-1));
+        var later = CreateReport(world, ticket, end.AddDays(1));
+
+        await SendAsync(world, reader, earlier, later);
+        var retry = await SendAsync(world, reader, later);
+
+        Assert.True(Assert.Single(retry.Results).IsConfirmed);
+        Assert.Equal(end.AddDays(8), await GetEndAsync(world, reader));
+    }
+
+    [Fact]
+    public async Task Sync_LongAfterTheEnd_StoresEarlierScansWithoutOpeningTheLink()
+    {
+        await using var world = await shared.CreateWorldAsync();
+        var reader = await world.CreateReaderAsync();
+        var ticket = await world.CreateCertificateAsync();
+        var end = (await EndEventTonightAsync(world)).AddDays(7);
+        world.Advance(TimeSpan.FromDays(16));
         var earlier = CreateReport(world, ticket, end.AddSeconds(-1));
         var later = CreateReport(world, ticket, end);
         var question = CreateReport(world, ticket, end.AddDays(-1)) with { Answer = ScanAnswer.Ask };

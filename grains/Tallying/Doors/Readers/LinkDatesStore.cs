@@ -7,8 +7,8 @@ public sealed class LinkDatesStore(Tables tables)
     private const string TicketDateSql = "coalesce(validity_end, validity_start)";
 
     /// <summary>
-    /// The scans that show that a door is running. Neither staff's later corrections do, nor what a reader uploads after
-    /// its link has ended: the reader chooses the times of those scans.
+    /// The scans that show that a door is running. Neither staff's later corrections do, nor what a reader uploads long
+    /// after its link has ended: the reader chooses the times of those scans.
     /// </summary>
     private static readonly string s_fromDoorScansSql = $"""
         FROM tally_event

@@ -17,7 +17,7 @@ internal sealed class SyncProcessor(
 )
 {
     /// <summary>Returns one result per scan, in the order of the command.</summary>
-    /// <param name="isLate">See <see cref="Scan.IsLate"/>.</param>
+    /// <param name="lateUntil">Scans up to this time are stored as <see cref="Scan.IsLate"/>. Null if none is.</param>
     public async Task<ImmutableArray<ScanResult>> ProcessScansAsync(
         IReaderGrain grain,
         ReaderInfo reader,
@@ -25,7 +25,7 @@ internal sealed class SyncProcessor(
         SpeedMonitor speed,
         ReaderGossip gossip,
         SyncScans command,
-        bool isLate,
+        DateTimeOffset? lateUntil,
         DateTimeOffset now,
         CancellationToken deadline
     )
@@ -57,9 +57,14 @@ internal sealed class SyncProcessor(
             );
         }
 
-        if (isLate)
+        if (lateUntil is not null)
         {
-            scans = scans.ConvertAll(received => received with { Scan = received.Scan with { IsLate = true } });
+            scans = scans.ConvertAll(received =>
+                received with
+                {
+                    Scan = received.Scan with { IsLate = received.Scan.Time <= lateUntil },
+                }
+            );
         }
 
         var dispatcher = new ScanDispatcher(grains, tallyLog, time, options.Value, logger);
