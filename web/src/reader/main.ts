@@ -22,6 +22,7 @@ import { openStorage } from './storage';
 import { reopenDatabase } from './storage-recovery';
 
 const retryDelayMs = 5_000;
+const reopeningDelayMs = 60_000;
 
 const startScreen = new StartScreen();
 let session: ReaderSession | null = null;
@@ -130,7 +131,7 @@ async function openReader(uuid: string): Promise<void> {
     if (!stored) preloadLibraries();
     const reply = stored ? ({ kind: 'ok', value: stored } as const) : await fetchFirstConfiguration(uuid);
     if (reply.kind === 'ok') await startReader(reply.value, stored !== undefined);
-    else if (reply.kind === 'refused') await showReaderRejection(uuid, reply);
+    else if (reply.kind === 'refused') await waitForReopening(uuid, reply);
     else waitForNetwork(uuid, reply.kind === 'offline' ? 'offline' : 'silent');
   } catch (error) {
     console.error(error);
@@ -213,6 +214,15 @@ async function showReaderRejection(
 }
 
 const countUnsentScans = async (uuid: string): Promise<number> => countPending(await openDatabase(), uuid);
+
+/** Shows why the first visit was rejected. A link that has ended can open again, so it is tried again. */
+async function waitForReopening(
+  uuid: string,
+  problem: NonNullable<ReaderSession['readerRejection']>,
+): Promise<void> {
+  await showReaderRejection(uuid, problem);
+  if (problem.code === 'reader_expired') self.setTimeout(() => void openReader(uuid), reopeningDelayMs);
+}
 
 function waitForNetwork(uuid: string, kind: 'offline' | 'silent'): void {
   startScreen.show({ kind });

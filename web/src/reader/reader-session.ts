@@ -416,10 +416,12 @@ export class ReaderSession {
     });
     if (reply.kind !== 'ok') this.needsConfigurationRefresh = true;
     if (reply.kind === 'ok') {
+      const wasRejected = this.readerRejection !== null;
       this.reader = chooseZone(reply.value, this.reader.zone);
       this.readerRejection = null;
       this.clock.recordMeasurement();
-      if (this.reader.snapshotKind !== snapshotKind) this.syncLoop.requestSync();
+      // A link that opens again has lost its snapshot, and its next sync may be minutes away.
+      if (wasRejected || this.reader.snapshotKind !== snapshotKind) this.syncLoop.requestSync();
     }
     if (reply.kind === 'refused') {
       // The sync removes the names of a reader that has ended.
@@ -557,10 +559,13 @@ export class ReaderSession {
     const db = await openDatabase();
     await this.evaluator.unsavedScans.moveTo(db);
     await this.evaluator.interruptedScan.undoIfStored(db);
-    // The end may have moved since the configuration was downloaded.
-    const mayHaveEnded = this.now >= (this.reader.linkEnd?.at ?? Infinity);
-    if (mayHaveEnded && !this.isApiDown && !this.readerRejection) await this.refreshConfiguration();
-    if (mayHaveEnded) this.needsConfigurationRefresh = true;
+    if (this.now >= (this.reader.linkEnd?.at ?? Infinity)) {
+      // The end may have moved, so ask before the names are removed. A door that is still running uploads first,
+      // because the API would reject its link without the scans that keep it open.
+      const hasEnded = this.now >= ((await findLinkEnd(db, this.reader)) ?? Infinity);
+      if (hasEnded && !this.isApiDown && !this.readerRejection) await this.refreshConfiguration();
+      this.needsConfigurationRefresh = true;
+    }
     // A full disk must not keep scans from being uploaded.
     await removeObsoleteNames(db, isClockDoubt(this.clockState)).catch(console.error);
     const result = await this.synchroniser.run(db, this.reader);
