@@ -86,6 +86,30 @@ public sealed class EndedLinkTests(SettlingApi api) : IClassFixture<SettlingApi>
         await AssertExpiredAsync(await PostAsync(campaign, path, new { walkIns = walkIns[1..] }));
     }
 
+    [Fact]
+    public async Task Relay_AfterTheEnd_StoresOnlyEarlierScans_AndLeavesTheLinksEnded()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var ada = await campaign.NewCertificateAsync();
+        var bob = await campaign.NewCertificateAsync();
+        using var north = await PeerTests.SimulatedPhone.CreateAsync(campaign, "Nord");
+        using var carrier = await PeerTests.SimulatedPhone.CreateAsync(campaign, "Est");
+        await campaign.PutAsync("/archive", new { isArchived = true });
+        var end = api.Clock.GetUtcNow().AddDays(7);
+        await api.Clock.AdvanceToAsync(end.AddHours(-2));
+        var pass = (await north.SendHeartbeatAsync())["pass"];
+        var earlier = north.Sign(ada, end.AddHours(-1).ToUnixTimeSeconds());
+        var later = north.Sign(bob, end.AddHours(1).ToUnixTimeSeconds());
+        await api.Clock.AdvanceToAsync(end.AddDays(2));
+
+        var both = await carrier.RelayAsync([pass], [earlier, later]);
+        var repeated = await carrier.RelayAsync([pass], [later]);
+
+        Assert.Equal(["first", "unconfirmed"], both.AsObject().Select(outcome => (string?)outcome.Value));
+        Assert.Equal("reader_ended", (string?)Assert.Single(repeated.AsObject()).Value);
+        await AssertExpiredAsync(await campaign.PostSyncAsync(carrier.Reader, """{"events":[],"since":""}"""));
+    }
+
     private static Task<HttpResponseMessage> PostAsync(TallyCampaign campaign, string path, object body) =>
         campaign.AnonymousClient.PostAsJsonAsync(path.ToUri(), body, Cancellation);
 

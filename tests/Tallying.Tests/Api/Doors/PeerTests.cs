@@ -388,7 +388,7 @@ public sealed class PeerTests(SharedApiFactory api)
     /// A simulated phone with its own reader, a signing key and a peer credential (what phones show each
     /// other).
     /// </summary>
-    private sealed class SimulatedPhone(TallyCampaign campaign, string reader) : IDisposable
+    internal sealed class SimulatedPhone(TallyCampaign campaign, string reader) : IDisposable
     {
         private readonly ECDsa _key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
 

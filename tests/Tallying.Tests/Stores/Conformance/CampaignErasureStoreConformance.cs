@@ -189,6 +189,19 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
     }
 
     [Fact]
+    public async Task LinkDates_OfTheSampleEvent_HaveNoLastDate()
+    {
+        var store = Storage.GetService<LinkDatesStore>();
+        var rules = EntryRules.CreateDefault("UTC") with { Event = new("UTC", new(1969, 1, 1)) };
+
+        var real = await store.ReadAsync(Campaign, rules, Cancellation);
+        var sample = await store.ReadAsync(SampleIds.Create(Guid.NewGuid()), rules, Cancellation);
+
+        Assert.NotNull(real.LastDate);
+        Assert.Null(sample.LastDate);
+    }
+
+    [Fact]
     public async Task Retention_ExpiredEntry_LeavesTheAttendeeListWithItsScan()
     {
         var ticket = await CreateAttendeeAsync(Campaign);

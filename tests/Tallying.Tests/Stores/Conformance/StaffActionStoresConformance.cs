@@ -43,6 +43,28 @@ public abstract class StaffActionStoresConformance<THarness> : StorageConformanc
     }
 
     [Fact]
+    public async Task BulkAction_WhileTheAnonymisationIsPostponed_KeepsItsResults()
+    {
+        var clock = new TestClock();
+        var store = new BulkActionStore(Storage.GetService<Tables>(), clock);
+        foreach (var campaign in (string[])[Campaign, "gala"])
+        {
+            BulkItem[] items = [new(Guid.NewGuid())];
+            var action = await store.AddAsync(campaign, new(BulkActionKind.CheckIn, "hall"), items, Cancellation);
+            await store.FinishAsync(action.Id, Cancellation);
+        }
+
+        var postponed = new CampaignLifecycle(PostponedUntil: clock.GetUtcNow().AddDays(30));
+        await Storage.GetService<CampaignLifecycleStore>().SaveAsync(Campaign, postponed, Cancellation);
+
+        clock.Advance(TimeSpan.FromDays(29));
+        Assert.Equal("gala", Assert.Single(await store.ListOldAsync(Cancellation)).Campaign);
+
+        clock.Advance(TimeSpan.FromDays(1));
+        Assert.Equal(2, (await store.ListOldAsync(Cancellation)).Length);
+    }
+
+    [Fact]
     public async Task ReadPage_ForAVoid_ReturnsTheReadersLivePassagesSinceTheTime()
     {
         var certificate = Guid.NewGuid();
