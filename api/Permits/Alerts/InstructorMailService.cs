@@ -3,7 +3,6 @@ namespace Actors.Api.Permits;
 /// <summary>Authorizes, validates and audits the settings of the instructors' morning email.</summary>
 internal sealed class InstructorMailService(
     InstructorMailSettings settings,
-    StaffRecipients staff,
     MailServerProvider mailServer,
     StaffActions actions,
     TimeProvider time
@@ -34,12 +33,10 @@ internal sealed class InstructorMailService(
     }
 
     /// <summary>Returns who would be emailed if it were morning now.</summary>
-    public async Task<InstructorMailAudience> FindAudienceAsync(Caller caller, CancellationToken cancellationToken)
+    public Task<InstructorMailAudience> FindAudienceAsync(Caller caller, CancellationToken cancellationToken)
     {
         actions.Authorize(caller, PermitScopes.Read);
-        var audience = await settings.FindAudienceAsync(time.GetUtcNow(), cancellationToken);
-        var leavers = await staff.ListLeaversAsync(audience.Instructors, PermitStaffMails.Role, cancellationToken);
-        return audience with { Leavers = leavers };
+        return settings.FindAudienceAsync(time.GetUtcNow(), cancellationToken);
     }
 
     /// <param name="isEnabled">Null keeps the stored choice.</param>

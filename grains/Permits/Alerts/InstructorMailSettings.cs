@@ -4,6 +4,7 @@ namespace Actors.Permits;
 public sealed class InstructorMailSettings(
     SettingStore settings,
     AlertStore alerts,
+    StaffRecipients staff,
     SignalBus signals,
     IOptions<PermitOptions> options
 )
@@ -36,8 +37,12 @@ public sealed class InstructorMailSettings(
         settings.SaveAsync(DomainsName, DossierCodec.Encode(domains), cancellationToken);
 
     /// <summary>Returns the instructors who have an alert to do now.</summary>
-    public async Task<InstructorMailAudience> FindAudienceAsync(
-        DateTimeOffset now,
-        CancellationToken cancellationToken
-    ) => new(await alerts.ListInstructorsAsync(now, cancellationToken), await ReadDomainsAsync(cancellationToken));
+    public async Task<InstructorMailAudience> FindAudienceAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        var instructors = await alerts.ListInstructorsAsync(now, cancellationToken);
+        return new(instructors, await ReadDomainsAsync(cancellationToken))
+        {
+            Leavers = await staff.ListLeaversAsync(instructors, PermitStaffMails.Role, cancellationToken),
+        };
+    }
 }

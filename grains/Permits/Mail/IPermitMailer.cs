@@ -4,6 +4,7 @@ namespace Actors.Permits;
 /// Queues the emails about permits: alerts, monthly reports and the weekly figures. An email is stored durably when
 /// the call returns. Repeating a call does not send the email twice.
 /// </summary>
+/// <remarks>A colleague who has left does not count as a recipient. See <see cref="StaffRecipients"/>.</remarks>
 public interface IPermitMailer
 {
     /// <summary>Emails the applicant about a problem with the permit, with the instructors in Cc.</summary>

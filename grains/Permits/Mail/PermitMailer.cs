@@ -9,6 +9,7 @@ public sealed class PermitMailer(
     DossierSourceStore source,
     ReportDocuments documents,
     ReportRecipients recipients,
+    StaffRecipients staff,
     OrganisationProvider organisation
 ) : IPermitMailer
 {
@@ -194,12 +195,25 @@ public sealed class PermitMailer(
 
     private async Task<bool> EnqueueAsync(OutgoingMail? mail, CancellationToken cancellationToken)
     {
-        if (mail is not { To.IsEmpty: false })
+        if (mail is not { To.IsEmpty: false } || await HaveAllLeftAsync(mail, cancellationToken))
         {
             return false;
         }
 
         await mails.EnqueueAsync(mail, cancellationToken);
         return true;
+    }
+
+    /// <summary>The queue would drop such an email, so its alert, report or job must not count it as sent.</summary>
+    private async Task<bool> HaveAllLeftAsync(OutgoingMail mail, CancellationToken cancellationToken)
+    {
+        if (mail.PublicRecipient is not null)
+        {
+            return false;
+        }
+
+        var addresses = mail.To.Select(party => party.Address);
+        var leavers = await staff.ListLeaversAsync(addresses, PermitStaffMails.Role, cancellationToken);
+        return leavers.Count == mail.To.Length;
     }
 }

@@ -10,14 +10,14 @@ public static class RunNoteTexts
             RunNote.NoSource => Translatable("Nothing was imported, because no dossier source is connected."),
             RunNote.RemindersOff => Translatable("Nothing was sent, because reminders are switched off."),
             RunNote.NoDashboardRecipient => Translatable(
-                "Nothing was sent, because no recipient is set. Add one under Permits › Options."
+                "Nothing was sent, because no recipient is set, or all have left. Add one under Permits › Options."
             ),
             RunNote.DashboardAlreadySent => Translatable(
                 "The figures were already emailed on this day, and no address gets them twice."
             ),
             RunNote.NoReportRecipient => Translatable(
-                "The reports are up to date but were not emailed, because no recipient is set. Add one under "
-                    + "Permits › Options."
+                "The reports are up to date but were not emailed, because no recipient is set, or all have left. "
+                    + "Add one under Permits › Options."
             ),
             RunNote.SourceUnavailable => Translatable(
                 "The source of dossiers did not answer, so the reports use the dossiers that were already here. They "

@@ -47,7 +47,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
     }
 
     [Theory]
-    [InlineData(PermitJobs.MailDashboardJob, "Weekly email", "Nothing was sent, because no recipient is set.")]
+    [InlineData(PermitJobs.MailDashboardJob, "Weekly email", "Nothing was sent, because no recipient is set")]
     [InlineData(PermitJobs.RemindHoldersJob, "Email reminders", "because reminders are switched off.")]
     [InlineData(PermitJobs.FetchDossiersJob, "Dossier import", "because no dossier source is connected.")]
     public async Task Schedule_ThatCannotDoItsWork_SaysWhyAndClaimsNoSuccess(string job, string name, string reason)

@@ -20,7 +20,13 @@ public sealed class InstructorMailsTests
     private DossierStore Dossiers => _stores.GetRequiredService<DossierStore>();
 
     private InstructorMailSettings Settings =>
-        new(_stores.GetRequiredService<SettingStore>(), _stores.GetRequiredService<AlertStore>(), new(), _options);
+        new(
+            _stores.GetRequiredService<SettingStore>(),
+            _stores.GetRequiredService<AlertStore>(),
+            _stores.GetRequiredService<StaffRecipients>(),
+            new(),
+            _options
+        );
 
     private InstructorMails Mails =>
         new(
@@ -56,6 +62,17 @@ public sealed class InstructorMailsTests
 
         Assert.Equal(new(Done: 0, RunNote.InstructorMailsOff), await Mails.QueueAsync(Now, Cancellation));
         Assert.Empty(await ClaimAsync());
+    }
+
+    [Fact]
+    public async Task Queue_ForAnInstructorWhoHasLeft_CountsOnlyTheOthers()
+    {
+        await AddAsync(1, [Ann, "bob@dreets.gouv.fr"]);
+        await FormerColleague.AddAsync(_stores, "Bob@DREETS.gouv.fr", Cancellation);
+        await Settings.SaveAsync(isEnabled: true, Cancellation);
+
+        Assert.Equal(1, (await Mails.QueueAsync(Now, Cancellation)).Done);
+        Assert.Equal(Ann, Assert.Single(await ClaimAsync()).Mail.To[0].Address);
     }
 
     [Fact]

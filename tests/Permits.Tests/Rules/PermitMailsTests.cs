@@ -329,10 +329,37 @@ public sealed class PermitMailsTests : IDisposable
         Assert.Equal(isEmailed ? null : PermitMailIds.ForReport(second), mail?.Id);
     }
 
+    [Theory]
+    [InlineData("chief@example.org", false)]
+    [InlineData("Chief <CHIEF@example.org>, chief@example.org", false)]
+    [InlineData("chief@example.org, mayor@example.org", true)]
+    public async Task Figures_ForAColleagueWhoHasLeft_AreSentOnlyIfAnotherRecipientRemains(string list, bool isSent)
+    {
+        _options.ReportRecipient = list;
+        _options.DashboardRecipient = list;
+        await FormerColleague.AddAsync(Services, "Chief@Example.org", Cancellation);
+
+        Assert.Equal(isSent, await Mails.SendReportAsync(CreateReport(), Cancellation));
+        Assert.Equal(isSent, await Mails.SendDashboardAsync(PermitMailExamples.Week, Cancellation));
+    }
+
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData("agent@direccte.gouv.fr", true)]
+    public async Task Alert_WhoseInstructorHasLeft_IsSentOnlyIfItHasAnApplicant(string? applicant, bool isSent)
+    {
+        await FormerColleague.AddAsync(Services, "agent@direccte.gouv.fr", Cancellation);
+        var dossier = AcceptedDossier with { Email = applicant };
+
+        Assert.Equal(isSent, await Mails.SendAlertAsync(dossier, CreateAlert(), Cancellation));
+    }
+
     public void Dispose() => File.Delete(_caCertificatePath);
 
-    private PermitMailer Mails =>
-        field ??= TestStorage.CreateStore<PermitMailer>(services =>
+    private PermitMailer Mails => Services.GetRequiredService<PermitMailer>();
+
+    private IServiceProvider Services =>
+        field ??= TestStorage.CreateStore<IServiceProvider>(services =>
         {
             new PermitsGrainModule().AddServices(services);
             services
