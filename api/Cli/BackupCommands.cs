@@ -174,7 +174,7 @@ internal static class BackupCommands
 
         if (contents is { Erasures: { } erasures, Loss: { } loss })
         {
-            var lines = RestoreTexts.Describe(loss, schemas).Concat(ErasureCommands.DescribeRestore(erasures));
+            var lines = RestoreTexts.Describe(loss, erasures, schemas, backups.IsPlannedMove);
             await output.WriteLineAsync(string.Join('\n', lines));
         }
 

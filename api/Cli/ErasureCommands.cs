@@ -79,7 +79,7 @@ internal static class ErasureCommands
         }
         else
         {
-            yield return $"Erasures that will be applied again when Actors starts: {erasures.RepeatedCount:N0} "
+            yield return $"Erasures that will be applied again before Actors serves: {erasures.RepeatedCount:N0} "
                 + $"(of {erasures.KnownCount:N0} known).";
         }
 

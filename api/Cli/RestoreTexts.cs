@@ -3,9 +3,35 @@ namespace Actors.Api.Cli;
 /// <summary>Tells the operator what a restore has lost and kept, and what to do next.</summary>
 internal static class RestoreTexts
 {
-    public static IEnumerable<string> Describe(DataLoss loss, IEnumerable<ModuleSchema> schemas)
+    private const string StaleMoveNotice =
+        "This is not a planned move, because Actors was running during or after the backup. To lose nothing, stop it, "
+        + "make a new backup of the old database, and restore that with --planned-move --replace.";
+
+    /// <param name="isPlannedMove">Whether the operator expects that nothing was lost.</param>
+    public static IEnumerable<string> Describe(
+        DataLoss loss,
+        RestoredErasures erasures,
+        IEnumerable<ModuleSchema> schemas,
+        bool isPlannedMove
+    )
     {
         var texts = new DataLossTexts(schemas);
+        if (loss.Reason is EpochReason.Move)
+        {
+            return
+            [
+                .. texts.DescribeLoss(loss, FormatTime).Select(sentence => sentence.ToString()),
+                "Staff must sign in again. Send open staff invitations again.",
+                .. erasures.Warnings,
+            ];
+        }
+
+        string[] notice = isPlannedMove && loss.IsUnconfirmed ? [StaleMoveNotice] : [];
+        return [.. notice, .. DescribeLoss(loss, texts), .. ErasureCommands.DescribeRestore(erasures)];
+    }
+
+    private static IEnumerable<string> DescribeLoss(DataLoss loss, DataLossTexts texts)
+    {
         var report = loss.Report!;
         foreach (var sentence in texts.DescribeLoss(loss, FormatTime).Concat(texts.DescribeWithdrawals(report)))
         {

@@ -50,6 +50,7 @@ public static class ApiHost
         app.UseLocalNetwork();
         app.UseProxies();
         app.UseMiddleware<PlainHttpGuard>();
+        app.UseMiddleware<RestoreGateMiddleware>();
         foreach (var module in modules)
         {
             module.UseSockets(app);

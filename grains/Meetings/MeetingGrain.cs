@@ -15,6 +15,7 @@ internal sealed partial class MeetingGrain(
     ConferenceWatch watch,
     HostAccounts hosts,
     MeetingSecrets secrets,
+    RestoreGate gate,
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,
     TimeProvider time,
@@ -458,8 +459,13 @@ internal sealed partial class MeetingGrain(
             return;
         }
 
-        // Ignore the result, because an unreachable BigBlueButton server must not delay an erasure.
-        await conferences.EndAsync(Id, meeting);
+        // Ignore the result, because an unreachable BigBlueButton server must not delay an erasure. After a restore,
+        // everything waits for this call, and the original erasure has ended the conference.
+        if (gate.IsOpen)
+        {
+            await conferences.EndAsync(Id, meeting);
+        }
+
         await StoreObservationsAsync();
         await CommitAsync(await eraser.EraseMeetingAsync(Id, _saved));
         ForgetConference();

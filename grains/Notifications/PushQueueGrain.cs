@@ -10,6 +10,7 @@ internal sealed partial class PushQueueGrain(
     DeliveryStore deliveries,
     IPushSender sender,
     PushInstruments instruments,
+    RestoreGate gate,
     IOptions<PushOptions> options,
     TimeProvider time,
     ILogger<PushQueueGrain> logger
@@ -125,6 +126,13 @@ internal sealed partial class PushQueueGrain(
 
     private async Task RunSendLoopAsync()
     {
+        // One user's erasure activates the queue, which can still hold the deliveries of another erased user.
+        if (!gate.IsOpen)
+        {
+            ScheduleSendLoop(TimeSpan.FromSeconds(1));
+            return;
+        }
+
         if (_sendLoop.IsCompleted && !_isStopping)
         {
             var pump = SendUntilIdleAsync();

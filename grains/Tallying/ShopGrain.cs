@@ -16,6 +16,7 @@ internal sealed partial class ShopGrain(
     ShopTicketRemover remover,
     ShopTicketStore store,
     ShopPace pace,
+    RestoreGate gate,
     ILogger<ShopGrain> logger
 ) : Grain, IShopGrain, IRemindable, IMayBeEmpty
 {
@@ -260,6 +261,13 @@ internal sealed partial class ShopGrain(
 
     private async Task RunRoundAsync(CancellationToken cancellationToken)
     {
+        // An event's erasure activates this grain, which must not send scans before that is done.
+        if (!gate.IsOpen)
+        {
+            Schedule(TimeSpan.FromSeconds(1));
+            return;
+        }
+
         // A pass that has already begun may lack the ticket that a door is waiting for.
         var isMidPass = feed.HasMoreChanges && State.Subscription is not null;
         var doors = isMidPass ? null : Interlocked.Exchange(ref _waitingDoors, null);

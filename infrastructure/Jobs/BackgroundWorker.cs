@@ -3,12 +3,27 @@ namespace Actors.Jobs;
 /// <summary>The base class for work that runs until the process stops. A failure before that stops the process.</summary>
 public abstract class BackgroundWorker : BackgroundService
 {
+    private RestoreGate? _gate;
+
+    /// <summary>
+    /// Whether the work also runs while the <see cref="RestoreGate"/> is closed. That is only for work which keeps the
+    /// process or the cluster running, and which sends no record anywhere.
+    /// </summary>
+    protected virtual bool IgnoresRestoreGate => false;
+
+    internal void HoldAt(RestoreGate gate) => _gate = IgnoresRestoreGate ? null : gate;
+
     protected abstract Task WorkAsync(CancellationToken stoppingToken);
 
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         try
         {
+            if (_gate is not null)
+            {
+                await _gate.WaitAsync(stoppingToken);
+            }
+
             await WorkAsync(stoppingToken);
         }
         catch (Exception) when (stoppingToken.IsCancellationRequested)

@@ -148,6 +148,7 @@ public static partial class StorageServiceCollectionExtensions
             .AddSingleton<SettingStore>()
             .AddSingleton<ImportMemory>()
             .AddSingleton<EpochStore>()
+            .AddSingleton<RestoreGate>()
             .AddSingleton<DateGuard>()
             .AddSingleton<DataLossTexts>()
             .AddSecretStores()

@@ -10,6 +10,7 @@ internal sealed partial class GrainsHealthCheck(
     IGrainFactory grains,
     IOptions<ClusterOptions> cluster,
     IHostApplicationLifetime lifetime,
+    RestoreGate gate,
     TimeProvider time,
     ILogger<GrainsHealthCheck> logger
 ) : IHealthCheck
@@ -35,6 +36,11 @@ internal sealed partial class GrainsHealthCheck(
         if (lifetime.ApplicationStopping.IsCancellationRequested)
         {
             return HealthCheckResult.Unhealthy("The process is stopping.");
+        }
+
+        if (!gate.IsOpen)
+        {
+            return HealthCheckResult.Unhealthy("The erasures are being applied again after a restore.");
         }
 
         var hasRespondedRecently = (time.GetUtcNow() - _grainRespondedAt).Duration() < _gracePeriod;

@@ -39,6 +39,8 @@ internal sealed class CertificateFiles : PeriodicService
 
     public IReadOnlyList<CertificateState> States => _files.ConvertAll(file => file.State);
 
+    protected override bool IgnoresRestoreGate => true;
+
     public override Task StartAsync(CancellationToken cancellationToken) =>
         _files.Count == 0 ? Task.CompletedTask : base.StartAsync(cancellationToken);
 

@@ -7,7 +7,10 @@ public enum ErasureState
     Unknown,
     Pending,
 
-    /// <summary>Several attempts have failed. It is still being retried.</summary>
+    /// <summary>Several attempts have failed. It is still being retried, and the record is withheld.</summary>
     Failing,
     Completed,
+
+    /// <summary>Nothing was erased, because the record is the account of the last administrator.</summary>
+    Refused,
 }

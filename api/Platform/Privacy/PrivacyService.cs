@@ -9,6 +9,7 @@ namespace Actors.Api.Privacy;
 internal sealed partial class PrivacyService(
     IEnumerable<IPersonalDataHandler> handlers,
     ErasureStore erasures,
+    WithheldRecords withheld,
     IEnumerable<IRemoteErasures> remotes,
     TeamService team,
     Operations.BackupActions backups,
@@ -137,7 +138,7 @@ internal sealed partial class PrivacyService(
                 title is null ? erasure.Kind : language.Translate(title),
                 GetState(erasure),
                 erasure.RequestedAt,
-                erasure.CompletedAt
+                GetCompletionTime(erasure)
             )
             {
                 Fingerprint = erasure.Fingerprint,
@@ -177,10 +178,16 @@ internal sealed partial class PrivacyService(
         erasure switch
         {
             null => ErasureState.Unknown,
+            { IsRefused: true } => ErasureState.Refused,
             { CompletedAt: not null } => ErasureState.Completed,
             { Attempts: >= ErasureStore.FailuresBeforeWarning } => ErasureState.Failing,
             _ => ErasureState.Pending,
         };
+
+    private static DateTimeOffset? GetCompletionTime(Erasure? erasure) =>
+        erasure is { IsRefused: false } ? erasure.CompletedAt : null;
+
+    private string GetRecordId(RecordReference record) => GetHandler(record).GetRecordId(record.Id);
 
     private IPersonalDataHandler GetHandler(RecordReference record) =>
         PersonHandlers.First(handler => handler.Kind == record.Kind);
@@ -233,10 +240,11 @@ internal sealed partial class PrivacyService(
         try
         {
             var found = await handler.FindAsync(query, cancellationToken);
+            var shown = found.Where(record => !withheld.Contains(handler.Kind, handler.GetRecordId(record.Id)));
             return new(
                 handler.Kind,
                 title,
-                [.. found.Take(IPersonalDataHandler.MaxResults)],
+                [.. shown.Take(IPersonalDataHandler.MaxResults)],
                 Truncated: found.Count > IPersonalDataHandler.MaxResults,
                 Failed: false
             );
@@ -285,6 +293,11 @@ internal sealed partial class PrivacyService(
         CancellationToken cancellationToken
     )
     {
+        if (withheld.Contains(record.Kind, GetRecordId(record)))
+        {
+            return null;
+        }
+
         try
         {
             return await GetHandler(record).ExportAsync(record.Id, cancellationToken);
@@ -308,8 +321,8 @@ internal sealed partial class PrivacyService(
         CancellationToken cancellationToken
     )
     {
-        var includesStaff = records.Exists(record => record.Kind == StaffAccountHandler.KindName);
-        if (includesStaff && !caller.HasScope(Scopes.Admin))
+        var accounts = records.FindAll(record => record.Kind == StaffAccountHandler.KindName);
+        if (accounts.Count > 0 && !caller.HasScope(Scopes.Admin))
         {
             throw new ProblemException(
                 Problem.MissingScope,
@@ -317,9 +330,9 @@ internal sealed partial class PrivacyService(
             );
         }
 
-        foreach (var account in records.Where(record => record.Kind == StaffAccountHandler.KindName))
+        if (accounts.Count > 0)
         {
-            await team.EnsureMayRemoveAsync(caller, account.Id, cancellationToken);
+            await team.DeactivateForErasureAsync(caller, accounts.ConvertAll(account => account.Id), cancellationToken);
         }
 
         await audit.FlushSummariesAsync();
@@ -330,7 +343,7 @@ internal sealed partial class PrivacyService(
         {
             if (await ExistsAsync(record, cancellationToken))
             {
-                await erasures.RequestAsync(record.Kind, record.Id, cancellationToken);
+                await erasures.RequestAsync(record.Kind, GetRecordId(record), cancellationToken);
             }
         }
 
@@ -357,10 +370,12 @@ internal sealed partial class PrivacyService(
     )
     {
         var entries = new List<RecordErasure>();
-        foreach (var (kind, id) in records)
+        foreach (var record in records)
         {
-            var erasure = await erasures.FindAsync(kind, id, cancellationToken);
-            entries.Add(new RecordErasure(kind, id, GetState(erasure), erasure?.RequestedAt, erasure?.CompletedAt));
+            var erasure = await erasures.FindAsync(record.Kind, GetRecordId(record), cancellationToken);
+            entries.Add(
+                new(record.Kind, record.Id, GetState(erasure), erasure?.RequestedAt, GetCompletionTime(erasure))
+            );
         }
 
         // Read the queue last. An erasure adds to it before it completes.

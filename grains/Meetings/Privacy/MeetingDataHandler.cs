@@ -8,12 +8,18 @@ namespace Actors.Meetings;
 /// <param name="recordings">Null in a host that has no access to BigBlueButton.</param>
 internal sealed class MeetingDataHandler(
     MeetingRecordIndex records,
+    MeetingList list,
     IGrainFactory grains,
     TimeProvider time,
     MeetingRecordings? recordings = null
 ) : IPersonalDataHandler
 {
     public const string KindName = "meeting";
+
+    /// <summary>
+    /// Ends the ID of a meeting that was found by its moderator's name. The rest is the guest's data.
+    /// </summary>
+    private const string ModeratorSuffix = ":moderator";
 
     public string Kind => KindName;
 
@@ -28,8 +34,9 @@ internal sealed class MeetingDataHandler(
             {
                 string?[] details = [content.IdempotentId, content.UserFullName, content.AgentFullName];
                 var hasEnded = meeting.Closed is not null || content.NotAfter <= time.GetUtcNow();
+                var suffix = IsFoundByModerator(content, new PersonMatch(query.Text)) ? ModeratorSuffix : "";
                 found.Add(
-                    new($"{record.Id}", content.Name, [.. details.OfType<string>()], Identifiers: [])
+                    new($"{record.Id}{suffix}", content.Name, [.. details.OfType<string>()], Identifiers: [])
                     {
                         Consequence = hasEnded ? null : query.Language.L("Erasing ends this meeting for everyone."),
                     }
@@ -40,40 +47,28 @@ internal sealed class MeetingDataHandler(
         return found;
     }
 
+    public string GetRecordId(string foundId) => foundId.Replace(ModeratorSuffix, "", StringComparison.Ordinal);
+
     /// <remarks>The export has no personal links, because they belong to other people too.</remarks>
     public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
     {
-        if (await ReadAsync(await records.FindAsync(id, cancellationToken)) is not { } meeting)
+        if (await ReadAsync(await records.FindAsync(GetRecordId(id), cancellationToken)) is not { } meeting)
         {
             return null;
         }
 
         var content = meeting.Content;
-        PersonalDataField[] fields =
-        [
-            new("name", Translatable("Name"), content.Name),
-            new("idempotentId", Translatable("Identifier"), content.IdempotentId),
-            new("userFullName", Translatable("Name of the participant"), content.UserFullName),
-            new("agentFullName", Translatable("Name of the moderator"), content.AgentFullName),
-            new("notBefore", Translatable("Valid from"), content.NotBefore),
-            new("notAfter", Translatable("Valid until"), content.NotAfter),
-            new("createdAt", Translatable("Created"), meeting.Created),
-            new("lastRunningAt", Translatable("Last used"), meeting.LastTimeRunning),
-            new("closedAt", Translatable("Closed on"), meeting.Closed),
-            new(
-                "outcome",
-                TranslatableIn("meeting", "Outcome"),
-                meeting.Outcome?.GetCode(),
-                meeting.Outcome?.GetLabel()
-            ),
-            new("cancellationReason", Translatable("Reason for the cancellation"), meeting.CancellationReason),
-            new("metadata", Translatable("Details from the portal"), content.Metadata),
-        ];
-        var parameters = content.CreateParameters.Concat(content.UserParameters).Concat(content.AgentParameters);
+        var isModerator = id.EndsWith(ModeratorSuffix, StringComparison.Ordinal);
+        var parameters = isModerator
+            ? content.AgentParameters
+            : [.. content.CreateParameters, .. content.UserParameters];
         var waits = await grains.GetMeetingGrain(meeting.Id).GetWaitsAsync();
-        var sharedWaits = waits.Where(wait => wait.LinkNumber == MeetingRecord.NoLink).ToList();
+        var sharedWaits = waits
+            .Where(wait => wait.LinkNumber == MeetingRecord.NoLink && wait.IsModerator == isModerator)
+            .ToList();
         PersonalDataSection[] waitSections =
             sharedWaits.Count == 0 ? [] : [ParticipantDataHandler.DescribeWaits(sharedWaits)];
+        var fields = isModerator ? DescribeForModerator(meeting) : DescribeForGuest(meeting);
         return
         [
             new PersonalDataSection("meeting", Translatable("Meeting"), [fields]),
@@ -117,6 +112,54 @@ internal sealed class MeetingDataHandler(
         return true;
     }
 
+    public async Task WithholdAsync(string id, CancellationToken cancellationToken)
+    {
+        if (await records.FindAsync(id, cancellationToken) is { } record)
+        {
+            await list.RemoveAsync(record.Meeting, cancellationToken);
+        }
+    }
+
+    public async Task<IReadOnlyList<WithheldPart>> ListPartsAsync(string id, CancellationToken cancellationToken) =>
+        await records.FindAsync(id, cancellationToken) is { } record
+            ? [new(id, grains.GetMeetingGrain(record.Meeting).GetGrainId())]
+            : [];
+
+    private static bool IsFoundByModerator(MeetingDefinition content, PersonMatch match) =>
+        match.IsMatch([content.AgentFullName ?? "", .. content.AgentParameters.Select(parameter => parameter.Value)])
+        && !match.IsMatch([content.UserFullName ?? "", .. content.UserParameters.Select(parameter => parameter.Value)]);
+
+    private static PersonalDataField[] DescribeForGuest(MeetingInfo meeting) =>
+        [
+            new("name", Translatable("Name"), meeting.Content.Name),
+            new("idempotentId", Translatable("Identifier"), meeting.Content.IdempotentId),
+            new("userFullName", Translatable("Name of the participant"), meeting.Content.UserFullName),
+            .. DescribeTimes(meeting),
+            new(
+                "outcome",
+                TranslatableIn("meeting", "Outcome"),
+                meeting.Outcome?.GetCode(),
+                meeting.Outcome?.GetLabel()
+            ),
+            new("cancellationReason", Translatable("Reason for the cancellation"), meeting.CancellationReason),
+            new("metadata", Translatable("Details from the portal"), meeting.Content.Metadata),
+        ];
+
+    private static PersonalDataField[] DescribeForModerator(MeetingInfo meeting) =>
+        [
+            new("agentFullName", Translatable("Name of the moderator"), meeting.Content.AgentFullName),
+            .. DescribeTimes(meeting),
+        ];
+
+    private static PersonalDataField[] DescribeTimes(MeetingInfo meeting) =>
+        [
+            new("notBefore", Translatable("Valid from"), meeting.Content.NotBefore),
+            new("notAfter", Translatable("Valid until"), meeting.Content.NotAfter),
+            new("createdAt", Translatable("Created"), meeting.Created),
+            new("lastRunningAt", Translatable("Last used"), meeting.LastTimeRunning),
+            new("closedAt", Translatable("Closed on"), meeting.Closed),
+        ];
+
     private static PersonalDataField[] DescribeParameter(MeetingParameter parameter) =>
         [new(parameter.Name, Label: null, parameter.Value)];
 
@@ -143,16 +186,16 @@ internal sealed class MeetingDataHandler(
 
         // A request can name many meetings, so do not wait for a timeout for each of them.
         var status = await grains.GetBbbServerGrain(meeting.Server).GetStatusAsync();
-        var list = await recordings.ListAsync(meeting, status.Answers ? null : meeting.Server, cancellationToken);
-        if (list.Items.Count > 0)
+        var listed = await recordings.ListAsync(meeting, status.Answers ? null : meeting.Server, cancellationToken);
+        if (listed.Items.Count > 0)
         {
-            sections.Add(new("recordings", Translatable("Recordings"), [.. list.Items.Select(DescribeRecording)]));
+            sections.Add(new("recordings", Translatable("Recordings"), [.. listed.Items.Select(DescribeRecording)]));
         }
 
-        if (list.UnreachableServers.Count > 0)
+        if (listed.UnreachableServers.Count > 0)
         {
             var title = Translatable("Servers that could not be asked for recordings");
-            sections.Add(new("unreachableServers", title, [.. list.UnreachableServers.Select(DescribeServer)]));
+            sections.Add(new("unreachableServers", title, [.. listed.UnreachableServers.Select(DescribeServer)]));
         }
 
         return sections;

@@ -5,8 +5,12 @@ namespace Actors.Meetings;
 /// <summary>
 /// Finds, exports and erases the holders of personal links, and the people who attended through a shared link.
 /// </summary>
-internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainFactory grains, TimeProvider time)
-    : IPersonalDataHandler
+internal sealed class ParticipantDataHandler(
+    MeetingRecordIndex records,
+    MeetingList list,
+    IGrainFactory grains,
+    TimeProvider time
+) : IPersonalDataHandler
 {
     public const string KindName = "meeting-participant";
 
@@ -94,6 +98,20 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
         return true;
     }
 
+    /// <remarks>The whole meeting is withheld, because its state and its row in the list name the person.</remarks>
+    public async Task WithholdAsync(string id, CancellationToken cancellationToken)
+    {
+        if (await records.FindAsync(id, cancellationToken) is { } record)
+        {
+            await list.RemoveAsync(record.Meeting, cancellationToken);
+        }
+    }
+
+    public async Task<IReadOnlyList<WithheldPart>> ListPartsAsync(string id, CancellationToken cancellationToken) =>
+        await records.FindAsync(id, cancellationToken) is { } record
+            ? [new(id, grains.GetMeetingGrain(record.Meeting).GetGrainId())]
+            : [];
+
     public static PersonalDataSection DescribeWaits(IEnumerable<MeetingWait> waits) =>
         new("waits", TranslatableIn("meeting", "Waits"), [.. waits.Select(DescribeWait)]);
 
@@ -104,9 +122,12 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
             new("couldNotConnect", TranslatableIn("meeting outcome", "Could not connect"), wait.CouldNotConnect),
         ];
 
+    /// <remarks>
+    /// A meeting's name and the reason for its cancellation are about its guests, so a host gets neither.
+    /// </remarks>
     private static PersonalDataField[] DescribeLink(MeetingDefinition meeting, LinkInfo link) =>
         [
-            new("meeting", Translatable("Meeting"), meeting.Name),
+            new("meeting", Translatable("Meeting"), link.Content.Role is MeetingRole.Agent ? null : meeting.Name),
             new("id", Translatable("Identifier"), link.Content.Id),
             new("name", Translatable("Name"), link.Content.Name),
             new("email", Translatable("Email"), link.Content.Email),
@@ -121,12 +142,16 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
             new("joinCount", Translatable("Times joined"), link.Joined),
             new("revokedAt", Translatable("Revoked on"), link.Revoked),
             new("declinedAt", Translatable("Declined on"), link.Declined),
-            new("cancellationReason", Translatable("Reason for the cancellation"), link.CancellationReason),
+            new(
+                "cancellationReason",
+                Translatable("Reason for the cancellation"),
+                link.Content.Role is MeetingRole.Agent ? null : link.CancellationReason
+            ),
         ];
 
     private static PersonalDataField[] DescribeAttendance(MeetingDefinition meeting, AttendanceEntry entry) =>
         [
-            new("meeting", Translatable("Meeting"), meeting.Name),
+            new("meeting", Translatable("Meeting"), entry.IsModerator ? null : meeting.Name),
             new("name", Translatable("Name"), entry.Name),
             new("moderator", Translatable("Moderator"), entry.IsModerator),
             new("firstSeenAt", Translatable("First joined"), entry.FirstSeen),

@@ -77,6 +77,16 @@ internal sealed class BulkMessageHandler(
         return dates.Count <= MessagesPerStep;
     }
 
+    public async Task WithholdAsync(string id, CancellationToken cancellationToken)
+    {
+        foreach (var date in await store.ListAsync(id, cancellationToken))
+        {
+            var reference = PushHistory.GetMessageReference(date.Id);
+            await messages.StopAsync(reference, time.GetUtcNow(), cancellationToken);
+            await messages.TryWithdrawAsync(reference, cancellationToken);
+        }
+    }
+
     private static PersonalDataField[] Describe(BulkMessageRow message) =>
         [
             new("createdAt", Translatable("Date"), message.Created),
@@ -90,6 +100,13 @@ internal sealed class BulkMessageHandler(
 
         // Wait for the end of the fan-out, which could otherwise add notifications after the last batch.
         var message = await messages.ReadAsync(id, cancellationToken);
-        return message is null || (message.Progress.IsDone && await store.DeleteBatchAsync(id, cancellationToken));
+        if (message is { Progress.IsDone: false })
+        {
+            // After a restore, the sweep that would resume it is waiting for this erasure.
+            await grains.GetMessageGrain(id).WakeAsync();
+            return false;
+        }
+
+        return message is null || await store.DeleteBatchAsync(id, cancellationToken);
     }
 }

@@ -111,9 +111,27 @@ internal sealed class NotificationUserHandler(IGrainFactory grains, UserDataStor
         }
 
         // Start with the messages. Otherwise they could create new notifications for the erased user.
-        return await data.RemoveRecipientAsync(id, cancellationToken)
-            && await grains.GetUserGrain(id).EraseAsync().WaitAsync(cancellationToken);
+        if (await data.RemoveRecipientAsync(id, cancellationToken))
+        {
+            return await grains.GetUserGrain(id).EraseAsync().WaitAsync(cancellationToken);
+        }
+
+        // After a restore, the sweep that would resume these is waiting for this erasure.
+        foreach (var message in await data.ListResumingMessagesAsync(id, cancellationToken))
+        {
+            await grains.GetMessageGrain(message).WakeAsync();
+        }
+
+        return false;
     }
+
+    public async Task WithholdAsync(string id, CancellationToken cancellationToken) =>
+        await data.CancelDeliveriesAsync(id, cancellationToken);
+
+    public Task<IReadOnlyList<WithheldPart>> ListPartsAsync(string id, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<WithheldPart>>(
+            IsValidId(id) ? [new(id, grains.GetUserGrain(id).GetGrainId())] : []
+        );
 
     public IAsyncEnumerable<string> ListIdsAsync(CancellationToken cancellationToken) =>
         data.ListUsersAsync(cancellationToken);

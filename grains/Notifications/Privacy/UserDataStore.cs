@@ -183,6 +183,12 @@ public sealed class UserDataStore(Tables tables, MessageStore messages)
         return isRemoved && resuming.IsEmpty;
     }
 
+    /// <summary>Lists the unfinished messages that need the user's ID to resume.</summary>
+    public ValueTask<ImmutableArray<string>> ListResumingMessagesAsync(
+        string user,
+        CancellationToken cancellationToken
+    ) => tables.ListAsync<string>("SELECT id FROM push_message WHERE last = @user", new { user }, cancellationToken);
+
     /// <summary>Deletes a batch of the messages sent only to this user, and returns whether none are left.</summary>
     public async Task<bool> DeleteDirectMessagesAsync(string user, CancellationToken cancellationToken)
     {

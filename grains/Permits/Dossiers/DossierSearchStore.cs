@@ -1,8 +1,10 @@
+using Actors.Privacy;
+
 namespace Actors.Permits;
 
 /// <summary>Finds dossiers in any state for staff. <see cref="DossierStore"/> writes them.</summary>
 /// <remarks>The figures of the overview link to these lists, so both must count the same dossiers.</remarks>
-public sealed class DossierSearchStore(Tables tables)
+public sealed class DossierSearchStore(Tables tables, WithheldRecords withheld)
 {
     private const string SubmissionSql = "coalesce(initiated_at, received_at)";
 
@@ -67,6 +69,7 @@ public sealed class DossierSearchStore(Tables tables)
         return records
             .Select(record => DossierCodec.DecodeOrNull<DossierStore.Document>(record)?.Case)
             .OfType<Dossier>()
+            .Where(dossier => !withheld.Contains(DossierErasureKinds.Dossier, dossier.Key))
             .ToDictionary(dossier => dossier.Key);
     }
 

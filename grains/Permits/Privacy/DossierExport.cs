@@ -4,11 +4,33 @@ namespace Actors.Permits;
 
 /// <summary>Builds the sections of a dossier's export.</summary>
 /// <remarks>
-/// The data of other people is left out: the addresses and names of staff, the callers of the public check, and
-/// the terms of former holders.
+/// The data of other people is left out: the addresses and names of staff, the callers of the public check, the
+/// terms and checks of former holders, and the address and messages of an employer who applied.
 /// </remarks>
 internal static class DossierExport
 {
+    /// <summary>Returns whether the applicant is not the holder. For a foreign worker, the employer applies.</summary>
+    public static bool HasOtherApplicant(Dossier dossier) =>
+        !ManualPermits.IsKey(dossier.Key) && dossier.Nationality is not null;
+
+    /// <summary>Builds the export of an applicant who is not the holder.</summary>
+    public static IReadOnlyList<PersonalDataSection> CreateForApplicant(Dossier dossier)
+    {
+        PersonalDataField[] fields =
+        [
+            new("number", Translatable("Dossier number"), dossier.Number),
+            new("email", Translatable("Email"), dossier.Email),
+            new("siret", Translatable("SIRET number"), dossier.Siret),
+            new("createdAt", Translatable("Created on"), dossier.CreatedAt),
+            new("initiatedAt", Translatable("Submitted on"), dossier.InitiatedAt),
+        ];
+        return
+        [
+            new("dossier", Translatable("Details"), [fields]),
+            new("messages", Translatable("Messages"), [.. dossier.Messages.Select(DescribeMessages)]),
+        ];
+    }
+
     public static IReadOnlyList<PersonalDataSection> Create(
         StoredDossier stored,
         ImmutableArray<PermitLookupRow> lookups,
@@ -17,6 +39,12 @@ internal static class DossierExport
     )
     {
         stored = WithoutFormerHoldersTerms(stored);
+        if (HasOtherApplicant(stored.Record))
+        {
+            stored = stored with { Record = stored.Record with { Email = null, Messages = [] } };
+        }
+
+        lookups = lookups.RemoveAll(row => row.Lookup.At < stored.TransferredAt);
         var dossier = stored.Record;
         PersonalDataField[] form =
         [

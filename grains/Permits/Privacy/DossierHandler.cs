@@ -23,6 +23,9 @@ internal sealed class DossierHandler(
     TimeProvider time
 ) : IPersonalDataHandler
 {
+    /// <summary>Ends the ID of a dossier that was found by the address of an applicant who is not its holder.</summary>
+    private const string ApplicantSuffix = ":applicant";
+
     public string Kind => DossierErasureKinds.Dossier;
 
     public LocalizableText Title { get; } = Translatable("Permit or application");
@@ -36,15 +39,23 @@ internal sealed class DossierHandler(
             .ReadAllAsync(cancellationToken)
             .Where(dossier => IsMatch(dossier, query.Text, match))
             .Take(IPersonalDataHandler.MaxResults + 1)
-            .Select(dossier => ToRecord(dossier, match, query.Language))
+            .Select(dossier => ToResult(dossier, query, match))
             .ToListAsync(cancellationToken);
     }
 
+    public string GetRecordId(string foundId) => foundId.Replace(ApplicantSuffix, "", StringComparison.Ordinal);
+
     public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
     {
-        if (!DossierReader.IsValidKey(id) || await dossiers.ReadAsync(id, cancellationToken) is not { } stored)
+        var key = GetRecordId(id);
+        if (!DossierReader.IsValidKey(key) || await dossiers.ReadAsync(key, cancellationToken) is not { } stored)
         {
             return null;
+        }
+
+        if (key != id)
+        {
+            return DossierExport.CreateForApplicant(stored.Record);
         }
 
         // Read one more row than a section holds, to detect that it is truncated.
@@ -79,6 +90,9 @@ internal sealed class DossierHandler(
         await copies.RemoveAsync(id, cancellationToken);
         return true;
     }
+
+    public Task<IReadOnlyList<WithheldPart>> ListPartsAsync(string id, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<WithheldPart>>([new(id, grains.GetDossierGrain(id).GetGrainId())]);
 
     public IAsyncEnumerable<string> ListIdsAsync(CancellationToken cancellationToken) =>
         dossiers.ReadKeyPagesAsync(cancellationToken).SelectMany(page => page);
@@ -148,6 +162,23 @@ internal sealed class DossierHandler(
                 language.FormatDate(ends)
             )
             : language.L("Erasing ends permit {number}, which has no end date.", permit.Number);
+    }
+
+    private PersonalRecord ToResult(DossierStore.Document stored, PersonQuery query, PersonMatch match)
+    {
+        if (!DossierExport.HasOtherApplicant(stored.Case) || stored.Case.Email is not { } address)
+        {
+            return ToRecord(stored, match, query.Language);
+        }
+
+        var holdersPart = stored with { Case = stored.Case with { Email = null } };
+        var holder = ToRecord(holdersPart, match, query.Language);
+        return IsMatch(holdersPart, query.Text, match)
+            ? holder
+            : new(holder.Id + ApplicantSuffix, address, [holder.Name, .. holder.Details], [address])
+            {
+                Consequence = holder.Consequence,
+            };
     }
 
     private PersonalRecord ToRecord(DossierStore.Document stored, PersonMatch match, Language language)

@@ -1,10 +1,11 @@
 using System.Runtime.CompilerServices;
 using Actors.Importing;
+using Actors.Privacy;
 
 namespace Actors.Permits;
 
 /// <summary>Lists and searches the permits of every origin for staff. <see cref="DossierStore"/> writes them.</summary>
-public sealed class PermitRegister(Tables tables)
+public sealed class PermitRegister(Tables tables, WithheldRecords withheld)
 {
     /// <summary>How many days before its end a permit expires "soon".</summary>
     public const int ExpiringDays = 30;
@@ -289,8 +290,11 @@ public sealed class PermitRegister(Tables tables)
         return string.Join(' ', detailKeys.Length > 0 ? keys.Append(detailKeys) : keys);
     }
 
-    private static RegisteredPermit? Decode(byte[] record) =>
-        DossierCodec.DecodeOrNull<DossierStore.Document>(record) is { } document ? ToPermit(document) : null;
+    private RegisteredPermit? Decode(byte[] record) =>
+        DossierCodec.DecodeOrNull<DossierStore.Document>(record) is { } document
+        && !withheld.Contains(DossierErasureKinds.Dossier, document.Case.Key)
+            ? ToPermit(document)
+            : null;
 
     private static RegisteredPermit ToPermit(DossierStore.Document document) =>
         new(document.Case, document.WithdrawnAt, document.Certificate);

@@ -1,17 +1,20 @@
+using Actors.Privacy;
+
 namespace Actors.Permits;
 
 /// <summary>
 /// Reads permits for the public validity check and logs the checks. It also deletes expired permits, but only
 /// <see cref="DossierStore"/> creates and updates them.
 /// </summary>
-public sealed class PermitStore(Tables tables)
+public sealed class PermitStore(Tables tables, WithheldRecords withheld)
 {
     private const int MaxDailyLookupsPerCaller = 20;
     private const int MaxDailyLookups = 200;
 
     /// <summary>Returns the permits with this number, highest dossier key first. Normally there is one.</summary>
-    public ValueTask<ImmutableArray<Permit>> ListAsync(long number, CancellationToken cancellationToken) =>
-        tables.ListAsync(
+    public async ValueTask<ImmutableArray<Permit>> ListAsync(long number, CancellationToken cancellationToken)
+    {
+        var permits = await tables.ListAsync(
             """
             SELECT record FROM permit
             WHERE number = @number OR key = (SELECT key FROM permit_merged WHERE former_key = @formerKey)
@@ -21,6 +24,8 @@ public sealed class PermitStore(Tables tables)
             (byte[] record) => DossierCodec.Decode<Permit>(record),
             cancellationToken
         );
+        return permits.RemoveAll(permit => withheld.Contains(DossierErasureKinds.Dossier, permit.Key));
+    }
 
     /// <summary>Returns the numbers of the valid and upcoming permits with a reference.</summary>
     /// <remarks>If too many share it, the upcoming ones are left out, and then all.</remarks>

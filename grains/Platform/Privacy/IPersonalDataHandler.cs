@@ -29,7 +29,14 @@ public interface IPersonalDataHandler
     /// <summary>Returns the matching records, up to one more than <see cref="MaxResults"/>.</summary>
     Task<IReadOnlyList<PersonalRecord>> FindAsync(PersonQuery query, CancellationToken cancellationToken);
 
-    /// <summary>Returns everything that is stored about a record, without credentials.</summary>
+    /// <summary>Returns the ID of the record that an erasure of a search result removes.</summary>
+    /// <remarks>
+    /// A record about two people, such as a worker and the employer who applied, has a search result for each of them.
+    /// Each result exports only that person's data.
+    /// </remarks>
+    string GetRecordId(string foundId) => foundId;
+
+    /// <summary>Returns what a record stores about its person, without credentials or other people's data.</summary>
     /// <returns>Null if the ID is malformed or unknown, or if the record was erased.</returns>
     Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken);
 
@@ -41,7 +48,18 @@ public interface IPersonalDataHandler
     /// it is repeated after a crash and after a restore.
     /// </summary>
     /// <returns>True if the record is erased, or false if it must be called again.</returns>
+    /// <exception cref="ErasureRefusedException">The record must stay.</exception>
     Task<bool> EraseAsync(string id, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Takes a record whose erasure keeps failing out of the module's lists and queues. It calls no grain, because that
+    /// may be what fails, and it leaves what the erasure needs to continue.
+    /// </summary>
+    Task WithholdAsync(string id, CancellationToken cancellationToken) => Task.CompletedTask;
+
+    /// <summary>Lists what <see cref="WithheldRecords"/> must cover for a record. It calls no grain.</summary>
+    Task<IReadOnlyList<WithheldPart>> ListPartsAsync(string id, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<WithheldPart>>([]);
 
     /// <summary>Lists all IDs, so that an erasure can be found by its hash after a restore.</summary>
     IAsyncEnumerable<string> ListIdsAsync(CancellationToken cancellationToken) => AsyncEnumerable.Empty<string>();

@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Tallying.Outbox;
 
 /// <summary>Moves requested emails to attendees into the mail queue, follows them there, and erases them.</summary>
@@ -179,6 +181,26 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
             cancellationToken
         );
         return true;
+    }
+
+    /// <summary>
+    /// Deletes the emails of a requested ticket whose attendee is withheld. Returns false if there is none.
+    /// </summary>
+    public async Task<bool> TryEraseWithheldAsync(
+        RequestedMail requested,
+        WithheldRecords withheld,
+        CancellationToken cancellationToken
+    )
+    {
+        var certificate = requested
+            .Tickets.Select(ticket => ticket.Certificate)
+            .FirstOrDefault(candidate => withheld.Contains(ErasureKeys.AttendeeKind, candidate.Id));
+        if (certificate is not null)
+        {
+            await EraseAsync(certificate.Campaign, certificate.Id, cancellationToken);
+        }
+
+        return certificate is not null;
     }
 
     /// <summary>

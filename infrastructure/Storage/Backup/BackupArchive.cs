@@ -11,7 +11,13 @@ namespace Actors.Storage;
 /// <summary>The contents of <c>backup.json</c>, the first entry of a backup archive.</summary>
 /// <param name="Files">Maps the path of every other entry to its SHA-256 hash in hexadecimal.</param>
 /// <param name="Format">The release whose format the data has, for people. A restore reads it from the database.</param>
-internal sealed record BackupManifest(DateTimeOffset MadeAt, Dictionary<string, string> Files, string? Format = null);
+/// <param name="WasInUse">Whether Actors was running, so that the backup is not its last state.</param>
+internal sealed record BackupManifest(
+    DateTimeOffset MadeAt,
+    Dictionary<string, string> Files,
+    string? Format = null,
+    bool WasInUse = false
+);
 
 /// <summary>
 /// Reads and writes backup files. A backup is a data folder packed as tar.gz. With a passphrase, it is wrapped in an
@@ -48,6 +54,7 @@ internal static partial class BackupArchive
         string folder,
         DateTimeOffset createdAt,
         Version format,
+        bool wasInUse,
         Stream output,
         string? passphrase,
         int keyDerivationCost,
@@ -67,7 +74,8 @@ internal static partial class BackupArchive
                 path => ComputeFileHash(Path.Combine(folder, path)),
                 StringComparer.Ordinal
             ),
-            format.ToString()
+            format.ToString(),
+            wasInUse
         );
         OwnerOnlyFile.Write(Path.Combine(folder, ManifestName), JsonSerializer.SerializeToUtf8Bytes(manifest, s_json));
 

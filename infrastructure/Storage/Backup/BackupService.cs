@@ -49,7 +49,7 @@ public sealed class BackupService(
     public IReadOnlyDictionary<string, TimeSpan> DefaultPeriods { get; init; } =
         ImmutableDictionary<string, TimeSpan>.Empty;
 
-    /// <summary>Whether nothing was written after the backup that is restored, so that no loss is assumed.</summary>
+    /// <summary>Whether the operator says that nothing was written after the backup. A restore checks that.</summary>
     public bool IsPlannedMove { get; init; }
 
     /// <summary>The passphrase of the stored secrets. A restore needs it if they are encrypted in the backup.</summary>
@@ -103,6 +103,7 @@ public sealed class BackupService(
             }
 
             var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, Work.FullPath, cancellationToken);
+            var isMove = IsPlannedMove && new PlannedMove(Source).IsCurrent(manifest, Work.FullPath);
             Work.GetSecrets(Secrets).CheckAndUnprotect();
             using (var unpacked = OpenUnpackedBackup())
             {
@@ -158,11 +159,25 @@ public sealed class BackupService(
                     }
 
                     using var replaced = new ReplacedDatabase(replacedPath);
-                    loss = await KeepWithdrawalsAsync(copy, replaced, manifest.MadeAt, cancellationToken);
+                    loss = await KeepWithdrawalsAsync(
+                        copy,
+                        replaced,
+                        erasures,
+                        manifest.MadeAt,
+                        isMove,
+                        cancellationToken
+                    );
                 }
                 else
                 {
-                    loss = await RestorePostgresAsync(copy, replace, erasures, manifest.MadeAt, cancellationToken);
+                    loss = await RestorePostgresAsync(
+                        copy,
+                        replace,
+                        erasures,
+                        manifest.MadeAt,
+                        isMove,
+                        cancellationToken
+                    );
                 }
             }
 
@@ -283,12 +298,17 @@ public sealed class BackupService(
     private Task<DataLoss> KeepWithdrawalsAsync(
         SqliteConnection copy,
         ReplacedDatabase replaced,
+        ErasureRestorer erasures,
         DateTimeOffset backupTime,
+        bool isMove,
         CancellationToken cancellationToken
     )
     {
         var comparison = new RestoreComparison(copy, Secrets, time.GetUtcNow()) { DefaultPeriods = DefaultPeriods };
-        var restorer = new WithdrawalRestorer(copy, comparison, modules, backupTime) { IsPlannedMove = IsPlannedMove };
+        var restorer = new WithdrawalRestorer(copy, comparison, modules, backupTime)
+        {
+            IsPlannedMove = isMove && erasures.Summary.RepeatedCount == 0,
+        };
         return restorer.ApplyAsync(replaced, WorkExtractFile, cancellationToken);
     }
 
@@ -297,6 +317,7 @@ public sealed class BackupService(
         bool replace,
         ErasureRestorer erasures,
         DateTimeOffset backupTime,
+        bool isMove,
         CancellationToken cancellationToken
     )
     {
@@ -342,7 +363,7 @@ public sealed class BackupService(
         ThrowIfOtherInstallationWouldBeLost(copy, replaced);
         erasures.AddFromPostgres(source);
         erasures.ApplyTo(copy);
-        var loss = await KeepWithdrawalsAsync(copy, replaced, backupTime, cancellationToken);
+        var loss = await KeepWithdrawalsAsync(copy, replaced, erasures, backupTime, isMove, cancellationToken);
         tables.CopyToPostgres(cancellationToken);
         // Give the database a new id. If a process is still running with data from before the restore, it sees the new
         // id when it reconnects, and shuts down (see DatabaseRestoreDetector).

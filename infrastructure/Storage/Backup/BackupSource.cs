@@ -55,6 +55,19 @@ public sealed class BackupSource(
         return files.Max(file => file.LastWriteTimeUtc).ToString("O", CultureInfo.InvariantCulture);
     }
 
+    /// <summary>
+    /// Returns whether Actors is running on the database, so that a backup will miss its next writes.
+    /// </summary>
+    internal bool IsInUse() =>
+        connectionString is null
+            ? SqliteDatabase.IsLocked(dataPath)
+            : QueryPostgres<bool>(
+                """
+                SELECT EXISTS (SELECT 1 FROM pg_stat_activity WHERE datname = current_database()
+                  AND application_name = current_setting('application_name') AND pid <> pg_backend_pid())
+                """
+            );
+
     /// <summary>Returns the size of the database and of the uploads, in bytes.</summary>
     internal long MeasureBytes()
     {

@@ -99,6 +99,7 @@ public sealed class BackupWriter(BackupSource source, string? passphrase, Secret
         _work.RunAsync(async () =>
         {
             var createdAt = time.GetUtcNow();
+            var wasInUse = source.IsInUse();
             var host = allowOlderSchema ? new UpgradeHost(SecretCipher.None, source.UploadFolder, time) : null;
             var format = source.ConnectionString is { } postgres
                 ? PostgresSnapshot.Write(postgres, _work.FullPath, source.Modules, host, cancellationToken)
@@ -128,6 +129,7 @@ public sealed class BackupWriter(BackupSource source, string? passphrase, Secret
                 _work.FullPath,
                 createdAt,
                 format.Release,
+                wasInUse,
                 output,
                 passphrase,
                 KeyDerivationCost,

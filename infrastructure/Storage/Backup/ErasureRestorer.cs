@@ -16,6 +16,7 @@ internal sealed class ErasureRestorer(IReadOnlyList<KnownErasure> given, IReadOn
     private readonly List<string> _warnings = [];
     private readonly List<KnownErasure> _inFiles = [];
     private List<KnownErasure> _inDatabase = [];
+    private List<ErasureRow> _refused = [];
     private InstallationIdentity? _replaced;
     private int _repeatedCount;
 
@@ -103,6 +104,11 @@ internal sealed class ErasureRestorer(IReadOnlyList<KnownErasure> given, IReadOn
 
         Known = KnownErasure.Merge(listed.Concat(SelectOwnErasures(installation)));
         using var transaction = copy.BeginTransaction();
+        if (_replaced?.IsSameAs(installation) is true)
+        {
+            KeepRefusals(copy, transaction);
+        }
+
         _repeatedCount = copy.Execute(
             """
             INSERT INTO erasure (kind, fingerprint, record_id, requested_at)
@@ -121,8 +127,48 @@ internal sealed class ErasureRestorer(IReadOnlyList<KnownErasure> given, IReadOn
             copy.Execute(sql, transaction: transaction);
         }
 
+        PreparePendingErasures(copy, transaction);
         transaction.Commit();
     }
+
+    /// <summary>
+    /// Makes Actors carry out the erasures before it serves, including those that the backup had begun.
+    /// </summary>
+    private static void PreparePendingErasures(SqliteConnection copy, SqliteTransaction transaction)
+    {
+        const string IsPendingSql = "completed_at IS NULL AND erased_at IS NULL";
+        var count = copy.Execute(
+            $"UPDATE erasure SET attempts = 0, retry_at = NULL WHERE {IsPendingSql}",
+            transaction: transaction
+        );
+        if (count == 0)
+        {
+            return;
+        }
+
+        // An erased account can be the backup's only administrator, whose erasure would be refused while it is active.
+        copy.Execute(
+            $"""
+            UPDATE staff_account AS account SET deactivated_at = erasure.requested_at FROM erasure
+            WHERE kind = 'staff-account' AND record_id = account.id AND {IsPendingSql} AND deactivated_at IS NULL
+            """,
+            transaction: transaction
+        );
+        RestoreGate.AddMarker(copy, transaction);
+    }
+
+    /// <summary>A list of erasures can have a request that was refused afterwards. It must not be repeated.</summary>
+    private void KeepRefusals(SqliteConnection copy, SqliteTransaction transaction) =>
+        copy.Execute(
+            """
+            INSERT INTO erasure (kind, fingerprint, record_id, requested_at, completed_at)
+            VALUES (@Kind, @Fingerprint, @RecordId, @RequestedAt, @RequestedAt)
+            ON CONFLICT (kind, fingerprint) DO UPDATE SET completed_at = excluded.completed_at, traces = NULL
+            WHERE excluded.requested_at = requested_at AND erased_at IS NULL
+            """,
+            _refused,
+            transaction
+        );
 
     private static bool IsForeign(KnownErasure erasure, InstallationIdentity installation) =>
         erasure.Installation is { } name && !installation.IsBlank && !installation.IsNamedBy(name);
@@ -157,10 +203,12 @@ internal sealed class ErasureRestorer(IReadOnlyList<KnownErasure> given, IReadOn
 
     private void AddFromTable(DbConnection connection)
     {
-        var rows = connection.Query<ErasureRow>(
-            "SELECT kind, fingerprint, record_id AS RecordId, requested_at AS RequestedAt FROM erasure"
-        );
+        const string SelectSql =
+            "SELECT kind, fingerprint, record_id AS RecordId, requested_at AS RequestedAt FROM erasure";
+        const string IsRefusedSql = "completed_at IS NOT NULL AND erased_at IS NULL";
+        var rows = connection.Query<ErasureRow>($"{SelectSql} WHERE NOT ({IsRefusedSql})");
         _inDatabase = [.. rows.Select(row => row.ToErasure())];
+        _refused = [.. connection.Query<ErasureRow>($"{SelectSql} WHERE {IsRefusedSql}")];
         _replaced = InstallationIdentity.Read(connection);
     }
 

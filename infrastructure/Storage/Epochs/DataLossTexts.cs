@@ -13,7 +13,7 @@ public sealed class DataLossTexts(IEnumerable<ModuleSchema> modules)
     public IEnumerable<LocalizableText> DescribeLoss(DataLoss loss, Func<DateTimeOffset, string> formatTime)
     {
         yield return DescribeCause(loss.Reason, formatTime(loss.StartedAt));
-        if (loss.SurvivedUntil is { } survivedUntil)
+        if (loss is { Reason: not EpochReason.Move, SurvivedUntil: { } survivedUntil })
         {
             var time = formatTime(survivedUntil);
             yield return loss.Report is { Replaced: ReplacedData.OtherInstallation }
@@ -66,6 +66,7 @@ public sealed class DataLossTexts(IEnumerable<ModuleSchema> modules)
                 "The database was restored at {time}. Changes made after the backup are lost.",
                 time
             ),
+            EpochReason.Move => Translatable("The data was moved at {time}. Nothing was lost.", time),
             _ => Translatable(
                 "At {time}, a scanner showed that the database has lost scans. "
                     + "It was probably replaced by an older copy.",

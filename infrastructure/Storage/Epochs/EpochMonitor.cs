@@ -26,6 +26,8 @@ internal sealed partial class EpochMonitor(
 
     protected override IEnumerable<Signal> WakeSignals => [postgres!.CheckNeeded, signals[SignalName]];
 
+    protected override bool IgnoresRestoreGate => true;
+
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
         if (postgres is null)
@@ -62,7 +64,7 @@ internal sealed partial class EpochMonitor(
     private void LogIfNew(DatabaseEpoch epoch)
     {
         var isRecent = Time.GetUtcNow() - epoch.StartedAt < s_logPeriod;
-        if (epoch != _previous && epoch != DatabaseEpoch.Initial && isRecent)
+        if (epoch != _previous && epoch.Reason is not (EpochReason.Initial or EpochReason.Move) && isRecent)
         {
             LogNewEpoch(Logger, epoch.StartedAt, epoch.Reason);
         }

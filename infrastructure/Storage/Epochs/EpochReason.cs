@@ -14,4 +14,7 @@ public enum EpochReason
 
     /// <summary>A client proved that an acknowledged write is missing, for example after files were copied back.</summary>
     MissingWrite = 3,
+
+    /// <summary>The last state of a stopped installation was restored elsewhere, so nothing was lost.</summary>
+    Move = 4,
 }

@@ -21,7 +21,7 @@ internal sealed class WithdrawalRestorer(
 {
     private readonly List<string> _incomplete = [];
 
-    /// <summary>Whether the operator has said that nothing was written after the backup.</summary>
+    /// <summary>Whether nothing was written after the backup, as far as anyone can tell.</summary>
     public bool IsPlannedMove { get; init; }
 
     /// <param name="extractFile">Where to store the <see cref="ReplacedExtract"/>. An existing one is used.</param>
@@ -152,7 +152,12 @@ internal sealed class WithdrawalRestorer(
 
     private DataLoss BeginEpoch(RestoreReport report, bool isUnconfirmed)
     {
-        var loss = new DataLoss(Guid.NewGuid(), comparison.Now, EpochReason.Restore, backupTime, isUnconfirmed, report);
+        var hasLostNothing =
+            IsPlannedMove
+            && !isUnconfirmed
+            && report is { Kept.Count: 0, Replaced: not (ReplacedData.OtherInstallation or ReplacedData.Unreadable) };
+        var reason = hasLostNothing ? EpochReason.Move : EpochReason.Restore;
+        var loss = new DataLoss(Guid.NewGuid(), comparison.Now, reason, backupTime, isUnconfirmed, report);
         EpochStore.BeginInRestoredCopy(copy, loss);
         return loss;
     }

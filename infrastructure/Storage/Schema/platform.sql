@@ -362,6 +362,7 @@ CREATE INDEX webhook_delivery_waiting ON webhook_delivery (hook, state, at, plac
 -- fingerprint: the SHA-256 of "kind:id". record_id: NULL if the ID is personal and the record is erased.
 -- traces: a RecordTraces as JSON, until the copies are erased. attempts: the number of consecutive failures.
 -- erased_at: when the record and its copies were gone. completed_at: when their remnants were gone too.
+-- A request that has completed_at without erased_at was refused, and its record stays.
 -- version: counts repeated requests. traced_version: the version for which the traces were collected.
 -- part_of: the fingerprint of the erasure that requested this one, or NULL if it was ever requested by itself.
 -- Owner: grains/Platform/Privacy

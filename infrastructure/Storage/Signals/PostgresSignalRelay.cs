@@ -35,6 +35,8 @@ internal sealed partial class PostgresSignalRelay : BackgroundWorker
     /// <summary>A signal is sent at once. Its repetitions within this time are merged and sent afterwards.</summary>
     public static TimeSpan MinInterval { get; } = TimeSpan.FromSeconds(1);
 
+    protected override bool IgnoresRestoreGate => true;
+
     protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         WriteWaitTracker.MarkAsBackground();

@@ -24,6 +24,7 @@ internal sealed class SqliteDatabase : IDisposable
     /// </summary>
     public const string FullFlushSql = "PRAGMA fullfsync = ON";
 
+    private const string LockFileName = "actors.lock";
     private const string PidFileName = "actors.pid";
 
     private readonly string _tablesFile;
@@ -134,8 +135,21 @@ internal sealed class SqliteDatabase : IDisposable
     /// <summary>Locks a data folder until the returned stream is disposed.</summary>
     /// <exception cref="DataFolderInUseException">Another process holds the lock.</exception>
     public static FileStream Lock(string folder) =>
-        OwnerOnlyFile.TryLock(Path.Combine(folder, "actors.lock"))
+        OwnerOnlyFile.TryLock(Path.Combine(folder, LockFileName))
         ?? throw new DataFolderInUseException(folder, ReadProcessId(folder));
+
+    /// <summary>Returns whether a server or a restore is using the data folder.</summary>
+    public static bool IsLocked(string folder)
+    {
+        var file = Path.Combine(folder, LockFileName);
+        if (!File.Exists(file))
+        {
+            return false;
+        }
+
+        using var folderLock = OwnerOnlyFile.TryLock(file);
+        return folderLock is null;
+    }
 
     public static void ThrowIfRestoreIncomplete(string folder)
     {

@@ -31,6 +31,8 @@ public sealed partial class ProcessHeartbeat(
     private double _clockAheadSeconds;
     private long _heartbeatCount;
 
+    protected override bool IgnoresRestoreGate => true;
+
     public static void Register(IServiceCollection services, ProcessRole role) =>
         services
             .AddSingleton<RequestFailures>()

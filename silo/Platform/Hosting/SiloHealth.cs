@@ -50,6 +50,11 @@ public sealed class SiloHealth(IServiceProvider services)
             return "The silo has not joined the cluster yet.";
         }
 
+        if (!services.GetRequiredService<RestoreGate>().IsOpen)
+        {
+            return "The erasures are being applied again after a restore.";
+        }
+
         var report = await services.GetRequiredService<HealthCheckService>().CheckHealthAsync(cancellationToken);
         return report
             .Entries.Where(check => check.Value.Status is not HealthStatus.Healthy)

@@ -85,6 +85,7 @@ public static class SiloHosting
             );
             builder.AddClusterClient(builder.Services.GetSettings<ClusterOptions>(), connections.Redis);
             builder.Services.AddSingleton<IJobLeader, LeaseJobLeader>().AddSingleton<JobScheduler>();
+            builder.Services.AddErasureGuards();
             RetentionReporter.Register(builder.Services, ProcessRole.Api);
         }
 

@@ -12,6 +12,8 @@ public sealed partial class MembershipLog(
     ILogger<MembershipLog> logger
 ) : BackgroundWorker
 {
+    protected override bool IgnoresRestoreGate => true;
+
     protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         await using var stopping = lifetime.ApplicationStopping.Register(LogStopping);

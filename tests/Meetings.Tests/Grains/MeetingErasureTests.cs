@@ -47,6 +47,44 @@ public sealed class MeetingErasureTests(SharedCluster cluster)
         Assert.Equal(MeetingStatus.NotUnique, (await world.Meeting.CreateAsync(new(content, Origin))).Status);
     }
 
+    [Theory]
+    [InlineData("Ines Roux", "Hugo Marchal")]
+    [InlineData("Hugo Marchal", "Ines Roux")]
+    public async Task Export_OfAMeetingsGuestOrHost_DoesNotNameTheOther(string own, string other)
+    {
+        await using var world = await cluster.CreateWorldAsync();
+        var content = (await world.Meeting.GetAsync())!.Content with
+        {
+            Name = "Appointment with Ines Roux",
+            UserFullName = "Ines Roux",
+            AgentFullName = "Hugo Marchal",
+        };
+        var meeting = world.Cluster.Grains.GetMeetingGrain(Guid.NewGuid());
+        await meeting.CreateAsync(new(content, Origin));
+        var host = MeetingWorld.CreateLinkContent() with
+        {
+            Id = "hugo",
+            Role = MeetingRole.Agent,
+            Name = "Hugo Marchal",
+        };
+        await meeting.AddLinkAsync(new(host, false, Origin));
+
+        List<PersonalDataSection> sections = [];
+        var handlers = world.Cluster.Services.GetServices<IPersonalDataHandler>();
+        foreach (var handler in handlers.Where(handler => handler is MeetingDataHandler or ParticipantDataHandler))
+        {
+            foreach (var record in await handler.FindAsync(new(own), Cancellation))
+            {
+                sections.AddRange((await handler.ExportAsync(record.Id, Cancellation))!);
+            }
+        }
+
+        var fields = sections.SelectMany(section => section.Items).SelectMany(item => item);
+        var export = string.Join(' ', fields.Select(field => field.Value));
+        Assert.Contains(own, export, StringComparison.Ordinal);
+        Assert.DoesNotContain(other, export, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Meeting_RenamedTwice_IsFoundAndTracedByEverySubject()
     {

@@ -36,11 +36,19 @@ public sealed class DossierPrivacyTests
 
         Assert.Equal(4, (await handler.FindAsync(new("lovelace ada"), Cancellation)).Count);
         Assert.Equal(erased.Key, Assert.Single(await handler.FindAsync(new("100001"), Cancellation)).Id);
-        Assert.Equal(erased.Key, Assert.Single(await handler.FindAsync(new("Erased@example.org"), Cancellation)).Id);
+        var applicant = Assert.Single(await handler.FindAsync(new("Erased@example.org"), Cancellation));
+        Assert.Equal(erased.Key, handler.GetRecordId(applicant.Id));
         Assert.Empty(await handler.FindAsync(new("agent@direccte.gouv.fr"), Cancellation));
         var export = await handler.ExportAsync(erased.Key, Cancellation);
         Assert.NotNull(export);
         Assert.Contains(export[0].Items[0], item => item.Value is "Lovelace");
+
+        // The employer has applied for the worker, and each gets only their own data.
+        Assert.Empty(Assert.Single(await handler.FindAsync(new("100001"), Cancellation)).Identifiers);
+        Assert.DoesNotContain(export[0].Items[0], item => item.Value is "erased@example.org");
+        var applicantsFields = (await handler.ExportAsync(applicant.Id, Cancellation))![0].Items[0];
+        Assert.Contains(applicantsFields, item => item.Value is "erased@example.org");
+        Assert.DoesNotContain(applicantsFields, item => item.Value is "Lovelace");
 
         // The second dossier does not exist yet, as after the restore of an older backup.
         var absent = CreateAccepted(100_004, ends: s_december.AddDays(300));

@@ -54,7 +54,7 @@ public sealed class GuardTests(CallGraph graph, TallyApi api) : IClassFixture<Ca
             // These continue a call that has passed the guard.
             "MeetingService.GetAsync",
             "SetupChecklist.MarkModulesSeenAsync",
-            "TeamService.EnsureMayRemoveAsync",
+            "TeamService.DeactivateForErasureAsync",
             "TicketFileService.WritePdfAsync",
             "TokenService.FindInactiveIdsAsync",
             "TokenService.ListCreatedByAsync",

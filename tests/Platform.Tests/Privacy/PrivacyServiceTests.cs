@@ -90,6 +90,7 @@ public sealed class PrivacyServiceTests(SharedApiFactory api)
         new(
             handlers,
             api.Services.GetRequiredService<ErasureStore>(),
+            api.Services.GetRequiredService<WithheldRecords>(),
             api.Services.GetServices<IRemoteErasures>(),
             api.Services.GetRequiredService<TeamService>(),
             api.Services.GetRequiredService<Actors.Api.Operations.BackupActions>(),

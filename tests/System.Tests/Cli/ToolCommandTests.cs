@@ -165,7 +165,7 @@ public sealed class ToolCommandTests : IDisposable
 
         Assert.True(code == 0, errors);
         Assert.Contains("Erasures in the list: 1.", listed, StringComparison.Ordinal);
-        Assert.Contains("applied again when Actors starts: 1 ", output, StringComparison.Ordinal);
+        Assert.Contains("applied again before Actors serves: 1 ", output, StringComparison.Ordinal);
     }
 
     [Fact]

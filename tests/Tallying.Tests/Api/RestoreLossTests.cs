@@ -89,7 +89,64 @@ public sealed class RestoreLossTests
         Assert.Equal(1, (int)loss["report"]!["lost"]!["event-sessions"]!);
     }
 
-    private static BackupService CreateBackupService(ApiServer api) =>
+    [Fact]
+    public async Task PlannedMove_OfAStoppedInstallation_CausesNoWarning()
+    {
+        await using var api = await ApiServer.StartAsync(s_mailSettings);
+        using var client = api.CreateClient();
+        var ticket = await RecoveringReader.CreateCampaignWithTicketAsync(client);
+        await (await RecoveringReader.CreateAsync(client, "North")).AskAsync(ticket);
+        var backups = CreateBackupService(api, isPlannedMove: true);
+        await api.StopAsync();
+        using var backup = new MemoryStream();
+        await backups.WriteAsync(backup, Cancellation);
+
+        backup.Position = 0;
+        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await api.RestartAsync(s_mailSettings);
+
+        var status = await GetAsync(client, "/api/status");
+        Assert.Equal("move", (string?)status["stored"]!["epoch"]!["reason"]);
+        Assert.DoesNotMatch("lost|restore", status["findings"]!.ToJsonString());
+        Assert.DoesNotContain("may be lost", api.Log, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Sam Wirt", false)]
+    [InlineData("Jo Falk", true)]
+    public async Task LostTicket_WithTheBuyersAddress_OffersItOnlyForTheBuyer(string name, bool isBuyer)
+    {
+        await using var api = await ApiServer.StartAsync(s_mailSettings);
+        using var client = api.CreateClient();
+        await RecoveringReader.CreateCampaignWithTicketAsync(client);
+        var backups = CreateBackupService(api);
+        using var backup = new MemoryStream();
+        await backups.WriteAsync(backup, Cancellation);
+        var tickets = new[] { new { id = Guid.NewGuid(), name } };
+        await SendAsync(
+            client,
+            $"{Campaign}/bookings",
+            new
+            {
+                buyerName = "Jo Falk",
+                buyerEmail = "jo@example.org",
+                tickets,
+            }
+        );
+
+        await api.StopAsync();
+        backup.Position = 0;
+        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await api.RestartAsync(s_mailSettings);
+
+        var found = await SendAsync(client, "/api/privacy/search", new { term = name });
+        var records = new[] { new { kind = "lost-ticket", id = tickets[0].id } };
+        var export = await SendAsync(client, "/api/privacy/export", new { records });
+        Assert.Equal(isBuyer, found.ToJsonString().Contains("jo@example.org", StringComparison.Ordinal));
+        Assert.Equal(isBuyer, export.ToJsonString().Contains("jo@example.org", StringComparison.Ordinal));
+    }
+
+    private static BackupService CreateBackupService(ApiServer api, bool isPlannedMove = false) =>
         new(
             [.. api.Services.GetServices<ModuleSchema>()],
             api.DataPath,
@@ -97,7 +154,10 @@ public sealed class RestoreLossTests
             uploadFolder: null,
             passphrase: null,
             TimeProvider.System
-        );
+        )
+        {
+            IsPlannedMove = isPlannedMove,
+        };
 
     private static bool IsPause(JsonNode? finding) =>
         (string?)finding!["level"] == "error"

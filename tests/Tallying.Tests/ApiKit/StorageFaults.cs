@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Privacy;
 
 namespace Actors.ApiKit;
 
@@ -145,9 +146,10 @@ internal sealed class StorageFaults : GrainStateFaults
     private sealed class FaultyCertificateStore(
         Tables tables,
         ChangedCampaigns changed,
+        WithheldRecords withheld,
         TimeProvider time,
         StorageFaults faults
-    ) : CertificateStore(tables, changed, time)
+    ) : CertificateStore(tables, changed, withheld, time)
     {
         public override Task<StoredCertificate> FindAsync(Guid certificate)
         {

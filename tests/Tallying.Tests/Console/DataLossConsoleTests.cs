@@ -19,7 +19,7 @@ public sealed class DataLossConsoleTests(ConsoleHost host) : IClassFixture<Conso
             .WriteAsync(
                 $"""
                 INSERT INTO tally_lost_ticket (certificate, {LostTicketStore.ValueColumns})
-                VALUES (@id, 'fair', 'Ada', 'ada', 'ada@example.org', NULL, @id, FALSE, @lostAt)
+                VALUES (@id, 'fair', 'Ada', 'ada', 'ada@example.org', NULL, @id, FALSE, @lostAt, FALSE)
                 """,
                 new { id = Guid.NewGuid(), lostAt },
                 Cancellation

@@ -178,16 +178,29 @@ internal sealed class TeamService(
             return true;
         });
 
-    /// <summary>Prevents a temporary administrator from removing the last permanent one.</summary>
-    /// <exception cref="ProblemException">The caller may not remove this account.</exception>
-    public async Task EnsureMayRemoveAsync(Caller caller, string id, CancellationToken cancellationToken)
+    /// <summary>
+    /// Deactivates accounts that are about to be erased, so that none can become the last administrator.
+    /// </summary>
+    /// <exception cref="ProblemException">No administrator would be left.</exception>
+    public async Task DeactivateForErasureAsync(
+        Caller caller,
+        IReadOnlyList<string> ids,
+        CancellationToken cancellationToken
+    )
     {
-        if (
-            await tokens.IsTemporaryAsync(caller, cancellationToken)
-            && await accounts.IsLastAdminAsync(id, cancellationToken)
-        )
+        // Check all first, because a refused request must change nothing.
+        var allowLastAdmin = !options.Enabled && !await tokens.IsTemporaryAsync(caller, cancellationToken);
+        if (!allowLastAdmin && await accounts.AreLastAdminsAsync(ids, cancellationToken))
         {
             throw new ProblemException(AccountProblems.LastAdministrator);
+        }
+
+        foreach (var id in ids)
+        {
+            if (await accounts.FindAsync(id, cancellationToken) is not null)
+            {
+                await DeactivateAccountAsync(caller, id, force: false, cancellationToken);
+            }
         }
     }
 

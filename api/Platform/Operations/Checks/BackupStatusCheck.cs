@@ -15,6 +15,12 @@ internal sealed class BackupStatusCheck(
 {
     private static readonly TimeSpan s_maxBackupAge = TimeSpan.FromDays(2);
 
+    public static LocalizableText FormerDataMessage { get; } =
+        Translatable("Personal data from before the move to PostgreSQL is still on this machine.");
+
+    public static LocalizableText FormerDataRemedy { get; } =
+        Translatable("Erasures do not reach it. Back up PostgreSQL, then delete these files.");
+
     public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
@@ -67,13 +73,14 @@ internal sealed class BackupStatusCheck(
             );
         }
 
-        if (status.FormerDataPaths.Count > 0)
+        // The old data must stay until PostgreSQL has a backup, so for a day it is only a note about the move.
+        if (status.FormerDataPaths.Count > 0 && stored.Epoch is not { IsRecentMove: true })
         {
             yield return Findings.Create(
                 StatusSubjects.PersonalData,
                 Warning,
-                Translatable("Personal data from before the move to PostgreSQL is still on this machine."),
-                Translatable("Erasures do not reach it. Back up PostgreSQL, then delete these files."),
+                FormerDataMessage,
+                FormerDataRemedy,
                 string.Join(' ', status.FormerDataPaths)
             );
         }

@@ -17,12 +17,41 @@ internal sealed class EpochStatusCheck(EpochStore epochs, DataLossTexts texts, T
         }
 
         var isRecent = time.GetUtcNow() - epoch.StartedAt < s_reportPeriod;
+        var isMove = epoch.Reason is EpochReason.Move;
         var status = new EpochStatus(epoch.StartedAt, epoch.Reason)
         {
-            Recent = isRecent ? epoch : null,
+            Recent = isRecent && !isMove ? epoch : null,
+            IsRecentMove = isRecent && isMove,
             Loss = await epochs.FindLossAsync(cancellationToken),
         };
         return stored with { Epoch = status };
+    }
+
+    public override StatusCard? DescribeCard(StatusReport status)
+    {
+        if (status.Stored?.Epoch is not { IsRecentMove: true, Loss: { Reason: EpochReason.Move } move })
+        {
+            return null;
+        }
+
+        List<(LocalizableText Message, LocalizableText Remedy)> notes =
+        [
+            (JoinSentences(texts.DescribeLoss(move, FormatUtc)), Translatable("Send open staff invitations again.")),
+        ];
+        if (status.FormerDataPaths.Count > 0)
+        {
+            notes.Add(
+                (
+                    BackupStatusCheck.FormerDataMessage,
+                    JoinSentences([
+                        BackupStatusCheck.FormerDataRemedy,
+                        Verbatim(string.Join(' ', status.FormerDataPaths)),
+                    ])
+                )
+            );
+        }
+
+        return new(Translatable("Planned move"), notes);
     }
 
     protected override IEnumerable<Finding> EvaluateStored(StatusReport status, StoredStatus stored)

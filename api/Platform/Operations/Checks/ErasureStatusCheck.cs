@@ -19,7 +19,12 @@ internal sealed class ErasureStatusCheck(ErasureStore erasures) : StatusCheck(or
                 StatusSubjects.PersonalData,
                 Warning,
                 TranslatablePlural("{count} erasure keeps failing.", "{count} erasures keep failing.", count),
-                Translatable("Search the log for ErasureJob (in a cluster, the silos’ logs). Retries are automatic.")
+                JoinSentences([
+                    Translatable("A record that cannot be erased is withheld meanwhile."),
+                    Translatable(
+                        "Search the log for ErasureJob (in a cluster, the silos’ logs). Retries are automatic."
+                    ),
+                ])
             );
         }
     }

@@ -30,7 +30,8 @@ internal sealed class StatusMetrics(StatusService service, StatusPoller poller, 
             "actors.epoch.time",
             "s",
             "Unix time of the database's last failover or restore, or 0 if there has been none.",
-            stored => [new(stored.Epoch?.StartedAt.ToUnixTimeSeconds() ?? 0)]
+            stored =>
+                [new(stored.Epoch is { Reason: not EpochReason.Move } epoch ? epoch.StartedAt.ToUnixTimeSeconds() : 0)]
         );
         foreach (var gauge in service.Checks.SelectMany(check => check.Gauges))
         {

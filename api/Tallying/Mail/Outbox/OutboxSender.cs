@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Api.Tallying.Mail;
 
 /// <summary>
@@ -9,6 +11,7 @@ internal sealed class OutboxSender(
     IEnumerable<IMailComposer> composers,
     TicketMailStore ticketMails,
     TicketLookup tickets,
+    WithheldRecords withheld,
     MailQueue queue,
     MailServerProvider mailServer,
     OrganisationProvider organisations,
@@ -61,6 +64,12 @@ internal sealed class OutboxSender(
             if (requested.IsEmpty)
             {
                 await outbox.SkipAsync(requested, cancellationToken);
+                continue;
+            }
+
+            // The next run composes the email again, for the recipient's other tickets if there are any.
+            if (await outbox.TryEraseWithheldAsync(requested, withheld, cancellationToken))
+            {
                 continue;
             }
 

@@ -22,7 +22,8 @@ public sealed class ErasureExporter(Tables tables, IEnumerable<IPersonalDataHand
             page = await tables.ListAsync<ErasureRow>(
                 $"""
                 SELECT kind, fingerprint, record_id, requested_at FROM erasure
-                WHERE (kind, fingerprint) > (@kind, @fingerprint) ORDER BY kind, fingerprint LIMIT {PageSize}
+                WHERE (kind, fingerprint) > (@kind, @fingerprint) AND NOT {ErasureStore.IsRefusedSql}
+                ORDER BY kind, fingerprint LIMIT {PageSize}
                 """,
                 new { kind = last?.Kind ?? "", fingerprint = last?.Fingerprint ?? "" },
                 cancellationToken

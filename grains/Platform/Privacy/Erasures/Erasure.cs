@@ -4,10 +4,12 @@ namespace Actors.Privacy;
 /// <param name="Fingerprint">See <see cref="ErasureFingerprint"/>.</param>
 /// <param name="CompletedAt">Null while the erasure is pending.</param>
 /// <param name="Attempts">The number of consecutive failed attempts.</param>
+/// <param name="IsRefused">Whether the request has ended without erasing anything.</param>
 public sealed record Erasure(
     string Kind,
     string Fingerprint,
     DateTimeOffset RequestedAt,
     DateTimeOffset? CompletedAt,
-    int Attempts
+    int Attempts,
+    bool IsRefused
 );

@@ -15,7 +15,8 @@ internal sealed partial class ErasureProcessor(
     ILogger<ErasureProcessor> logger
 )
 {
-    private const int BatchSize = 100;
+    public const int BatchSize = 100;
+
     private const int MaxCompletionsPerRun = 10_000;
 
     /// <summary>After this time, a run starts no more erasures, so that the next can pick up new requests.</summary>
@@ -26,7 +27,22 @@ internal sealed partial class ErasureProcessor(
     /// <summary>Runs the next step of each due erasure, and marks the finished ones as completed.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        var due = await store.ListDueAsync(BatchSize, cancellationToken);
+        await EraseAsync(await store.ListDueAsync(BatchSize, cancellationToken), cancellationToken);
+
+        // List before scrubbing, because the scrub covers only what was erased before it started.
+        var unscrubbed = await store.ListErasedAsync(MaxCompletionsPerRun, cancellationToken);
+        if (!unscrubbed.IsEmpty && await scrubber.TryScrubAsync(cancellationToken))
+        {
+            await store.CompleteAsync(unscrubbed, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Works on the records and their copies for a few seconds, and returns how many records are gone.
+    /// </summary>
+    public async Task<int> EraseAsync(ImmutableArray<PendingErasure> due, CancellationToken cancellationToken)
+    {
+        ErasureCallFilter.MarkAsErasure();
         if (_isFirstRun || !due.IsEmpty)
         {
             // Write the list first. Nothing may appear as erased that a restore could bring back.
@@ -41,11 +57,16 @@ internal sealed partial class ErasureProcessor(
             await EraseCopiesAsync(erased, cancellationToken);
         }
 
-        // List before scrubbing, because the scrub covers only what was erased before it started.
-        var unscrubbed = await store.ListErasedAsync(MaxCompletionsPerRun, cancellationToken);
-        if (!unscrubbed.IsEmpty && await scrubber.TryScrubAsync(cancellationToken))
+        return erased.Count;
+    }
+
+    /// <summary>Treats erasures that make no progress as failing, which withholds their records.</summary>
+    public async Task WithholdAsync(ImmutableArray<PendingErasure> erasures, CancellationToken cancellationToken)
+    {
+        foreach (var erasure in erasures)
         {
-            await store.CompleteAsync(unscrubbed, cancellationToken);
+            var failing = erasure with { Attempts = ErasureStore.FailuresBeforeWarning - 1 };
+            await RecordFailureAsync(failing, new TimeoutException(), cancellationToken);
         }
     }
 
@@ -121,6 +142,10 @@ internal sealed partial class ErasureProcessor(
                 {
                     erased.Add(new ErasedRecord(erasure, traces));
                 }
+            }
+            catch (ErasureRefusedException)
+            {
+                await store.MarkRefusedAsync(erasure, cancellationToken);
             }
             catch (Exception exception) when (IsFailure(exception, cancellationToken))
             {
@@ -214,7 +239,42 @@ internal sealed partial class ErasureProcessor(
             LogInterrupted(logger, redacted, erasure.Kind);
         }
 
-        await store.PostponeAsync(erasure, erasure.Attempts + 1, cancellationToken);
+        // Withhold first. After a restore, the stored attempt is what lets the processes serve.
+        var attempts = erasure.Attempts + 1;
+        if (attempts >= ErasureStore.FailuresBeforeWarning && erasure.RecordId is { } id)
+        {
+            await WithholdRecordAsync(erasure, id, cancellationToken);
+        }
+
+        await store.PostponeAsync(erasure, attempts, cancellationToken);
+    }
+
+    /// <summary>Takes a record out of the lists and queues. A step that fails does not prevent the others.</summary>
+    private async Task WithholdRecordAsync(PendingErasure erasure, string id, CancellationToken cancellationToken)
+    {
+        var traces = RecordTraces.None;
+        await TryAsync(async () =>
+        {
+            traces = ColumnTypes.FromJsonOrNull<RecordTraces>(erasure.Traces)
+                ?? await GetHandler(erasure.Kind).FindTracesAsync(id, cancellationToken);
+        });
+        await TryAsync(() => GetHandler(erasure.Kind).WithholdAsync(id, cancellationToken));
+        foreach (var eraser in copyErasers)
+        {
+            await TryAsync(() => eraser.EraseAsync([traces], cancellationToken));
+        }
+
+        async Task TryAsync(Func<Task> step)
+        {
+            try
+            {
+                await step();
+            }
+            catch (Exception exception) when (IsFailure(exception, cancellationToken))
+            {
+                LogInterrupted(logger, new RedactedException(exception), erasure.Kind);
+            }
+        }
     }
 
     [LoggerMessage(

@@ -6,14 +6,25 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
     /// <summary>Published when an erasure is requested.</summary>
     internal const string SignalName = "erasures";
 
-    /// <summary>The number of consecutive failures from which staff are warned.</summary>
+    /// <summary>Published when a record becomes withheld, or stops being so.</summary>
+    internal const string WithheldSignalName = "withheld-records";
+
+    /// <summary>The number of consecutive failures from which staff are warned, and the record is withheld.</summary>
     public const int FailuresBeforeWarning = 3;
 
-    private const string Columns = "kind, fingerprint, requested_at, completed_at, attempts";
+    internal const string IsRefusedSql = "(completed_at IS NOT NULL AND erased_at IS NULL)";
+
+    private const string Columns =
+        $"kind, fingerprint, requested_at, completed_at, attempts, {IsRefusedSql} AS is_refused";
+    private const string SelectPendingSql = """
+        SELECT kind, fingerprint, record_id, traces, attempts, version, traced_version FROM erasure
+        WHERE completed_at IS NULL AND erased_at IS NULL
+        """;
 
     /// <summary>Matches the row only if the request has not been repeated since it was read.</summary>
     private const string IsUnchangedSql =
-        "kind = @Kind AND fingerprint = @Fingerprint AND version = @Version AND erased_at IS NULL";
+        "kind = @Kind AND fingerprint = @Fingerprint AND version = @Version AND erased_at IS NULL "
+        + "AND completed_at IS NULL";
 
     private static readonly TimeSpan s_maxRetryDelay = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan s_maxScrubDelay = TimeSpan.FromDays(1);
@@ -118,9 +129,8 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
         // A retry time beyond the longest delay comes from a wrong clock, and must not hold up the erasure.
         var now = time.GetUtcNow();
         return tables.ListAsync<PendingErasure>(
-            """
-            SELECT kind, fingerprint, record_id, traces, attempts, version, traced_version FROM erasure
-            WHERE completed_at IS NULL AND erased_at IS NULL
+            $"""
+            {SelectPendingSql}
               AND (retry_at IS NULL OR retry_at <= @now OR retry_at > @latest)
             ORDER BY coalesce(retry_at, 0), requested_at DESC LIMIT @limit
             """,
@@ -133,6 +143,27 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
             cancellationToken
         );
     }
+
+    /// <summary>Lists the erasures whose records are neither gone nor withheld, whenever their retry is due.</summary>
+    internal ValueTask<ImmutableArray<PendingErasure>> ListAwaitedAsync(
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<PendingErasure>(
+            $"{SelectPendingSql} AND attempts < @failures ORDER BY coalesce(retry_at, 0), requested_at LIMIT @limit",
+            new { failures = FailuresBeforeWarning, limit },
+            cancellationToken
+        );
+
+    internal ValueTask<ImmutableArray<(string Kind, string Id)>> ListWithheldAsync(
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"{SelectPendingSql} AND attempts >= @failures AND record_id IS NOT NULL",
+            new { failures = FailuresBeforeWarning },
+            (PendingErasure erasure) => (erasure.Kind, erasure.RecordId!),
+            cancellationToken
+        );
 
     /// <summary>Stores the record's ID and traces, which cannot be found once the record is erased.</summary>
     /// <returns>False if the request was repeated, or if another run has stored the traces first.</returns>
@@ -163,10 +194,15 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
     internal async Task PostponeAsync(PendingErasure erasure, int attempts, CancellationToken cancellationToken)
     {
         var delaySeconds = attempts == 0 ? 0 : Math.Min(Math.Pow(2, attempts), s_maxRetryDelay.TotalSeconds);
-        await tables.WriteAsync(
-            $"UPDATE erasure SET attempts = @attempts, retry_at = @retryAt WHERE {IsUnchangedSql}",
+        await tables.WriteAndSignalAsync(
+            GetSignals(Math.Max(attempts, erasure.Attempts)),
+            $"""
+            UPDATE erasure SET attempts = @attempts, retry_at = @retryAt, record_id = coalesce(record_id, @RecordId)
+            WHERE {IsUnchangedSql}
+            """,
             new
             {
+                erasure.RecordId,
                 erasure.Kind,
                 erasure.Fingerprint,
                 erasure.Version,
@@ -182,11 +218,30 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
     /// completion, so that the scrub in between removes their remnants too.
     /// </summary>
     internal async Task MarkErasedAsync(PendingErasure erasure, bool clearId, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            GetSignals(erasure.Attempts),
             $"""
             UPDATE erasure
             SET erased_at = @now, traces = NULL, attempts = 0, retry_at = NULL,
               record_id = {(clearId ? "NULL" : "record_id")}
+            WHERE {IsUnchangedSql}
+            """,
+            new
+            {
+                erasure.Kind,
+                erasure.Fingerprint,
+                erasure.Version,
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
+
+    /// <summary>Ends a request without erasing anything. The row stays, so that no restore repeats it.</summary>
+    internal async Task MarkRefusedAsync(PendingErasure erasure, CancellationToken cancellationToken) =>
+        await tables.WriteAndSignalAsync(
+            GetSignals(erasure.Attempts),
+            $"""
+            UPDATE erasure SET completed_at = @now, traces = NULL, attempts = 0, retry_at = NULL
             WHERE {IsUnchangedSql}
             """,
             new
@@ -227,6 +282,8 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
             new { items = ColumnTypes.ToJson(erasures), now = time.GetUtcNow() },
             cancellationToken
         );
+
+    private static string[] GetSignals(int attempts) => attempts >= FailuresBeforeWarning ? [WithheldSignalName] : [];
 }
 
 /// <summary>Identifies an erasure as it was when it was read.</summary>

@@ -72,15 +72,12 @@ public sealed class StaffAccountHandler(
         };
     }
 
-    /// <exception cref="InvalidOperationException">The account is the last administrator. It is retried.</exception>
+    /// <remarks>A request deactivates its account, so only one that was reactivated since can be refused.</remarks>
     public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
     {
         if (!await accounts.TryDeleteAsync(id, cancellationToken))
         {
-            throw new InvalidOperationException(
-                $"The account {id} is the last administrator. It is erased once it is deactivated, "
-                    + "or another administrator has accepted an invitation."
-            );
+            throw new ErasureRefusedException("The account is the last administrator.");
         }
 
         return true;

@@ -1,10 +1,12 @@
+using Actors.Privacy;
+
 namespace Actors.Tallying.Attendees;
 
 /// <summary>
 /// Queries a campaign's attendees. To get up-to-date lists and counts, call
 /// <see cref="AttendanceIndex.TryCatchUpAsync"/> first.
 /// </summary>
-public sealed class AttendanceStore(Tables tables)
+public sealed class AttendanceStore(Tables tables, WithheldRecords withheld)
 {
     /// <summary>The value of <see cref="ListQuery.Sort"/> that sorts by surname, and then by given name.</summary>
     public const string SurnameSort = "surname";
@@ -224,7 +226,8 @@ public sealed class AttendanceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var details = await ReadDetailsAsync(page.Items.Select(line => line.Id), cancellationToken);
+        var shown = page.Items.Select(line => line.Id).Where(id => !withheld.Contains(ErasureKeys.AttendeeKind, id));
+        var details = await ReadDetailsAsync(shown, cancellationToken);
         var detailsByCertificate = details.ToDictionary(row => row.Certificate);
         return page.Select(line =>
             detailsByCertificate.TryGetValue(line.Id, out var found)
@@ -311,7 +314,14 @@ public sealed class AttendanceStore(Tables tables)
         AttendeeFilter filter,
         CancellationToken cancellationToken
     ) =>
-        AttendeeSnapshot.CreateAsync(tables, campaign, filter, AttendeeSnapshot.CreateTemporaryFile, cancellationToken);
+        AttendeeSnapshot.CreateAsync(
+            tables,
+            withheld,
+            campaign,
+            filter,
+            AttendeeSnapshot.CreateTemporaryFile,
+            cancellationToken
+        );
 
     /// <summary>
     /// Returns the totals and the arrivals. Use <see cref="GetBreakdownAsync"/> to add the breakdown.

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
+using Actors.Privacy;
 
 namespace Actors.Tallying.Attendees;
 
@@ -110,6 +111,7 @@ public sealed class AttendeeSnapshot : IDisposable
     /// </summary>
     internal static async Task<AttendeeSnapshot> CreateAsync(
         Tables tables,
+        WithheldRecords withheld,
         string campaign,
         AttendeeFilter filter,
         Func<FileStream> createFile,
@@ -119,6 +121,7 @@ public sealed class AttendeeSnapshot : IDisposable
         // Use a single query. Paging by name would omit or repeat an attendee who is renamed between two pages.
         var sql = await AttendeeFilterSql.CreateAsync(tables, campaign, filter, cancellationToken);
         var lines = await tables.ListAsync<Line>(CreateLinesSql(sql), sql.Parameters, cancellationToken);
+        lines = lines.RemoveAll(line => withheld.Contains(ErasureKeys.AttendeeKind, line.Certificate));
         var sessionIds = lines.Select(line => line.SessionId);
         var sessions = await new EventSessionStore(tables).FindManyAsync(campaign, sessionIds, cancellationToken);
         var snapshot = new AttendeeSnapshot(lines, sessions, createFile);

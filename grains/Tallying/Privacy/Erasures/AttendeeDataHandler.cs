@@ -19,6 +19,7 @@ internal sealed class AttendeeDataHandler(
     SignUpDataHandler signUps,
     LostTicketStore lostTickets,
     Tickets tickets,
+    IGrainFactory grains,
     TimeProvider time
 ) : IPersonalDataHandler
 {
@@ -103,7 +104,7 @@ internal sealed class AttendeeDataHandler(
     {
         var chain = await ReadChainAsync(id, cancellationToken);
         var addresses = chain
-            .SelectMany(ticket => new[] { ticket.ToCertificate().Email, ticket.MailAddress })
+            .SelectMany(ticket => new[] { ticket.ToCertificateOrNull()?.Email, ticket.MailAddress })
             .OfType<string>()
             .Where(address => address.Length > 0);
         return new RecordTraces
@@ -144,6 +145,27 @@ internal sealed class AttendeeDataHandler(
         return current.All(IsClosed) && await index.TryCatchUpAsync(campaign, cancellationToken);
     }
 
+    public async Task WithholdAsync(string id, CancellationToken cancellationToken)
+    {
+        var chain = await ReadChainAsync(id, cancellationToken);
+
+        // A change that the attendee list has yet to copy, such as a revocation, would bring the name back.
+        foreach (var ticket in chain)
+        {
+            await index.TryCatchUpAsync(ticket.Campaign, cancellationToken);
+            await eraser.EraseCopiesAsync(ticket.Campaign, ticket.Certificate, cancellationToken);
+        }
+    }
+
+    public async Task<IReadOnlyList<WithheldPart>> ListPartsAsync(string id, CancellationToken cancellationToken)
+    {
+        var certificates = (await ReadChainAsync(id, cancellationToken)).Select(ticket => ticket.Certificate);
+        return
+        [
+            .. certificates.Select(uuid => new WithheldPart($"{uuid}", grains.GetCertificateGrain(uuid).GetGrainId())),
+        ];
+    }
+
     /// <summary>A top-up belongs to the holder of the first certificate that has it.</summary>
     /// <param name="lineage">All certificates of the ticket, oldest first.</param>
     private static List<PassExtension> ListOwnExtensions(
@@ -170,7 +192,7 @@ internal sealed class AttendeeDataHandler(
     {
         var certificate = ticket.ToCertificate();
         var fields = certificate.Data.Concat(certificate.Metadata).Concat(ticket.ListOldValues());
-        return fields.Select(pair => pair.Value).Append(ticket.Note ?? "");
+        return fields.Select(pair => pair.Value).Concat([ticket.Note ?? "", ticket.MailAddress ?? ""]);
     }
 
     private PersonalRecord ToRecord(ImmutableArray<AttendeeTicket> chain, PersonMatch match, Language language)
@@ -178,11 +200,12 @@ internal sealed class AttendeeDataHandler(
         var newestFirst = chain.Where(ticket => !ticket.Erased).Reverse().ToList();
         var certificates = newestFirst.ConvertAll(ticket => ticket.ToCertificate());
         var names = certificates.Select(certificate => certificate.Name).Distinct().ToList();
+        var identity = new AttendeeIdentity(newestFirst);
         var identifiers = certificates
             .SelectMany(certificate => new[] { certificate.Email, certificate.Reference })
-            .Concat(newestFirst.Select(ticket => ticket.MailAddress))
+            .Concat(newestFirst.Select(ticket => ticket.MailAddress).Where(identity.IsOwnAddress))
             .OfType<string>()
-            .Where(identifier => !string.IsNullOrWhiteSpace(identifier))
+            .Where(identifier => !string.IsNullOrWhiteSpace(identifier) && !identity.IsBuyers(identifier))
             .Distinct()
             .ToList();
         var hasEnded = chain[^1].Revoked || chain[^1].ValidityEnd <= time.GetUtcNow();

@@ -3,6 +3,7 @@ using Actors.Privacy;
 namespace Actors.Tallying.Privacy;
 
 /// <summary>Builds the export of an attendee's data. It omits the QR code, which would admit its bearer.</summary>
+/// <remarks>An email that went to someone else, such as the buyer, is listed without its address.</remarks>
 internal static class AttendeeExport
 {
     /// <param name="tickets">The attendee's certificates, oldest first.</param>
@@ -17,13 +18,14 @@ internal static class AttendeeExport
     )
     {
         var certificates = tickets.Select(ticket => ticket.ToCertificate()).ToList();
+        var identity = new AttendeeIdentity(tickets);
         PersonalDataSection[] pass = extensions is null or []
             ? []
             : [CreateSection("extensions", Translatable("Top-ups and renewals"), extensions.Select(DescribeExtension))];
         var oldValues = CreateSection(
             "oldValues",
             Translatable("Values before the last import"),
-            tickets.Select(ticket => DescribeFields([.. ticket.ListOldValues().DistinctBy(pair => pair.Key)]))
+            tickets.Select(ticket => DescribeFields([.. ticket.ListOldValues().DistinctBy(pair => pair.Key)], identity))
         );
         PersonalDataSection[] imported = oldValues.Items.Count == 0 ? [] : [oldValues];
         return
@@ -44,12 +46,12 @@ internal static class AttendeeExport
             CreateSection(
                 "data",
                 Translatable("Fields in the QR code"),
-                certificates.Select(certificate => DescribeFields(certificate.Data))
+                certificates.Select(certificate => DescribeFields(certificate.Data, identity))
             ),
             CreateSection(
                 "metadata",
                 Translatable("Fields for staff"),
-                certificates.Select(certificate => DescribeFields(certificate.Metadata))
+                certificates.Select(certificate => DescribeFields(certificate.Metadata, identity))
             ),
             .. pass,
             .. imported,
@@ -61,9 +63,13 @@ internal static class AttendeeExport
             CreateSection(
                 "emails",
                 Translatable("Ticket emails"),
-                tickets.Where(ticket => ticket.MailAddress is not null).Select(DescribeMail)
+                tickets.Where(ticket => ticket.MailAddress is not null).Select(ticket => DescribeMail(ticket, identity))
             ),
-            CreateSection("messages", Translatable("Messages"), messages.Select(DescribeMessage)),
+            CreateSection(
+                "messages",
+                Translatable("Messages"),
+                messages.Select(message => DescribeMessage(message, identity))
+            ),
         ];
     }
 
@@ -129,8 +135,12 @@ internal static class AttendeeExport
             new("undone", Translatable("Taken back"), extension.IsUndone),
         ];
 
-    private static PersonalDataField[] DescribeFields(ImmutableArray<TextPair> pairs) =>
-        [.. pairs.Select(pair => new PersonalDataField(pair.Key, FindLabel(pair.Key), pair.Value))];
+    private static PersonalDataField[] DescribeFields(ImmutableArray<TextPair> pairs, AttendeeIdentity identity) =>
+        [
+            .. pairs
+                .Where(pair => !identity.IsBuyers(pair.Value))
+                .Select(pair => new PersonalDataField(pair.Key, FindLabel(pair.Key), pair.Value)),
+        ];
 
     /// <summary>Labels the keys that Actors writes itself. Any other key is the organiser's own wording.</summary>
     private static LocalizableText? FindLabel(string key) =>
@@ -181,22 +191,26 @@ internal static class AttendeeExport
             : field;
     }
 
-    private static PersonalDataField[] DescribeMail(AttendeeTicket ticket) =>
+    private static PersonalDataField[] DescribeMail(AttendeeTicket ticket, AttendeeIdentity identity) =>
         [
             new("certificate", Translatable("Ticket"), ticket.Certificate.ToString()),
-            new("email", Translatable("Email"), ticket.MailAddress),
+            new("email", Translatable("Email"), identity.IsOwnAddress(ticket.MailAddress) ? ticket.MailAddress : null),
             new("language", Translatable("Language"), ticket.MailLanguage),
             new("sent", Translatable("Email sent"), ticket.MailStatus == (int)MailState.Sent),
-            new("error", Translatable("Delivery error"), ticket.MailError),
+            new(
+                "error",
+                Translatable("Delivery error"),
+                identity.IsOwnAddress(ticket.MailAddress) ? ticket.MailError : null
+            ),
         ];
 
-    private static PersonalDataField[] DescribeMessage(ReceivedMessage message) =>
+    private static PersonalDataField[] DescribeMessage(ReceivedMessage message, AttendeeIdentity identity) =>
         [
             new("time", Translatable("When"), message.CreatedAt),
             new("subject", Translatable("Subject"), message.Subject),
-            new("email", Translatable("Email"), message.Address),
+            new("email", Translatable("Email"), identity.IsOwnAddress(message.Address) ? message.Address : null),
             new("sent", Translatable("Email sent"), message.IsSent),
-            new("error", Translatable("Delivery error"), message.Error),
+            new("error", Translatable("Delivery error"), identity.IsOwnAddress(message.Address) ? message.Error : null),
         ];
 
     private static string FormatName(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());

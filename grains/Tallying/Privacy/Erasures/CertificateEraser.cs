@@ -47,7 +47,8 @@ public sealed class CertificateEraser(
         await EraseAsync(campaign, certificate, revoke: false, cancellationToken);
     }
 
-    private async Task EraseCopiesAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
+    /// <summary>Erases only the certificate's emails and its copies in lists.</summary>
+    internal async Task EraseCopiesAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
     {
         await outbox.EraseAsync(campaign, certificate, cancellationToken);
         await copies.EraseAsync(campaign, certificate, cancellationToken);

@@ -13,13 +13,20 @@ internal sealed class LostTicketDataHandler(LostTicketStore store) : IPersonalDa
     {
         var match = new PersonMatch(query.Text);
         var tickets = await store.ListStoredAsync(cancellationToken);
-        return
-        [
-            .. tickets
-                .Where(ticket => match.IsMatch([ticket.Name, ticket.Email]))
-                .Take(IPersonalDataHandler.MaxResults + 1)
-                .Select(ToRecord),
-        ];
+        var matches = tickets.Where(ticket => match.IsMatch([ticket.Name, ticket.Email]));
+        List<PersonalRecord> found = [];
+        foreach (var ticket in matches.Take(IPersonalDataHandler.MaxResults + 1))
+        {
+            string[] addresses = await FindOwnAddressAsync(ticket, cancellationToken) is { } own ? [own] : [];
+            found.Add(
+                new(ticket.Id.ToString(), ticket.Name, [ticket.CampaignName, .. addresses], addresses)
+                {
+                    Mention = match.FindMention([ticket.Name, .. addresses], [ticket.Email]),
+                }
+            );
+        }
+
+        return found;
     }
 
     public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
@@ -34,7 +41,7 @@ internal sealed class LostTicketDataHandler(LostTicketStore store) : IPersonalDa
             new("campaign", Translatable("Event"), ticket.CampaignName),
             new("certificate", Translatable("Ticket"), ticket.Id.ToString()),
             new("name", Translatable("Name"), ticket.Name),
-            new("email", Translatable("Email"), ticket.Email),
+            new("email", Translatable("Email"), await FindOwnAddressAsync(ticket, cancellationToken)),
             new("type", Translatable("Ticket type"), ticket.TicketType),
             new("time", Translatable("When"), ticket.ListedAt),
         ];
@@ -55,9 +62,6 @@ internal sealed class LostTicketDataHandler(LostTicketStore store) : IPersonalDa
         return true;
     }
 
-    private static PersonalRecord ToRecord(LostTicket ticket)
-    {
-        string[] addresses = ticket.Email.Length == 0 ? [] : [ticket.Email];
-        return new(ticket.Id.ToString(), ticket.Name, [ticket.CampaignName, .. addresses], addresses);
-    }
+    private async Task<string?> FindOwnAddressAsync(LostTicket ticket, CancellationToken cancellationToken) =>
+        ticket.Email.Length == 0 || await store.HasBuyersEmailAsync(ticket.Id, cancellationToken) ? null : ticket.Email;
 }

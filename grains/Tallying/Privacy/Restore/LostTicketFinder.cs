@@ -39,7 +39,7 @@ internal static class LostTicketFinder
         await comparison.ExecuteAsync(
             $"""
             INSERT OR REPLACE INTO tally_lost_ticket (certificate, {LostTicketStore.ValueColumns})
-            VALUES (@Id, @Campaign, @name, @nameKey, @email, @Type, unhex(@replaces), @isTransfer, @now)
+            VALUES (@Id, @Campaign, @name, @nameKey, @email, @Type, unhex(@replaces), @isTransfer, @now, @isBuyersEmail)
             """,
             tickets.Select(ticket => ToRow(ticket, predecessors[ticket.Id].FirstOrDefault(), comparison.Now))
         );
@@ -73,6 +73,8 @@ internal static class LostTicketFinder
     private static object ToRow(CertificateInfo ticket, ReplacementRow? predecessor, DateTimeOffset now)
     {
         var name = ticket.Name;
+        var owner = TicketOwner.From(ticket);
+        var goesToBuyer = owner.Recipient.Equals(ticket.Booking?.BuyerEmail, StringComparison.OrdinalIgnoreCase);
         return new
         {
             ticket.Id,
@@ -84,6 +86,8 @@ internal static class LostTicketFinder
             replaces = predecessor?.Certificate.ToString("N"),
             isTransfer = predecessor is { IsTransfer: true },
             now,
+            // A ticket without a name is listed under its buyer's.
+            isBuyersEmail = goesToBuyer && owner is { Name.Length: > 0, IsBuyer: false },
         };
     }
 

@@ -4,7 +4,7 @@ namespace Actors.Tallying.Privacy;
 public sealed class LostTicketStore(Tables tables)
 {
     internal const string ValueColumns =
-        "campaign, name, name_key, email, ticket_type, replaces, is_transfer, listed_at";
+        "campaign, name, name_key, email, ticket_type, replaces, is_transfer, listed_at, is_buyers_email";
 
     private const string Columns = """
         certificate AS id, campaign, name, email, ticket_type, replaces AS replaced_id, is_transfer, listed_at,
@@ -70,6 +70,14 @@ public sealed class LostTicketStore(Tables tables)
     internal ValueTask<LostTicket?> FindAsync(Guid certificate, CancellationToken cancellationToken) =>
         tables.FindAsync<LostTicket>(
             $"SELECT {Columns} FROM tally_lost_ticket t WHERE certificate = @certificate",
+            new { certificate },
+            cancellationToken
+        );
+
+    /// <summary>Returns whether a row's address may be that of a buyer who is not its attendee.</summary>
+    internal ValueTask<bool> HasBuyersEmailAsync(Guid certificate, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            "SELECT is_buyers_email FROM tally_lost_ticket WHERE certificate = @certificate",
             new { certificate },
             cancellationToken
         );

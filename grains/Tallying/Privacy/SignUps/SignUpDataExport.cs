@@ -2,7 +2,7 @@ using Actors.Privacy;
 
 namespace Actors.Tallying.Privacy;
 
-/// <summary>Builds a sign-up's part of a person's export. It omits the secret link.</summary>
+/// <summary>Builds a sign-up's part of a person's export. It omits the secret link and the companions.</summary>
 internal static class SignUpDataExport
 {
     public static LocalizableText Title { get; } = Translatable("Sign-up form");
@@ -16,7 +16,6 @@ internal static class SignUpDataExport
             new("session", Translatable("Session"), session?.Start),
             new("time", Translatable("When"), signUp.CreatedAt),
             new("name", Translatable("Name"), signUp.Name),
-            new("otherNames", Translatable("Names of the other people"), string.Join(", ", signUp.Names.Skip(1))),
             new("email", Translatable("Email"), signUp.Email),
             new("language", Translatable("Language"), signUp.Language),
             new("type", Translatable("Ticket type"), signUp.Type),

@@ -1,9 +1,10 @@
+using Actors.Privacy;
 using Actors.Webhooks;
 
 namespace Actors.Tallying.Reports;
 
 /// <summary>Reads the scan log from a webhook's cursors and creates webhook events for first check-ins and conflicts.</summary>
-internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped) : IWebhookFeed
+internal sealed class TallyEvents(Tables tables, WithheldRecords withheld, SkippedItemTracker skipped) : IWebhookFeed
 {
     /// <summary>A certificate was admitted for the first time.</summary>
     public const string FirstEntryType = "tally.first_entry";
@@ -103,7 +104,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped) : I
     private WebhookEvent[] CreateEvents(List<ScanRow> rows)
     {
         var events = new List<WebhookEvent>();
-        foreach (var row in rows)
+        foreach (var row in rows.Where(row => !withheld.Contains(ErasureKeys.AttendeeKind, row.Certificate)))
         {
             try
             {

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Actors.Privacy;
 
 namespace Actors.Tallying.Ticketing;
 
@@ -28,13 +29,15 @@ public class CertificateStore : IDisposable
 
     private readonly Tables _tables;
     private readonly ChangedCampaigns _changed;
+    private readonly WithheldRecords _withheld;
     private readonly TimeProvider _time;
     private readonly string _lookupSql;
     private readonly Batcher<Guid, StoredCertificate> _readBatcher;
     private readonly Batcher<PendingWrite, bool> _writeBatcher;
 
-    public CertificateStore(Tables tables, ChangedCampaigns changed, TimeProvider time)
+    public CertificateStore(Tables tables, ChangedCampaigns changed, WithheldRecords withheld, TimeProvider time)
     {
+        _withheld = withheld;
         _tables = tables;
         _changed = changed;
         _time = time;
@@ -124,7 +127,7 @@ public class CertificateStore : IDisposable
         return new ReaderCertificatePage(
             rows is [.., var last] ? last.Change : after,
             more,
-            [.. rows.Select(row => row.ToChange(details))]
+            [.. rows.Select(row => ToChange(row, details))]
         );
     }
 
@@ -157,7 +160,7 @@ public class CertificateStore : IDisposable
                 },
                 cancellationToken
             );
-            yield return [.. rows.Select(row => row.ToChange(details))];
+            yield return [.. rows.Select(row => ToChange(row, details))];
             if (rows.Length < limit)
             {
                 yield break;
@@ -212,6 +215,26 @@ public class CertificateStore : IDisposable
 
     private static object?[] ToLineageValues(TicketLineage? lineage) =>
         [lineage?.TicketId, lineage?.HolderId, lineage?.Ordinal];
+
+    /// <summary>Scanners get a withheld ticket as it will be once it is erased.</summary>
+    private ReaderCertificate ToChange(ChangeRow row, ShownDetails details)
+    {
+        if (!_withheld.Contains(ErasureKeys.AttendeeKind, row.Certificate))
+        {
+            return row.ToChange(details);
+        }
+
+        var erased = row with
+        {
+            Data = "[]",
+            Metadata = "[]",
+            Note = null,
+            Booking = null,
+            Revoked = true,
+            Erased = true,
+        };
+        return erased.ToChange(details);
+    }
 
     private async Task<StoredCertificate[]> ReadAsync(List<Guid> certificates)
     {

@@ -344,14 +344,16 @@ public sealed class StaffAccountStore(Tables tables, FormerStaff formerStaff, Ti
             cancellationToken
         );
 
-    /// <summary>Returns whether the account is the only active one with an admin role that does not expire.</summary>
-    public async Task<bool> IsLastAdminAsync(string id, CancellationToken cancellationToken) =>
-        await tables.FindAsync<string>(
-            $"SELECT id FROM staff_account WHERE id = @id AND {IsLastAdminSql}",
-            new { id = ColumnText.Truncate(id) },
+    /// <summary>Returns whether these are the only active accounts with an admin role that does not expire.</summary>
+    public async Task<bool> AreLastAdminsAsync(IEnumerable<string> ids, CancellationToken cancellationToken)
+    {
+        var admins = await tables.ListAsync<string>(
+            $"SELECT id FROM staff_account WHERE is_admin AND {IsActiveSql}",
+            parameters: null,
             cancellationToken
-        )
-            is not null;
+        );
+        return !admins.IsEmpty && !admins.Except(ids, StringComparer.Ordinal).Any();
+    }
 
     /// <summary>Deactivates an account, and ends its sessions, its links and the links that it issued.</summary>
     /// <returns>False if the account is unknown, or is the last administrator and that is not allowed.</returns>

@@ -34,6 +34,8 @@ internal sealed partial class DatabaseIsolationMonitor(
 
     private bool IsIdle => TimeProvider.System.GetElapsedTime(database.LastAppendTimestamp) > s_idleDelay;
 
+    protected override bool IgnoresRestoreGate => true;
+
     /// <summary>Checks the database for another silo. It pings, because an idle silo notices an outage late.</summary>
     public async Task<bool> CanReachDatabaseAsync() =>
         IsDatabaseReachable && await SucceedsInTimeAsync(PingAsync(CancellationToken.None));

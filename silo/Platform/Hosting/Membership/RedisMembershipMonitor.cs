@@ -12,6 +12,8 @@ internal sealed partial class RedisMembershipMonitor(
     ILogger<RedisMembershipMonitor> logger
 ) : PeriodicService(TimeSpan.FromSeconds(1), time, logger)
 {
+    protected override bool IgnoresRestoreGate => true;
+
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         try

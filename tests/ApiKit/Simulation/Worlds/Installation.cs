@@ -66,6 +66,7 @@ internal sealed class Installation(HostClock clock, string[] settings) : IAsyncD
         await backups.RestoreAsync(file, replace: true, World.Cancellation);
         WasRestored = true;
         await RestartAsync();
+        await Services.GetRequiredService<RestoreGate>().WaitAsync(World.Cancellation);
     }
 
     public async ValueTask DisposeAsync()

@@ -27,7 +27,7 @@ internal sealed partial class MarkerScenario
             .WithDates(today.AddMonths(-13), today.AddMonths(1));
         dossier.Json["ds_key"] = $"123-{person.Mark("key")}";
         var data = dossier.Json["ds_data"]!;
-        data["email"] = person.MarkEmail("dossieremail");
+        data["email"] = person.MarkEmail("dossieremail", isExported: false);
         data["etablissement"]!["siret"] = person.Mark("siret");
         data["instructeurs"] = new JsonArray(JsonValue.Create(person.MarkEmail("instructor", isExported: false)));
         var form = data["champs"]!.AsArray();

@@ -99,9 +99,9 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
         Assert.Single(removed, isRemoved => isRemoved);
         var last = removed[0] ? bob : ada;
         Assert.False(await Accounts.TryDeleteAsync(last.Id, Cancellation));
-        Assert.True(await Accounts.IsLastAdminAsync(last.Id, Cancellation));
+        Assert.True(await Accounts.AreLastAdminsAsync([last.Id], Cancellation));
         Assert.True(await Accounts.TryDeactivateAsync(last.Id, allowLastAdmin: true, Cancellation));
-        Assert.False(await Accounts.IsLastAdminAsync(last.Id, Cancellation));
+        Assert.False(await Accounts.AreLastAdminsAsync([last.Id], Cancellation));
     }
 
     [Fact]

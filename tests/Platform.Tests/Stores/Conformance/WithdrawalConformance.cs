@@ -130,9 +130,47 @@ public abstract class WithdrawalConformance : IDisposable
             (ReplacedData.None, summary.MadeAt, !isPlannedMove),
             (loss.Report!.Replaced, loss.SurvivedUntil, loss.IsUnconfirmed)
         );
+        Assert.Equal(isPlannedMove ? EpochReason.Move : EpochReason.Restore, loss.Reason);
         Assert.False(await epochs.ConfirmLossAsync(Guid.NewGuid(), Cancellation));
         Assert.True(await epochs.ConfirmLossAsync(loss.Id, Cancellation));
         Assert.False((await epochs.FindLossAsync(Cancellation))!.IsUnconfirmed);
+    }
+
+    [Fact]
+    public async Task PlannedMove_OfABackupOfARunningInstallation_NeedsConfirmation()
+    {
+        var source = CreateSqliteInstallation();
+        byte[] backup = [];
+        await ChangeAsync(source, async sample =>
+        {
+            await sample.InstallAsync();
+            backup = await source.BackUpAsync();
+        });
+        var target = await CreateInstallationAsync() with { IsPlannedMove = true };
+
+        var loss = (await target.RestoreAsync(backup)).Loss!;
+
+        Assert.Equal((EpochReason.Restore, true), (loss.Reason, loss.IsUnconfirmed));
+    }
+
+    [Theory]
+    [InlineData("INSERT INTO setting VALUES ('last-backup', x'01')", EpochReason.Move)]
+    [InlineData("INSERT INTO print_member (id, surname) VALUES (1, 'NEW')", EpochReason.Restore)]
+    [InlineData("UPDATE api_token SET name = 'renamed'", EpochReason.Restore)]
+    public async Task PlannedMove_BesideTheEmbeddedDatabase_LosesNothingOnlyIfThatIsUnchanged(
+        string sql,
+        EpochReason expected
+    )
+    {
+        var target = await CreateInstallationAsync() with { IsPlannedMove = true };
+        var source = target with { Database = null };
+        await ChangeAsync(source, sample => sample.InstallAsync());
+        var backup = await source.BackUpAsync();
+        await ChangeAsync(source, sample => sample.ExecuteAsync(sql));
+
+        var loss = (await target.RestoreAsync(backup, replace: true)).Loss!;
+
+        Assert.Equal(expected, loss.Reason);
     }
 
     [Fact]

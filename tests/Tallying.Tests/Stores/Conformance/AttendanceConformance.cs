@@ -254,7 +254,14 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
         await using var file = new FullDiskFile();
 
         var exception = await Assert.ThrowsAsync<IOException>(() =>
-            AttendeeSnapshot.CreateAsync(Storage.GetService<Tables>(), "expo", Everybody, () => file, Cancellation)
+            AttendeeSnapshot.CreateAsync(
+                Storage.GetService<Tables>(),
+                withheld: new(),
+                "expo",
+                Everybody,
+                () => file,
+                Cancellation
+            )
         );
 
         Assert.True(Failures.IsDependencyUnavailable(exception));
