@@ -78,6 +78,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AttendanceExportLimiter>();
         services.AddSingleton<AttendanceService>();
         services.AddSingleton<SessionChoiceService>();
+        services.AddSingleton<PlaceForecastService>();
         services.AddSingleton<SessionAttendanceService>();
         services.AddSingleton<EventTotalsReader>();
         services.AddSingleton<RegisterLimiter>();

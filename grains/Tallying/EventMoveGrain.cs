@@ -2,7 +2,8 @@ namespace Actors.Tallying;
 
 /// <inheritdoc cref="IEventMoveGrain"/>
 /// <remarks>
-/// Only the command is stored. After a failure, a reminder plans again, and the new plan omits what has been moved.
+/// The plan is not stored. After a failure, a reminder plans again, and the new plan omits what has been moved. The
+/// notice comes last, so that it shows the tickets' new times.
 /// </remarks>
 [CampaignPlacement]
 [GrainType("eventmove")]
@@ -10,6 +11,7 @@ internal sealed class EventMoveGrain(
     [PersistentState("event-move-intent")] IPersistentState<MoveIntent> state,
     MovePlanner planner,
     Tickets tickets,
+    EventChangeNotices notices,
     ILogger<EventMoveGrain> logger
 ) : DurableWorkGrain<MoveIntent>(state, logger), IEventMoveGrain
 {
@@ -27,21 +29,32 @@ internal sealed class EventMoveGrain(
 
     public async Task<ChangeEntryRulesStatus> StartAsync(MoveEvent command)
     {
-        await BeginAsync(new MoveIntent(command));
+        var known = command.Notifies ? await GetKnownRulesAsync() : Intent?.KnownRules;
+        var intent = new MoveIntent(command, KnownRules: known, MovesTickets: Intent?.MovesTickets ?? false);
+        await BeginAsync(intent);
         _plannedRevision = null;
         _progress = new(WorkStatus.Running);
-        var status = await MoveRulesAsync(command);
+        var status = await MoveRulesAsync(intent, command);
         ContinueInBackground();
         return status;
+    }
+
+    public async Task<ChangeEntryRulesOutcome> ChangeAndNotifyAsync(EntryRulesChange change)
+    {
+        var pending = Intent ?? new(Command: null);
+        await BeginAsync(pending with { KnownRules = await GetKnownRulesAsync() });
+        var outcome = await GrainFactory.GetEntryRulesGrain(Slug).ChangeAsync(change);
+        await RunStepAsync(CancellationToken.None);
+        return outcome;
     }
 
     public Task<WorkProgress> GetProgressAsync() => Task.FromResult(_progress with { Status = Status });
 
     protected override async Task<NextStep> StepAsync(MoveIntent intent, CancellationToken cancellationToken)
     {
-        if (!intent.AreRulesMoved)
+        if (intent is { Command: { } unapplied, AreRulesMoved: false })
         {
-            await MoveRulesAsync(intent.Command);
+            await MoveRulesAsync(intent, unapplied);
             return NextStep.Now;
         }
 
@@ -51,14 +64,20 @@ internal sealed class EventMoveGrain(
             return NextStep.None;
         }
 
-        if (_plannedRevision != history.Revision)
+        if (intent.Command is { } command && _plannedRevision != history.Revision)
         {
-            await MoveReadersAndPlanAsync(intent.Command, history, cancellationToken);
+            await MoveReadersAndPlanAsync(command, history, cancellationToken);
             return NextStep.Now;
         }
 
-        if (_batches.TryPeek(out var batch))
+        if (intent.Command is not null && _batches.TryPeek(out var batch))
         {
+            if (intent is { KnownRules: not null, MovesTickets: false })
+            {
+                // Store this first, because a plan after a crash would not show that these tickets have moved.
+                await CheckpointAsync(intent with { MovesTickets = true });
+            }
+
             var failed = await ProcessItemsAsync(batch, MoveTicketAsync, cancellationToken);
             _batches.Dequeue();
             _progress = _progress.Add(batch.Length, failed);
@@ -66,15 +85,38 @@ internal sealed class EventMoveGrain(
         }
 
         _plannedRevision = null;
-        return _progress.Failed > 0 ? NextStep.Later : NextStep.None;
+        if (intent.Command is not null && _progress.Failed > 0)
+        {
+            return NextStep.Later;
+        }
+
+        if (intent.KnownRules is { } known)
+        {
+            await notices.RequestAsync(Slug, known, history, intent.MovesTickets, cancellationToken);
+        }
+
+        return NextStep.None;
     }
 
-    private async Task<ChangeEntryRulesStatus> MoveRulesAsync(MoveEvent command)
+    /// <summary>Until a change has been announced, attendees know only the rules before it.</summary>
+    private async Task<EntryRules> GetKnownRulesAsync() =>
+        Intent?.KnownRules ?? (await GrainFactory.GetEntryRulesGrain(Slug).GetAsync()).GetCurrent();
+
+    private async Task<ChangeEntryRulesStatus> MoveRulesAsync(MoveIntent intent, MoveEvent command)
     {
         var outcome = await GrainFactory.GetEntryRulesGrain(Slug).MoveAsync(command);
         if (outcome.Status != ChangeEntryRulesStatus.Saved)
         {
-            await ClearIntentAsync();
+            if (intent.KnownRules is null)
+            {
+                await ClearIntentAsync();
+            }
+            else
+            {
+                // The notice of an earlier change may still be due.
+                await CheckpointAsync(intent with { Command = null });
+            }
+
             return outcome.Status;
         }
 
@@ -91,7 +133,7 @@ internal sealed class EventMoveGrain(
             await GrainFactory.GetSignUpGrain(Slug).FollowMoveAsync(times);
         }
 
-        await CheckpointAsync(new MoveIntent(command, AreRulesMoved: true));
+        await CheckpointAsync(intent with { AreRulesMoved = true });
         return outcome.Status;
     }
 

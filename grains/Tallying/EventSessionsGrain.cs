@@ -107,7 +107,7 @@ internal sealed class EventSessionsGrain(
     {
         if (id is { } session)
         {
-            return await CallOffSessionsAsync([session], site, text, notifiesNotChosen: false);
+            return await CallOffSessionsAsync([session], site, text, notifiesNotChosen: true);
         }
 
         return await CheckEventAsync() is ScheduleStatus.CampaignClosed

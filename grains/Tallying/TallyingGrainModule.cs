@@ -213,6 +213,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<OutboxRetention>()
             .AddSingleton<ScheduleNotices>()
             .AddSingleton<ChangeAudiences>()
+            .AddSingleton<EventChangeNotices>()
             .AddSingleton<AttendeeReminders>()
             .AddSingleton<AttendeeMessageStore>()
             .AddSingleton<AudienceStore>()

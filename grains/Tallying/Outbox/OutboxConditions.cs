@@ -18,6 +18,14 @@ internal static class OutboxConditions
             AND held.session_id IS NULL AND held.scope <> {(int)SessionScope.Any})
         """;
 
+    /// <summary>The condition that a notice of the event's new date or place has been followed by another.</summary>
+    private static readonly string s_hasLaterEventNotice = $"""
+        (l.notice = {(int)ScheduleNoticeKind.Moved} AND l.session_id IS NULL AND EXISTS (
+          SELECT 1 FROM tally_outbox again JOIN tally_message later ON later.id = again.message
+          WHERE again.certificate = m.certificate AND later.notice = l.notice AND later.session_id IS NULL
+            AND later.revision > l.revision))
+        """;
+
     /// <summary>The condition that a row's email may still go to its address. The first match decides.</summary>
     /// <remarks>A call-off outlasts the tickets and the waiting list that it ends. Pass the parameter <c>@now</c>.</remarks>
     public static readonly string Qualifies = $"""
@@ -26,7 +34,7 @@ internal static class OutboxConditions
           WHEN m.is_expected AND NOT {s_holdsTicketWithoutSession} THEN FALSE
           WHEN NOT m.is_sign_up AND NOT m.is_expected AND {HasLeftSession} THEN FALSE
           WHEN l.notice = {(int)ScheduleNoticeKind.CalledOff} THEN m.is_sign_up OR NOT c.erased
-          WHEN l.expires_at <= @now OR {IsSuperseded} THEN FALSE
+          WHEN l.expires_at <= @now OR {IsSuperseded} OR {s_hasLaterEventNotice} THEN FALSE
           WHEN l.notice = {(int)ScheduleNoticeKind.Cancelled} THEN NOT c.erased AND NOT {TicketSql.IsReplaced("c")}
           WHEN m.is_expected THEN NOT c.erased AND EXISTS (SELECT 1 FROM tally_session e WHERE e.id = l.session_id)
           WHEN m.is_sign_up THEN {HasSignUp}

@@ -34,7 +34,8 @@ public sealed record RequestedMail(
     /// <summary>The session that a notice is about, or null if it is about the whole event.</summary>
     public Guid? SessionId { get; init; }
 
-    internal bool DeliversTickets => Message is null || Notice is ScheduleNoticeKind.Moved;
+    /// <summary>Whether the email contains the tickets. The notice of a move does for a holder who uses them.</summary>
+    public bool DeliversTickets => Message is null || (Notice is ScheduleNoticeKind.Moved && Tickets.Any(NeedsUpdate));
 
     /// <summary>Whether a person is waiting for the email, so that it overtakes mailings.</summary>
     public bool IsAwaited { get; init; }
@@ -72,6 +73,10 @@ public sealed record RequestedMail(
                 ticket is { Printable.SessionTimes: not null, SentTimes: { } sent } && !fingerprints.Contains(sent)
             );
     }
+
+    /// <summary>A ticket that was never emailed came from elsewhere, such as a shop, or is yet to be sent.</summary>
+    private bool NeedsUpdate(RequestedTicket ticket) =>
+        ticket.SentTimes is not null || (SessionId is not null && ticket.Certificate.Barcodes is null);
 }
 
 /// <summary>A ticket of a <see cref="RequestedMail"/>.</summary>

@@ -127,11 +127,11 @@ public sealed class FestivalTests
         await desk.Field("Last day").FillAsync("2036-07-18");
         await desk.ClickAsync("Save");
         await Expect(desk.Field("Move the ticket types")).ToBeCheckedAsync();
+        await Expect(desk.Field("Tell the attendees")).ToBeCheckedAsync();
         await CheckAppearanceAsync(desk, "move");
         await desk.SubmitDialogAsync();
-        await Expect(desk.MainContent).ToContainTextAsync("3 tickets were sent with a former date, time or place.");
+        await Expect(desk.MainContent).ToContainTextAsync("The new dates are applied.");
         await CheckAppearanceAsync(desk, "moved");
-        await desk.ClickAsync("Tell the attendees");
     }
 
     private static async Task OpenAScannerAsync(ConsoleBrowser desk)

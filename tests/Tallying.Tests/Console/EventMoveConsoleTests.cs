@@ -21,6 +21,39 @@ public sealed class EventMoveConsoleTests(ConsoleHost host)
         page.ShouldShow("6 January 2037, 19:30–24:00");
     }
 
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(false, 0)]
+    public async Task Settings_NewPlace_CountsTheEmailsAndSendsThemUnlessUnticked(bool isTicked, int notices)
+    {
+        var slug = $"relocated-{notices}";
+        await host.PutAsync(
+            $"/api/campaigns/{slug}",
+            new
+            {
+                name = "Talk",
+                startDate = "2037-01-05",
+                place = "Library",
+            }
+        );
+        await host.PutAsync(
+            $"/api/campaigns/{slug}/certificates/{Guid.NewGuid()}",
+            new { data = new { name = "Ada" }, metadata = new { email = "relocated@example.org" } }
+        );
+        await using var page = await host.OpenPageAsync($"/console/campaigns/{slug}/settings");
+
+        await page.FillAsync("Place", "Town hall");
+        await page.WaitUntilAsync(() => page.ShowsText("1 email will be sent"));
+        if (!isTicked)
+        {
+            await page.SetCheckboxAsync("Tell the attendees", isChecked: false);
+        }
+
+        await page.SubmitAsync("Save");
+
+        Assert.Equal(notices, (await host.GetAsync($"/api/campaigns/{slug}/messages"))["items"]!.AsArray().Count);
+    }
+
     [Fact]
     public async Task Settings_MoveCancelled_KeepsTheTypedDates()
     {

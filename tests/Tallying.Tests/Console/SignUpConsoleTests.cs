@@ -243,11 +243,13 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
 
         await page.FillAsync("Number of tickets", "2");
 
-        page.ShouldShow("Saving exceeds the limit: All tickets, 2 taken or held out of 1.");
+        await page.WaitUntilAsync(() =>
+            page.ShowsText("Saving exceeds the limit: All tickets, 2 taken or held out of 1.")
+        );
     }
 
     [Fact]
-    public async Task MovePage_WithAWaitingList_TellsItOnce()
+    public async Task Move_WithAWaitingList_TellsItOnce()
     {
         await CreateAsync(
             new
@@ -260,10 +262,7 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
         await SignUpAsync("Ada");
 
         await host.PostAsync($"{Route}/move", new { startDate = "2037-01-12" });
-        await using var page = await OpenAsync("move");
-        await page.WaitUntilAsync(() => page.ShowsText("Tell the waiting list"));
 
-        await page.SubmitAsync("Tell the waiting list");
         Assert.Single(await host.ListItemsAsync($"{Route}/messages"));
         await host.PutAsync($"{Route}/ticket-types/staff", new { name = "Staff" });
         using var repeated = await host.AdminClient.PostAsJsonAsync($"{Route}/move/notice", new { }, Cancellation);

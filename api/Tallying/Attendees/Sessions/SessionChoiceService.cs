@@ -2,7 +2,6 @@ namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>Lists the sessions that staff can choose in a form or a filter.</summary>
 internal sealed class SessionChoiceService(
-    IGrainFactory grains,
     EventSessionStore sessions,
     SessionAttendanceStore attendance,
     EntryRulesLookup rules,
@@ -49,13 +48,11 @@ internal sealed class SessionChoiceService(
 
         if (await sessions.FindAsync(slug, chosenId, cancellationToken) is not { } chosen)
         {
-            return new(details, listed, isPartial, Chosen: null, TakenPlaces: 0);
+            return new(details, listed, isPartial, Chosen: null);
         }
 
-        var places = await grains.GetSignUpGrain(slug).GetSessionPlacesAsync([chosen.Id]);
-        var taken = places.GetValueOrDefault(chosen.Id)?.Total.CountTaken() ?? 0;
         var withChosen = listed.Contains(chosen) ? listed : listed.Insert(0, chosen);
-        return new(details, withChosen, isPartial, chosen, taken);
+        return new(details, withChosen, isPartial, chosen);
     }
 
     /// <summary>Returns what a form proposes for tickets without a session.</summary>
@@ -104,11 +101,9 @@ internal sealed class SessionChoiceService(
 }
 
 /// <param name="IsPartial">Whether the event has too many sessions to list them all.</param>
-/// <param name="TakenPlaces">The chosen session's places that are taken, held or offered.</param>
 internal sealed record SessionChoices(
     EventDetails Details,
     ImmutableArray<EventSession> Sessions,
     bool IsPartial,
-    EventSession? Chosen,
-    int TakenPlaces
+    EventSession? Chosen
 );

@@ -5,6 +5,7 @@ internal sealed class CampaignService(
     IGrainFactory grains,
     CampaignStore campaigns,
     CampaignLifecycleStore lifecycles,
+    MailServerProvider mailServer,
     CampaignActions actions
 )
 {
@@ -198,8 +199,16 @@ internal sealed class CampaignService(
         var change = ToChange(campaign);
         var details = await ParseEventDetailsAsync(slug, campaign);
         var saved = await grains.GetCampaignGrain(slug).ApplyAsync(change);
-        await UpdateEntryRulesAsync(slug, details, campaign.Capacity);
+        var notifies = campaign.Notify && details is not null && await MayConcernAttendeesAsync(slug, details);
+        await UpdateEntryRulesAsync(slug, details, campaign.Capacity, notifies: notifies);
         return saved;
+    }
+
+    /// <summary>Without a mail server, a notice would wait for one, and arrive when it is no longer news.</summary>
+    private async Task<bool> MayConcernAttendeesAsync(string slug, EventDetails details)
+    {
+        var known = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent().Event;
+        return mailServer.Current.Host is not null && known.IsChangedBy(details);
     }
 
     /// <summary>Returns the new details of the event, or null if the request changes none of them.</summary>
@@ -225,7 +234,13 @@ internal sealed class CampaignService(
     }
 
     /// <summary>Saves the settings that belong to the entry rules. The campaign's capacity is the main zone's.</summary>
-    private async Task UpdateEntryRulesAsync(string slug, EventDetails? details, int? capacity, Zone[]? zones = null)
+    private async Task UpdateEntryRulesAsync(
+        string slug,
+        EventDetails? details,
+        int? capacity,
+        Zone[]? zones = null,
+        bool notifies = false
+    )
     {
         if (details is null && capacity is null && zones is null)
         {
@@ -233,7 +248,9 @@ internal sealed class CampaignService(
         }
 
         var change = new EntryRulesChange(zones, Event: details, MainCapacity: capacity);
-        var outcome = await grains.GetEntryRulesGrain(slug).ChangeAsync(change);
+        var outcome = notifies
+            ? await grains.GetEventMoveGrain(slug).ChangeAndNotifyAsync(change)
+            : await grains.GetEntryRulesGrain(slug).ChangeAsync(change);
         if (EntryRulesProblems.FromStatus(outcome.Status) is { } problem)
         {
             throw new ProblemException(problem);

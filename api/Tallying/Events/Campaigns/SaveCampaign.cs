@@ -31,6 +31,9 @@ namespace Actors.Api.Tallying.Events;
 /// Whether the readable metadata, except email addresses and ticket numbers, is also shown at the desk, searched, and
 /// downloaded with the names. Until this is set, only <c>company</c> is.
 /// </param>
+/// <param name="Notify">
+/// Whether the holders of tickets and the waiting list get an email if the dates, the times or the place are replaced.
+/// </param>
 public sealed record SaveCampaign(
     [property:
         Required,
@@ -50,7 +53,8 @@ public sealed record SaveCampaign(
     string? StartTime = null,
     string? EndTime = null,
     string? Description = null,
-    bool? SharesMetadata = null
+    bool? SharesMetadata = null,
+    bool Notify = true
 )
 {
     internal const int MaxGatesOrMetadataKeys = 64;

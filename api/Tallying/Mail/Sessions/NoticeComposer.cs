@@ -35,8 +35,8 @@ internal sealed class NoticeComposer(
             ScheduleNoticeKind.CalledOff => await WriteCallOffAsync(change, bundle, language, cancellationToken),
             ScheduleNoticeKind.Reminder => WriteReminder(bundle, language),
             ScheduleNoticeKind.Cancelled => await WriteCancellationAsync(bundle, language, cancellationToken),
-            _ when own.Tickets.IsEmpty => WriteMoveWithoutTickets(own, context.Rules, bundle, language),
-            _ => await WriteMoveAsync(template, bundle, language, cancellationToken),
+            _ when own.DeliversTickets => await WriteMoveAsync(template, bundle, language, cancellationToken),
+            _ => await WriteMoveWithoutTicketsAsync(own, context.Rules, bundle, language, cancellationToken),
         };
         mail = await calendars.AttachChangesAsync(mail, change, language, cancellationToken);
         return mail with { Mailing = $"messages/{template.Campaign}", ExpiresAt = requested.ExpiresAt };
@@ -83,7 +83,8 @@ internal sealed class NoticeComposer(
 
     private OutgoingMail WriteReminder(TicketBundle bundle, Language language)
     {
-        var body = Begin(ScheduleNoticeKind.Reminder, language.L("We look forward to seeing you."), bundle, language);
+        var title = ScheduleNotice.GetTitle(ScheduleNoticeKind.Reminder, sessionId: null, language);
+        var body = Begin(title, language.L("We look forward to seeing you."), bundle, language);
         foreach (var ticket in bundle.Tickets.Where(ticket => ticket.Links.Site.Length > 0))
         {
             body.AddList(
@@ -92,7 +93,7 @@ internal sealed class NoticeComposer(
             );
         }
 
-        return Finish(ScheduleNoticeKind.Reminder, body, bundle, language);
+        return Finish(title, body, bundle, language);
     }
 
     private Task<OutgoingMail> WriteCancellationAsync(
@@ -102,14 +103,10 @@ internal sealed class NoticeComposer(
     )
     {
         var ticket = bundle.Tickets[0] with { Status = TicketStatus.Revoked };
-        var body = Begin(
-            ScheduleNoticeKind.Cancelled,
-            language.L("Thank you for freeing your place."),
-            bundle,
-            language
-        );
+        var title = ScheduleNotice.GetTitle(ScheduleNoticeKind.Cancelled, sessionId: null, language);
+        var body = Begin(title, language.L("Thank you for freeing your place."), bundle, language);
         body.AddText($"{ticket.GetOwnName(language)}\n{language.L("Ticket code: {code}", ticket.Code)}".TrimStart());
-        var mail = Finish(ScheduleNoticeKind.Cancelled, body, bundle, language);
+        var mail = Finish(title, body, bundle, language);
         return calendars.AttachAsync(mail, [ticket], language, cancellationToken);
     }
 
@@ -125,14 +122,28 @@ internal sealed class NoticeComposer(
         return calendars.AttachAsync(mail, bundle.Tickets, language, cancellationToken);
     }
 
-    private OutgoingMail WriteMoveWithoutTickets(
+    private async Task<OutgoingMail> WriteMoveWithoutTicketsAsync(
         RequestedMail requested,
         EntryRules rules,
         TicketBundle bundle,
-        Language language
+        Language language,
+        CancellationToken cancellationToken
     )
     {
-        var body = Begin(ScheduleNoticeKind.Moved, language.L("The date or time has changed."), bundle, language);
+        var title = ScheduleNotice.GetTitle(ScheduleNoticeKind.Moved, requested.SessionId, language);
+        var headline = requested.SessionId is null
+            ? language.L("The date, time or place has changed.")
+            : language.L("The date or time has changed.");
+        var body = Begin(title, headline, bundle, language);
+        if (!requested.Tickets.IsEmpty)
+        {
+            body.AddText(
+                requested.Tickets.Length == 1
+                    ? language.L("Your ticket stays valid.")
+                    : language.L("Your tickets stay valid.")
+            );
+        }
+
         var offers = requested.Parties.Where(party => party.OfferEnd is not null);
         if (offers.SelectMany(party => new[] { party.OfferEnd, party.SessionEnd }).Min() is { } end)
         {
@@ -150,7 +161,10 @@ internal sealed class NoticeComposer(
             body.AddText(language.L("You keep your position on the waiting list."));
         }
 
-        return Finish(ScheduleNoticeKind.Moved, body, bundle, language);
+        var mail = Finish(title, body, bundle, language);
+        return requested.Tickets.IsEmpty
+            ? mail
+            : await calendars.AttachAsync(mail, bundle.Tickets, language, cancellationToken);
     }
 
     private async Task<OutgoingMail> WriteCallOffAsync(
@@ -167,7 +181,8 @@ internal sealed class NoticeComposer(
             (_, > 1) => language.L("These sessions have been called off"),
             _ => language.L("This session has been called off"),
         };
-        var body = Begin(ScheduleNoticeKind.CalledOff, headline, bundle, language);
+        var title = ScheduleNotice.GetTitle(ScheduleNoticeKind.CalledOff, requested.SessionId, language);
+        var body = Begin(title, headline, bundle, language);
         if (change.DescribeCallOff(language) is { Length: > 0 } consequence)
         {
             body.AddText(consequence);
@@ -181,28 +196,28 @@ internal sealed class NoticeComposer(
             body.AddButton(new(language.L("See the other dates"), url));
         }
 
-        var mail = Finish(ScheduleNoticeKind.CalledOff, body, bundle, language);
+        var mail = Finish(title, body, bundle, language);
         var calledOff = bundle.Tickets.Select(ticket => ticket with { Status = TicketStatus.CalledOff });
         return requested.Tickets.IsEmpty
             ? mail
             : await calendars.AttachAsync(mail, calledOff, language, cancellationToken);
     }
 
-    private MailBuilder Begin(ScheduleNoticeKind kind, string headline, TicketBundle bundle, Language language)
+    private MailBuilder Begin(string title, string headline, TicketBundle bundle, Language language)
     {
         var summary = bundle.Summarise(time.GetUtcNow());
         string[] facts = [summary.EventName, summary.FormatDates(language), summary.Venue];
         var body = eventMail
-            .CreateBuilder(ScheduleNotice.GetTitle(kind, language), bundle, language)
+            .CreateBuilder(title, bundle, language)
             .AddNotice(headline)
             .AddToPlainText(string.Join('\n', facts.Where(fact => fact.Length > 0)));
         return bundle.Explanation.Length > 0 ? body.AddText(bundle.Explanation) : body;
     }
 
-    private OutgoingMail Finish(ScheduleNoticeKind kind, MailBuilder body, TicketBundle bundle, Language language)
+    private OutgoingMail Finish(string title, MailBuilder body, TicketBundle bundle, Language language)
     {
         var summary = bundle.Summarise(time.GetUtcNow());
-        var subject = $"{ScheduleNotice.GetTitle(kind, language)} – {language.Isolate(summary.EventName)}";
+        var subject = $"{title} – {language.Isolate(summary.EventName)}";
         if (summary.Validity.Session is { } session)
         {
             subject += $", {SessionTexts.FormatName(language, session, summary.Event)}";

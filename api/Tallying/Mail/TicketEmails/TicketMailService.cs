@@ -11,6 +11,7 @@ internal sealed class TicketMailService(
     Tickets tickets,
     EventSites sites,
     MailServerProvider mailServer,
+    OrganisationProvider organisations,
     ActionLimiter actionLimiter,
     CampaignActions actions,
     TimeProvider time
@@ -243,6 +244,16 @@ internal sealed class TicketMailService(
                 );
             }
         );
+
+    /// <summary>Emails tickets that staff have moved to another session, even without a saved message.</summary>
+    public async Task<MailCountResponse> SendMovedAsync(Caller caller, string slug, IReadOnlyCollection<Guid> uuids)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Editable);
+        var site = await sites.ChooseAsync(caller, slug);
+        var template = DefaultTicketMail.Create(slug, site, organisations.Current.DefaultLanguage);
+        await mails.AddTemplateAsync(template, CancellationToken.None);
+        return await ResendCodesAsync(caller, slug, uuids);
+    }
 
     /// <summary>Checks that tickets can be emailed with the saved message, and counts the mailing.</summary>
     public async Task EnsureCanSendAsync(Caller caller, string slug)

@@ -52,7 +52,7 @@ internal sealed class AttendeeBulkService(
     }
 
     /// <summary>Returns what a change of session must warn about, for each ticket that it can change.</summary>
-    public async Task<IReadOnlyList<(Guid? SessionId, string? Type, bool IsUsed)>> ListMovableAsync(
+    public async Task<IReadOnlyList<MovableTicket>> ListMovableAsync(
         Caller caller,
         string slug,
         IReadOnlyCollection<Guid> uuids,
@@ -63,12 +63,7 @@ internal sealed class AttendeeBulkService(
         AttendeeSelection.EnsureWithinLimit(uuids.Count);
         var found = await FindAsync(slug, uuids, cancellationToken);
         var movable = found.Values.Where(BulkRules.HasValidTicket);
-        return
-        [
-            .. movable.Select(attendee =>
-                (attendee.Certificate.SessionId, attendee.Certificate.Type, attendee.FirstEntry is not null)
-            ),
-        ];
+        return [.. movable.Select(MovableTicket.From)];
     }
 
     /// <summary>Checks attendees in or out, or edits their tickets. A zone's refusals are never overridden.</summary>

@@ -23,7 +23,8 @@ internal static class EventMoveEndpoints
             .WithAuditAction(TallyAudit.MoveEvent)
             .WithSummary("Changes the dates, times or time zone, and moves what depends on them.")
             .WithDescription(
-                "The response is 202 if the work continues in the background. The request can be repeated."
+                "Holders and the waiting list get an email, unless `notify` is false. "
+                    + "The response is 202 if the work continues in the background. The request can be repeated."
             );
         campaign
             .MapGet("move", (Caller caller, EventMoveService moves, string slug, CancellationToken cancellationToken) =>

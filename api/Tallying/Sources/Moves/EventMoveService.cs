@@ -8,6 +8,8 @@ internal sealed class EventMoveService(
     TicketMailCounter mails,
     EarlyEntryReadiness earlyEntries,
     ScheduleNotices notices,
+    EventChangeNotices changeNotices,
+    MailServerProvider mailServer,
     PollCache cache,
     CampaignActions actions,
     TimeProvider time
@@ -52,24 +54,35 @@ internal sealed class EventMoveService(
                 .. offers,
                 .. lockedOut.Select(finding => $"{finding.Message} {language.L("You can void these scans next.")}"),
             ],
-            command.SignUp
+            command.SignUp,
+            await CountAudienceAsync(slug, history.GetCurrent(), moved, MovesTickets(command, counts))
         );
     }
 
-    /// <summary>Starts a move, and waits a few seconds for it to finish. It emails no attendee.</summary>
+    /// <summary>Counts who would get an email if the event's place became another.</summary>
+    public async Task<NoticeAudience> PreviewRelocationAsync(Caller caller, string slug, string venue)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Admin | Needs.Exists);
+        var current = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
+        var relocated = current with { Event = current.Event with { Venue = venue } };
+        return await CountAudienceAsync(slug, current, relocated, movesTickets: false);
+    }
+
+    /// <summary>Starts a move, and waits a few seconds for it to finish.</summary>
     public async Task<MoveProgress> MoveEventAsync(Caller caller, string slug, MoveEventRequest request)
     {
-        var grain = await actions.RunAsync(
+        var (grain, audience) = await actions.RunAsync(
             caller,
             TallyAudit.MoveEvent,
             slug,
             Needs.Admin | Needs.Exists | Needs.Editable,
             async access =>
             {
-                var (_, command) = await ParseAsync(access.Campaign, request);
+                var (history, command) = await ParseAsync(access.Campaign, request);
+                var told = command.Notifies ? await CountAudienceAsync(slug, history, command) : null;
                 var started = grains.GetEventMoveGrain(slug);
                 var problem = EntryRulesProblems.FromStatus(await started.StartAsync(command));
-                return problem is null ? started : throw new ProblemException(problem);
+                return problem is null ? (started, told) : throw new ProblemException(problem);
             }
         );
 
@@ -81,7 +94,7 @@ internal sealed class EventMoveService(
         }
 
         cache.Invalidate(caller);
-        return await GetProgressAsync(caller, slug, CancellationToken.None);
+        return await GetProgressAsync(caller, slug, CancellationToken.None) with { Audience = audience };
     }
 
     public async Task<MoveProgress> GetProgressAsync(Caller caller, string slug, CancellationToken cancellationToken)
@@ -121,6 +134,28 @@ internal sealed class EventMoveService(
             }
         );
 
+    private static bool MovesTickets(MoveEvent command, MoveCounts counts) =>
+        (command.Certificates && counts.Certificates > 0) || (command.PastCertificates && counts.PastCertificates > 0);
+
+    private async Task<NoticeAudience> CountAudienceAsync(string slug, EntryRulesHistory history, MoveEvent command)
+    {
+        var counts = await planner.CountAsync(slug, history, command.Schedule, CancellationToken.None);
+        var moved = MovedRules.Create(history, command);
+        return await CountAudienceAsync(slug, history.GetCurrent(), moved, MovesTickets(command, counts));
+    }
+
+    private async Task<NoticeAudience> CountAudienceAsync(
+        string slug,
+        EntryRules known,
+        EntryRules next,
+        bool movesTickets
+    )
+    {
+        var people = await changeNotices.ListAudienceAsync(slug, known, next, movesTickets, CancellationToken.None);
+        var count = AudienceCount.Of(people);
+        return new(count.Addresses, count.WithoutAddress, HasMailServer: mailServer.Current.Host is not null);
+    }
+
     private async Task<bool> MayShortenOffersAsync(string slug, EntryRules current, EntryRules moved) =>
         current.Event.GetSchedule() != moved.Event.GetSchedule()
         && await signUpPages.FindEventAsync(slug, CancellationToken.None) is { IsPublic: true } page
@@ -147,7 +182,8 @@ internal sealed class EventMoveService(
             request.Zones,
             request.Certificates,
             request.Readers,
-            PastCertificates: request.PastCertificates
+            PastCertificates: request.PastCertificates,
+            Notifies: request.Notify && mailServer.Current.Host is not null
         );
         if (request.Anonymisation && campaign.Lifecycle?.PostponedUntil is { } until)
         {

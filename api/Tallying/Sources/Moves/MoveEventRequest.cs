@@ -12,6 +12,7 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="Anonymisation">Whether a postponed anonymisation moves with the last day.</param>
 /// <param name="PastCertificates">Whether certificates for dates on which the event took place move.</param>
 /// <param name="SignUp">Whether the opening and closing times of sign-up move.</param>
+/// <param name="Notify">Whether the holders of tickets and the waiting list get an email.</param>
 public sealed record MoveEventRequest(
     string? StartDate = null,
     string? EndDate = null,
@@ -24,7 +25,8 @@ public sealed record MoveEventRequest(
     bool Readers = true,
     bool Anonymisation = true,
     bool PastCertificates = false,
-    bool SignUp = true
+    bool SignUp = true,
+    bool Notify = true
 )
 {
     /// <summary>Returns a request to save a campaign with these dates and times.</summary>

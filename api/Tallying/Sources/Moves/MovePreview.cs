@@ -14,6 +14,7 @@ namespace Actors.Api.Tallying.Sources;
 /// </param>
 /// <param name="Warnings">What would be left without a day of the event, become valid again, or be refused.</param>
 /// <param name="SignUp">The new times of sign-up, or null if there is no change.</param>
+/// <param name="Audience">Who would get an email about the move.</param>
 public sealed record MovePreview(
     string Before,
     string After,
@@ -25,7 +26,8 @@ public sealed record MovePreview(
     DateOnly? PostponedUntil,
     int OutdatedTickets,
     IReadOnlyList<string> Warnings,
-    SignUpTimes? SignUp
+    SignUpTimes? SignUp,
+    NoticeAudience Audience
 )
 {
     internal bool MovesAnything =>
@@ -33,7 +35,7 @@ public sealed record MovePreview(
         || PostponedUntil is not null
         || SignUp is not null;
 
-    internal bool HasConsequences => MovesAnything || OutdatedTickets > 0 || Warnings.Count > 0;
+    internal bool HasConsequences => MovesAnything || OutdatedTickets > 0 || Audience.Emails > 0 || Warnings.Count > 0;
 }
 
 /// <summary>A ticket type or a zone that moves, with its times in words.</summary>

@@ -3,11 +3,11 @@ namespace Actors.Api.Tallying.Sources;
 /// <summary>The call-off of a session or of a whole campaign.</summary>
 /// <param name="Text">Plain text to add to the email, such as the reason.</param>
 /// <param name="NotifyNotChosen">
-/// Also emails the expected holders of tickets without a session for which no one chose between every session and any.
+/// False leaves out the holders of tickets without a session for which no one chose between every session and any.
 /// </param>
 public sealed record CallOffRequest(
     [property: StringLength(CallOffRequest.MaxTextLength)] string? Text = null,
-    bool NotifyNotChosen = false
+    bool NotifyNotChosen = true
 )
 {
     internal const int MaxTextLength = 2_000;

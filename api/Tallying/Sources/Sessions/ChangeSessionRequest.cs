@@ -6,14 +6,14 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="Places">The number of places. Lowering it revokes no ticket.</param>
 /// <param name="Unlimited">Removes the limit of places, unless <c>places</c> is set.</param>
 /// <param name="NotifyNotChosen">
-/// Also emails the expected holders of tickets without a session for which no one chose between every session and any.
+/// False leaves out the holders of tickets without a session for which no one chose between every session and any.
 /// </param>
 public sealed record ChangeSessionRequest(
     string? Start = null,
     string? End = null,
     int? Places = null,
     bool Unlimited = false,
-    bool NotifyNotChosen = false
+    bool NotifyNotChosen = true
 )
 {
     /// <exception cref="ProblemException">A time is not valid.</exception>

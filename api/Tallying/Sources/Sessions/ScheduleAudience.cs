@@ -9,10 +9,10 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="EverySession">The tickets for every session whose holders are expected. They stay valid.</param>
 /// <param name="NotChosen">
 /// The expected tickets for which no one chose between every session and any session. They stay valid, and get an email
-/// only with <c>notifyNotChosen</c>.
+/// unless <c>notifyNotChosen</c> is false.
 /// </param>
-/// <param name="NotChosenEmails">What <c>notifyNotChosen</c> adds to <c>emails</c>.</param>
-/// <param name="NotChosenWithoutAddress">What <c>notifyNotChosen</c> adds to <c>withoutAddress</c>.</param>
+/// <param name="NotChosenEmails">The part of <c>emails</c> that is only for those tickets.</param>
+/// <param name="NotChosenWithoutAddress">The part of <c>withoutAddress</c> that is those tickets.</param>
 public sealed record ScheduleAudience(
     int Tickets,
     int Waiting,
@@ -28,21 +28,24 @@ public sealed record ScheduleAudience(
     internal static ScheduleAudience Count(IReadOnlyList<Addressee> people, bool hasMailServer)
     {
         var notChosen = people.Where(person => person.Scope is SessionScope.NotChosen).ToList();
-        var notified = people.Where(person => person.Scope is not SessionScope.NotChosen).ToList();
+        var others = people.Where(person => person.Scope is not SessionScope.NotChosen).ToList();
         return new(
             Tickets: people.Count(person => person is { IsWaiting: false, Scope: null }),
             Waiting: people.Count(person => person.IsWaiting),
-            Emails: CountEmails(notified),
-            WithoutAddress: notified.Count(person => person.Recipient.Length == 0),
+            Emails: CountEmails(people),
+            WithoutAddress: people.Count(person => person.Recipient.Length == 0),
             hasMailServer,
             EverySession: people.Count(person => person.Scope is SessionScope.Every),
             NotChosen: notChosen.Count,
-            NotChosenEmails: CountEmails(people) - CountEmails(notified),
+            NotChosenEmails: CountEmails(people) - CountEmails(others),
             NotChosenWithoutAddress: notChosen.Count(person => person.Recipient.Length == 0)
         );
     }
 
-    internal int GetEmails(bool notifiesNotChosen) => Emails + (notifiesNotChosen ? NotChosenEmails : 0);
+    internal int GetEmails(bool notifiesNotChosen) => Emails - (notifiesNotChosen ? 0 : NotChosenEmails);
+
+    internal int GetWithoutAddress(bool notifiesNotChosen) =>
+        WithoutAddress - (notifiesNotChosen ? 0 : NotChosenWithoutAddress);
 
     private static int CountEmails(IEnumerable<Addressee> people) =>
         people.Select(person => person.Recipient).Distinct(StringComparer.Ordinal).Count(key => key.Length > 0);

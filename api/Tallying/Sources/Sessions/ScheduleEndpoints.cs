@@ -48,7 +48,7 @@ internal static class ScheduleEndpoints
     private static void MapChanges(RouteGroupBuilder campaign)
     {
         const string Final =
-            "It closes sign-up, revokes the tickets, and emails holders and the waiting list. "
+            "It closes sign-up, revokes the tickets, and emails everyone who is expected or waiting. "
             + "It cannot be undone. For many tickets, the work continues after the response. A retry is safe.";
 
         var changes = campaign
@@ -83,7 +83,7 @@ internal static class ScheduleEndpoints
             .WithName("changeEventSession")
             .WithAuditAction(TallyAudit.ChangeSession)
             .WithSummary("Moves a session, or changes its number of places.")
-            .WithDescription("Its tickets follow a move, and their holders and the waiting list get an email.");
+            .WithDescription("Its tickets follow a move. Everyone who is expected or waiting gets an email.");
         changes
             .MapDelete("sessions/{id}", DeleteAsync)
             .WithName("deleteEventSession")

@@ -8,7 +8,7 @@ internal static class ScheduleProblems
     public static readonly Problem InUse = new(
         "event_session_in_use",
         409,
-        Translatable("This session has had tickets or sign-ups, so it cannot be deleted. Call it off instead.")
+        Translatable("People are expected at this session, or it has had tickets or sign-ups. Call it off instead.")
     );
 
     public static readonly Problem TimesTaken = new(

@@ -266,10 +266,17 @@ internal sealed class ScheduleService(
         ProblemException.ThrowIfInvalid(request);
         var site = await sites.ChooseAsync(caller, slug, TallyScopes.Admin);
         var grain = grains.GetEventSessionsGrain(slug);
+
+        // Afterwards, the tickets are revoked and the waiting list is gone.
+        var audience = await CountAudienceAsync(caller, slug, [.. ids.Cast<Guid?>()], CancellationToken.None);
         var outcome = await grain.CallOffSessionsAsync(ids, site, request.GetPlainText(), request.NotifyNotChosen);
         ScheduleProblems.ThrowIfRejected(outcome.Status);
         await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);
-        return new(outcome.Sessions.Length);
+        return new(
+            outcome.Sessions.Length,
+            audience.HasMailServer ? audience.GetEmails(request.NotifyNotChosen) : 0,
+            audience.GetWithoutAddress(request.NotifyNotChosen)
+        );
     }
 
     private async Task<EventSession> GetSessionAsync(string slug, Guid id) =>

@@ -10,6 +10,7 @@ internal sealed class ImportUndoService(
     BulkActionClient client,
     EventSessionStore sessions,
     GuessableBarcodeService guessable,
+    PlaceForecastService places,
     ImportMemory memory,
     BulkLimiter limiter,
     CampaignActions actions
@@ -60,11 +61,12 @@ internal sealed class ImportUndoService(
         await access.RecordReadAsync(TallyAudit.PreviewUndo);
         var items = new List<BulkItem>();
         var leaving = new Dictionary<string, int>(StringComparer.Ordinal);
-        var moves = new List<(Guid? Left, Guid? Joined)>();
+        var changes = new List<(PlaceUse? Before, PlaceUse? After)>();
         await foreach (var step in undoer.PlanAllAsync(slug, id, cancellationToken))
         {
             items.Add(step.ToItem());
-            moves.Add(step.FindSessionChange());
+            var (current, restored) = step.GetChange();
+            changes.Add((PlaceUse.Of(current), PlaceUse.Of(restored)));
             if (step.FindLostType() is { } type)
             {
                 leaving[type] = leaving.GetValueOrDefault(type) + 1;
@@ -80,7 +82,10 @@ internal sealed class ImportUndoService(
         var report = await CreateReportAsync(access, await DescribeAsync(access, import), items, type =>
             unusedTypes.Contains(type)
         );
-        return report with { Overbooked = await ListOverbookedAsync(slug, moves, cancellationToken) };
+
+        // Other people may have taken the places that the import freed.
+        var shortages = await places.ListShortagesAsync(slug, changes, cancellationToken);
+        return report with { Overbooked = await ListOverbookedAsync(slug, shortages), Shortages = shortages };
     }
 
     /// <summary>Undoes the import and waits for the result. The undo finishes even after a crash.</summary>
@@ -205,38 +210,19 @@ internal sealed class ImportUndoService(
         );
     }
 
-    /// <summary>Other people may have taken the places that the import freed.</summary>
-    private async Task<List<OverbookedSession>> ListOverbookedAsync(
-        string slug,
-        List<(Guid? Left, Guid? Joined)> moves,
-        CancellationToken cancellationToken
-    )
+    private async Task<List<OverbookedSession>> ListOverbookedAsync(string slug, IReadOnlyList<PlaceShortage> shortages)
     {
-        var left = moves.ToLookup(move => move.Left);
-        var gains = moves
-            .Select(move => move.Joined)
-            .OfType<Guid>()
-            .CountBy(id => id)
-            .Select(joined => (Session: joined.Key, Count: joined.Value - left[joined.Key].Count()))
-            .Where(gain => gain.Count > 0)
-            .ToDictionary();
-        if (gains.Count == 0)
+        var timeZone = TimeZones.Find((await GetRulesAsync(slug)).Event.TimeZone);
+        List<OverbookedSession> overbooked = [];
+        foreach (var shortage in shortages)
         {
-            return [];
+            if (shortage is { Session: { } session, Type: null })
+            {
+                overbooked.Add(new(session.Id, SessionTexts.FormatCell(session, timeZone), shortage.Excess));
+            }
         }
 
-        var places = await grains.GetSignUpGrain(slug).GetSessionPlacesAsync([.. gains.Keys]);
-        var found = await sessions.FindManyAsync(slug, places.Keys.Cast<Guid?>(), cancellationToken);
-        var timeZone = TimeZones.Find((await GetRulesAsync(slug)).Event.TimeZone);
-        return
-        [
-            .. from session in found.Values
-            let count = places[session.Id].Total
-            let excess = count.CountTaken() + gains[session.Id] - count.Limit
-            where excess > 0
-            orderby session.Start
-            select new OverbookedSession(session.Id, SessionTexts.FormatCell(session, timeZone), excess.Value),
-        ];
+        return overbooked;
     }
 
     private async Task<EntryRules> GetRulesAsync(string slug) =>

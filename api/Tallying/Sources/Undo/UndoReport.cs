@@ -22,6 +22,9 @@ public sealed record UndoReport(
 {
     /// <summary>In a preview, the sessions whose places the returning tickets would exceed. Otherwise empty.</summary>
     public IReadOnlyList<OverbookedSession> Overbooked { get; init; } = [];
+
+    /// <summary>All limits that the returning tickets would exceed, which the console shows.</summary>
+    internal IReadOnlyList<PlaceShortage> Shortages { get; init; } = [];
 }
 
 /// <summary>A session that would have too many tickets.</summary>

@@ -62,7 +62,7 @@ public sealed record SessionChange(
     TimeWindow? Times = null,
     PlaceLimit? Places = null,
     string Site = "",
-    bool NotifiesNotChosen = false
+    bool NotifiesNotChosen = true
 );
 
 /// <summary>The places of a session.</summary>

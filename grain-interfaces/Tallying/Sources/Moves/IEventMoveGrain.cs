@@ -11,6 +11,10 @@ public interface IEventMoveGrain : IGrainWithStringKey
     [Alias("start"), Idempotent]
     Task<ChangeEntryRulesStatus> StartAsync(MoveEvent command);
 
+    /// <summary>Changes only the entry rules, and emails a new date, time or place, also after a crash.</summary>
+    [Alias("change-and-notify"), Idempotent]
+    Task<ChangeEntryRulesOutcome> ChangeAndNotifyAsync(EntryRulesChange change);
+
     /// <summary>Returns the progress of the tickets. The status is done unless a move is unfinished.</summary>
     [Alias("progress"), Idempotent, AlwaysInterleave]
     Task<WorkProgress> GetProgressAsync();

@@ -5,6 +5,7 @@ namespace Actors.Tallying;
 /// <param name="PostponedUntil">The new end of a postponed anonymisation, or null to keep it.</param>
 /// <param name="PastCertificates">Whether certificates for dates on which the event took place move.</param>
 /// <param name="SignUp">The new times of sign-up, or null to keep them.</param>
+/// <param name="Notifies">Whether the holders and the waiting list get an email.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.move-event")]
 public sealed record MoveEvent(
     EventDetails Schedule,
@@ -14,5 +15,6 @@ public sealed record MoveEvent(
     bool Readers = true,
     DateTimeOffset? PostponedUntil = null,
     bool PastCertificates = false,
-    SignUpTimes? SignUp = null
+    SignUpTimes? SignUp = null,
+    bool Notifies = false
 );

@@ -25,7 +25,7 @@ public sealed class SessionWriter(Tables tables)
               former_starts_at = CASE WHEN {LeavesKnownTimes} THEN starts_at ELSE former_starts_at END,
               former_ends_at = CASE WHEN {LeavesKnownTimes} THEN ends_at ELSE former_ends_at END,
               notifies_not_chosen = CASE WHEN {LeavesKnownTimes} THEN @notifiesNotChosen
-                ELSE (notifies_not_chosen OR @notifiesNotChosen) END,
+                WHEN {IsMoved} THEN (notifies_not_chosen OR @notifiesNotChosen) ELSE notifies_not_chosen END,
               is_notice_due = (is_notice_due OR {IsMoved}),
               follow_up_at = CASE WHEN {IsMoved} THEN {FirstPass} ELSE follow_up_at END
             WHERE id = @Id AND NOT is_called_off

@@ -28,9 +28,13 @@ public sealed record ScheduleNotice(
     /// <summary>The audience besides the session's own tickets and waiting list.</summary>
     internal IReadOnlyList<Addressee> Others { get; init; } = [];
 
-    public static string GetTitle(ScheduleNoticeKind kind, Language language) =>
+    public static string GetTitle(ScheduleNoticeKind kind, Guid? sessionId, Language language) =>
         kind switch
         {
+            ScheduleNoticeKind.Moved when sessionId is null => language.P(
+                "title of an email",
+                "New date, time or place"
+            ),
             ScheduleNoticeKind.Moved => language.P("title of an email", "New date or time"),
             ScheduleNoticeKind.CalledOff => language.P("title of an email", "Called off"),
             ScheduleNoticeKind.Cancelled => language.L("This ticket has been cancelled"),

@@ -17,7 +17,7 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
     /// <remarks>Request a call-off before its tickets are revoked and its waiting list is removed.</remarks>
     public async Task RequestAsync(string campaign, ScheduleNotice notice, CancellationToken cancellationToken)
     {
-        if (notice is { Kind: ScheduleNoticeKind.Moved, SessionId: null })
+        if (IsChangeOfEvent(notice))
         {
             await WithdrawMisdatedRemindersAsync(cancellationToken);
         }
@@ -33,6 +33,11 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
         {
             await AddMessageAsync(campaign, notice, cancellationToken);
             await messages.SendAsync(notice.GetId(campaign), audience, cancellationToken);
+            if (notice.Kind is ScheduleNoticeKind.Moved)
+            {
+                // These tickets no longer count as outdated.
+                await tables.WriteAsync([OutboxStatements.MarkRevised(campaign, time.GetUtcNow())], cancellationToken);
+            }
         }
     }
 
@@ -125,31 +130,9 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
         }
     }
 
-    /// <summary>When a whole event moves, staff send its holders their outdated tickets again instead.</summary>
-    private static bool IsOnlyForWaitingList(ScheduleNotice notice) =>
-        notice is { Kind: ScheduleNoticeKind.Moved, SessionId: null };
-
-    private async Task<IReadOnlyList<Addressee>> ListAudienceAsync(
-        string campaign,
-        ScheduleNotice notice,
-        CancellationToken cancellationToken
-    )
-    {
-        var holders = IsOnlyForWaitingList(notice) ? [] : await ListHoldersAsync(campaign, notice, cancellationToken);
-        if (notice.Kind is ScheduleNoticeKind.Reminder)
-        {
-            return holders;
-        }
-
-        return
-        [
-            .. holders,
-            .. await messages.ListWaitingAsync(campaign, notice.SessionId, type: null, cancellationToken),
-        ];
-    }
-
+    /// <summary>Returns the unexpired tickets of a notice's session, or of the whole event.</summary>
     /// <remarks>A ticket that was issued or moved after its reminder was due has just had an email.</remarks>
-    private ValueTask<ImmutableArray<Addressee>> ListHoldersAsync(
+    internal ValueTask<ImmutableArray<NoticeHolderRow>> ListHolderRowsAsync(
         string campaign,
         ScheduleNotice notice,
         CancellationToken cancellationToken
@@ -159,10 +142,10 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
         var isConcerned = notice.SessionId is null
             ? $"c.certificate IN ({SelectUnendedSql})"
             : "c.session_id = @SessionId AND c.campaign || '' = @campaign";
-        return tables.ListAsync(
+        return tables.ListAsync<NoticeHolderRow>(
             $"""
             SELECT c.certificate AS id, coalesce({CertificateRow.RecipientSql}, '') AS address,
-              m.confirmed_language AS language
+              m.confirmed_language AS language, c.ticket_type, c.validity_start, c.validity_end
             FROM tally_certificate c LEFT JOIN tally_outbox m ON {OutboxSql.IsOwnTicketMail}
               LEFT JOIN tally_session e ON e.id = c.session_id
             WHERE {isConcerned} AND NOT c.revoked AND NOT c.erased AND (NOT c.blocked OR @isForBlocked)
@@ -176,14 +159,37 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
                 now = time.GetUtcNow(),
                 before = LogPositionCounter.GetPositionAt(notice.Window?.From ?? DateTimeOffset.MaxValue),
             },
-            (AddresseeRow row) => new Addressee(row.Id, row.Address, IsWaiting: false, row.Language),
             cancellationToken
         );
     }
 
+    /// <summary><see cref="EventChangeNotices"/> chooses the holders for such a notice.</summary>
+    private static bool IsChangeOfEvent(ScheduleNotice notice) =>
+        notice is { Kind: ScheduleNoticeKind.Moved, SessionId: null };
+
+    private async Task<IReadOnlyList<Addressee>> ListAudienceAsync(
+        string campaign,
+        ScheduleNotice notice,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = IsChangeOfEvent(notice) ? [] : await ListHolderRowsAsync(campaign, notice, cancellationToken);
+        var holders = rows.Select(row => row.ToAddressee()).ToList();
+        if (notice.Kind is ScheduleNoticeKind.Reminder)
+        {
+            return holders;
+        }
+
+        return
+        [
+            .. holders,
+            .. await messages.ListWaitingAsync(campaign, notice.SessionId, type: null, cancellationToken),
+        ];
+    }
+
     private async Task AddMessageAsync(string campaign, ScheduleNotice notice, CancellationToken cancellationToken)
     {
-        var status = IsOnlyForWaitingList(notice) ? MessageAudience.WaitingStatus : null;
+        var status = IsChangeOfEvent(notice) && notice.Others.Count == 0 ? MessageAudience.WaitingStatus : null;
         await tables.WriteAsync(
             $"""
             INSERT INTO tally_message (id, campaign, subject, body, site, language, audience, is_for_blocked,
@@ -197,7 +203,7 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
             {
                 id = notice.GetId(campaign),
                 campaign,
-                subject = ScheduleNotice.GetTitle(notice.Kind, Language.English),
+                subject = ScheduleNotice.GetTitle(notice.Kind, notice.SessionId, Language.English),
                 text = notice.Text ?? "",
                 notice.Site,
                 audience = ColumnTypes.ToJson(new MessageAudience(status, SessionId: notice.SessionId)),

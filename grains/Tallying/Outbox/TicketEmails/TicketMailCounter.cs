@@ -8,9 +8,17 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
     private const int Unsent = (int)OutboxState.Cancelled;
     private const string AddressSql = $"coalesce({CertificateRow.RecipientSql}, '') AS address";
 
+    /// <summary>The tickets whose holders are about to get the notice of a move, and so need no other email.</summary>
+    private static readonly string s_selectAnnouncedSql = $"""
+        SELECT due.certificate FROM tally_message l CROSS JOIN tally_outbox due
+        WHERE l.campaign = @campaign AND l.notice = {(int)ScheduleNoticeKind.Moved} AND {OutboxConditions.IsReleased}
+          AND due.message = l.id AND due.state = {(int)OutboxState.Requested}
+        """;
+
     private static readonly string s_timesColumns =
         $"c.ticket_type, c.validity_start, c.validity_end, {SessionTimesSql.Columns}, "
-        + $"CASE WHEN m.state >= {(int)OutboxState.Queued} AND {OutboxSql.IsCurrentAddress} THEN m.times "
+        + $"CASE WHEN c.certificate IN ({s_selectAnnouncedSql}) THEN NULL "
+        + $"WHEN m.state >= {(int)OutboxState.Queued} AND {OutboxSql.IsCurrentAddress} THEN m.times "
         + $"ELSE {OutboxSql.KnownTimes} END AS times";
 
     private const string FromTicketsSql =

@@ -1,8 +1,20 @@
 namespace Actors.Tallying.Sources;
 
 /// <summary>Finds the sessions that are unused, and the work that changes to sessions leave.</summary>
-public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, SessionWriter writer)
+public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, SessionWriter writer, TimeProvider time)
 {
+    /// <summary>The condition that a call-off would email a holder for whom no one has chosen a scope.</summary>
+    /// <remarks>Deleting all sessions takes back their addition, and gives the event its own dates again.</remarks>
+    private static readonly string s_expectsUnchosenSql = $"""
+        (NOT is_called_off AND ends_at > @now
+          AND EXISTS (SELECT 1 FROM tally_session kept WHERE kept.campaign = @campaign
+            AND (kept.starts_at < @From OR kept.starts_at >= @Until
+              OR EXISTS (SELECT 1 FROM tally_certificate own WHERE own.session_id = kept.id)))
+          AND EXISTS (SELECT 1 FROM tally_certificate c
+            WHERE c.campaign = @campaign AND {TicketSql.HasNoSession("c")} AND {CertificateRow.RecipientSql} IS NOT NULL
+              AND {ExpectationSql.Covers("c", "tally_session.starts_at", "tally_session.ends_at")}))
+        """;
+
     /// <summary>A booked sign-up is where its tickets are, and a ticket for every session uses each that is held.</summary>
     /// <remarks>A call-off is announced from its session's row, so that row stays until the emails have left.</remarks>
     private static readonly string s_isUnusedSql = $"""
@@ -13,6 +25,7 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
         AND (is_called_off OR NOT EXISTS (SELECT 1 FROM tally_certificate c
           WHERE c.campaign = @campaign AND {ExpectationSql.IsForEverySession("c")}
             AND {ExpectationSql.Covers("c", "tally_session.starts_at", "tally_session.ends_at")}))
+        AND NOT {s_expectsUnchosenSql}
         AND (NOT is_called_off OR (coalesce(follow_up_at, 1) <> {SessionWriter.FirstPass}
           AND coalesce(call_off_id, id) NOT IN (
             SELECT coalesce(named.call_off_id, named.id)
@@ -30,6 +43,7 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
                 campaign,
                 period.From,
                 period.Until,
+                now = time.GetUtcNow(),
             },
             cancellationToken
         );
@@ -49,6 +63,7 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
                 campaign,
                 period.From,
                 period.Until,
+                now = time.GetUtcNow(),
                 id,
             }
         );

@@ -14,12 +14,9 @@ public sealed record UndoStep(Guid Imported, UndoOutcome Outcome, CertificateInf
     public string? FindLostType() =>
         IsChange && !Ticket.Revoked && Ticket.Type != Before?.Usage.Ticket.Type ? Ticket.Type : null;
 
-    /// <summary>Returns the session that the step frees a place in, and the one in which it takes a place.</summary>
-    public (Guid? Left, Guid? Joined) FindSessionChange()
-    {
-        var left = Ticket.Revoked ? null : Ticket.SessionId;
-        return IsChange ? (left, Before?.Usage.Ticket.SessionId) : (null, null);
-    }
+    /// <summary>Returns the ticket as it is, and as the step leaves it, which is null if it is removed.</summary>
+    public (CertificateInfo Current, CertificateInfo? Restored) GetChange() =>
+        (Ticket, IsChange ? Before?.Usage.Ticket : Ticket);
 
     /// <summary>Returns the result without its personal data.</summary>
     public BulkItem ToItem()

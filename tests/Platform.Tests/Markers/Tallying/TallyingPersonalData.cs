@@ -63,7 +63,7 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("shop", NotPersonal, "The token, list and cursors of a connection to a shop"),
             new("entry-rules", NotPersonal, "Zones, ticket types and dates"),
             new("event-schedule-intent", NotPersonal, "The public notice of an event that is being called off"),
-            new("event-move-intent", NotPersonal, "The new dates of an event that is being moved"),
+            new("event-move-intent", NotPersonal, "The former rules and the new dates of an event that is being moved"),
             new("campaign-copy-intent", NotPersonal, "An event that is being copied"),
         ];
 }

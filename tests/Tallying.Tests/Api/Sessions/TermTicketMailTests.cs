@@ -35,7 +35,7 @@ public sealed class TermTicketMailTests(MailFixture shared) : IClassFixture<Mail
     }
 
     [Fact]
-    public async Task CallOff_OfOneSession_CountsAndEmailsOnlyThoseWhoAreExpected()
+    public async Task CallOff_WithoutTheTicketsWithoutAChoice_EmailsOnlyTheOthersWhoAreExpected()
     {
         var ada = await IssueAsync("ada", new(Scope: SessionScope.Every));
         await IssueAsync("any", new(Scope: SessionScope.Any));
@@ -44,12 +44,18 @@ public sealed class TermTicketMailTests(MailFixture shared) : IClassFixture<Mail
         var saved = (await ReadCalendarAsync(ada))[1];
 
         var audience = await _campaign.GetAsync($"/sessions/{_weeks[1]}/audience");
-        await PostAsync($"sessions/{_weeks[1]}/call-off", new { text = "The hall is closed." });
+        await PostAsync(
+            $"sessions/{_weeks[1]}/call-off",
+            new { text = "The hall is closed.", notifyNotChosen = false }
+        );
         var mail = await shared.ReadMailAsync();
-        await PostAsync($"sessions/{_weeks[1]}/call-off", new { text = "The hall is closed." });
+        await PostAsync(
+            $"sessions/{_weeks[1]}/call-off",
+            new { text = "The hall is closed.", notifyNotChosen = false }
+        );
 
         string[] counts = ["tickets", "everySession", "emails", "notChosen", "notChosenEmails"];
-        Assert.Equal([0, 1, 1, 1, 1], counts.Select(name => (int)audience[name]!));
+        Assert.Equal([0, 1, 2, 1, 1], counts.Select(name => (int)audience[name]!));
         Assert.Equal("Called off – Choir, Tuesday 15 January 2036, 19:00–21:00", (string?)mail["subject"]);
         AssertSays(mail, "ada", "The hall is closed.", "Your ticket stays valid.");
         AssertUpdates(mail, saved, "CANCEL");
@@ -58,9 +64,73 @@ public sealed class TermTicketMailTests(MailFixture shared) : IClassFixture<Mail
     }
 
     [Fact]
-    public async Task Delete_OfASessionAtWhichAMemberIsExpected_IsRefused()
+    public async Task CallOff_WithTicketsFromTheApi_EmailsTheirHoldersAndCountsThoseWithoutAnAddress()
     {
-        await IssueAsync("late", new(Scope: SessionScope.Every, Validity: new(s_start.AddDays(20), null)));
+        await IssueAsync("old", new());
+        await IssueAsync("any", new(Scope: SessionScope.Any));
+        await _campaign.NewCertificateAsync(new { data = new { name = "Offline" } });
+
+        var answer = JsonNode.Parse(await PostAsync("sessions/call-off", new { sessionIds = _weeks[1..2] }))!;
+
+        AssertSays(await shared.ReadMailAsync(), "old", "has been called off", "15 January", "stays valid");
+        Assert.Equal((1, 1), ((int)answer["emails"]!, (int)answer["withoutAddress"]!));
+        Assert.Equal(1, await CountEmailsAsync());
+    }
+
+    [Fact]
+    public async Task Move_WithAShopsBarcode_SendsTheNewTimeWithoutASecondCode()
+    {
+        await _campaign.NewCertificateAsync(
+            new
+            {
+                data = new { name = "shop" },
+                metadata = new { email = "shop@example.org" },
+                barcodes = (string[])["k3w9x7q2m5z8r4t6v1b0n2c7"],
+                sessionId = _weeks[1],
+            }
+        );
+
+        await Schedule.ChangeAsync(_weeks[1], new(GetTimes(days: 9)));
+
+        var mail = await shared.ReadMailAsync();
+        AssertSays(mail, "shop", "17 January", "This replaces the session of Tuesday 15 January", "stays valid");
+        Assert.DoesNotContain("QR", (string)mail["text"]!, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Message_ToASession_ReachesATicketFromTheApi()
+    {
+        await IssueAsync("old", new());
+
+        await _campaign.PutAsync(
+            $"/messages/{Guid.NewGuid()}",
+            new SendAttendeeMessage(new("News", "Bring a pencil.", "en"), new(SessionId: _weeks[1]))
+        );
+
+        AssertSays(await shared.ReadMailAsync(), "old", "Bring a pencil.");
+    }
+
+    [Fact]
+    public async Task NewPlace_OfASeries_ReachesTheHoldersWithAndWithoutASession()
+    {
+        await _campaign.PutAsync("", new { name = "Choir", place = "Chapel" });
+        await IssueAsync("ada", new(SessionId: _weeks[1]));
+        await IssueAsync("old", new());
+
+        await _campaign.PutAsync("", new { name = "Choir", place = "Town hall" });
+
+        JsonNode[] mails = [await shared.ReadMailAsync(), await shared.ReadMailAsync()];
+        var byAddress = mails.OrderBy(mail => (string)mail["to"]![0]!, StringComparer.Ordinal).ToList();
+        AssertSays(byAddress[0], "ada", "place has changed", "Town hall");
+        AssertSays(byAddress[1], "old", "place has changed", "Town hall");
+    }
+
+    [Theory]
+    [InlineData(SessionScope.Every)]
+    [InlineData(SessionScope.NotChosen)]
+    public async Task Delete_OfASessionAtWhichAMemberIsExpected_IsRefused(SessionScope scope)
+    {
+        await IssueAsync("late", new(Scope: scope, Validity: new(s_start.AddDays(20), null)));
 
         var sessions = $"/api/campaigns/{_campaign.Slug}/sessions";
         using var before = await _campaign.StaffClient.DeleteAsync($"{sessions}/{_weeks[1]}", Cancellation);
@@ -90,12 +160,12 @@ public sealed class TermTicketMailTests(MailFixture shared) : IClassFixture<Mail
     }
 
     [Fact]
-    public async Task Move_WhenStaffIncludeTicketsWithoutAChoice_UpdatesTheirEntry()
+    public async Task Move_WithATicketWithoutAChoice_UpdatesItsEntry()
     {
         var saved = (await ReadCalendarAsync(await IssueAsync("old", new())))[1];
         await IssueAsync("any", new(Scope: SessionScope.Any));
 
-        await Schedule.ChangeAsync(_weeks[1], new(GetTimes(days: 9), NotifiesNotChosen: true));
+        await Schedule.ChangeAsync(_weeks[1], new(GetTimes(days: 9)));
 
         var mail = await shared.ReadMailAsync();
         Assert.Equal("New date or time – Choir, Thursday 17 January 2036, 19:00–21:00", (string?)mail["subject"]);

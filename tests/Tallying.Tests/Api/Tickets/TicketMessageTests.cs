@@ -209,6 +209,7 @@ public sealed class TicketMessageTests(MailFixture shared) : IClassFixture<MailF
                 name = "The fair",
                 startDate = "2037-07-01",
                 endDate = "2037-07-01",
+                notify = false,
             }
         );
         Assert.Equal(1, (int)(await _campaign.GetAsync("/mailing/plan"))["outdated"]!["emails"]!);

@@ -33,6 +33,41 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
         list.ShouldHaveRow("Ada Lovelace");
     }
 
+    [Theory]
+    [InlineData("alone")]
+    [InlineData("selected")]
+    public async Task ChangeSession_OfATicketWithAnAddress_EmailsIt(string how)
+    {
+        var route = $"/api/campaigns/staff-moved-{how}";
+        await using var list = await OpenAsync($"staff-moved-{how}", weeks: 2);
+        var id = Guid.NewGuid();
+        var sessionId = (string?)(await host.ListItemsAsync($"{route}/sessions")).First()["id"];
+        await host.PutAsync(
+            $"{route}/certificates/{id}",
+            new
+            {
+                data = new { name = "Bob" },
+                metadata = new { email = "moved@example.org" },
+                sessionId,
+            }
+        );
+        await using var page = await host.OpenPageAsync(
+            $"/console/campaigns/staff-moved-{how}/people{(how == "alone" ? $"/{id}" : "")}"
+        );
+        if (how == "selected")
+        {
+            await page.RefreshUntilAsync(() => page.ShowsText("moved@example.org"));
+            await page.TickRowAsync("Select Bob");
+        }
+
+        await page.ClickAsync("Change session");
+        await ChooseAsync(page, Second);
+        page.ShouldShow("1 email will be sent.");
+        await page.SubmitAsync();
+
+        Assert.Equal(1, (int)(await host.GetAsync($"{route}/mailing"))["counts"]!["queued"]!);
+    }
+
     [Fact]
     public async Task SecondWeek_WithADropIn_ExpectsTheTicketForAllDatesAgain()
     {

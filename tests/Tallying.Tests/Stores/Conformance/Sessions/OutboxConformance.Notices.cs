@@ -156,7 +156,7 @@ public abstract partial class OutboxConformance<THarness>
         await SaveCertificateAsync("Ada", "ada@example.org", ada, session: session);
         await RequestNoticeAsync(ScheduleNoticeKind.Moved, session);
 
-        Assert.Equal(1, (await CountAsync()).Outdated);
+        Assert.Equal(0, (await CountAsync()).Outdated);
         Assert.Equal(["ada@example.org"], await QueueMessageAsync());
         Assert.Equal(0, (await CountAsync()).Outdated);
         var elsewhere = _june with { Event = _june.Event with { Venue = "The annex" } };
