@@ -49,7 +49,7 @@ public sealed class BackupGuideTests
         );
         Assert.Equal("duplicate", await ScanAsync());
         await guide.RunCommandsAsync(
-            """curl -H "$AUTH" $ACTORS/api/status | grep -o 'before the move to PostgreSQL'""",
+            """curl -H "$AUTH" $ACTORS/api/status | jq -e '.stored.epoch.reason == "move"'""",
             Cancellation
         );
 

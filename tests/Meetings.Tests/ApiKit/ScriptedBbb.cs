@@ -8,6 +8,7 @@ internal sealed class ScriptedBbb : IBbbApi
     private readonly ConcurrentDictionary<string, int> _participantCounts = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, BbbRecording> _recordings = new(StringComparer.Ordinal);
     private int _createCallCount;
+    private int _endCallCount;
     private int _getRecordingsCallCount;
     private int _getMeetingsCallCount;
 
@@ -18,6 +19,8 @@ internal sealed class ScriptedBbb : IBbbApi
     public TaskCompletionSource? CreateCallBlocker { get; set; }
 
     public int CreateCallCount => Volatile.Read(ref _createCallCount);
+
+    public int EndCallCount => Volatile.Read(ref _endCallCount);
 
     public int GetMeetingsCallCount => Volatile.Read(ref _getMeetingsCallCount);
 
@@ -76,6 +79,7 @@ internal sealed class ScriptedBbb : IBbbApi
 
     public Task EndAsync(string server, string meeting, string moderatorPassword, CancellationToken cancellationToken)
     {
+        Interlocked.Increment(ref _endCallCount);
         ThrowIfUnavailable();
         return Task.FromResult(_participantCounts.TryRemove(meeting, out _));
     }

@@ -85,6 +85,25 @@ public sealed class MeetingErasureTests(SharedCluster cluster)
         Assert.DoesNotContain(other, export, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 0)]
+    public async Task Erase_AMeeting_CallsBigBlueButtonUnlessARestoreIsWaiting(bool isRestoring, int endCallCount)
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var meetings = world.Cluster.Services.GetServices<IPersonalDataHandler>().OfType<MeetingDataHandler>().Single();
+        var meeting = Assert.Single(await meetings.FindAsync(new("rdv"), Cancellation));
+        if (isRestoring)
+        {
+            world.Cluster.Services.GetRequiredService<RestoreGate>().Close(services: []);
+        }
+
+        await meetings.EraseAsync(meeting.Id, Cancellation);
+
+        Assert.Null(await meetings.ExportAsync(meeting.Id, Cancellation));
+        Assert.Equal(endCallCount, world.Bbb.EndCallCount);
+    }
+
     [Fact]
     public async Task Meeting_RenamedTwice_IsFoundAndTracedByEverySubject()
     {

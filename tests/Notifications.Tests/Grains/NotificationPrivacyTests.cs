@@ -70,6 +70,25 @@ public sealed class NotificationPrivacyTests(SharedCluster cluster)
     }
 
     [Fact]
+    public async Task Push_WhileARestoreRepeatsItsErasures_IsSentOnlyAfterwards()
+    {
+        await using var world = await NotificationWorld.StartAsync();
+        var gate = world.Cluster.Services.GetRequiredService<RestoreGate>();
+        var step = TimeSpan.FromSeconds(1);
+        await world.SubscribeNewDeviceAsync("ada");
+        gate.Close(services: []);
+
+        var message = await world.SendAsync("ada", "Hello");
+        await world.AdvanceUntilAsync(async () => !(await world.GetDeliveriesAsync(message)).IsEmpty, step);
+        var later = world.Now.AddMinutes(3);
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Now >= later), step);
+
+        Assert.Empty(world.Sender.Attempts);
+        gate.Open();
+        await world.AdvanceUntilAcceptedAsync(step, "Hello");
+    }
+
+    [Fact]
     public async Task User_ErasedOrInactive_LosesTheirData_AndOthersKeepTheirs()
     {
         await using var world = await NotificationWorld.StartAsync();
