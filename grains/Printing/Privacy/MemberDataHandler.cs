@@ -101,6 +101,14 @@ internal sealed class MemberDataHandler(
         return await eraser.EraseAsync([member], cancellationToken);
     }
 
+    public async Task WithholdAsync(string id, CancellationToken cancellationToken)
+    {
+        if (ParseId(id) is { } member)
+        {
+            await members.DeleteAsync(member, cancellationToken);
+        }
+    }
+
     /// <summary>Accepts only one spelling of each ID, because erasures are identified by the ID's text.</summary>
     private static long? ParseId(string id) =>
         long.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var member) && id == $"{member}"

@@ -103,6 +103,21 @@ public sealed class MemberErasureTests(SharedCluster shared)
         Assert.Contains(printer, field => Equals(field.Value, surname));
     }
 
+    [Fact]
+    public async Task Withhold_AMember_LeavesTheListButCanStillBeErased()
+    {
+        await using var cluster = await GrainCluster.StartAsync();
+        var world = await PrintWorld.CreateAsync(cluster, new GrainFaults());
+        var directory = world.Cluster.Services.GetRequiredService<MemberDirectory>();
+        var handler = GetHandler(world);
+
+        await handler.WithholdAsync($"{world.MemberId}", Cancellation);
+
+        Assert.Empty(await directory.ListAsync([world.MemberId], Cancellation));
+        Assert.True(await handler.EraseAsync($"{world.MemberId}", Cancellation));
+        Assert.Null(await handler.ExportAsync($"{world.MemberId}", Cancellation));
+    }
+
     private static MemberDataHandler GetHandler(PrintWorld world) =>
         world.Cluster.Services.GetServices<IPersonalDataHandler>().OfType<MemberDataHandler>().Single();
 }

@@ -116,6 +116,33 @@ public sealed class RestoredErasureTests : IAsyncLifetime
         Assert.True((await certificate.GetAsync())!.Erased);
     }
 
+    [Fact]
+    public async Task Withhold_ABuyer_DeletesOnlyTheEmailsToHer()
+    {
+        var tickets = new[] { new { id = Guid.NewGuid(), name = "Sam Wirt" } };
+        await PostAsync(
+            $"{Campaign}/bookings",
+            new
+            {
+                buyerName = "Jo Falk",
+                buyerEmail = "falk@example.org",
+                tickets,
+                send = true,
+            }
+        );
+        var tables = _api.Services.GetRequiredService<Tables>();
+        await Eventually.TrueAsync(async () => await CountMailsAsync() == 3);
+        var buyers = _api.Services.GetServices<IPersonalDataHandler>().Single(handler => handler.Kind == "buyer");
+        var buyer = Assert.Single(await buyers.FindAsync(new("Jo Falk"), Cancellation));
+
+        await buyers.WithholdAsync(buyer.Id, Cancellation);
+
+        Assert.Equal(2, await CountMailsAsync());
+
+        ValueTask<int> CountMailsAsync() =>
+            tables.FindAsync<int>("SELECT count(*) FROM tally_outbox", parameters: null, Cancellation);
+    }
+
     private string[] GetSettings(bool sendsMail) =>
         [
             $"--Mail:Enabled={sendsMail}",

@@ -82,6 +82,14 @@ internal sealed class BuyerDataHandler(
             && (id.Split(':') is not [var campaign, _, _] || await index.TryCatchUpAsync(campaign, cancellationToken));
     }
 
+    public async Task WithholdAsync(string id, CancellationToken cancellationToken)
+    {
+        foreach (var copy in await ListCopiesAsync(id, cancellationToken))
+        {
+            await EraseMailsAsync(copy, cancellationToken);
+        }
+    }
+
     /// <summary>If a ticket's attendee is also its buyer, erases that buyer from the whole booking.</summary>
     /// <returns>False if it must be called again.</returns>
     public async Task<bool> EraseIfAttendeeAsync(
@@ -144,21 +152,25 @@ internal sealed class BuyerDataHandler(
         foreach (var copy in copies.Take(MaxErasuresPerCall))
         {
             // Start with the emails, which a retry cannot find once the certificate has no buyer.
-            if (copy.WasSentToBuyer)
-            {
-                await outbox.EraseAsync(copy.Campaign, copy.Certificate, cancellationToken, AttendeeMailKind.Ticket);
-            }
-
-            if (copy.HasMessages)
-            {
-                await outbox.EraseAsync(copy.Campaign, copy.Certificate, cancellationToken, AttendeeMailKind.Message);
-            }
-
+            await EraseMailsAsync(copy, cancellationToken);
             await bookings.EraseFormerBuyerAsync(copy.Certificate, cancellationToken);
             await tickets.EraseBuyerAsync(copy.Campaign, copy.Certificate).WaitAsync(cancellationToken);
         }
 
         return copies.Count <= MaxErasuresPerCall;
+    }
+
+    private async Task EraseMailsAsync(BuyerCopy copy, CancellationToken cancellationToken)
+    {
+        if (copy.WasSentToBuyer)
+        {
+            await outbox.EraseAsync(copy.Campaign, copy.Certificate, cancellationToken, AttendeeMailKind.Ticket);
+        }
+
+        if (copy.HasMessages)
+        {
+            await outbox.EraseAsync(copy.Campaign, copy.Certificate, cancellationToken, AttendeeMailKind.Message);
+        }
     }
 
     private async IAsyncEnumerable<BuyerCopy> ReadCopiesAsync(

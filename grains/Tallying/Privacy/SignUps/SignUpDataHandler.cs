@@ -78,6 +78,14 @@ internal sealed class SignUpDataHandler(
         return true;
     }
 
+    public async Task WithholdAsync(string id, CancellationToken cancellationToken)
+    {
+        if (Parse(id) is { } key)
+        {
+            await outbox.EraseAsync(key.Campaign, key.SignUp, cancellationToken);
+        }
+    }
+
     /// <summary>Returns the sign-up that an attendee filled in. A guest's export has none.</summary>
     public async Task<IReadOnlyList<PersonalDataSection>> ExportForAttendeeAsync(
         ImmutableArray<AttendeeTicket> chain,
