@@ -55,6 +55,40 @@ public sealed class EventMoveConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Settings_NewPlaceAndDates_AreAppliedTogetherWithOneNotice()
+    {
+        const string Route = "/api/campaigns/moved-and-relocated";
+        await host.PutAsync(
+            Route,
+            new
+            {
+                name = "Talk",
+                startDate = "2037-01-05",
+                place = "Library",
+            }
+        );
+        await host.PutAsync(
+            $"{Route}/certificates/{Guid.NewGuid()}",
+            new { data = new { name = "Ada" }, metadata = new { email = "moved-and-relocated@example.org" } }
+        );
+        await using var page = await host.OpenPageAsync("/console/campaigns/moved-and-relocated/settings");
+        await page.FillAsync("Place", "Town hall");
+        await page.FillAsync("First day", "2037-01-06");
+
+        await page.SubmitAsync("Save");
+        await page.ClickAsync("Cancel");
+        Assert.Empty((await host.GetAsync($"{Route}/messages"))["items"]!.AsArray());
+        await page.SubmitAsync("Save");
+        await page.SubmitAsync("Apply the new dates");
+        await page.WaitUntilAsync(() => page.ShowsText("The new dates are applied."));
+
+        var saved = await host.GetAsync(Route);
+        Assert.Equal("Town hall", (string?)saved["place"]);
+        Assert.Equal("2037-01-06", (string?)saved["startDate"]);
+        Assert.Single((await host.GetAsync($"{Route}/messages"))["items"]!.AsArray());
+    }
+
+    [Fact]
     public async Task Settings_MoveCancelled_KeepsTheTypedDates()
     {
         await CreateAsync("second-thoughts");

@@ -183,7 +183,8 @@ internal sealed class EventMoveService(
             request.Certificates,
             request.Readers,
             PastCertificates: request.PastCertificates,
-            Notifies: request.Notify && mailServer.Current.Host is not null
+            Notifies: request.Notify && mailServer.Current.Host is not null,
+            Venue: request.ParseVenue(current)
         );
         if (request.Anonymisation && campaign.Lifecycle?.PostponedUntil is { } until)
         {

@@ -29,6 +29,9 @@ public sealed record MoveEventRequest(
     bool Notify = true
 )
 {
+    /// <summary>A place that the console replaces together with the dates, so that one email tells both.</summary>
+    internal string? Place { get; init; }
+
     /// <summary>Returns a request to save a campaign with these dates and times.</summary>
     internal SaveCampaign ApplyTo(SaveCampaign campaign) =>
         campaign with
@@ -39,6 +42,12 @@ public sealed record MoveEventRequest(
             EndTime = EndTime,
             TimeZone = TimeZone,
         };
+
+    /// <exception cref="ProblemException">The place is not valid.</exception>
+    internal string? ParseVenue(EventDetails current) =>
+        Place is null
+            ? null
+            : EntryRulesParser.ParseEventDetails(new SaveCampaign(Name: "", Place: Place), current).Venue;
 
     /// <exception cref="ProblemException">A value is not valid.</exception>
     internal EventDetails ParseSchedule(EventDetails current)

@@ -6,6 +6,7 @@ namespace Actors.Tallying;
 /// <param name="PastCertificates">Whether certificates for dates on which the event took place move.</param>
 /// <param name="SignUp">The new times of sign-up, or null to keep them.</param>
 /// <param name="Notifies">Whether the holders and the waiting list get an email.</param>
+/// <param name="Venue">A new place that shares the email about the dates, or null to keep the place.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.move-event")]
 public sealed record MoveEvent(
     EventDetails Schedule,
@@ -16,5 +17,6 @@ public sealed record MoveEvent(
     DateTimeOffset? PostponedUntil = null,
     bool PastCertificates = false,
     SignUpTimes? SignUp = null,
-    bool Notifies = false
+    bool Notifies = false,
+    string? Venue = null
 );

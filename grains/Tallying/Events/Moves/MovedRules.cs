@@ -15,7 +15,7 @@ public static class MovedRules
                 ? current.Event
                 : command.Schedule with
                 {
-                    Venue = current.Event.Venue,
+                    Venue = command.Venue ?? current.Event.Venue,
                     Description = current.Event.Description,
                 },
             Zones = command.Zones ? [.. current.Zones.Select(MoveZone)] : current.Zones,
