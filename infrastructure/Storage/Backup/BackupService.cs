@@ -1,7 +1,6 @@
 using Actors.Migrations;
 using Dapper;
 using Microsoft.Data.Sqlite;
-using Npgsql;
 
 namespace Actors.Storage;
 

@@ -128,8 +128,8 @@ internal sealed class AttendeeBulkService(
         await actions.AuthorizeAsync(caller, slug, Needs.Write);
         AttendeeSelection.EnsureWithinLimit(uuids.Count);
         var found = await FindAsync(slug, uuids, cancellationToken);
-        var tickets = found.Values.Where(BulkRules.HasValidTicket).Select(attendee => attendee.Certificate);
-        return [.. tickets.Where(ticket => ticket.SessionId is null)];
+        var valid = found.Values.Where(BulkRules.HasValidTicket).Select(attendee => attendee.Certificate);
+        return [.. valid.Where(ticket => ticket.SessionId is null)];
     }
 
     /// <summary>Changes the validity of tickets. Their QR codes stay valid.</summary>
@@ -152,8 +152,8 @@ internal sealed class AttendeeBulkService(
             KeepsStart: first.IsKept,
             KeepsEnd: last.IsKept
         );
-        var tickets = await ListWithOwnValidityAsync(caller, slug, uuids, CancellationToken.None);
-        if (tickets.Any(ticket => BulkRules.GetValidity(command, ticket) is { } next && next.End <= next.Start))
+        var dated = await ListWithOwnValidityAsync(caller, slug, uuids, CancellationToken.None);
+        if (dated.Any(ticket => BulkRules.GetValidity(command, ticket) is { } next && next.End <= next.Start))
         {
             throw new ProblemException(Problem.Invalid, Translatable("The last day must not be before the first day."));
         }

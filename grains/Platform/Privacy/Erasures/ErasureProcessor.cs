@@ -186,7 +186,9 @@ internal sealed partial class ErasureProcessor(
             return traces;
         }
 
-        await store.PostponeAsync(erasure, attempts: 0, cancellationToken);
+        // Progress ends a run of failures, but a record that is withheld stays so until it is gone.
+        var attempts = erasure.Attempts >= ErasureStore.FailuresBeforeWarning ? erasure.Attempts : 0;
+        await store.PostponeAsync(erasure, attempts, cancellationToken);
         return null;
     }
 

@@ -190,10 +190,11 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
         ) > 0;
 
     /// <summary>Moves an unfinished erasure to the back of the queue, with a growing delay if it has failed.</summary>
-    /// <param name="attempts">The number of consecutive failures, which is zero after progress.</param>
+    /// <param name="attempts">The number of consecutive failures. It has not grown if the erasure made progress.</param>
     internal async Task PostponeAsync(PendingErasure erasure, int attempts, CancellationToken cancellationToken)
     {
-        var delaySeconds = attempts == 0 ? 0 : Math.Min(Math.Pow(2, attempts), s_maxRetryDelay.TotalSeconds);
+        var hasFailed = attempts > erasure.Attempts;
+        var delaySeconds = hasFailed ? Math.Min(Math.Pow(2, attempts), s_maxRetryDelay.TotalSeconds) : 0;
         await tables.WriteAndSignalAsync(
             GetSignals(Math.Max(attempts, erasure.Attempts)),
             $"""

@@ -104,6 +104,26 @@ public abstract class ErasureConformance<THarness> : StorageConformance<THarness
     }
 
     [Fact]
+    public async Task Run_ProgressOnAWithheldRecord_KeepsItWithheldUntilItIsGone()
+    {
+        _people.Failing.Add("bob");
+        await Store.RequestAsync(Kind, "bob", Cancellation);
+        for (var attempt = 0; attempt < ErasureStore.FailuresBeforeWarning; attempt++)
+        {
+            await RunAsync();
+        }
+
+        _people.Failing.Clear();
+        _people.Unfinished.Add("bob");
+        await RunAsync();
+        Assert.Equal((Kind, "bob"), Assert.Single(await Store.ListWithheldAsync(Cancellation)));
+
+        _people.Unfinished.Clear();
+        await RunAsync();
+        Assert.Empty(await Store.ListWithheldAsync(Cancellation));
+    }
+
+    [Fact]
     public async Task Finish_AfterARepeatedRequest_LeavesTheErasurePending()
     {
         await Store.RequestAsync(Kind, "ada", Cancellation);
