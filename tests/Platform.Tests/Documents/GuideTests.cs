@@ -18,7 +18,7 @@ public sealed class GuideTests
         Assert.Empty(
             from guide in MarkdownFile.LoadGuides()
             from block in guide.SyntaxTree.Descendants<CodeBlock>()
-            where block is not FencedCodeBlock { Info: "sh" or "text" or "json" or "js" or "mermaid" }
+            where block is not FencedCodeBlock { Info: "sh" or "text" or "json" or "yaml" or "js" or "mermaid" }
             select $"{guide.Name}:{block.Line + 1}"
         );
 

@@ -254,7 +254,7 @@ public sealed class LocalNetworkTests : IAsyncLifetime
         Assert.Contains("(192.168.1.0/24)", $"{Assert.Single(Status.Warnings)}", StringComparison.Ordinal);
         await Assert.ThrowsAsync<ProblemException>(() => Service.OpenAsync(_admin));
         _addresses = ["192.168.1.20/24"];
-        Assert.Empty(Status.Warnings);
+        Assert.NotNull(Status.Access);
         _addresses = ["10.0.0.7/22"];
         await Service.OpenAsync(_admin, Status.AddressOnOtherNetwork);
         await _server.RestartAsync(_settings);

@@ -326,7 +326,8 @@ internal sealed class TallyingFacts : ModuleFacts
                 Kept: "ReadableMetadata Tally OfflineRoster ValidityStart ValidityEnd Direction FollowsCampaign Zone Zones "
                     + "Supervisor WalkIns NameSearch",
                 NotKept: "",
-                Other: "Campaign Name Gate Id AwaitedDevices PastDirections PastZones CreatedAt ValidityChangedAt"
+                Other: "Campaign Name Gate Id AwaitedDevices PastDirections PastZones CreatedAt ValidityChangedAt "
+                    + "ReopenedAt"
             ),
             new(
                 typeof(DoorSettings),
