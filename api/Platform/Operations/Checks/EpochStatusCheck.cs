@@ -61,11 +61,17 @@ internal sealed class EpochStatusCheck(EpochStore epochs, DataLossTexts texts, T
             yield break;
         }
 
-        List<LocalizableText> remedy =
-        [
-            .. loss.Report is { } report ? texts.DescribeWithdrawals(report) : [],
-            epoch.Remedy ?? Translatable("Repeat the changes that were lost, especially erasures and revocations."),
-        ];
+        List<LocalizableText> remedy = [.. loss.Report is { } report ? texts.DescribeWithdrawals(report) : []];
+        if (epoch.Remedy is { } moduleRemedy)
+        {
+            remedy.Add(moduleRemedy);
+        }
+
+        remedy.Add(
+            loss.Report is { Replaced: ReplacedData.Continued, Incomplete.Count: 0 }
+                ? Translatable("Repeat the other changes that were lost.")
+                : Translatable("Repeat the changes that were lost, especially erasures and revocations.")
+        );
         if (loss.IsUnconfirmed)
         {
             remedy.Add(Translatable("An administrator must then confirm the loss on the status page."));

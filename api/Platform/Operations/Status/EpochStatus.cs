@@ -19,7 +19,7 @@ public sealed record EpochStatus(DateTimeOffset StartedAt, EpochReason Reason) :
     [JsonIgnore]
     public bool IsRecentMove { get; init; }
 
-    /// <summary>Replaces the general remedy, if a module can recover some of the lost changes.</summary>
+    /// <summary>Precedes the general remedy, if a module can recover some of the lost changes.</summary>
     [JsonIgnore]
     public LocalizableText? Remedy { get; init; }
 }

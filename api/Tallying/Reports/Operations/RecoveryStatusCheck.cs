@@ -41,8 +41,7 @@ internal sealed class RecoveryStatusCheck(RecoveryStore store) : StatusCheck(ord
         }
 
         var remedy = Translatable(
-            "Lost scans that scanners have brought back: {count}. Check the events’ conflicts for double entries. "
-                + "Repeat the other changes that were lost, especially erasures and revocations.",
+            "Lost scans that scanners have brought back: {count}. Check the events’ conflicts for double entries.",
             progress.RecoveredScans
         );
         return status with { Stored = stored with { Epoch = epoch with { Remedy = remedy } } };

@@ -32,6 +32,7 @@ public sealed class RecoveryTests
         var status = await client.GetFromJsonAsync<JsonNode>("/api/status".ToUri(), Cancellation);
         var findings = status!["findings"]!.ToJsonString();
         Assert.Contains("have brought back: 1.", findings, StringComparison.Ordinal);
+        Assert.Contains("especially erasures and revocations", findings, StringComparison.Ordinal);
         Assert.Contains("failover or restore: South.", findings, StringComparison.Ordinal);
     }
 
