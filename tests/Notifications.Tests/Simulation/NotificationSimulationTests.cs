@@ -18,6 +18,10 @@ public sealed class NotificationSimulationTests : SimulationTests
                 "NotificationsHub.Acknowledge",
                 "NotificationsHub.Forget",
             ],
+            ["It stores the merged preferences as PUT does, which has a step. PreferenceEditTests covers the merge."] =
+            [
+                "PATCH /push/preferences",
+            ],
             ["It stores nothing. The world gets each user's token from the same service."] =
             [
                 "POST /api/users/{id}/tokens",
