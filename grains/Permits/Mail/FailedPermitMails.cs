@@ -3,13 +3,13 @@ namespace Actors.Permits;
 /// <summary>Knows which emails of alerts and reports failed for a recipient, for as long as those exist.</summary>
 public sealed class FailedPermitMails(Tables tables) : IMailFailureRecorder
 {
-    /// <summary>Returns a test of whether the email of one of these alerts failed.</summary>
+    /// <summary>Returns a predicate that is true for each of these alerts whose email failed.</summary>
     public Task<Predicate<PermitAlert>> ReadAsync(
         IEnumerable<PermitAlert> alerts,
         CancellationToken cancellationToken
     ) => ReadAsync(alerts, alert => PermitMailIds.ForAlert(alert.Key, alert), cancellationToken);
 
-    /// <summary>Returns a test of whether the email of one of these revisions failed.</summary>
+    /// <summary>Returns a predicate that is true for each of these report revisions whose email failed.</summary>
     public Task<Predicate<StoredReport>> ReadAsync(
         IEnumerable<StoredReport> reports,
         CancellationToken cancellationToken

@@ -1,7 +1,7 @@
 namespace Actors.Printing;
 
 /// <summary>Stores where Actors began to read the print mailbox.</summary>
-/// <remarks>It keeps only the current mailbox, because an earlier one may have had other uses since.</remarks>
+/// <remarks>Only the current mailbox is stored, because an earlier one may have received other mail since.</remarks>
 public sealed class MailboxStartStore(Tables tables)
 {
     public ValueTask<MailboxStart?> FindAsync(CancellationToken cancellationToken) =>

@@ -40,7 +40,7 @@ public sealed class BackupSource(
     /// <inheritdoc cref="ReplacedDatabase.HoldsRecords"/>
     internal bool HoldsRecords() => Read(database => database.HoldsRecords(modules));
 
-    /// <summary>Returns a text that stays the same while no process uses the database.</summary>
+    /// <summary>Returns a change marker, which stays the same while no process uses the database.</summary>
     internal string ReadRevision()
     {
         if (connectionString is not null)

@@ -129,7 +129,7 @@ public sealed class LinkEndTests(SharedCluster shared) : IClassFixture<SharedClu
         Assert.Equal(end, await GetEndAsync(world, reader));
         Assert.Equal(ReaderStatus.Expired, (await SendAsync(world, reader, later)).Status);
 
-        // Nor do staff open it by checking everybody out.
+        // A bulk check-out by staff does not move the end either.
         await world
             .Cluster.Grains.GetCheckOutGrain(world.Slug, zone: null)
             .StartAsync(BulkScanCommand.CreateCheckOut(world.Slug, zone: null));

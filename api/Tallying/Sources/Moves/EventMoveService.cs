@@ -59,7 +59,7 @@ internal sealed class EventMoveService(
         );
     }
 
-    /// <summary>Counts who would get an email if the event's place became another.</summary>
+    /// <summary>Counts the recipients of the notice that a change of venue would send.</summary>
     public async Task<NoticeAudience> PreviewRelocationAsync(Caller caller, string slug, string venue)
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Admin | Needs.Exists);
