@@ -190,6 +190,16 @@ internal static class PrintProblems
         403,
         Translatable("This print exceeds the daily sheet limit for guests")
     );
+    public static readonly Problem GuestPrintingOff = Create(
+        "guest_printing_off",
+        403,
+        Translatable("Guest printing is switched off. Ask a member of staff.")
+    );
+    public static readonly Problem MembershipEnded = Create(
+        "membership_ended",
+        403,
+        Translatable("Your membership has ended. Ask a member of staff to renew it.")
+    );
     public static readonly Problem GuestKeyMissing = Create(
         "guest_key_missing",
         403,
@@ -273,6 +283,18 @@ internal static class PrintProblems
             ),
             _ => throw new ArgumentOutOfRangeException(nameof(status), status, message: null),
         };
+
+    /// <summary>Creates the error for prints whose sheets were not reserved.</summary>
+    public static PrintResult Create(QuotaOutcome refused) =>
+        refused switch
+        {
+            { Refusal: { } refusal } => new(Get(refusal)),
+            { IsGuest: true } => CreateGuestQuotaExceededResult(refused.Left),
+            _ => CreateQuotaExceededResult(refused.Limit, refused.IsDaily, refused.Left),
+        };
+
+    public static Problem Get(PrintRefusal refusal) =>
+        refusal is PrintRefusal.GuestPrintingOff ? GuestPrintingOff : MembershipEnded;
 
     /// <summary>Creates the error for a print that would exceed the owner's daily or monthly sheet limit.</summary>
     /// <param name="left">The number of sheets that the owner has left, or null if unknown.</param>

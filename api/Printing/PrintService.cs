@@ -80,18 +80,9 @@ internal sealed class PrintService(IGrainFactory grains, IOptions<PrintingOption
             time,
             cancellationToken
         );
-        if (exceededQuota is { IsGuest: true })
-        {
-            return PrintProblems.CreateGuestQuotaExceededResult(exceededQuota.Left);
-        }
-
         if (exceededQuota is not null)
         {
-            return PrintProblems.CreateQuotaExceededResult(
-                exceededQuota.Limit,
-                exceededQuota.IsDaily,
-                exceededQuota.Left
-            );
+            return PrintProblems.Create(exceededQuota);
         }
 
         if (status is QueueStatus.Queued)

@@ -38,6 +38,17 @@ internal sealed class PrintQuotaGrain(
             return new(IsReserved: true, long.MaxValue);
         }
 
+        if (allowance.Refusal is { } refusal)
+        {
+            return new(
+                IsReserved: false,
+                Left: 0,
+                IsGuest: IsGuestAccount,
+                Refusal: refusal,
+                LastDay: allowance.LastDay
+            );
+        }
+
         if (!fits)
         {
             await fileList.MarkOverLimitAsync(added, CancellationToken.None);
@@ -77,7 +88,12 @@ internal sealed class PrintQuotaGrain(
     {
         var demand = await DeductReleasedSheetsAsync([new(Guid.Empty, Sheets: 0, File: file)]);
         var (_, allowance) = await CheckLimitsAsync(demand);
-        return allowance is null ? null : allowance with { Released = demand.Balance.GetUnused(file) };
+        return allowance is { Refusal: null }
+            ? allowance with
+            {
+                Released = demand.Balance.GetUnused(file),
+            }
+            : allowance;
     }
 
     public async Task<SheetAllowance?> GetAllowanceForReleaseAsync(Guid file)
@@ -192,6 +208,11 @@ internal sealed class PrintQuotaGrain(
     )
     {
         var settings = await guests.ReadSettingsAsync(CancellationToken.None);
+        if (!settings.IsEnabled)
+        {
+            return (false, SheetAllowance.Refuse(PrintRefusal.GuestPrintingOff));
+        }
+
         var printed = await guests.ListSheetsOfTodayAsync(organisation.Value.Zone, CancellationToken.None);
         var fileIds = held.Select(reservation => reservation.File).Concat(added.Select(print => print.File));
         var files = await guests.ListFilesAsync(fileIds.OfType<Guid>(), CancellationToken.None);

@@ -7,8 +7,8 @@ using Microsoft.Data.Sqlite;
 namespace Actors.Storage;
 
 /// <summary>
-/// Converts between .NET values and column values. Times are stored as 100 ns ticks since the Unix epoch. SQLite
-/// stores UUIDs as 16 big-endian bytes.
+/// Converts between .NET values and column values. Times are stored as 100 ns ticks since the Unix epoch, and days
+/// as text such as 2027-03-31. SQLite stores UUIDs as 16 big-endian bytes.
 /// </summary>
 public static class ColumnTypes
 {
@@ -26,6 +26,7 @@ public static class ColumnTypes
         SqlMapper.RemoveTypeMap(typeof(DateTimeOffset));
         SqlMapper.AddTypeHandler(new UuidHandler());
         SqlMapper.AddTypeHandler(new TimeHandler());
+        SqlMapper.AddTypeHandler(new DayHandler());
     }
 
     /// <summary>Converts a time to its column value, in ticks since the Unix epoch.</summary>
@@ -57,6 +58,15 @@ public static class ColumnTypes
             parameter.Value = ToTicks(value);
 
         public override DateTimeOffset Parse(object value) => DateTimeOffset.UnixEpoch.AddTicks((long)value);
+    }
+
+    private sealed class DayHandler : SqlMapper.TypeHandler<DateOnly>
+    {
+        public override void SetValue(IDbDataParameter parameter, DateOnly value) =>
+            parameter.Value = value.ToString("O", CultureInfo.InvariantCulture);
+
+        public override DateOnly Parse(object value) =>
+            DateOnly.ParseExact((string)value, "O", CultureInfo.InvariantCulture);
     }
 
     private sealed class UuidHandler : SqlMapper.TypeHandler<Guid>

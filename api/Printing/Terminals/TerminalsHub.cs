@@ -7,7 +7,6 @@ internal sealed class TerminalsHub(
     IHubContext<TerminalsHub, ITerminalClient> hub,
     PrintService service,
     PinLimiter limiter,
-    GuestStore guests,
     TerminalQrCodes codes,
     IOptions<PrintingOptions> options,
     TimeProvider time
@@ -111,16 +110,6 @@ internal sealed class TerminalsHub(
             );
         }
 
-        if (result.Value!.Problem == PrintProblems.NoGuestSheetsLeft)
-        {
-            // The quota also refuses every file while guest printing is off, although no limit is exceeded.
-            var guestSettings = await guests.ReadSettingsAsync(Context.ConnectionAborted);
-            if (!guestSettings.IsEnabled)
-            {
-                throw HubProblems.CreateException(PrintProblems.NotAMember);
-            }
-        }
-
-        return result.Value.Job ?? throw HubProblems.CreateException(result.Value.Problem!, result.Value.Detail);
+        return result.Value!.Job ?? throw HubProblems.CreateException(result.Value.Problem!, result.Value.Detail);
     }
 }

@@ -9,11 +9,15 @@ namespace Actors.Printing;
 /// <param name="Limit">The member's limit that leaves the fewest sheets, or null if there is none.</param>
 /// <param name="IsGuest">Whether the daily limits for guests applied.</param>
 /// <param name="IsDaily">Whether the limit is per day. Otherwise it is per month.</param>
+/// <param name="Refusal">Why the sender may print nothing at all, or null.</param>
+/// <param name="LastDay">The last day of a membership that has ended. Otherwise null.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.quota-outcome")]
 public sealed record QuotaOutcome(
     bool IsReserved,
     long Left,
     int? Limit = null,
     bool IsGuest = false,
-    bool IsDaily = false
+    bool IsDaily = false,
+    PrintRefusal? Refusal = null,
+    DateOnly? LastDay = null
 );

@@ -36,11 +36,11 @@ public sealed class PrintLog(Tables tables)
         var insert = new SqlStatement(
             $"""
             UPDATE print_release SET sheets = sheets WHERE file = @File;
-            INSERT INTO print_fact (id, file, member, terminal, at, sheets, released)
+            INSERT INTO print_fact (id, file, member, terminal, at, sheets, released, group_id)
             VALUES (@Id, @File, @Member, @Terminal, @At, @Sheets, coalesce((
               SELECT CASE WHEN unused < @Sheets THEN unused ELSE @Sheets END
               FROM (SELECT sheets - {JobReleaseStore.UsedSql} AS unused FROM print_release WHERE file = @File) AS own
-            ), 0))
+            ), 0), {PrintGroups.SelectSql("@Member")})
             ON CONFLICT (id) DO NOTHING
             """,
             new

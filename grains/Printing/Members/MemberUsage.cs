@@ -1,12 +1,13 @@
 namespace Actors.Printing;
 
 /// <summary>A member's limits and usage in the current month and day, in sheets.</summary>
-/// <param name="OwnLimit">The member's individual monthly limit, or null if the general limit applies.</param>
+/// <param name="OwnLimit">The member's individual monthly limit, or null if the group's or the general one applies.</param>
 /// <param name="Granted">The sheets that staff added or refunded this month, minus those that they deducted.</param>
 /// <param name="GeneralLimit">The limit that staff set, or null if <c>Print:MonthlySheets</c> applies.</param>
 /// <param name="Released">The part of <paramref name="Printed"/> that staff released, without refunded prints.</param>
 /// <param name="UsedThisMonth">The sheets that count towards this month's limit, after its grants.</param>
 /// <param name="UsedToday">The sheets that count towards today's limit, after today's grants.</param>
+/// <param name="HasEnded">Whether <paramref name="LastDay"/> has passed.</param>
 public sealed record MemberUsage(
     long Member,
     int? OwnLimit,
@@ -17,12 +18,19 @@ public sealed record MemberUsage(
     long UsedThisMonth,
     long UsedToday,
     int? OwnDailyLimit,
-    int? GeneralDailyLimit
+    int? GeneralDailyLimit,
+    long? GroupId = null,
+    string? GroupName = null,
+    int? GroupLimit = null,
+    int? GroupDailyLimit = null,
+    DateOnly? LastDay = null,
+    bool HasEnded = false
 )
 {
-    public int? GetMonthlyLimit(PrintingOptions options) => OwnLimit ?? GeneralLimit ?? options.MonthlySheets;
+    public int? GetMonthlyLimit(PrintingOptions options) =>
+        OwnLimit ?? GroupLimit ?? GeneralLimit ?? options.MonthlySheets;
 
-    public int? GetDailyLimit() => OwnDailyLimit ?? GeneralDailyLimit;
+    public int? GetDailyLimit() => OwnDailyLimit ?? GroupDailyLimit ?? GeneralDailyLimit;
 
     /// <summary>
     /// Returns the limit that leaves the fewest sheets, or null if there is no limit. The sheets left are negative if
@@ -30,6 +38,11 @@ public sealed record MemberUsage(
     /// </summary>
     public SheetAllowance? GetAllowance(PrintingOptions options, long reservedSheets)
     {
+        if (HasEnded)
+        {
+            return SheetAllowance.Refuse(PrintRefusal.MembershipEnded, LastDay);
+        }
+
         // The month comes first and wins a tie, because the next day would then bring no new sheets.
         var allowances = new List<SheetAllowance>();
         if (GetMonthlyLimit(options) is { } monthly)

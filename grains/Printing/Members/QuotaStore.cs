@@ -21,6 +21,9 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
             $"""
             SELECT item.id AS member, own.sheets AS own_limit, own.daily_sheets AS own_daily_limit,
               shared.sheets AS general_limit, shared.daily_sheets AS general_daily_limit,
+              own.group_id, grouped.name AS group_name, grouped.sheets AS group_limit,
+              grouped.daily_sheets AS group_daily_limit,
+              own.last_day, coalesce(own.last_day < @day, FALSE) AS has_ended,
               {SumSql("sheets", "print_grant", monthSql)} AS granted,
               {SumSql("sheets", "print_fact", monthSql)} AS printed,
               {SumSql(PrintLog.ReleasedSql, "print_fact", monthSql)} AS released,
@@ -30,6 +33,7 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
                 - {SumSql("sheets", "print_grant", daySql)} AS used_today
             FROM {tables.JsonRowsSql("@rows", "id bigint")}
             LEFT JOIN print_limit own ON own.member = item.id
+            LEFT JOIN print_group grouped ON grouped.id = own.group_id
             LEFT JOIN print_general_limit shared ON shared.id = 1
             """,
             new
@@ -37,6 +41,7 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
                 rows = ColumnTypes.ToJson(members.Select(id => new { id })),
                 since = zone.ToInstant(first),
                 until = zone.ToInstant(first.AddMonths(1)),
+                day = DateOnly.FromDateTime(today),
                 today = zone.ToInstant(today),
                 tomorrow = zone.ToInstant(today.AddDays(1)),
             },

@@ -69,13 +69,32 @@ CREATE INDEX print_import_change_member ON print_import_change (member);
 CREATE INDEX print_import_change_removed ON print_import_change (old_surname) WHERE new_surname IS NULL;
 CREATE INDEX print_import_change_confirmed ON print_import_change (confirmed_by) WHERE confirmed_by IS NOT NULL;
 
--- A member's monthly limit, which overrides Print:MonthlySheets. It is separate because imports replace print_member.
--- daily_sheets: a daily limit, which applies in addition to the monthly one.
+-- The groups of members, with their monthly and daily limits. name_key: NULL once the group is removed. Its row stays
+-- for the reports. imported_key: the key by which an import last found the group, which a renaming does not change.
+-- import_id: the import that created the group, until staff save it.
+CREATE TABLE print_group (
+  id           $id$,
+  name         text NOT NULL,
+  name_key     $key$ UNIQUE,
+  sheets       integer,
+  daily_sheets integer,
+  imported_key $key$,
+  import_id    $uuid$
+);
+
+-- The terms on which a member prints. They are separate because print-api's route replaces rows of print_member.
+-- sheets, daily_sheets: the own monthly and daily limits. last_day: the last day on which the member may print.
+-- as_imported: the MemberTerms that the imported files last stated, as JSON. What differs from them was set by staff.
 CREATE TABLE print_limit (
   member       bigint NOT NULL PRIMARY KEY,
   sheets       integer,
-  daily_sheets integer
+  daily_sheets integer,
+  group_id     bigint,
+  last_day     $key$,
+  as_imported  text
 );
+
+CREATE INDEX print_limit_group ON print_limit (group_id) WHERE group_id IS NOT NULL;
 
 -- The monthly limit of members without their own, in one row with the ID 1. It overrides Print:MonthlySheets.
 CREATE TABLE print_general_limit (
@@ -106,6 +125,7 @@ CREATE TABLE print_release (
 -- One row for each print. at: when the terminal received the file. member: NULL if the file had no owner.
 -- released: the part of sheets that a release covered, and that no limit counts.
 -- is_refunded: unlike the refund's row in print_grant, it stays when the print loses its member.
+-- group_id: the member's group at the time of the print. See PrintGroups.
 CREATE TABLE print_fact (
   place       $id$,
   id          $uuid$  NOT NULL,
@@ -115,7 +135,8 @@ CREATE TABLE print_fact (
   at          bigint  NOT NULL,
   sheets      integer NOT NULL,
   released    integer NOT NULL DEFAULT 0,
-  is_refunded boolean NOT NULL DEFAULT FALSE
+  is_refunded boolean NOT NULL DEFAULT FALSE,
+  group_id    bigint
 );
 
 CREATE UNIQUE INDEX print_fact_id ON print_fact (id);

@@ -5,6 +5,7 @@ namespace Actors.Printing.Tests.Api;
 /// <summary>A test that counts the sheets or files of all guests, or needs other settings, has its own API.</summary>
 public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>
 {
+    private const string SwitchedOff = "Guest printing is switched off. Ask a member of staff.";
     private const string NotAMember = "User is not found in trade union list";
     private const string LimitExceeded = "This print exceeds the daily sheet limit for guests";
 
@@ -54,7 +55,7 @@ public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>
 
         var refused = await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
 
-        Assert.Equal($"member_none: {NotAMember}", refused.Message);
+        Assert.Equal($"guest_printing_off: {SwitchedOff}", refused.Message);
     }
 
     [Fact]
