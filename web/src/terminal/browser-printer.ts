@@ -1,9 +1,13 @@
 import { create } from '../ui/dom';
-import { PrintFailure, type PrintTarget, type SheetSide } from './print-job';
+import type { PrintTarget, SheetSide } from './batch-printer';
+import { PrintFailure } from './print-job';
 
 const printTimeoutMs = 180_000;
 
-/** Prints through `window.print()`. A browser started with --kiosk-printing shows no dialog. */
+/**
+ * Prints through `window.print()`. A browser started with --kiosk-printing shows no dialog. A page cannot see
+ * what comes out, so sheets count from the moment of that call.
+ */
 export class BrowserPrinter implements PrintTarget {
   /** The number of sheets per `window.print()` call. Small batches keep few page images in memory. */
   readonly sheetsPerBatch = 10;
@@ -14,7 +18,7 @@ export class BrowserPrinter implements PrintTarget {
     readonly isDuplex: boolean,
   ) {}
 
-  async print(sides: readonly SheetSide[]): Promise<void> {
+  async print(sides: readonly SheetSide[], commit: () => Promise<void>): Promise<void> {
     const rules = new CSSStyleSheet();
     // Name only the orientation. The browser centres a page of another size on the paper, and prints its own
     // header and footer in the space around it.
@@ -39,6 +43,7 @@ export class BrowserPrinter implements PrintTarget {
       this.container.replaceChildren(...papers);
       await Promise.all([...this.container.querySelectorAll('img')].map((image) => image.decode()));
       document.adoptedStyleSheets = [...document.adoptedStyleSheets, rules];
+      await commit();
       await printAndWait();
     } finally {
       document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== rules);

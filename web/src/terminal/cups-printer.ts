@@ -4,54 +4,21 @@ import { expandPageRange } from '../printing/pages';
 import { openPdf } from '../printing/pdf';
 import type { Launcher, LauncherRequest } from './launcher';
 import { renderAsPdf } from './picture-pdf';
-import { PrintFailure } from './print-job';
-import type { JobFile, KioskJob } from './terminal-hub';
+import { PrintFailure, runUntilCancelled, type FilePrinter, type FileToPrint } from './print-job';
 
 const millimetresPerPoint = 25.4 / 72;
 
 /** Prints PDFs with CUPS, through the launcher. */
-export class CupsPrinter {
-  constructor(
-    private readonly launcher: Pick<Launcher, 'print'>,
-    private readonly prepare = createRequest,
-  ) {}
+export class CupsPrinter implements FilePrinter {
+  constructor(private readonly launcher: Pick<Launcher, 'print'>) {}
 
-  /** Prints a job's files in order. A failure carries the number of sheets that came out before it. */
-  async print(
-    job: KioskJob,
-    fetchFile: (file: JobFile) => Promise<Uint8Array>,
-    onSheet: (sheet: number) => void,
-    cancellation: AbortSignal,
-  ): Promise<void> {
-    let printed = 0;
-    try {
-      for (const file of job.files) {
-        const printedBefore = printed;
-        const count = (sheets: number) => {
-          // A printer may count more than was charged, such as a separator sheet.
-          const total = printedBefore + Math.min(sheets, file.sheets);
-          if (total === printed) return;
-          printed = total;
-          onSheet(total);
-        };
-        const data = await fetchFile(file);
-        const request = await this.prepare(data, file, job.isBadge === true);
-        await this.launcher.print(request, count, cancellation);
-        // Not every printer counts its sheets.
-        count(file.sheets);
-      }
-    } catch (error) {
-      if (!(error instanceof PrintFailure)) console.error(error);
-      throw new PrintFailure(error instanceof PrintFailure ? error.reason : 'file-unreadable', printed);
-    }
+  async print(file: FileToPrint): Promise<void> {
+    const request = await runUntilCancelled(() => createRequest(file), file.cancellation);
+    await this.launcher.print(request, file);
   }
 }
 
-async function createRequest(
-  data: Uint8Array,
-  { options }: JobFile,
-  isBadge: boolean,
-): Promise<LauncherRequest> {
+async function createRequest({ data, options, isBadge }: FileToPrint): Promise<LauncherRequest> {
   // Encode the file first, because pdf.js takes its buffer away.
   const encoded = toBase64(data);
   const pdf = await openPdf(data);
@@ -74,7 +41,7 @@ async function createRequest(
 
 /**
  * Keeps the original of ordinary pages, and replaces those with form fields or comments by pictures, because
- * CUPS would not draw them as the preview does (ADR 180).
+ * CUPS would not draw them as the preview does.
  */
 async function chooseContent(
   pdf: PDFDocumentProxy,

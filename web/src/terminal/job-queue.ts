@@ -1,6 +1,10 @@
-import type { KioskCommand, KioskJob, ProgressReport } from './terminal-hub';
-import { PrintFailure } from './print-job';
+import type { JobJournal } from './job-journal';
+import { isFinal, JobProgress } from './job-progress';
+import type { InterruptedFileObserver } from './launcher';
+import { FileWithdrawn, PrintFailure, type JobObserver } from './print-job';
 import type { PrintedJobs } from './printed-jobs';
+import type { JobStatus } from './status-messages';
+import type { JobFile, KioskCommand, KioskJob, ProgressReport } from './terminal-hub';
 
 /** The operations that the job queue depends on. */
 export interface QueueHandlers {
@@ -9,14 +13,13 @@ export interface QueueHandlers {
   /** Tells the API that the terminal is taking a job or command. Returns false if it must not run. */
   readonly acknowledge: (id: string) => Promise<boolean>;
   readonly execute: (command: KioskCommand) => void;
-  /** Prints a job, calling `onSheet` with the number of sheets printed so far. */
-  readonly print: (
-    job: KioskJob,
-    onSheet: (sheet: number) => void,
-    cancellation: AbortSignal,
-  ) => Promise<void>;
-  /** Reports progress to the API and on the screen. */
-  readonly report: (report: ProgressReport, job: KioskJob, waiting: number) => void;
+  readonly print: (job: KioskJob, observer: JobObserver) => Promise<void>;
+  /** Resolves when no more can come out of a job that a reload or crash has interrupted. */
+  readonly followInterrupted: (jobId: string, onSheets: InterruptedFileObserver) => Promise<void>;
+  readonly report: (report: ProgressReport) => void;
+  /** Resolves when the API has all reports. */
+  readonly waitUntilReportsSent: () => Promise<void>;
+  readonly show: (status: JobStatus) => void;
   /**
    * Reloads the page after printing has timed out. The queue starts no other job until the promise resolves.
    */
@@ -33,12 +36,14 @@ export class JobQueue {
   private queuedItems: readonly JobOrCommand[] = [];
   private currentItemId: string | null = null;
   private currentCancellation = new AbortController();
-  private reportCurrentJob: ((state: ProgressReport['state']) => void) | null = null;
+  private reportCurrentJob: (() => Promise<void>) | null = null;
+  private recovery: Promise<void> | undefined;
   private printerFault: string | null = null;
 
   constructor(
     private readonly handlers: QueueHandlers,
     private readonly printedJobs: PrintedJobs,
+    private readonly journal: Pick<JobJournal, 'list' | 'save' | 'remove'>,
   ) {}
 
   get isIdle(): boolean {
@@ -50,6 +55,12 @@ export class JobQueue {
     this.queuedItems = [];
   }
 
+  /** Call it on each new connection. Until the API gets a report, it takes a begun job's outcome for unknown. */
+  reportAgain(): void {
+    void this.reportCurrentJob?.();
+    void this.recover();
+  }
+
   add(item: JobOrCommand): void {
     if (this.currentItemId === item.id || this.queuedItems.some(({ id }) => id === item.id)) return;
     this.queuedItems = [...this.queuedItems, item];
@@ -58,13 +69,13 @@ export class JobQueue {
 
   cancel(id: string): void {
     this.queuedItems = this.queuedItems.filter((item) => item.id !== id);
-    if (this.currentItemId === id) this.currentCancellation.abort();
+    if (this.currentItemId === id) this.currentCancellation.abort(new PrintFailure('cancelled'));
   }
 
   /** Records why the printer has stopped. Pass null when it resumes. */
   setPrinterFault(reason: string | null): void {
     this.printerFault = reason;
-    this.reportCurrentJob?.('printing');
+    void this.reportCurrentJob?.();
   }
 
   private async processQueue(): Promise<void> {
@@ -73,7 +84,10 @@ export class JobQueue {
       this.currentItemId = item.id;
       this.currentCancellation = new AbortController();
       try {
-        if (!('command' in item) && !(await this.handlers.canPrint())) continue;
+        if (!('command' in item)) {
+          await this.recover();
+          if (!(await this.handlers.canPrint())) continue;
+        }
         if ((await this.handlers.acknowledge(item.id)) && !this.printedJobs.has(item.id))
           await this.runItem(item);
       } catch (error) {
@@ -92,43 +106,103 @@ export class JobQueue {
   }
 
   private async print(job: KioskJob): Promise<void> {
-    const of = job.files.reduce((sum, file) => sum + file.sheets, 0);
-    let sheet = 0;
-    const notify = (reportedState: ProgressReport['state'], failure?: PrintFailure) => {
-      const isStopped = reportedState === 'printing' && this.printerFault !== null;
-      const state = isStopped ? 'stopped' : reportedState;
-      const reason = isStopped ? this.printerFault : failure?.reason;
-      const report = {
-        id: job.id,
-        state,
-        sheet,
-        of,
-        ...(reason ? { reason } : {}),
-        ...(failure?.printed === undefined ? {} : { printed: failure.printed }),
-      };
-      if (job.isBadge && (state === 'done' || state === 'failed')) this.printedJobs.add(job.id);
-      if (!job.isBadge) this.printedJobs.saveProgress(report);
-      this.handlers.report(report, job, this.queuedItems.length);
+    const progress = new JobProgress(
+      job.id,
+      job.files.map(({ sheets }) => sheets),
+    );
+    const cancellation = this.currentCancellation.signal;
+    let currentFile: JobFile | null = null;
+    let failure: PrintFailure | undefined;
+    const show = () => {
+      // A visitor may be using the screen, and a badge is not theirs.
+      if (job.isBadge) return;
+      const { report } = progress.describe(this.printerFault);
+      const isCancelled = cancellation.aborted;
+      // The terminal learns only from a download that a file was deleted, so it names no file before that.
+      const files = report.state === 'done' ? job.files : [currentFile].filter((file) => file !== null);
+      this.handlers.show({
+        report,
+        isCancelled,
+        isFileWithdrawn: failure instanceof FileWithdrawn,
+        names: isCancelled ? [] : files.map(({ name }) => name),
+        waiting: this.queuedItems.length,
+      });
     };
+    const notify = () => {
+      show();
+      return this.report(progress, job.isBadge);
+    };
+
+    // Only the screen changes. The API answers each report of a cancelled job with another cancellation.
+    cancellation.addEventListener('abort', show);
+    if (!job.isBadge) this.printedJobs.add(job.id);
+    this.reportCurrentJob = notify;
     try {
-      if (!job.isBadge) this.printedJobs.add(job.id);
-      this.reportCurrentJob = notify;
-      notify('printing');
-      const onSheet = (done: number) => {
-        sheet = done;
-        notify('printing');
-      };
-      await this.handlers.print(job, onSheet, this.currentCancellation.signal);
-      this.reportCurrentJob = null;
-      notify('done');
+      await notify();
+      await this.handlers.print(job, {
+        cancellation,
+        onFile: (file) => {
+          currentFile = file;
+          show();
+        },
+        onSheets: async (index, sheets) => {
+          if (progress.count(index, sheets)) await notify();
+        },
+      });
     } catch (error) {
-      this.reportCurrentJob = null;
-      console.error(error);
-      const failure = error instanceof PrintFailure ? error : new PrintFailure('file-unreadable');
-      notify('failed', failure);
-      // After a timeout, restart the page. Otherwise, a late `afterprint` event from this job would be
-      // mistaken for the end of the next job.
-      if (failure.reason === 'no-answer') await this.handlers.restart();
+      failure = error instanceof PrintFailure ? error : new PrintFailure('file-unreadable');
+      if (!cancellation.aborted && !(error instanceof FileWithdrawn)) console.error(error);
     }
+    this.reportCurrentJob = null;
+    cancellation.removeEventListener('abort', show);
+    if (job.isBadge) this.printedJobs.add(job.id);
+    progress.end(failure?.reason);
+    await notify();
+    // After a timeout, restart the page. Otherwise, a late `afterprint` event from this job would be mistaken
+    // for the end of the next job.
+    if (failure?.reason === 'no-answer') await this.handlers.restart();
+  }
+
+  /** Runs once, and only after connecting. Until then, the journal's job may be running in another window. */
+  private recover(): Promise<void> {
+    this.recovery ??= this.reportInterruptedJobs();
+    return this.recovery;
+  }
+
+  /** Sends the final reports that the API may lack. It ignores one that it has already had. */
+  private async reportInterruptedJobs(): Promise<void> {
+    for (const { report, sheetsByFile } of await this.journal.list()) {
+      if (isFinal(report)) {
+        void this.send(report);
+        continue;
+      }
+      const progress = new JobProgress(report.id, sheetsByFile, report.sheet);
+      this.reportCurrentJob = () => this.report(progress);
+      await this.report(progress);
+      await this.handlers.followInterrupted(report.id, (index, sheets) => {
+        if (progress.count(index, sheets)) void this.report(progress);
+      });
+      this.reportCurrentJob = null;
+      progress.end();
+      await this.report(progress);
+    }
+  }
+
+  /**
+   * Resolves when the report would survive a crash, and does not wait for the API.
+   * @param isBadge An interrupted badge is printed again instead of being reported as failed.
+   */
+  private async report(progress: JobProgress, isBadge = false): Promise<void> {
+    const entry = progress.describe(this.printerFault);
+    const saved = isBadge ? null : this.journal.save(entry);
+    void this.send(entry.report);
+    await saved;
+  }
+
+  private async send(report: ProgressReport): Promise<void> {
+    this.handlers.report(report);
+    if (!isFinal(report)) return;
+    await this.handlers.waitUntilReportsSent();
+    await this.journal.remove(report.id);
   }
 }

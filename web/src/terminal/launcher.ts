@@ -1,5 +1,5 @@
 import type { PrinterAbilities } from '../printing/pages';
-import { PrintFailure, type FailureReason } from './print-job';
+import { PrintFailure, type FailureReason, type FileToPrint } from './print-job';
 
 /** What the launcher, deploy/kiosk/actors-kiosk, knows about the printer and about its latest job. */
 export interface LauncherStatus {
@@ -9,11 +9,12 @@ export interface LauncherStatus {
     /** IPP's `printer-state-reasons`. */
     readonly reasons: readonly string[];
   } | null;
+  /** The launcher remembers it across its own restarts. */
   readonly job: {
     readonly id: string;
     /** The sheets that have come out, as far as the printer counts them. */
     readonly sheets: number;
-    /** Null while CUPS can still print the job. */
+    /** Null while CUPS or the printer can still print the job. */
     readonly outcome: 'done' | FailureReason | null;
   } | null;
   /** Whether the launcher understands `replacements`. One that does not would misprint forms. */
@@ -50,14 +51,18 @@ declare global {
   }
 }
 
+type FollowedFile = Pick<FileToPrint, 'jobId' | 'index' | 'onSheets' | 'cancellation'>;
+
 interface RunningJob {
   readonly id: string;
   readonly request: LauncherRequest;
-  readonly cancellation: AbortSignal;
-  readonly onSheets: (sheets: number) => void;
+  readonly file: FollowedFile;
   readonly resolve: () => void;
   readonly reject: (failure: PrintFailure) => void;
 }
+
+/** Receives how many sheets of the file at `index` have come out. Infinity means all of them. */
+export type InterruptedFileObserver = (index: number, sheets: number) => void;
 
 /** Hands files to the launcher, and follows each one to its outcome. */
 export class Launcher {
@@ -65,9 +70,9 @@ export class Launcher {
   /** Settles when the launcher first reports. It cannot be replaced without a restart of the browser. */
   private readonly support = new Promise<boolean>((resolve) => (this.settleSupport = resolve));
   private running: RunningJob | null = null;
-  private jobCount = 0;
-  /** Keeps job IDs apart from those that the launcher remembers from before a reload. */
-  private readonly idPrefix = Date.now();
+  private onNextStatus: ((status: LauncherStatus) => void) | null = null;
+  /** Keeps a badge that is printed again after a reload apart from the attempt that the launcher remembers. */
+  private readonly loadedAt = Date.now();
 
   /** Waits for the launcher's first report, and returns whether it can print this page's requests. */
   isSupported(): Promise<boolean> {
@@ -75,31 +80,42 @@ export class Launcher {
   }
 
   /** Resolves when the file is printed. Otherwise, rejects when the file can no longer be printed. */
-  print(
-    request: LauncherRequest,
-    onSheets: (sheets: number) => void,
-    cancellation: AbortSignal,
-  ): Promise<void> {
-    this.jobCount++;
-    const id = `${this.idPrefix}-${this.jobCount}`;
+  print(request: LauncherRequest, file: FollowedFile): Promise<void> {
+    const id = [file.jobId, file.index, this.loadedAt].join('_');
     return new Promise((resolve, reject) => {
-      this.running = { id, request, cancellation, onSheets, resolve, reject };
+      this.running = { id, request, file, resolve, reject };
     });
   }
 
+  /**
+   * Follows the file that the launcher was given for this job before a reload or crash, if any. The launcher
+   * cancels it, because no page waits for it. Resolves when no more of it can come out.
+   */
+  async followInterrupted(jobId: string, onSheets: InterruptedFileObserver): Promise<void> {
+    for (;;) {
+      const { job } = await new Promise<LauncherStatus>((resolve) => (this.onNextStatus = resolve));
+      const [id, index] = job?.id.split('_') ?? [];
+      if (job === null || id !== jobId) return;
+      onSheets(Number(index), job.outcome === 'done' ? Infinity : job.sheets);
+      if (job.outcome !== null) return;
+    }
+  }
+
   /** Receives the launcher's status, and returns what the launcher must do next. */
-  exchange({ printer, job, canReplacePages = false }: LauncherStatus): LauncherAnswer {
+  exchange(status: LauncherStatus): LauncherAnswer {
+    const { printer, job, canReplacePages = false } = status;
+    this.onNextStatus?.(status);
     this.settleSupport?.(canReplacePages);
     const running = this.running;
     if (running === null) return { jobId: null, request: null };
 
     if (job?.id === running.id) {
-      running.onSheets(job.sheets);
+      void running.file.onSheets(job.sheets);
       if (job.outcome !== null) this.finish(job.outcome);
-      return { jobId: running.cancellation.aborted ? null : running.id, request: null };
+      return { jobId: running.file.cancellation.aborted ? null : running.id, request: null };
     }
 
-    if (running.cancellation.aborted) {
+    if (running.file.cancellation.aborted) {
       this.finish('cancelled');
       return { jobId: null, request: null };
     }

@@ -5,16 +5,18 @@ import { getOfferedLanguages, preloadCatalogs, setLanguage, setUpLanguage } from
 import type { PrintConfiguration } from '../printing/jobs';
 import { canOpenPdfs } from '../printing/pdf';
 import { isBlocked, isDailyLimit, parseSheetsLeft } from '../printing/quota-messages';
-import { request, getUntilSuccessful, sleep } from '../ui/http';
+import { request, getUntilSuccessful } from '../ui/http';
 import { button, byId, setPageTitle, setText } from '../ui/dom';
 import { OutageNotice } from '../ui/outage-notice';
 import { pollWhileVisible } from '../ui/polling';
 import { CatalogRecovery } from './catalog-recovery';
+import { downloadFile } from './download';
 import { IdleTimer } from './idle-timer';
+import { JobJournal } from './job-journal';
 import { JobQueue } from './job-queue';
 import { PinView } from './pin-view';
-import { PrintFailure } from './print-job';
-import { isFinal, PrintedJobs } from './printed-jobs';
+import { printJob } from './print-job';
+import { PrintedJobs } from './printed-jobs';
 import { QrView } from './qr-view';
 import {
   describeConnection,
@@ -24,13 +26,7 @@ import {
   describeTerminalOutage,
 } from './status-messages';
 import { StatusView } from './status-view';
-import {
-  getErrorCode,
-  TerminalHub,
-  type ConnectionState,
-  type JobFile,
-  type ProgressReport,
-} from './terminal-hub';
+import { getErrorCode, TerminalHub, type ConnectionState, type JobFile } from './terminal-hub';
 import {
   forgetIdentity,
   isSampleToken,
@@ -47,10 +43,6 @@ const retryDelayMs = 5_000;
 const pollIntervalMs = 10_000;
 /** It reads from the database, so the terminal also polls it to learn of an outage. */
 const configurationUrl = '/api/print/configuration';
-const maxDownloadAttempts = 5;
-/** With `retryDelayMs`, this is about the 30 minutes for which the API keeps a badge waiting. */
-const maxBadgeDownloadAttempts = 360;
-const downloadTimeoutMs = 300_000;
 const rebootTimeoutMs = 60_000;
 
 const statusView = new StatusView();
@@ -180,7 +172,6 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
     queue.setPrinterFault(printerFault);
     render();
   });
-  const printedJobs = new PrintedJobs();
   const queue = new JobQueue(
     {
       canPrint: () => printer.canPrint(),
@@ -192,18 +183,22 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
         render();
         window.setTimeout(() => location.reload(), rebootTimeoutMs);
       },
-      print: (job, onSheet, cancellation) => {
-        const download = (file: JobFile) =>
-          fetchFile(configuration.prefix, token, file, job.isBadge === true);
-        return printer.print(job, download, onSheet, cancellation);
+      print: (job, observer) => {
+        const download = ({ filename }: JobFile) => {
+          const url = `${configuration.prefix}/static/${encodeURIComponent(filename)}`;
+          return downloadFile(url, token, job.isBadge === true, observer.cancellation);
+        };
+        return printJob(job, download, printer, observer);
       },
-      report: (report, job, waiting) => {
-        sendReport(report);
+      followInterrupted: (jobId, onSheets) => printer.followInterrupted(jobId, onSheets),
+      report: (report) => {
+        hub.reportProgress(report);
         catalogRecovery.postpone();
-        // A visitor may be using the screen, and the badge is not theirs.
-        if (job.isBadge) return;
+      },
+      waitUntilReportsSent: () => hub.waitUntilReportsSent(),
+      show: (status) => {
         pinView?.clearMessageAboutJob();
-        statusView.show(report, job, waiting);
+        statusView.show(status);
       },
       restart: async () => {
         await hub.waitUntilReportsSent();
@@ -213,7 +208,8 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
         await new Promise(() => {});
       },
     },
-    printedJobs,
+    new PrintedJobs(),
+    new JobJournal(),
   );
   const hub: TerminalHub = new TerminalHub(
     token,
@@ -226,7 +222,9 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
     },
     (now) => {
       connectionState = now;
-      if (now !== 'connected') {
+      if (now === 'connected') {
+        queue.reportAgain();
+      } else {
         qr.hide();
         queue.clear();
         // There is no QR code to point to.
@@ -243,12 +241,6 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
       location.reload();
     },
   );
-  function sendReport(report: ProgressReport): void {
-    hub.reportProgress(report);
-    if (isFinal(report)) void hub.waitUntilReportsSent().then(() => printedJobs.markReported(report.id));
-  }
-  const unreported = printedJobs.findUnreportedJob();
-  if (unreported) sendReport(unreported);
   const view = new PinView(configuration, (typed) => void printByPin(hub, view, typed));
   pinView = view;
   pollWhileVisible(poll, pollIntervalMs);
@@ -290,26 +282,6 @@ function getPinErrorCode(error: unknown): string {
   if (isBlocked(String(error))) return 'blocked';
   if (isDailyLimit(String(error))) return 'daily_quota';
   return getErrorCode(error).replace('files_unknown', 'pin_unknown');
-}
-
-/** @param isBadge A badge waits out a restart of the API, because there is no PIN to print it again. */
-async function fetchFile(
-  prefix: string,
-  token: string,
-  { filename }: JobFile,
-  isBadge: boolean,
-): Promise<Uint8Array> {
-  const read = async (response: Response) => new Uint8Array(await response.arrayBuffer());
-  for (let attempt = 1; ; attempt++) {
-    const url = `${prefix}/static/${encodeURIComponent(filename)}`;
-    const result = await request(url, { token, read, timeoutMs: downloadTimeoutMs });
-    if (result.kind === 'ok') return result.value;
-    const isRefused = result.kind === 'refused' && result.status < 500 && result.status !== 429;
-    const isOutage = result.kind === 'offline' || result.status > 500;
-    const maxAttempts = isBadge && isOutage ? maxBadgeDownloadAttempts : maxDownloadAttempts;
-    if (isRefused || attempt >= maxAttempts) throw new PrintFailure('file-missing');
-    await sleep(Math.min(attempt * 1_000, retryDelayMs));
-  }
 }
 
 /**

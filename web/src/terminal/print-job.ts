@@ -1,131 +1,83 @@
-import { expandPageRange, type PrintOptions } from '../printing/pages';
-import { openPdf, renderPage } from '../printing/pdf';
+import type { PrintOptions } from '../printing/pages';
 import type { JobFile, KioskJob } from './terminal-hub';
-
-const a4SizeInPoints = { width: 595, height: 842 };
 
 /** Why a job can fail. */
 export type FailureReason =
   'file-missing' | 'file-unreadable' | 'pages-missing' | 'no-answer' | 'not-taken' | 'aborted' | 'cancelled';
 
 export class PrintFailure extends Error {
-  /** @param printed The sheets that came out. It is omitted if the terminal cannot know. */
-  constructor(
-    readonly reason: FailureReason,
-    readonly printed?: number,
-  ) {
+  constructor(readonly reason: FailureReason) {
     super(reason);
   }
 }
 
-/** The page numbers on the two sides of a sheet. */
-export interface Sheet {
-  readonly front: number;
-  readonly back: number | null;
-}
-
-/**
- * Lays out a file's sheets in print order, starting each copy on a new sheet. Returns null if the page range
- * is invalid.
- */
-export function layOutSheets(options: PrintOptions, pageCount: number): readonly Sheet[] | null {
-  const pages = expandPageRange(options.pages, pageCount);
-  if (typeof pages === 'string') return null;
-  const copy: Sheet[] = [];
-  const step = options.twoSided ? 2 : 1;
-  for (let i = 0; i < pages.length; i += step) {
-    copy.push({ front: pages[i]!, back: (options.twoSided ? pages[i + 1] : undefined) ?? null });
+/** The API no longer offers a file, because it was deleted or its print was cancelled. */
+export class FileWithdrawn extends PrintFailure {
+  constructor() {
+    super('file-missing');
   }
-  return Array.from({ length: options.copies }, () => copy).flat();
 }
 
-export function toBatches<T>(all: readonly T[], size: number): readonly (readonly T[])[] {
-  return Array.from({ length: Math.ceil(all.length / size) }, (_, i) => all.slice(i * size, (i + 1) * size));
+/** A downloaded file of a job. */
+export interface FileToPrint {
+  readonly jobId: string;
+  /** The file's position in the job, from 0. */
+  readonly index: number;
+  readonly data: Uint8Array;
+  readonly options: PrintOptions;
+  readonly isBadge: boolean;
+  /** Receives the file's sheets that have come out so far. Resolves when the count would survive a crash. */
+  readonly onSheets: (sheets: number) => Promise<void>;
+  readonly cancellation: AbortSignal;
 }
 
-/**
- * Lists the page for each side of the sheets. Null is a blank side. A duplex printer always uses both sides,
- * so one-sided pages 1, 2 and 3 become `[1, null, 2, null, 3]`.
- */
-export function listPagesBySide(sheets: readonly Sheet[], isDuplex: boolean): readonly (number | null)[] {
-  const sides = sheets.flatMap(({ front, back }) => (isDuplex || back !== null ? [front, back] : [front]));
-  return sides.at(-1) === null ? sides.slice(0, -1) : sides;
+export interface FilePrinter {
+  /** Resolves when the file is printed. Otherwise, rejects when no more of it can come out. */
+  print(file: FileToPrint): Promise<void>;
 }
 
-/** A rendered side of a sheet. `picture` is null for a blank side. */
-export interface SheetSide {
-  readonly picture: Blob | null;
-  /** The paper size, in points (1/72 inch). */
-  readonly width: number;
-  readonly height: number;
-  readonly isUpsideDown?: boolean;
+/** Follows a job while it prints. */
+export interface JobObserver {
+  /** Receives the file that is being printed, or null while the next one is downloaded. */
+  readonly onFile: (file: JobFile | null) => void;
+  /** Like `FileToPrint.onSheets`, for the file at `index`. */
+  readonly onSheets: (index: number, sheets: number) => Promise<void>;
+  readonly cancellation: AbortSignal;
 }
 
-/** Turns every back upside down, so that the sheets of a long-edge printer flip on their short edge. */
-export const turnBacks = (sides: readonly SheetSide[]): SheetSide[] =>
-  sides.map((side, index) => ({ ...side, isUpsideDown: index % 2 === 1 }));
-
-/** A real or simulated printer. */
-export interface PrintTarget {
-  readonly sheetsPerBatch: number;
-  readonly dotsPerInch: number;
-  /** Whether the printer always prints on both sides. */
-  readonly isDuplex: boolean;
-  print(sides: readonly SheetSide[]): Promise<void>;
-}
-
-/** Prints a job's files in order. It renders only a few sheets at a time, to save memory. */
+/** Prints a job's files in order, and stops at the first that fails. */
 export async function printJob(
   job: KioskJob,
-  fetchFile: (file: JobFile) => Promise<Uint8Array>,
-  target: PrintTarget,
-  onSheet: (sheet: number) => void,
+  download: (file: JobFile) => Promise<Uint8Array>,
+  printer: FilePrinter,
+  observer: JobObserver,
 ): Promise<void> {
-  let sheet = 0;
-  for (const file of job.files) {
-    const data = await fetchFile(file);
-    const pdf = await openPdf(data).catch(() => {
-      throw new PrintFailure('file-unreadable');
+  const { cancellation } = observer;
+  for (const [index, file] of job.files.entries()) {
+    observer.onFile(null);
+    const data = await runUntilCancelled(() => download(file), cancellation);
+    observer.onFile(file);
+    const onSheets = (sheets: number) => observer.onSheets(index, sheets);
+    const isBadge = job.isBadge === true;
+    await printer.print({
+      jobId: job.id,
+      index,
+      data,
+      options: file.options,
+      isBadge,
+      onSheets,
+      cancellation,
     });
-    try {
-      const sheets = layOutSheets(file.options, pdf.numPages);
-      if (!sheets) throw new PrintFailure('pages-missing');
-      for (const batch of toBatches(sheets, target.sheetsPerBatch)) {
-        const sides: SheetSide[] = [];
-        for (const number of listPagesBySide(batch, target.isDuplex)) {
-          sides.push(
-            number === null
-              ? createBlankSide(sides.at(-1))
-              : await renderSide(pdf, number, target.dotsPerInch),
-          );
-        }
-        await target.print(target.isDuplex && file.options.shortEdge ? turnBacks(sides) : sides);
-        sheet += batch.length;
-        onSheet(sheet);
-      }
-    } finally {
-      await pdf.loadingTask.destroy();
-    }
+    // Not every printer counts its sheets.
+    await onSheets(file.sheets);
   }
 }
 
-const createBlankSide = (side: SheetSide | undefined): SheetSide => ({
-  picture: null,
-  width: side?.width ?? a4SizeInPoints.width,
-  height: side?.height ?? a4SizeInPoints.height,
-});
-
-async function renderSide(
-  pdf: Awaited<ReturnType<typeof openPdf>>,
-  number: number,
-  dotsPerInch: number,
-): Promise<SheetSide> {
-  const { canvas, width, height } = await renderPage(pdf, number, dotsPerInch).catch(() => {
-    throw new PrintFailure('file-unreadable');
+/** Runs a step that prints nothing, and stops waiting for it when the job is cancelled. */
+export function runUntilCancelled<T>(step: () => Promise<T>, cancellation: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    cancellation.throwIfAborted();
+    cancellation.addEventListener('abort', () => reject(new PrintFailure('cancelled')));
+    step().then(resolve, reject);
   });
-  const picture = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'));
-  // Free the pixels now instead of waiting for garbage collection.
-  canvas.width = canvas.height = 0;
-  if (!picture) throw new PrintFailure('file-unreadable');
-  return { picture, width, height };
 }

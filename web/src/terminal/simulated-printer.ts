@@ -1,7 +1,7 @@
 import { L } from '../i18n';
 import { sleep } from '../ui/http';
 import { create } from '../ui/dom';
-import type { PrintTarget, SheetSide } from './print-job';
+import type { PrintTarget, SheetSide } from './batch-printer';
 
 const simulatedSheetMs = 1_000;
 const maxSimulatedSheets = 12;
@@ -14,8 +14,9 @@ export class SimulatedPrinter implements PrintTarget {
 
   constructor(private readonly list: HTMLElement) {}
 
-  async print(sides: readonly SheetSide[]): Promise<void> {
+  async print(sides: readonly SheetSide[], commit: () => Promise<void>): Promise<void> {
     await sleep(simulatedSheetMs);
+    await commit();
     const sheet = create('li', 'tray-sheet');
     for (const side of sides) {
       const image = create('img', '');

@@ -4,6 +4,18 @@ import { oldestPdfBrowsers } from '../printing/pdf';
 import { describeCause, type Outage } from '../ui/outage';
 import type { ConnectionState, ProgressReport } from './terminal-hub';
 
+/** What the screen shows about a job. */
+export interface JobStatus {
+  readonly report: ProgressReport;
+  /** Whether the API has cancelled the job, as opposed to someone at the printer. */
+  readonly isCancelled: boolean;
+  /** Whether the job ended at a file that was deleted or cancelled. */
+  readonly isFileWithdrawn: boolean;
+  readonly names: readonly string[];
+  /** The number of jobs behind this one. */
+  readonly waiting: number;
+}
+
 /** The failure reasons that users can recover from without help from staff. */
 const reasonsNotNeedingStaff = ['file-missing', 'file-unreadable', 'pages-missing', 'no-answer'];
 
@@ -34,6 +46,20 @@ export function describeOldBrowser(): string {
 
 export const describeOldLauncher = (): string =>
   `${describePrintFault('launcher-too-old')} ${L('Please tell a member of staff.')}`;
+
+/** Returns whether a job was cut short on purpose, which is no failure. */
+export const isCalledOff = ({ report, isCancelled, isFileWithdrawn }: JobStatus): boolean =>
+  report.state !== 'done' && (isCancelled || isFileWithdrawn);
+
+export function describeStatus(status: JobStatus): string {
+  const { report } = status;
+  if (!isCalledOff(status)) return describeProgress(report);
+  const cause = status.isCancelled ? L('The job was cancelled.') : L('A file was deleted or cancelled.');
+  if (report.sheet > 0)
+    return `${cause} ${N('Collect your sheet.', 'Collect your {count} sheets.', report.sheet)}`;
+  // Until the job has ended, a first sheet may still be on its way.
+  return report.state === 'failed' ? `${cause} ${L('Nothing was printed.')}` : cause;
+}
 
 export function describeProgress({ state, sheet, of: total, reason = '' }: ProgressReport): string {
   switch (state) {

@@ -1,23 +1,19 @@
 import { joinFacts, N } from '../i18n';
 import { byId, setText } from '../ui/dom';
-import { describeProgress } from './status-messages';
-import type { KioskJob, ProgressReport } from './terminal-hub';
+import { isFinal } from './job-progress';
+import { describeStatus, isCalledOff, type JobStatus } from './status-messages';
 
 const resultDisplayMs = 15_000;
 
 /** Shows the current job's progress. When the job ends, its result stays on the screen for a short time. */
 export class StatusView {
-  private current: {
-    readonly report: ProgressReport;
-    readonly job: KioskJob;
-    readonly waiting: number;
-  } | null = null;
+  private current: JobStatus | null = null;
   private hideTimer = 0;
 
-  show(report: ProgressReport, job: KioskJob, waiting: number): void {
+  show(status: JobStatus): void {
     window.clearTimeout(this.hideTimer);
-    this.current = { report, job, waiting };
-    if (report.state === 'done' || report.state === 'failed') {
+    this.current = status;
+    if (isFinal(status.report)) {
       this.hideTimer = window.setTimeout(() => {
         this.current = null;
         this.render();
@@ -30,13 +26,13 @@ export class StatusView {
     const now = byId('now');
     now.hidden = this.current === null;
     if (!this.current) return;
-    const { report, job, waiting } = this.current;
-    now.dataset['state'] = report.state;
-    setText(byId('now-words'), describeProgress(report));
+    const { report, names, waiting } = this.current;
+    now.dataset['state'] = isCalledOff(this.current) ? 'cancelled' : report.state;
+    setText(byId('now-words'), describeStatus(this.current));
     const progress = byId<HTMLProgressElement>('now-progress');
     progress.max = Math.max(1, report.of);
     progress.value = report.sheet;
-    const files = job.files.map(({ name }) => name);
+    const files = [...names];
     if (waiting > 0)
       files.push(N('{count} more job in the queue', '{count} more jobs in the queue', waiting));
     setText(byId('now-files'), joinFacts(...files));

@@ -27,7 +27,7 @@ export interface KioskCommand {
 export interface ProgressReport {
   readonly id: string;
   readonly state: 'printing' | 'stopped' | 'done' | 'failed';
-  /** The number of sheets printed so far. */
+  /** The number of sheets that have come out so far, over all files of the job. */
   readonly sheet: number;
   /** The total number of sheets in the job. */
   readonly of: number;
@@ -35,7 +35,7 @@ export interface ProgressReport {
   readonly reason?: string;
   /**
    * For a failed job: the sheets that really came out, counted over all its files in order. They are charged
-   * and the rest is refunded. If it is absent, the whole job is refunded.
+   * and the rest is released.
    */
   readonly printed?: number;
 }

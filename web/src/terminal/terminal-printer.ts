@@ -1,11 +1,12 @@
 import { byId } from '../ui/dom';
+import { BatchPrinter } from './batch-printer';
 import { BrowserPrinter } from './browser-printer';
 import { CupsPrinter } from './cups-printer';
-import { Launcher } from './launcher';
-import { printJob } from './print-job';
+import { Launcher, type InterruptedFileObserver } from './launcher';
+import type { FilePrinter, FileToPrint } from './print-job';
 import { SimulatedPrinter } from './simulated-printer';
 import { findStopReason } from './stop-reasons';
-import type { JobFile, KioskJob, PrinterReport } from './terminal-hub';
+import type { PrinterReport } from './terminal-hub';
 import { isSampleToken, type TerminalIdentity } from './terminal-identity';
 
 /** The fault of a terminal whose launcher must be replaced before it takes jobs. */
@@ -15,7 +16,7 @@ export const oldLauncherFault = 'launcher-too-old';
  * Prints with CUPS if the launcher offers it, and otherwise through the browser or on the screen. Also answers
  * the launcher, which does what a web page cannot: it queries the printer and reboots the machine.
  */
-export class TerminalPrinter {
+export class TerminalPrinter implements FilePrinter {
   isRebootRequested = false;
   /** Only the sample terminal, which gets no real jobs, shows its pages on the screen. */
   private readonly isSample: boolean;
@@ -33,6 +34,8 @@ export class TerminalPrinter {
   /** Starts to report the printer's abilities and faults. */
   start(): void {
     window.actorsLauncher = (status) => {
+      // The count comes first, so that a jam is reported with the sheets that preceded it.
+      const answer = this.launcher.exchange(status);
       if (this.usesCups && !status.canReplacePages) {
         this.onReport({ abilities: null, problem: oldLauncherFault });
       } else if (status.printer !== null && !this.isSample) {
@@ -40,7 +43,7 @@ export class TerminalPrinter {
         if (this.usesCups) this.onReport({ abilities: status.printer.abilities, problem });
         else this.reportWithoutCups(problem);
       }
-      return { ...this.launcher.exchange(status), reboot: this.isRebootRequested };
+      return { ...answer, reboot: this.isRebootRequested };
     };
     if (!this.usesCups) this.reportWithoutCups(null);
   }
@@ -49,19 +52,17 @@ export class TerminalPrinter {
     return !this.usesCups || this.launcher.isSupported();
   }
 
-  async print(
-    job: KioskJob,
-    fetchFile: (file: JobFile) => Promise<Uint8Array>,
-    onSheet: (sheet: number) => void,
-    cancellation: AbortSignal,
-  ): Promise<void> {
-    if (this.usesCups) return new CupsPrinter(this.launcher).print(job, fetchFile, onSheet, cancellation);
-    if (this.isSample) {
-      return printJob(job, fetchFile, new SimulatedPrinter(byId('tray-sheets')), onSheet);
-    }
+  print(file: FileToPrint): Promise<void> {
+    if (this.usesCups) return new CupsPrinter(this.launcher).print(file);
+    const target = this.isSample
+      ? new SimulatedPrinter(byId('tray-sheets'))
+      : new BrowserPrinter(byId('paper'), this.identity.duplex);
+    return new BatchPrinter(target).print(file);
+  }
 
-    // The job counts as printed once the browser has handed it to the operating system.
-    return printJob(job, fetchFile, new BrowserPrinter(byId('paper'), this.identity.duplex), onSheet);
+  /** Resolves when no more can come out of a job that a reload or crash has interrupted. */
+  async followInterrupted(jobId: string, onSheets: InterruptedFileObserver): Promise<void> {
+    if (this.usesCups) await this.launcher.followInterrupted(jobId, onSheets);
   }
 
   /** A web page can choose neither the sides nor the colour, so the printer's defaults apply. */

@@ -1,7 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { CupsPrinter } from '../../src/terminal/cups-printer';
 import { Launcher, type LauncherRequest, type LauncherStatus } from '../../src/terminal/launcher';
-import { PrintFailure } from '../../src/terminal/print-job';
 
 // Every file has three pages, of which the second has a form. A PDF of pictures is the list of its pages.
 vi.mock('../../src/printing/pdf', () => {
@@ -23,6 +22,7 @@ const request: LauncherRequest = {
   colour: null,
   pageSize: null,
 };
+const file = { jobId: 'a', index: 0, onSheets: () => Promise.resolve() };
 const status = (job: LauncherStatus['job']): LauncherStatus => ({
   printer: { abilities: null, reasons: [] },
   job,
@@ -32,7 +32,7 @@ describe('Launcher', () => {
   function startJob() {
     const launcher = new Launcher();
     const cancellation = new AbortController();
-    const printing = launcher.print(request, () => {}, cancellation.signal);
+    const printing = launcher.print(request, { ...file, cancellation: cancellation.signal });
     return { launcher, cancellation, printing };
   }
 
@@ -83,43 +83,16 @@ describe('CupsPrinter', () => {
   ])('replaces only the form among pages "%s"', async (pages, expected) => {
     const launcher = new Launcher();
     const print = vi.spyOn(launcher, 'print').mockResolvedValue();
-    const file = { filename: 'f', name: 'f', sheets: 3, options: { pages, copies: 1, twoSided: false } };
 
-    await new CupsPrinter(launcher).print(
-      { id: 'a', files: [file] },
-      () => Promise.resolve(new TextEncoder().encode('original')),
-      () => {},
-      new AbortController().signal,
-    );
+    await new CupsPrinter(launcher).print({
+      ...file,
+      data: new TextEncoder().encode('original'),
+      options: { pages, copies: 1, twoSided: false },
+      isBadge: false,
+      cancellation: new AbortController().signal,
+    });
 
     const [sent] = print.mock.calls[0]!;
     expect([sent.pdf, sent.pages, sent.replacements]).toEqual(expected);
-  });
-
-  it.each([
-    [0, 3],
-    [2, 5],
-    [9, 6],
-  ])('counts the first file when the second is aborted after %i sheets', async (sheets, printed) => {
-    const file = { filename: 'f', name: 'f', sheets: 3, options: { pages: '', copies: 1, twoSided: false } };
-    let files = 0;
-    const launcher: Pick<Launcher, 'print'> = {
-      print: (_request, onSheets) => {
-        files++;
-        if (files === 1) return Promise.resolve();
-        onSheets(sheets);
-        return Promise.reject(new PrintFailure('aborted'));
-      },
-    };
-
-    const printing = new CupsPrinter(launcher, () => Promise.resolve(request)).print(
-      { id: 'a', files: [file, file, file] },
-      () => Promise.resolve(new Uint8Array()),
-      () => {},
-      new AbortController().signal,
-    );
-
-    await expect(printing).rejects.toMatchObject({ reason: 'aborted', printed });
-    expect(files).toBe(2);
   });
 });

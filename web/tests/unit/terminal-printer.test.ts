@@ -10,7 +10,7 @@ import {
 import { canAppearOnPaper } from '../../src/printing/annotations';
 import type { OfferedOptions, PrintJob } from '../../src/printing/jobs';
 import type { PrintOptions } from '../../src/printing/pages';
-import { turnBacks } from '../../src/terminal/print-job';
+import { turnBacks } from '../../src/terminal/batch-printer';
 
 const mixed: OfferedOptions = { twoSided: 'some', colour: 'some', annotations: 'some' };
 const plain: PrintOptions = { pages: '', copies: 1, twoSided: false };

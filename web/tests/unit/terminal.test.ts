@@ -2,7 +2,8 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { KioskJob, ProgressReport } from '../../src/terminal/terminal-hub';
 import { parseIdentity, pairTerminal } from '../../src/terminal/terminal-identity';
 import { PinEntry } from '../../src/terminal/pin-entry';
-import { toBatches, PrintFailure, layOutSheets, listPagesBySide } from '../../src/terminal/print-job';
+import { toBatches, layOutSheets, listPagesBySide } from '../../src/terminal/batch-printer';
+import { PrintFailure } from '../../src/terminal/print-job';
 import { findStopReason } from '../../src/terminal/stop-reasons';
 import { JobQueue, type QueueHandlers } from '../../src/terminal/job-queue';
 import { PrintedJobs } from '../../src/terminal/printed-jobs';
@@ -43,16 +44,19 @@ function kiosk(storage = memoryStorage(), door: Partial<QueueHandlers> = {}): Ki
       acknowledge: () => Promise.resolve(true),
       report: (report) => reports.push(report),
       execute: ({ command }) => commands.push(command),
-      print: ({ id }, onSheet) => {
+      waitUntilReportsSent: () => Promise.resolve(),
+      show: () => {},
+      followInterrupted: () => Promise.resolve(),
+      print: async ({ id }, { onSheets }) => {
         printed.push(id);
-        onSheet(1);
-        onSheet(2);
-        return Promise.resolve();
+        await onSheets(0, 1);
+        await onSheets(0, 2);
       },
       restart: () => Promise.resolve(),
       ...door,
     },
     new PrintedJobs(storage),
+    { list: () => Promise.resolve([]), save: () => Promise.resolve(), remove: () => Promise.resolve() },
   );
   return { queue, printed, reports, commands };
 }
@@ -152,7 +156,7 @@ describe('the queue', () => {
       print: () => new Promise((resolve) => (finish = resolve)),
     });
     queue.setPrinterFault('paper-out');
-    queue.add(job('a'));
+    queue.add({ id: 'a', files: [] });
     await settle();
     queue.setPrinterFault(null);
     queue.setPrinterFault('paper-jam');
@@ -175,30 +179,6 @@ describe('the queue', () => {
     queue.add(job('a'));
     await settle();
     expect(new PrintedJobs(storage).has('a')).toBe(true);
-  });
-
-  it('keeps the end of a job across a reload, until the API has had it', async () => {
-    const storage = memoryStorage();
-    kiosk(storage).queue.add(job('a'));
-    await settle();
-    const reloaded = new PrintedJobs(storage);
-    reloaded.markReported('an earlier job');
-    expect(reloaded.findUnreportedJob()).toMatchObject({ id: 'a', state: 'done' });
-
-    reloaded.markReported('a');
-    expect(new PrintedJobs(storage).findUnreportedJob()).toBeNull();
-  });
-
-  it('fails a job that a reload interrupted, with the sheets that came out', async () => {
-    const storage = memoryStorage();
-    const { queue } = kiosk(storage, { print: (_, onSheet) => new Promise(() => onSheet(1)) });
-    queue.add(job('b'));
-    await settle();
-    expect(new PrintedJobs(storage).findUnreportedJob()).toMatchObject({
-      id: 'b',
-      state: 'failed',
-      printed: 1,
-    });
   });
 
   it('prints a badge that a reload interrupted, but not one that has ended', async () => {
@@ -235,21 +215,6 @@ describe('the queue', () => {
     await settle();
     expect(reports.at(-1)).toMatchObject({ state: 'failed', reason: 'no-answer' });
     expect(commands).toEqual(['reboot']);
-  });
-
-  it('cancels the running job, and reports the sheets that came out', async () => {
-    vi.spyOn(console, 'error').mockImplementation(() => {});
-    const { queue, reports } = kiosk(memoryStorage(), {
-      print: (_job, _onSheet, cancellation) =>
-        new Promise((_resolve, reject) => {
-          cancellation.addEventListener('abort', () => reject(new PrintFailure('cancelled', 1)));
-        }),
-    });
-    queue.add(job('a'));
-    await settle();
-    queue.cancel('a');
-    await settle();
-    expect(reports.at(-1)).toMatchObject({ state: 'failed', reason: 'cancelled', printed: 1 });
   });
 
   it('drops a waiting job that is cancelled', async () => {
