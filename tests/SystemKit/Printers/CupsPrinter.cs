@@ -11,12 +11,12 @@ public sealed class CupsPrinter : IAsyncDisposable
     private const string ScriptPath = "tests/SystemKit/Printers/cups-printer.sh";
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actors-cups-");
+    private readonly string _port = LoopbackPorts.Allocate().ToString(CultureInfo.InvariantCulture);
     private readonly Process _shell;
 
     private CupsPrinter()
     {
-        var port = LoopbackPorts.Allocate().ToString(CultureInfo.InvariantCulture);
-        var start = new ProcessStartInfo("bash", [Repository.PathOf(ScriptPath), port, "-2", "-s", "10,5"])
+        var start = new ProcessStartInfo("bash", [Repository.PathOf(ScriptPath), _port, "-2", "-s", "10,5"])
         {
             WorkingDirectory = _folder.FullName,
             UseShellExecute = false,
@@ -47,13 +47,32 @@ public sealed class CupsPrinter : IAsyncDisposable
     }
 
     /// <summary>Makes the next job wait with a reason such as <c>media-jam</c>, until <see cref="Resume"/>.</summary>
-    public void StopNextJob(string reason) =>
+    public void StopNextJob(string reason) => InstructNextJob($"stop_with {reason}");
+
+    /// <summary>
+    /// Makes the next job put its sheets in the tray one by one. After each number of sheets in
+    /// <paramref name="stops"/>, it waits with the reason until <see cref="Resume"/>.
+    /// </summary>
+    public void StopNextJob(string reason, int sheets, int[] stops) =>
         InstructNextJob(
-            $"""
-            echo 'STATE: +{reason}' >&2
-            until rm resume 2>/dev/null; do [ -f print ] || exit 1; sleep 0.1; done
-            echo 'STATE: -{reason}' >&2
-            """
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"for stop in {string.Join(' ', stops)}; do print_up_to $stop; stop_with {reason}; done; print_up_to {sheets}"
+            )
+        );
+
+    /// <summary>Returns the sheets that have come out of the jobs that print sheet by sheet.</summary>
+    public int CountSheetsInTray() => File.Exists(GetPath("tray")) ? File.ReadAllLines(GetPath("tray")).Length : 0;
+
+    /// <summary>Waits until the printer itself has been asked to cancel the job that it has stopped.</summary>
+    public Task WaitForCancellationAsync(CancellationToken cancellationToken) =>
+        Poll.UntilAsync(() => File.Exists(GetPath("cancelled")), cancellationToken);
+
+    /// <summary>Makes CUPS complete a job as soon as the printer has it, so that CUPS can no longer cancel it.</summary>
+    public Task LeaveJobsToPrinterAsync(CancellationToken cancellationToken) =>
+        new Shell { Variables = { ["CUPS_SERVER"] = Server } }.RunAsync(
+            $"/usr/sbin/lpadmin -p Hall -v 'ipp://localhost:{_port}/ipp/print?waitjob=false&waitprinter=false'",
+            cancellationToken
         );
 
     public void Resume() => File.WriteAllText(GetPath("resume"), "");

@@ -26,6 +26,25 @@ cat >print <<END
 cd '$PWD'
 END
 cat >>print <<'END'
+is_cancelled() { ipptool -tv "$IPP_JOB_URI" get-job-attributes.test | grep -q processing-to-stop-point; }
+# Like a real printer, it ends a cancelled job only when the fault is cleared.
+stop_with() {
+    echo "STATE: +$1" >&2
+    until rm resume 2>/dev/null; do
+        [ -f print ] || exit 1
+        if [ ! -f cancelled ] && is_cancelled; then touch cancelled; fi
+        sleep 0.2
+    done
+    echo "STATE: -$1" >&2
+    if is_cancelled; then exit; fi
+}
+sheets=0
+print_up_to() {
+    while [ $sheets -lt "$1" ]; do
+        echo "$IPP_JOB_ID" >>tray
+        echo "ATTR: job-impressions-completed=$((++sheets))" >&2
+    done
+}
 if mv next-job this-job 2>/dev/null; then . ./this-job; fi
 env | grep '^IPP_' >"output/$IPP_JOB_ID.attributes"
 cp "$1" printing.pdf && mv printing.pdf "output/$IPP_JOB_ID.pdf"
