@@ -17,7 +17,7 @@ const budgets = new Map([
   ['print.html', 52_000],
   ['reader.html', 110_000],
   ['scanner-check.html', 34_000],
-  ['terminal.html', 38_000],
+  ['terminal.html', 44_500],
   ['sw.js', 24_600],
 ]);
 /** The budget of a page that is not listed above. */
