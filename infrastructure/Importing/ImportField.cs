@@ -36,6 +36,9 @@ public sealed record ImportField(string Name, LocalizableText Label, string Head
     /// <summary>Whether a header that only ends in a known one counts, such as "Taxi licence number".</summary>
     public bool AllowsQualifier { get; init; }
 
+    /// <summary>Whether a column without any value is still read, because its empty cells clear stored values.</summary>
+    public bool CanBeEmptied { get; init; }
+
     public FieldContent Content { get; init; }
 
     public bool IsPartOfName => Content is FieldContent.Name or FieldContent.GivenName or FieldContent.Surname;

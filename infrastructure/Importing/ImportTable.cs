@@ -152,9 +152,14 @@ public sealed partial record ImportTable(
     public static bool IsRounded(string cell) =>
         cell is [>= '0' and <= '9', ..] && ScientificNotationRegex().IsMatch(cell);
 
-    /// <summary>Parses a whole number from 0 to a limit, such as "3" or "3,00". Returns null for other text.</summary>
+    /// <summary>Returns whether a cell is empty, or holds what databases export for a missing value.</summary>
+    public static bool IsBlank(string cell) => CellKinds.IsBlank(cell);
+
+    /// <summary>Parses a whole number from 0 to a limit, such as "3", "3,00" or "1 000", or returns null.</summary>
     public static int? ReadCount(string cell, int max) =>
-        cell.Split('.', ',') is ([_] or [_, "0" or "00"]) and [var digits, ..]
+        ThousandsSpaceRegex().Replace(TypedCode.Normalize(cell), "${digits}").Split('.', ',')
+            is ([_] or [_, "0" or "00"])
+                and [var digits, ..]
         && int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var count)
         && count <= max
             ? count
@@ -256,10 +261,12 @@ public sealed partial record ImportTable(
         var filled = names
             .Select((name, index) => rows.Count == 0 || rows.Exists(row => row[index + 1].Length > 0) ? name : "")
             .ToList();
+        var named = QualifiedHeaders.Complete(MapFieldsToColumns(filled, fields), filled);
+        var emptied = MapFieldsToColumns(names, [.. fields.Where(field => field.CanBeEmptied && named[field] == 0)]);
         var finder = new ColumnFinder(
             names,
             rows,
-            QualifiedHeaders.Complete(MapFieldsToColumns(filled, fields), filled)
+            named.SetItems(emptied.Where(pair => !named.ContainsValue(pair.Value)))
         );
 
         return new ImportTable(
@@ -341,6 +348,9 @@ public sealed partial record ImportTable(
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
     )]
     private static partial Regex YearLastDateRegex();
+
+    [GeneratedRegex(@"[\s'’](?<digits>\d{3})\b", RegexOptions.NonBacktracking)]
+    private static partial Regex ThousandsSpaceRegex();
 
     [GeneratedRegex(@"^\d(\d*[Ee]\+|[.,]\d*[Ee]\+?)\d+$", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex ScientificNotationRegex();

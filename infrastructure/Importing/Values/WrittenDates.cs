@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Importing;
 
-/// <summary>Reads dates that are written in figures, or with an English, French or German month.</summary>
+/// <summary>Reads dates that are written in figures, or with an English, French, German, Spanish or Russian month.</summary>
 public static partial class WrittenDates
 {
     private const int MinMonthNameLength = 3;
@@ -10,7 +10,10 @@ public static partial class WrittenDates
     private static readonly string[] s_months = (
         "JANUARY FEBRUARY MARCH APRIL MAY JUNE JULY AUGUST SEPTEMBER OCTOBER NOVEMBER DECEMBER "
         + "JANVIER FEVRIER MARS AVRIL MAI JUIN JUILLET AOUT SEPTEMBRE OCTOBRE NOVEMBRE DECEMBRE "
-        + "JANUAR FEBRUAR MARZ APRIL MAI JUNI JULI AUGUST SEPTEMBER OKTOBER NOVEMBER DEZEMBER"
+        + "JANUAR FEBRUAR MARZ APRIL MAI JUNI JULI AUGUST SEPTEMBER OKTOBER NOVEMBER DEZEMBER "
+        + "ENERO FEBRERO MARZO ABRIL MAYO JUNIO JULIO AGOSTO SEPTIEMBRE OCTUBRE NOVIEMBRE DICIEMBRE "
+        + "ЯНВАРЬ ФЕВРАЛЬ МАРТ АПРЕЛЬ МАИ ИЮНЬ ИЮЛЬ АВГУСТ СЕНТЯБРЬ ОКТЯБРЬ НОЯБРЬ ДЕКАБРЬ "
+        + "ЯНВАРЯ ФЕВРАЛЯ МАРТА АПРЕЛЯ МАЯ ИЮНЯ ИЮЛЯ АВГУСТА СЕНТЯБРЯ ОКТЯБРЯ НОЯБРЯ ДЕКАБРЯ"
     ).Split(' ');
 
     /// <summary>Returns the date without its time, or null if it is invalid or its order is unknown.</summary>
@@ -60,8 +63,8 @@ public static partial class WrittenDates
     }
 
     [GeneratedRegex(
-        @"^(?<first>\d+|\p{L}+)(er|st|nd|rd|th)?[-/.\s]+(?<second>\d+|\p{L}+)(st|nd|rd|th)?[-/.,\s]+(?<third>\d+)"
-            + @"([T,\s]+(à |at |um )?\d\d?[:hH].*)?$",
+        @"^(?<first>\d+|\p{L}+)(er|st|nd|rd|th)?[-/.\s]+(de )?(?<second>\d+|\p{L}+)(st|nd|rd|th)?"
+            + @"[-/.,\s]+(de )?(?<third>\d+)(\s?г\.?|\sгода)?([T,\s]+(à |at |um )?\d\d?[:hH].*)?$",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
     )]
     private static partial Regex DateRegex();

@@ -13,6 +13,8 @@ public sealed class WrittenDatesTests
     [InlineData("August 3rd, 1990", DateOrder.DayFirst, "1990-08-03")]
     [InlineData("03-Jul-90", DateOrder.Unknown, "1990-07-03")]
     [InlineData("3. März 1990", DateOrder.Unknown, "1990-03-03")]
+    [InlineData("3 de diciembre de 1990", DateOrder.Unknown, "1990-12-03")]
+    [InlineData("3 мая 1990 г.", DateOrder.Unknown, "1990-05-03")]
     [InlineData("03/02/1965", DateOrder.Unknown, "")]
     [InlineData("31.02.1990", DateOrder.DayFirst, "")]
     [InlineData("3 jui 1990", DateOrder.DayFirst, "")]
