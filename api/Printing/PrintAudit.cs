@@ -18,6 +18,15 @@ internal static class PrintAudit
         "print.set_general_limit",
         Translatable("Set the general print limit")
     );
+    public static readonly AuditAction AddGroup = new("print.add_group", Translatable("Added a group of members"));
+    public static readonly AuditAction UpdateGroup = new(
+        "print.update_group",
+        Translatable("Edited a group of members")
+    );
+    public static readonly AuditAction RemoveGroup = new(
+        "print.remove_group",
+        Translatable("Removed a group of members")
+    );
     public static readonly AuditAction PreviewImport = new(
         "print.preview_import",
         Translatable("Previewed an import"),

@@ -34,6 +34,7 @@ public sealed class PrintingApiModule : IApiModule
         services.AddSingleton<MemberLookup>();
         services.AddSingleton<PinExemptions>();
         services.AddSingleton<MemberImportService>();
+        services.AddSingleton<MemberGroupService>();
         services.AddSingleton<GuestFiles>();
         services.AddSingleton<GuestPrintingService>();
         services.AddSingleton<RecentPins>();
@@ -117,6 +118,7 @@ public sealed class PrintingApiModule : IApiModule
         var api = MapPrinting(app, "/api/print");
         api.MapMemberImport();
         api.MapMemberManagement();
+        api.MapMemberGroups();
         api.MapGuestPrinting();
         api.MapTerminals();
         api.MapPairings();

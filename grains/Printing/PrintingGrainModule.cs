@@ -73,6 +73,7 @@ public sealed class PrintingGrainModule : IGrainModule
             .AddSingleton<MemberNameCopies>()
             .AddSingleton<MemberChangeWriter>()
             .AddSingleton<MemberImportStore>()
+            .AddSingleton<MemberGroupStore>()
             .AddSingleton<QuotaStore>()
             .AddSingleton<JobReleaseStore>()
             .AddSingleton<RefundRequestStore>()

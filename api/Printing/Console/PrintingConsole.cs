@@ -31,6 +31,7 @@ internal static class PrintingConsole
                     new("print/files", PrintScopes.FileService, Translatable("Files")),
                     new("print/refunds", PrintScopes.FileService, Translatable("Refunds")),
                     new("print/members", PrintScopes.UserUpdate, Translatable("Members")),
+                    new("print/groups", PrintScopes.UserUpdate, Translatable("Groups")),
                     new("print/guests", PrintScopes.UserUpdate, TranslatableIn("printing", "Guests")),
                     new("print/terminals", PrintScopes.TerminalService, Translatable("Print terminals")),
                     new("print/terminals/statistics", PrintScopes.TerminalService, Translatable("Statistics")),

@@ -110,9 +110,10 @@ internal static class FileEndpoints
 
         var isGuest = !hasOwner && !Caller.HasScope(http.User, PrintScopes.FileSend);
         var refusal = isGuest ? await guests.FindRefusalAsync(http) : null;
-        if (refusal is not null || (hasOwner && owner is null))
+        refusal ??= hasOwner ? members.FindRefusal(owner) : null;
+        if (refusal is not null)
         {
-            return (refusal ?? PrintProblems.NotAMember).ToResult();
+            return refusal.ToResult();
         }
 
         if (RegisterFileRequest.GetExtension(body.Filename!) is null)
@@ -124,7 +125,7 @@ internal static class FileEndpoints
             Guid.NewGuid(),
             body.Filename!,
             body.Source,
-            owner,
+            owner?.Owner,
             PrintOptions.Default.With(body.ToChange())
         );
         var (file, rejection) = isGuest

@@ -16,7 +16,8 @@ internal sealed class GuestFiles(GuestStore store, FileIntake intake, IGrainFact
     {
         if (!(await store.ReadSettingsAsync(http.RequestAborted)).IsEnabled)
         {
-            return PrintProblems.NotAMember;
+            // A client of print-api sends no key, and expects print-api's error.
+            return GetDevice(http) is null ? PrintProblems.NotAMember : PrintProblems.GuestPrintingOff;
         }
 
         return GetDevice(http) is null ? PrintProblems.GuestKeyMissing : null;

@@ -5,7 +5,7 @@ using SpreadCheetah.Worksheets;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Writes a period's report: a sheet by month and terminal, one by day and one by member.</summary>
+/// <summary>Writes a period's report: sheets by month and terminal, by day, by member, and by month and group.</summary>
 internal sealed class PrintReportWorkbook(
     PrintPeriodReport report,
     PrintStatisticsWorkbook days,
@@ -24,23 +24,25 @@ internal sealed class PrintReportWorkbook(
             output,
             async book =>
             {
-                await WriteMonthsAsync(book, cancellationToken);
+                await WriteMonthsAsync(book, PrintSumBy.Terminal, cancellationToken);
                 await days.WriteSheetAsync(book, language.L("Sheets by day"), cancellationToken);
                 await members.WriteSheetAsync(book, language.L("Members"), cancellationToken);
+                await WriteMonthsAsync(book, PrintSumBy.Group, cancellationToken);
             },
             complete: null,
             cancellationToken
         );
 
-    private async Task WriteMonthsAsync(Spreadsheet book, CancellationToken cancellationToken)
+    private async Task WriteMonthsAsync(Spreadsheet book, PrintSumBy by, CancellationToken cancellationToken)
     {
+        var isByGroup = by is PrintSumBy.Group;
         var text = book.AddStyle(Workbook.TextStyle);
         var bold = book.AddStyle(new Style { Font = { Bold = true } });
         var date = book.AddStyle(new Style { Format = NumberFormat.Standard(StandardNumberFormat.ShortDate) });
         string[] titles =
         [
             language.L("Month"),
-            language.L("Print terminal"),
+            isByGroup ? language.L("Group") : language.L("Print terminal"),
             .. PrintStatisticsWorkbook.GetFigureTitles(language),
         ];
         var options = new WorksheetOptions();
@@ -49,18 +51,22 @@ internal sealed class PrintReportWorkbook(
             options.Column(column).Width = ColumnWidth;
         }
 
-        await book.StartWorksheetAsync(language.L("Statistics"), options, cancellationToken);
+        await book.StartWorksheetAsync(
+            isByGroup ? language.L("Groups") : language.L("Statistics"),
+            options,
+            cancellationToken
+        );
         await AddRowAsync([Title(language.P("period", "From")), new(report.From.ToDateTime(default), date)]);
         await AddRowAsync([Title(language.P("period", "To")), new(LastDay.ToDateTime(default), date)]);
         await AddRowAsync([]);
         await AddRowAsync([.. titles.Select(Title)]);
         foreach (var section in report.Months.Add(report.Total))
         {
-            foreach (var row in section.Terminals)
+            foreach (var row in isByGroup ? section.Groups : section.Terminals)
             {
                 await AddRowAsync([
                     Workbook.CreateTextCell(section.GetTitle(language), text),
-                    Workbook.CreateTextCell(row.GetName(PrintSumBy.Terminal, language), text),
+                    Workbook.CreateTextCell(row.GetName(by, language), text),
                     new(row.Prints),
                     new(row.Sheets),
                     new(row.Released),
@@ -70,7 +76,7 @@ internal sealed class PrintReportWorkbook(
 
             await AddRowAsync([
                 Title(section.GetTitle(language)),
-                Title(language.L("All print terminals")),
+                Title(isByGroup ? language.L("All groups") : language.L("All print terminals")),
                 new(section.Prints, bold),
                 new(section.Sheets, bold),
                 new(section.Released, bold),

@@ -10,7 +10,7 @@ internal static class PrintStatisticsEndpoints
         api.MapGet("/statistics", ReadAsync)
             .WithName("getPrintStatistics")
             .WithAuditAction(PrintAudit.GetStatistics)
-            .WithSummary("Returns print and sheet totals by day (in Public:TimeZone), member or terminal.")
+            .WithSummary("Returns print and sheet totals by day (in Public:TimeZone), member, terminal or group.")
             .RequireScope(PrintScopes.TerminalService);
         api.MapGet("/statistics.csv", ExportAsync)
             .WithName("exportPrintStatistics")
@@ -27,13 +27,13 @@ internal static class PrintStatisticsEndpoints
             .ProducesFile(Workbook.ContentType);
         api.MapGet("/report", ReadPeriodReportAsync)
             .WithName("getPrintPeriodReport")
-            .WithSummary("Returns the prints, sheets and refunds of a period by month and terminal.")
+            .WithSummary("Returns the prints, sheets and refunds of a period by month, terminal and group.")
             .WithDescription("`from` and `to` are those of `/api/print/statistics`.")
             .RequireScope(PrintScopes.TerminalService);
         api.MapGet("/report.xlsx", ExportPeriodReportAsync)
             .WithName("exportPrintPeriodReport")
             .WithAuditAction(PrintAudit.GetStatistics)
-            .WithSummary("Returns the report of a period as a workbook, with further sheets by day and by member.")
+            .WithSummary("Returns the report of a period as a workbook, with further sheets by day, member and group.")
             .WithDescription("A member is named by the surname and at most the last two characters of the number.")
             .RequireScope(PrintScopes.TerminalService)
             .ProducesFile(Workbook.ContentType);
@@ -147,11 +147,12 @@ internal static class PrintStatisticsEndpoints
             null or "day" => PrintSumBy.Day,
             "member" => PrintSumBy.Member,
             "terminal" => PrintSumBy.Terminal,
+            "group" => PrintSumBy.Group,
             _ => null,
         };
         if (grouping is null)
         {
-            errors["by"] = [Translatable("Must be day, member or terminal.")];
+            errors["by"] = [Translatable("Must be day, member, terminal or group.")];
         }
 
         if (errors.Count > 0)

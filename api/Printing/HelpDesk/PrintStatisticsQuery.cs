@@ -3,7 +3,7 @@ namespace Actors.Api.Printing;
 /// <summary>The period and the grouping of print statistics.</summary>
 public sealed class PrintStatisticsQuery
 {
-    /// <summary>One of day (the default), member or terminal.</summary>
+    /// <summary>One of day (the default), member, terminal or group.</summary>
     public string? By { get; set; }
 
     /// <summary>The first day, as yyyy-MM-dd. The default is the first day of this month.</summary>

@@ -1,10 +1,11 @@
 namespace Actors.Api.Printing;
 
-/// <summary>The print totals for one day, member or terminal.</summary>
+/// <summary>The print totals for one day, member, terminal or group.</summary>
 /// <param name="Key">
-/// The day, the member id (0 for guests) or the terminal id. Empty for files without an owner.
+/// The day, the member id (0 for guests), the terminal id, or the group id (0 for members without a group, and -1 for
+/// guests). Empty for files without an owner.
 /// </param>
-/// <param name="Label">The text to display: the day, the member's name or the terminal's name.</param>
+/// <param name="Label">The text to display: the day, or the name of the member, terminal or group.</param>
 /// <param name="Released">The part of the sheets that staff released beyond a limit, without refunded prints.</param>
 /// <param name="Refunded">The part of the sheets that staff refunded, whenever they did.</param>
 public sealed record PrintStatisticsRow(
@@ -16,11 +17,17 @@ public sealed record PrintStatisticsRow(
     long Refunded
 )
 {
-    /// <summary>Returns the name of the row's member or terminal, or says why it has none.</summary>
+    /// <summary>Whether the row is that of a removed group. Its label is the group's last name.</summary>
+    public bool IsRemovedGroup { get; init; }
+
+    /// <summary>Returns the name of the row's member, terminal or group, or says why it has none.</summary>
     internal string GetName(PrintSumBy by, Language language) =>
         (by, this) switch
         {
             (_, { Key: "" }) => language.L("No member"),
+            (PrintSumBy.Group, _) when Key == $"{PrintGroups.None}" => language.L("Members without a group"),
+            (PrintSumBy.Group, { Label: "" }) => language.P("printing", "Guests"),
+            (PrintSumBy.Group, { IsRemovedGroup: true }) => language.L("{group} (removed)", Label),
             (PrintSumBy.Member, _) when Key == $"{GuestAccount.Id}" => language.P("printing", "Guests"),
             (PrintSumBy.Member, { Label: "" }) => language.L("Removed member"),
             (_, { Label: "" }) => language.L("Removed print terminal"),

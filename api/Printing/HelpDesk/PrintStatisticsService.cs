@@ -4,6 +4,7 @@ namespace Actors.Api.Printing;
 internal sealed class PrintStatisticsService(
     TerminalNames names,
     MemberDirectory members,
+    MemberGroupStore groups,
     PrintLog printLog,
     StaffActions actions,
     PublicOptions organisation
@@ -15,7 +16,7 @@ internal sealed class PrintStatisticsService(
     /// <summary>The report steps from month to month, and the last year of the calendar has no next one.</summary>
     private const int MaxYear = 9_998;
 
-    /// <summary>Returns print and sheet totals by day, member or terminal.</summary>
+    /// <summary>Returns print and sheet totals by day, member, terminal or group.</summary>
     /// <param name="to">The day after the last day of the period.</param>
     public async Task<PrintStatistics> GetStatisticsAsync(
         Caller caller,
@@ -42,6 +43,7 @@ internal sealed class PrintStatisticsService(
             cancellationToken
         );
         var keys = sums.Select(sum => sum.Key).OfType<string>();
+        var groupNames = by is PrintSumBy.Group ? await LoadGroupNamesAsync(cancellationToken) : [];
         IReadOnlyDictionary<string, string> labels = by switch
         {
             PrintSumBy.Member => (await members.ListAsync(keys.Select(long.Parse), cancellationToken)).ToDictionary(
@@ -49,22 +51,14 @@ internal sealed class PrintStatisticsService(
                 MemberDirectory.GetDisplayName
             ),
             PrintSumBy.Terminal => await names.LoadAllAsync(cancellationToken),
+            PrintSumBy.Group => ImmutableDictionary<string, string>.Empty,
             _ => keys.ToDictionary(day => day),
         };
         return new PrintStatistics(
             by,
             $"{from:O}",
             $"{to:O}",
-            [
-                .. sums.Select(sum => new PrintStatisticsRow(
-                    sum.Key ?? "",
-                    labels.GetValueOrDefault(sum.Key ?? "", ""),
-                    sum.Prints,
-                    sum.Sheets,
-                    sum.Released,
-                    sum.Refunded
-                )),
-            ],
+            [.. sums.Select(sum => NameGroup(CreateRow(sum.Key ?? "", labels, [sum]), groupNames))],
             sums.Sum(sum => sum.Prints),
             sums.Sum(sum => sum.Sheets),
             sums.Length == MaxStatisticsRows,
@@ -84,7 +78,9 @@ internal sealed class PrintStatisticsService(
         actions.Authorize(caller, PrintScopes.TerminalService);
         ValidatePeriod(from, to);
         var totals = await printLog.GetTerminalTotalsByMonthAsync(from, to, organisation.Zone, cancellationToken);
+        var byGroup = await printLog.GetGroupTotalsByMonthAsync(from, to, organisation.Zone, cancellationToken);
         var terminals = await names.LoadAllAsync(cancellationToken);
+        var groupNames = await LoadGroupNamesAsync(cancellationToken);
 
         // Months before the first print are left out, because printing may not have been on offer yet.
         var months = ImmutableArray.CreateBuilder<PrintReportSection>();
@@ -92,26 +88,57 @@ internal sealed class PrintStatisticsService(
         var last = printed.Max();
         for (var month = printed.Min(); month <= last; month = month.Value.AddMonths(1))
         {
-            months.Add(CreateSection(month, totals[month.Value]));
+            months.Add(CreateSection(month, totals[month.Value], byGroup[month.Value]));
         }
 
-        var total = CreateSection(month: null, totals.SelectMany(sums => sums));
+        var total = CreateSection(month: null, totals.SelectMany(sums => sums), byGroup.SelectMany(sums => sums));
         return new(from, to, total, months.ToImmutable());
 
-        PrintReportSection CreateSection(DateOnly? month, IEnumerable<PrintTotals> sums)
-        {
-            var rows = sums.GroupBy(sum => sum.Key!, StringComparer.Ordinal)
-                .Select(terminal => new PrintStatisticsRow(
-                    terminal.Key,
-                    terminals.GetValueOrDefault(terminal.Key, ""),
-                    terminal.Sum(sum => sum.Prints),
-                    terminal.Sum(sum => sum.Sheets),
-                    terminal.Sum(sum => sum.Released),
-                    terminal.Sum(sum => sum.Refunded)
-                ));
-            return new(month, [.. rows.OrderByDescending(row => row.Sheets)]);
-        }
+        PrintReportSection CreateSection(
+            DateOnly? month,
+            IEnumerable<PrintTotals> ofTerminals,
+            IEnumerable<PrintTotals> ofGroups
+        ) =>
+            new(
+                month,
+                [.. SumByKey(ofTerminals, terminals)],
+                [
+                    .. SumByKey(ofGroups, ImmutableDictionary<string, string>.Empty)
+                        .Select(row => NameGroup(row, groupNames)),
+                ]
+            );
     }
+
+    private static IEnumerable<PrintStatisticsRow> SumByKey(
+        IEnumerable<PrintTotals> sums,
+        IReadOnlyDictionary<string, string> labels
+    ) =>
+        sums.GroupBy(sum => sum.Key ?? "", StringComparer.Ordinal)
+            .Select(same => CreateRow(same.Key, labels, [.. same]))
+            .OrderByDescending(row => row.Sheets);
+
+    private static PrintStatisticsRow CreateRow(
+        string key,
+        IReadOnlyDictionary<string, string> labels,
+        List<PrintTotals> sums
+    ) =>
+        new(
+            key,
+            labels.GetValueOrDefault(key, ""),
+            sums.Sum(sum => sum.Prints),
+            sums.Sum(sum => sum.Sheets),
+            sums.Sum(sum => sum.Released),
+            sums.Sum(sum => sum.Refunded)
+        );
+
+    private static PrintStatisticsRow NameGroup(PrintStatisticsRow row, Dictionary<string, GroupName> groupNames) =>
+        groupNames.TryGetValue(row.Key, out var group)
+            ? row with
+            {
+                Label = group.Name,
+                IsRemovedGroup = group.IsRemoved,
+            }
+            : row;
 
     private static void ValidatePeriod(DateOnly from, DateOnly to)
     {
@@ -121,4 +148,7 @@ internal sealed class PrintStatisticsService(
             throw ProblemException.ForField("to", error);
         }
     }
+
+    private async Task<Dictionary<string, GroupName>> LoadGroupNamesAsync(CancellationToken cancellationToken) =>
+        (await groups.ListNamesAsync(cancellationToken)).ToDictionary(group => $"{group.Id}", StringComparer.Ordinal);
 }

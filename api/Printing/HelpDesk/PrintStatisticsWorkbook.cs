@@ -71,6 +71,7 @@ internal sealed class PrintStatisticsWorkbook(PrintStatistics statistics, Langua
         {
             PrintSumBy.Day => language.L("Day"),
             PrintSumBy.Member => language.L("Member"),
+            PrintSumBy.Group => language.L("Group"),
             _ => language.L("Print terminal"),
         };
 

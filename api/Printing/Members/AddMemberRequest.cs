@@ -5,4 +5,34 @@ public sealed record AddMemberRequest(
     [property: Required, StringLength(MemberEndpoints.MaxTextLength)] string Surname,
     [property: StringLength(MemberEndpoints.MaxTextLength)] string? UnionNumber = null,
     [property: StringLength(MemberEndpoints.MaxTextLength)] string? StudentNumber = null
-);
+)
+{
+    /// <summary>The ID of the member's group, or null for none. A request that omits it keeps the stored value.</summary>
+    public long? GroupId
+    {
+        get;
+        set
+        {
+            field = value;
+            HasGroupId = true;
+        }
+    }
+
+    /// <summary>
+    /// The last day on which the member may print, in Public:TimeZone, or null for none. A request that omits it keeps
+    /// the stored value.
+    /// </summary>
+    public DateOnly? LastDay
+    {
+        get;
+        set
+        {
+            field = value;
+            HasLastDay = true;
+        }
+    }
+
+    internal bool HasGroupId { get; private set; }
+
+    internal bool HasLastDay { get; private set; }
+}

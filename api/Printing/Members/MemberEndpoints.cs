@@ -48,7 +48,8 @@ internal static class MemberEndpoints
             .WithAuditAction(PrintAudit.ViewMembers)
             .WithSummary(
                 "Lists members with quotas. Searches by surname or number. Sorts by `surname` or `unionNumber`."
-            );
+            )
+            .WithDescription("`groupId` lists only the members of that group or, if it is 0, those without one.");
         api.MapDelete("/members/{number}", DeleteByNumberAsync)
             .RequireScope(PrintScopes.UserDelete)
             .WithName("deleteMembersByNumber")
@@ -93,7 +94,7 @@ internal static class MemberEndpoints
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("updateMember")
             .WithAuditAction(PrintAudit.UpdateMember)
-            .WithSummary("Replaces a member's surname and numbers. Fails if another member has one of the numbers.")
+            .WithSummary("Replaces a member's details. Fails if another member has one of the numbers.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict);
         member
@@ -207,10 +208,11 @@ internal static class MemberEndpoints
 
     private static Task<ListPage<MemberQuota>> SearchAsync(
         [AsParameters] ListQuery query,
+        long? groupId,
         Caller caller,
         MemberService members,
         CancellationToken cancellationToken
-    ) => members.SearchMembersAsync(caller, query, cancellationToken);
+    ) => members.SearchMembersAsync(caller, query, groupId, cancellationToken);
 
     private static async Task<IResult> AddAsync(
         AddMemberRequest body,

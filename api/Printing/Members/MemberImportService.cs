@@ -9,7 +9,9 @@ internal sealed class MemberImportService(
     MemberImportStore imports,
     ImportMemory memory,
     PollCache cache,
-    StaffActions actions
+    StaffActions actions,
+    PublicOptions organisation,
+    TimeProvider time
 )
 {
     /// <summary>Listing compares the whole journal with the members, so a longer journal is polled less often.</summary>
@@ -17,12 +19,14 @@ internal sealed class MemberImportService(
 
     public static ImportTarget Target { get; } = new("members");
 
+    private DateOnly Today => DateOnly.FromDateTime(organisation.Zone.ToLocalTime(time.GetUtcNow()));
+
     /// <summary>Returns what an import would do. Nothing is stored.</summary>
     public async Task<ImportResult> PreviewAsync(Caller caller, ImportTable table, CancellationToken cancellationToken)
     {
         // The preview shows the stored names and numbers of the members that the file changes or omits.
         await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync(PrintAudit.PreviewImport);
-        var plan = MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(cancellationToken));
+        var plan = MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(cancellationToken), Today);
         return ToResult(table, plan);
     }
 
@@ -31,20 +35,24 @@ internal sealed class MemberImportService(
     {
         Authorize(caller);
         await RunningUndos.EnsureNoneAsync(await imports.ListAsync(CancellationToken.None), grains.GetMemberUndoGrain);
-        var plan = MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(CancellationToken.None));
+        var plan = MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(CancellationToken.None), Today);
         plan.Questions.ThrowIfOpen();
 
-        // Changing limits and removing members have audit events of their own, which share the import's outcome.
+        // New groups, changed limits and removals have audit events of their own, which share the import's outcome.
         var listed = plan.ListedIds.Count + plan.Changes.Count(change => change.Old is null);
-        var limited = plan.Changes.Count(change => change.New is not null && change.OldLimit != change.NewLimit);
+        var limited = plan.Changes.Count(change => change.ChangesLimit);
         var removed = plan.Changes.Count(change => change is { New: null, IsMerge: false });
-        var save = WithAudit(PrintAudit.ImportMembers, listed, () => SaveAsync(plan, progress));
-        save = limited > 0 ? WithAudit(PrintAudit.SetMemberLimits, limited, save) : save;
-        save = removed > 0 ? WithAudit(PrintAudit.RemoveUnusedMembers, removed, save) : save;
+        var newGroups = string.Join(", ", plan.Groups.Where(group => group.Id < 0).Select(group => group.Name));
+        var save = WithAudit(PrintAudit.ImportMembers, PrintAuditWords.Members(listed), () =>
+            SaveAsync(plan, progress)
+        );
+        save = newGroups.Length > 0 ? WithAudit(PrintAudit.AddGroup, ColumnText.Truncate(newGroups), save) : save;
+        save = limited > 0 ? WithAudit(PrintAudit.SetMemberLimits, PrintAuditWords.Members(limited), save) : save;
+        save = removed > 0 ? WithAudit(PrintAudit.RemoveUnusedMembers, PrintAuditWords.Members(removed), save) : save;
         return ToResult(table, plan) with { Id = await save() };
 
-        Func<Task<Guid?>> WithAudit(AuditAction action, int count, Func<Task<Guid?>> operation) =>
-            () => actions.RunAsync(caller, action, PrintScopes.UserCreate, PrintAuditWords.Members(count), operation);
+        Func<Task<Guid?>> WithAudit(AuditAction action, AuditDetails about, Func<Task<Guid?>> operation) =>
+            () => actions.RunAsync(caller, action, PrintScopes.UserCreate, about, operation);
     }
 
     public async Task<UnfinishedMemberImport?> FindUnfinishedAsync(Caller caller, CancellationToken cancellationToken)

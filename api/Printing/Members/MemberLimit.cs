@@ -2,13 +2,14 @@ namespace Actors.Api.Printing;
 
 /// <summary>A member's individual sheet limit, or the general limit for members without one.</summary>
 /// <param name="MonthlySheets">
-/// The number of sheets per month. If null, a member has the general limit, and that is Print:MonthlySheets.
+/// The number of sheets per month. If null, a member has the group's limit or the general one, and the general one is
+/// Print:MonthlySheets.
 /// </param>
 public sealed record MemberLimit([property: Range(0, MemberService.MaxQuotaSheets)] int? MonthlySheets)
 {
     /// <summary>
-    /// The number of sheets per day in Public:TimeZone. Both limits apply. If null, a member has the general daily
-    /// limit. A request that omits it keeps the stored value.
+    /// The number of sheets per day in Public:TimeZone. Both limits apply. If null, a member has the group's or the
+    /// general daily limit. A request that omits it keeps the stored value.
     /// </summary>
     [Range(0, MemberService.MaxQuotaSheets)]
     public int? DailySheets

@@ -5,9 +5,16 @@ internal sealed class MemberLimitService(QuotaStore quotas, StaffActions actions
 {
     public async Task<MemberLimit> GetGeneralLimitAsync(Caller caller, CancellationToken cancellationToken)
     {
+        var stored = await GetStoredGeneralLimitAsync(caller, cancellationToken);
+        return stored with { MonthlySheets = stored.MonthlySheets ?? options.Value.MonthlySheets };
+    }
+
+    /// <summary>Returns only what staff have set, so that a form does not save <c>Print:MonthlySheets</c> with it.</summary>
+    public async Task<MemberLimit> GetStoredGeneralLimitAsync(Caller caller, CancellationToken cancellationToken)
+    {
         actions.Authorize(caller, PrintScopes.UserUpdate);
         var limits = await quotas.ReadGeneralLimitAsync(cancellationToken);
-        return new(limits.Monthly ?? options.Value.MonthlySheets) { DailySheets = limits.Daily };
+        return new(limits.Monthly) { DailySheets = limits.Daily };
     }
 
     public Task SetGeneralLimitAsync(Caller caller, MemberLimit body, CancellationToken cancellationToken)

@@ -2,15 +2,19 @@ namespace Actors.Api.Printing;
 
 /// <summary>A member, with their sheet quota and usage for the current calendar month (in Public:TimeZone).</summary>
 /// <param name="MonthlySheets">
-/// The member's individual monthly limit, or else the default limit. Null if unlimited.
+/// The member's individual monthly limit, or else the group's, or else the general one. Null if unlimited.
 /// </param>
 /// <param name="Granted">The sheets granted or refunded, minus the sheets deducted.</param>
 /// <param name="Held">The sheets reserved for unfinished jobs.</param>
 /// <param name="Left">
 /// The sheets that both limits leave, or null if there is no limit. Negative if a limit was lowered below the usage.
 /// </param>
-/// <param name="DailySheets">The member's individual daily limit, or else the general one. Null if unlimited.</param>
+/// <param name="DailySheets">The daily limit, chosen in the same way. Null if unlimited.</param>
 /// <param name="Released">The printed sheets that staff released beyond the limits, without refunded prints.</param>
+/// <param name="MonthlySource">Whose monthly limit applies.</param>
+/// <param name="DailySource">Whose daily limit applies.</param>
+/// <param name="LastDay">The last day on which the member may print, or null.</param>
+/// <param name="HasEnded">Whether the last day has passed. No sheets are then left.</param>
 public sealed record MemberQuota(
     long Id,
     string Surname,
@@ -24,5 +28,11 @@ public sealed record MemberQuota(
     long? Left,
     int? DailySheets,
     bool HasOwnDailyLimit,
-    long Released
+    long Released,
+    LimitSource MonthlySource,
+    LimitSource DailySource,
+    long? GroupId,
+    string? GroupName,
+    DateOnly? LastDay,
+    bool HasEnded
 );

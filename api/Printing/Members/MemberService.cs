@@ -4,6 +4,7 @@ namespace Actors.Api.Printing;
 internal sealed class MemberService(
     IGrainFactory grains,
     MemberDirectory members,
+    MemberGroupStore groups,
     MemberNameCopies nameCopies,
     MemberRemover remover,
     StaffActions actions,
@@ -14,16 +15,18 @@ internal sealed class MemberService(
     IOptions<PrintingOptions> options
 )
 {
-    public const int MaxQuotaSheets = 1_000_000;
+    public const int MaxQuotaSheets = MemberTerms.MaxSheets;
 
+    /// <param name="group">A group's ID, 0 for the members without one, or null for all members.</param>
     public async Task<ListPage<MemberQuota>> SearchMembersAsync(
         Caller caller,
         ListQuery query,
+        long? group,
         CancellationToken cancellationToken
     )
     {
         await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync(PrintAudit.ViewMembers);
-        var page = await members.SearchAsync(query, cancellationToken);
+        var page = await members.SearchAsync(query, group, cancellationToken);
         return new(await LoadMemberQuotasAsync(page.Items, cancellationToken), page.Total);
     }
 
@@ -53,7 +56,9 @@ internal sealed class MemberService(
             async () =>
             {
                 var member = ReadMember(body);
-                var id = await members.AddAsync(member, cancellationToken) ?? throw CreateNumberTakenException();
+                var membership = await ReadMembershipAsync(body, member: null, cancellationToken);
+                var id = await members.AddAsync(member, membership, cancellationToken)
+                    ?? throw CreateNumberTakenException();
                 var withQuota = await LoadMemberQuotasAsync(
                     [new(id, member.Surname, member.UnionNumber, member.StudentNumber)],
                     cancellationToken
@@ -63,7 +68,7 @@ internal sealed class MemberService(
             static added => PrintAuditWords.Member(added.Id, added.Surname)
         );
 
-    /// <summary>Changes the surname and numbers. The member keeps their files, printers, quota and history.</summary>
+    /// <summary>Changes a member's details. The member keeps their files, printers, quota and history.</summary>
     public Task UpdateMemberAsync(Caller caller, long id, AddMemberRequest body, CancellationToken cancellationToken) =>
         WithMemberAsync(
             caller,
@@ -74,7 +79,8 @@ internal sealed class MemberService(
             async old =>
             {
                 var member = ReadMember(body);
-                if (!await members.UpdateAsync(old, member, cancellationToken))
+                var membership = await ReadMembershipAsync(body, id, cancellationToken);
+                if (!await members.UpdateAsync(old, member, membership, cancellationToken))
                 {
                     throw CreateNumberTakenException();
                 }
@@ -203,6 +209,14 @@ internal sealed class MemberService(
             {
                 ProblemException.ThrowIfInvalid(body);
                 var months = await quotas.ListUsageAsync([id], organisation.Zone, cancellationToken);
+                if (months[0].HasEnded)
+                {
+                    throw new ProblemException(
+                        Problem.Conflict,
+                        Translatable("This member’s last day has passed. Change it first.")
+                    );
+                }
+
                 if (months[0].GetAllowance(options.Value, reservedSheets: 0) is null)
                 {
                     throw new ProblemException(
@@ -255,6 +269,29 @@ internal sealed class MemberService(
     private static string? NormalizeNumberOrNull(string? text) =>
         MemberRules.NormalizeNumber(text) is { Length: > 0 } number ? number : null;
 
+    /// <summary>Returns the group and last day to save, or null if the request has neither.</summary>
+    private async Task<Membership?> ReadMembershipAsync(
+        AddMemberRequest body,
+        long? member,
+        CancellationToken cancellationToken
+    )
+    {
+        if (body is { HasGroupId: false, HasLastDay: false })
+        {
+            return null;
+        }
+
+        if (body.GroupId is { } group && await groups.FindAsync(group, cancellationToken) is null)
+        {
+            throw ProblemException.ForField("groupId", Translatable("This group no longer exists."));
+        }
+
+        var stored = member is { } id
+            ? (await quotas.ListUsageAsync([id], organisation.Zone, cancellationToken))[0]
+            : null;
+        return new(body.HasGroupId ? body.GroupId : stored?.GroupId, body.HasLastDay ? body.LastDay : stored?.LastDay);
+    }
+
     private async Task<ImmutableArray<MemberQuota>> LoadMemberQuotasAsync(
         IReadOnlyList<PrintOwner> owners,
         CancellationToken cancellationToken
@@ -280,7 +317,13 @@ internal sealed class MemberService(
                 month.GetAllowance(options.Value, held)?.Left,
                 month.GetDailyLimit(),
                 month.OwnDailyLimit is not null,
-                month.Released
+                month.Released,
+                month.GetMonthlySource(),
+                month.GetDailySource(),
+                month.GroupId,
+                month.GroupName,
+                month.LastDay,
+                month.HasEnded
             );
         });
     }

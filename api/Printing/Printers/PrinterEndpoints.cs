@@ -78,12 +78,12 @@ internal static class PrinterEndpoints
             return http.CreateTooManyAttemptsResult(retryAfter);
         }
 
-        if (owner is null)
+        if (members.FindRefusal(owner) is { } refusal)
         {
-            return PrintProblems.NotAMember.ToResult();
+            return refusal.ToResult();
         }
 
-        var secret = await printers.CreateAsync(owner, language, http.RequestAborted);
+        var secret = await printers.CreateAsync(owner!.Owner, language, http.RequestAborted);
         return Results.Created($"/api/print/printers/{secret}", new PrinterSecret(secret));
     }
 

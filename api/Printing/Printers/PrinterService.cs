@@ -18,6 +18,7 @@ internal sealed class PrinterService(
     IGrainFactory grains,
     TimeProvider time,
     OrganisationProvider organisation,
+    PublicOptions publicOptions,
     IOptions<PrintingOptions> options,
     IOptions<PushOptions> push
 ) : IDisposable
@@ -168,6 +169,11 @@ internal sealed class PrinterService(
         CancellationToken cancellationToken
     )
     {
+        if (printer.HasEnded)
+        {
+            return await RejectAsync(printer, job, PrintProblems.MembershipEnded, cancellationToken);
+        }
+
         var notificationValidTo = time.GetUtcNow() + await fileLifetime.GetAsync(cancellationToken);
         IntakeResult result;
         try
@@ -235,10 +241,10 @@ internal sealed class PrinterService(
         CancellationToken cancellationToken
     ) =>
         printer is not null
-        && await members.ListAsync([printer.Member], cancellationToken) is [var owner]
+        && await members.FindAsync(printer.Member, cancellationToken) is { } owner
         && NameKey.AreSame(owner.Surname, printer.Surname)
         && (owner.UnionNumber is not null || options.Value.AllowStudentNumber)
-            ? new(printer, owner)
+            ? new(printer, owner.Owner) { HasEnded = owner.HasEnded(time.GetUtcNow(), publicOptions.Zone) }
             : null;
 
     private async Task<PrinterJob> FinishAsync(

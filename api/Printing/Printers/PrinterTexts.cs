@@ -25,6 +25,11 @@ internal static class PrinterTexts
             return language.L("{file}: {reason}", job.Name, ExplainProblem(job.Problem, language, options));
         }
 
+        if (shortfall is { Refusal: { } refusal })
+        {
+            return language.L("{file}: {reason}", job.Name, PrintProblems.Get(refusal).Title);
+        }
+
         if (shortfall is { Limit: 0, Left: <= 0 })
         {
             var block = language.L("Printing is blocked for your account. Ask a member of staff.");
@@ -78,6 +83,9 @@ internal static class PrinterTexts
             _ when problem == PrintProblems.RightsManaged.Code => language.Translate(PrintProblems.RightsManaged.Title),
             _ when problem == PrintProblems.PhotoTooLarge.Code => language.Translate(PrintProblems.PhotoTooLarge.Title),
             _ when problem == PrintProblems.PhotoFormat.Code => language.Translate(PrintProblems.PhotoFormat.Title),
+            _ when problem == PrintProblems.MembershipEnded.Code => language.Translate(
+                PrintProblems.MembershipEnded.Title
+            ),
             null => language.L("The file was not received. Send it again."),
             _ => language.L("The file cannot be opened. It is damaged or too complex."),
         };

@@ -16,7 +16,7 @@ public sealed class PrintLog(Tables tables)
         CAST(sum(CASE WHEN is_refunded THEN sheets ELSE 0 END) AS bigint) AS refunded
         """;
 
-    private const string PeriodSql = "at >= @since AND at < @until";
+    private const string PeriodSql = "at >= @since AND at < @until AND sheets > 0";
 
     /// <summary>
     /// Appends a print to the log, and queues its webhook event in the same transaction. Idempotent by print ID.
@@ -74,7 +74,7 @@ public sealed class PrintLog(Tables tables)
         );
 
     /// <summary>
-    /// Returns the number of prints and sheets in a period, grouped by day, member or terminal. The groups are sorted
+    /// Returns the number of prints and sheets in a period, by day, member, terminal or group. The rows are sorted
     /// by date or ID. Files without an owner come first.
     /// </summary>
     /// <param name="until">The exclusive end of the period.</param>
@@ -97,6 +97,7 @@ public sealed class PrintLog(Tables tables)
         {
             PrintSumBy.Day => $"at / {quarter}",
             PrintSumBy.Member => "member",
+            PrintSumBy.Group => "group_id",
             _ => "terminal",
         };
         var sums = await tables.ListAsync<PrintTotals>(
@@ -136,7 +137,23 @@ public sealed class PrintLog(Tables tables)
 
     /// <summary>Returns the totals of each terminal that printed, for each month that overlaps a period.</summary>
     /// <param name="to">The day after the last day of the period.</param>
-    public async Task<ILookup<DateOnly, PrintTotals>> GetTerminalTotalsByMonthAsync(
+    public Task<ILookup<DateOnly, PrintTotals>> GetTerminalTotalsByMonthAsync(
+        DateOnly from,
+        DateOnly to,
+        TimeZoneInfo zone,
+        CancellationToken cancellationToken
+    ) => GetTotalsByMonthAsync("terminal", from, to, zone, cancellationToken);
+
+    /// <summary>Works like <see cref="GetTerminalTotalsByMonthAsync"/>, with the keys of <see cref="PrintSumBy.Group"/>.</summary>
+    public Task<ILookup<DateOnly, PrintTotals>> GetGroupTotalsByMonthAsync(
+        DateOnly from,
+        DateOnly to,
+        TimeZoneInfo zone,
+        CancellationToken cancellationToken
+    ) => GetTotalsByMonthAsync("group_id", from, to, zone, cancellationToken);
+
+    private async Task<ILookup<DateOnly, PrintTotals>> GetTotalsByMonthAsync(
+        string key,
         DateOnly from,
         DateOnly to,
         TimeZoneInfo zone,
@@ -163,29 +180,23 @@ public sealed class PrintLog(Tables tables)
         // CROSS JOIN makes SQLite look up the prints of each month, and not the month of each print.
         var rows = await tables.ListAsync<MonthRow>(
             $"""
-            SELECT item.ordinal, terminal, {TotalsSql}
+            SELECT item.ordinal, CAST({key} AS text) AS key, {TotalsSql}
             FROM {tables.JsonRowsSql("@rows", "ordinal integer, since bigint, until bigint")} CROSS JOIN print_fact
-            WHERE at >= item.since AND at < item.until GROUP BY item.ordinal, terminal ORDER BY item.ordinal, terminal
+            WHERE at >= item.since AND at < item.until AND sheets > 0
+            GROUP BY item.ordinal, {key} ORDER BY item.ordinal, {key}
             """,
             new { rows = ColumnTypes.ToJson(periods) },
             cancellationToken
         );
         return rows.ToLookup(
             row => months[row.Ordinal],
-            row => new PrintTotals(row.Terminal, row.Prints, row.Sheets, row.Released, row.Refunded)
+            row => new PrintTotals(row.Key, row.Prints, row.Sheets, row.Released, row.Refunded)
         );
 
         long GetStart(DateOnly day) => ColumnTypes.ToTicks(zone.ToInstant(day.ToDateTime(default)));
     }
 
-    private sealed record MonthRow(
-        int Ordinal,
-        string Terminal,
-        long Prints,
-        long Sheets,
-        long Released,
-        long Refunded
-    );
+    private sealed record MonthRow(int Ordinal, string? Key, long Prints, long Sheets, long Released, long Refunded);
 }
 
 /// <summary>The number of prints and sheets in one group of the statistics.</summary>

@@ -7,18 +7,27 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
     /// <summary>True if this transaction has passed the check. Every statement after the check includes it.</summary>
     private const string IsCheckedSql = "EXISTS (SELECT 1 FROM print_import WHERE id = @importId AND etag = @etag)";
 
+    /// <summary>The ID of a change's member, which a new member has only once the change is applied.</summary>
+    private const string MemberIdSql = """
+        coalesce(item.member, (SELECT id FROM print_member WHERE union_number = item.new_union),
+          (SELECT id FROM print_member WHERE student_number = item.new_student))
+        """;
+
     private string ItemsSql =>
         tables.JsonRowsSql(
             "@rows",
-            "unit integer, member bigint, is_merge boolean, new_key text, "
-                + "old_surname text, old_union text, old_student text, old_limit integer, "
-                + "new_surname text, new_union text, new_student text, new_limit integer"
+            "unit integer, member bigint, is_merge boolean, sets_terms boolean, new_key text, "
+                + "old_surname text, old_union text, old_student text, old_limit integer, old_daily_limit integer, "
+                + "old_group bigint, old_last_day text, old_as_imported text, "
+                + "new_surname text, new_union text, new_student text, new_limit integer, new_daily_limit integer, "
+                + "new_group bigint, new_last_day text, new_as_imported text"
         );
 
     /// <remarks>A member who comes back needs a journal row, because an erasure may have just deleted it.</remarks>
     private string HasConflictSql =>
         $"""
             EXISTS (SELECT 1 FROM {ItemsSql} WHERE NOT {MemberImportSql.IsStored("old")}
+              OR EXISTS (SELECT 1 FROM print_group WHERE id = item.new_group AND name_key IS NULL)
               OR (item.new_surname IS NULL AND NOT item.is_merge AND NOT {MemberImportSql.IsUnused("item.member")})
               OR (item.old_surname IS NULL AND item.member IS NOT NULL
                 AND NOT EXISTS (SELECT 1 FROM print_import_change WHERE member = item.member)))
@@ -48,9 +57,13 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
             INSERT INTO print_member (surname, union_number, student_number, search_key, used_at)
             SELECT new_surname, new_union, new_student, new_key, @now FROM {ItemsSql}
             WHERE member IS NULL AND {IsCheckedSql};
-            INSERT INTO print_limit (member, sheets)
-            SELECT member, new_limit FROM {ItemsSql} WHERE old_limit IS DISTINCT FROM new_limit AND {IsCheckedSql}
-            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets;
+            DELETE FROM print_limit
+            WHERE member IN (SELECT member FROM {ItemsSql} WHERE new_surname IS NULL) AND {IsCheckedSql};
+            INSERT INTO print_limit (member, sheets, daily_sheets, group_id, last_day, as_imported)
+            SELECT {MemberIdSql}, new_limit, new_daily_limit, new_group, new_last_day, new_as_imported
+            FROM {ItemsSql} WHERE sets_terms AND {IsCheckedSql}
+            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets, daily_sheets = excluded.daily_sheets,
+              group_id = excluded.group_id, last_day = excluded.last_day, as_imported = excluded.as_imported;
             {nameCopies.GetUpdateSql(IsCheckedSql)}
             """;
 
@@ -63,12 +76,8 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
     )
     {
         var journalSql = $"""
-            INSERT INTO print_import_change (import_id, unit, member, old_daily_limit, {MemberChangeRow.ValueColumns})
-            SELECT @importId, unit, coalesce(member,
-                (SELECT id FROM print_member WHERE union_number = item.new_union),
-                (SELECT id FROM print_member WHERE student_number = item.new_student)),
-              (SELECT daily_sheets FROM print_limit WHERE member = item.member AND item.new_surname IS NULL),
-              {MemberChangeRow.ValueColumns}
+            INSERT INTO print_import_change (import_id, unit, member, {MemberChangeRow.ValueColumns})
+            SELECT @importId, unit, {MemberIdSql}, {MemberChangeRow.ValueColumns}
             FROM {ItemsSql} WHERE {IsCheckedSql}
             """;
         return WriteAsync(importId, changes, journalSql, saved: changes.Count, remaining, cancellationToken);
@@ -82,14 +91,10 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
     )
     {
         var journalSql = $"""
-            INSERT INTO print_limit (member, daily_sheets)
-            SELECT member, old_daily_limit FROM print_import_change
-            WHERE import_id = @importId AND unit IN (SELECT unit FROM {ItemsSql}) AND old_daily_limit IS NOT NULL
-              AND {IsCheckedSql}
-            ON CONFLICT (member) DO UPDATE SET daily_sheets = excluded.daily_sheets;
             UPDATE print_import_change SET confirmed_by = NULL WHERE confirmed_by = @importId AND {IsCheckedSql};
             DELETE FROM print_import_change
-            WHERE import_id = @importId AND unit IN (SELECT unit FROM {ItemsSql}) AND {IsCheckedSql}
+            WHERE import_id = @importId AND unit IN (SELECT unit FROM {ItemsSql}) AND {IsCheckedSql};
+            {MemberGroupStore.GetUndoSql("@importId")} AND {IsCheckedSql}
             """;
         return WriteAsync(importId, changes, journalSql, saved: -changes.Count, remaining: 0, cancellationToken);
     }
@@ -101,14 +106,23 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
                 change.Unit,
                 change.Member,
                 change.IsMerge,
+                SetsTerms = change.New is not null && change.OldTerms != change.NewTerms,
                 OldSurname = change.Old?.Surname,
                 OldUnion = change.Old?.UnionNumber,
                 OldStudent = change.Old?.StudentNumber,
-                change.OldLimit,
+                OldLimit = change.OldTerms.Values.Monthly,
+                OldDailyLimit = change.OldTerms.Values.Daily,
+                OldGroup = change.OldTerms.Values.Group,
+                OldLastDay = change.OldTerms.Values.LastDay,
+                OldAsImported = change.OldTerms.WriteAsImported(),
                 NewSurname = change.New?.Surname,
                 NewUnion = change.New?.UnionNumber,
                 NewStudent = change.New?.StudentNumber,
-                change.NewLimit,
+                NewLimit = change.NewTerms.Values.Monthly,
+                NewDailyLimit = change.NewTerms.Values.Daily,
+                NewGroup = change.NewTerms.Values.Group,
+                NewLastDay = change.NewTerms.Values.LastDay,
+                NewAsImported = change.NewTerms.WriteAsImported(),
                 NewKey = change.New is null ? null : MemberDirectory.GetSearchKey(change.New),
             })
         );
@@ -127,7 +141,6 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
             .ToDictionary(change => change.Member!.Value, change => (change.Old!.Surname, change.New!));
         var (files, printers) = await nameCopies.PrepareAsync(renamed, cancellationToken);
 
-        // The limits of removed members go last, because the journal copies the daily ones.
         var written = await tables.WriteAsync<int>(
             $"""
             {tables.AdvisoryLockSql(AdvisoryLock.PrintMembers)}
@@ -135,8 +148,6 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
             WHERE id = @importId AND NOT ({HasConflictSql});
             {ApplySql};
             {journalSql};
-            DELETE FROM print_limit
-            WHERE member IN (SELECT member FROM {ItemsSql} WHERE new_surname IS NULL) AND {IsCheckedSql};
             SELECT 1 WHERE {IsCheckedSql}
             """,
             new

@@ -36,6 +36,55 @@ public static class MemberColumns
         HeaderRules = [MemberNumberHeaders.IsOfStudent],
     };
 
+    public static readonly ImportField Group = new(
+        "group",
+        Translatable("Group"),
+        "group, member group, user group, patron group, print group, category, member category, user category, "
+            + "patron category, borrower category, reader category, category code, categorycode, member type, "
+            + "membership type, user type, patron type, borrower type, groupe, catégorie, catégorie d’usager, "
+            + "catégorie de lecteur, catégorie d’adhérent, type d’usager, type d’adhérent, type d’abonnement, gruppe, "
+            + "benutzergruppe, nutzergruppe, lesergruppe, mitgliedergruppe, kategorie, benutzertyp, mitgliedsart, "
+            + "grupo, categoría, tipo de usuario, tipo de socio, tipo de lector, категория, категория читателя, "
+            + "категория пользователя, группа, الفئة, فئة, المجموعة, مجموعة"
+    )
+    {
+        CanBeEmptied = true,
+    };
+
+    public static readonly ImportField LastDay = new(
+        "lastDay",
+        Translatable("Last day"),
+        "last day, expiry date, expiration date, date of expiry, expiry, expiration, expires, expires on, dateexpiry, "
+            + "valid until, valid to, valid through, end date, dernier jour, date d’expiration, expire le, échéance, "
+            + "date d’échéance, date de fin, fin de validité, date de fin de validité, valable jusqu’au, "
+            + "valide jusqu’au, letzter tag, ablaufdatum, gültig bis, ablauf, enddatum, último día, "
+            + "fecha de caducidad, fecha de vencimiento, fecha de expiración, caducidad, vencimiento, válido hasta, "
+            + "fecha de fin, fecha fin, последний день, срок действия, действителен до, действует до, "
+            + "дата окончания, تاريخ الانتهاء, تاريخ انتهاء الصلاحية, صالح حتى",
+        IsDate: true
+    )
+    {
+        HeaderRules = [MemberTermsHeaders.IsEndOfMembership],
+        CanBeEmptied = true,
+    };
+
+    public static readonly ImportField MonthlyLimit = new(
+        "monthlySheets",
+        Translatable("Sheets a month"),
+        "monthlySheets"
+    )
+    {
+        HeaderRules = [MemberTermsHeaders.IsMonthlyLimit],
+        CanBeEmptied = true,
+    };
+
+    public static readonly ImportField DailyLimit = new("dailySheets", Translatable("Sheets a day"), "dailySheets")
+    {
+        HeaderRules = [MemberTermsHeaders.IsDailyLimit],
+        CanBeEmptied = true,
+    };
+
     /// <summary>The fields that can be imported. Only the surname column is required.</summary>
-    public static IReadOnlyList<ImportField> All { get; } = [Surname, UnionNumber, StudentNumber];
+    public static IReadOnlyList<ImportField> All { get; } =
+    [Surname, UnionNumber, StudentNumber, Group, LastDay, MonthlyLimit, DailyLimit];
 }

@@ -5,14 +5,25 @@ namespace Actors.Printing;
 /// <summary>Decides what an import does with each row and each stored member. It is a pure function.</summary>
 public static class MemberImportPlanner
 {
-    public static MemberImportPlan Plan(ImportTable table, KnownMembers known)
+    public static MemberImportPlan Plan(ImportTable table, KnownMembers known, DateOnly today)
     {
         var questions = new QuestionList(table);
         var matcher = new MemberMatcher(known.Members);
-        var rows = ValidateRows(table, questions, matcher);
+        var groups = new ImportedGroups(known.Groups);
+        var reader = new MemberTermsReader(table, groups, today);
+        var rows = ValidateRows(table, questions, matcher, reader);
         var members = rows.Where(row => row.Outcome is ImportOutcome.New)
             .ToDictionary(row => row.Source.Line, row => matcher.Respell(ReadMember(table, row.Source)));
         var conflicts = matcher.FindConflicts(members, questions);
+        var sources = rows.ToDictionary(row => row.Source.Line, row => row.Source);
+        foreach (var line in members.Keys.Except(conflicts.Keys).ToList())
+        {
+            if (reader.ClaimGroup(sources[line]) is { } tooMany)
+            {
+                conflicts[line] = tooMany;
+            }
+        }
+
         members = members.Where(member => !conflicts.ContainsKey(member.Key)).ToDictionary();
         var replaced = matcher.FindReplaced(members);
         foreach (var (line, old) in replaced)
@@ -20,21 +31,53 @@ public static class MemberImportPlanner
             members[line] = FillMissingNumber(table, members[line], old);
         }
 
+        var termsByLine = members.Keys.ToDictionary(
+            line => line,
+            line => reader.Apply(sources[line], GetOldTerms(line))
+        );
+        var listed = replaced.ToDictionary(
+            match => match.Value.Id,
+            match => new PlannedMember(members[match.Key], termsByLine[match.Key])
+        );
         var matches = rows.ConvertAll(Match);
-        var blocked = known.Limits.Where(limit => limit.Value == 0).Select(limit => limit.Key);
-        var review = new MembershipReview(questions, [.. blocked], known.Unused);
+        var review = new MembershipReview(questions, [.. known.Terms.Keys.Where(IsBlocked)], known.Unused);
         review.Ask(known.Members, matches);
 
-        var listed = replaced.ToDictionary(match => match.Value.Id, match => members[match.Key]);
-        var added = members.Where(row => !replaced.ContainsKey(row.Key)).Select(row => row.Value).ToList();
+        var added = members
+            .Where(row => !replaced.ContainsKey(row.Key))
+            .Select(row => new PlannedMember(row.Value, termsByLine[row.Key]))
+            .ToList();
         var changes = ListChanges(known, listed, added, review);
         return new MemberImportPlan(
-            matches.ConvertAll(match => review.Describe(match.Row, match.Member)),
+            AnnounceNewGroups(matches.ConvertAll(match => Describe(match.Row, match.Member)), groups),
             questions.Questions,
             MemberChangeUnits.Assign(changes),
             [.. listed.Keys],
-            changes.Count(change => change is { Member: { } id, NewLimit: 0 } && review.Absent.Contains(id))
+            changes.Count(change =>
+                change is { Member: { } id, NewTerms.Values.Monthly: 0 } && review.Absent.Contains(id)
+            ),
+            groups.Named,
+            reader.HasColumns
         );
+
+        StoredTerms GetOldTerms(int line) =>
+            replaced.TryGetValue(line, out var old) ? known.GetTerms(old.Id) : StoredTerms.None;
+
+        bool IsBlocked(long id) =>
+            listed.TryGetValue(id, out var planned)
+                ? reader.IsBlocked(planned.Terms)
+                : known.GetTerms(id).Values.Monthly == 0;
+
+        ImportRow Describe(ImportRow row, PrintOwner? member)
+        {
+            if (termsByLine.TryGetValue(row.Source.Line, out var terms))
+            {
+                var reviewed = member is null ? terms : review.Apply(member.Id, terms);
+                row = reader.Describe(row, GetOldTerms(row.Source.Line), reviewed);
+            }
+
+            return review.Describe(row, member);
+        }
 
         (ImportRow Row, PrintOwner? Member) Match(ImportRow row)
         {
@@ -57,35 +100,60 @@ public static class MemberImportPlanner
     /// <param name="listed">The file's values for stored members, by member ID.</param>
     private static List<MemberChange> ListChanges(
         KnownMembers known,
-        Dictionary<long, NewMember> listed,
-        List<NewMember> added,
+        Dictionary<long, PlannedMember> listed,
+        List<PlannedMember> added,
         MembershipReview review
     )
     {
         var takenNumbers = listed
             .Values.Concat(added)
-            .Select(row => row.StudentNumber)
+            .Select(row => row.Identity.StudentNumber)
             .ToHashSet(StringComparer.Ordinal);
         return
         [
-            .. added.Select(row => new MemberChange(Member: null, Old: null, OldLimit: null, row, NewLimit: null)),
+            .. added.Select(row => new MemberChange(
+                Member: null,
+                Old: null,
+                StoredTerms.None,
+                row.Identity,
+                row.Terms
+            )),
             .. known
                 .Members.Select(GetChange)
-                .Where(change => change.Old != change.New || change.OldLimit != change.NewLimit),
+                .Where(change => change.Old != change.New || change.OldTerms != change.NewTerms),
         ];
 
         MemberChange GetChange(PrintOwner member)
         {
             var id = member.Id;
             var old = new NewMember(member.Surname, member.UnionNumber, member.StudentNumber);
-            int? limit = known.Limits.TryGetValue(id, out var sheets) ? sheets : null;
+            var terms = known.GetTerms(id);
+            var planned = listed.GetValueOrDefault(id) ?? new(old, terms);
 
             // The matcher lets a row take the number of an unlisted member only if both are the same person.
             var isMerge = !listed.ContainsKey(id) && old.StudentNumber is { } number && takenNumbers.Contains(number);
             return isMerge || review.Removals.Contains(id)
-                ? new(id, old, limit, New: null, NewLimit: null) { IsMerge = isMerge }
-                : new(id, old, limit, listed.GetValueOrDefault(id, old), review.Limits.GetValueOrDefault(id, limit));
+                ? new(id, old, terms, New: null, StoredTerms.None) { IsMerge = isMerge }
+                : new(id, old, terms, planned.Identity, review.Apply(id, planned.Terms));
         }
+    }
+
+    /// <summary>Says on the first imported row which groups are created, because they have no limits yet.</summary>
+    private static List<ImportRow> AnnounceNewGroups(List<ImportRow> rows, ImportedGroups groups)
+    {
+        const int MaxNames = 20;
+        var names = groups.Named.Where(group => group.Id < 0).Select(group => group.Name).ToList();
+        var first = rows.FindIndex(row => row.Outcome is ImportOutcome.New or ImportOutcome.Updated);
+        if (names.Count > 0 && first >= 0)
+        {
+            var text = Translatable(
+                "New groups, which have the general limit until you set theirs: {names}",
+                string.Join(", ", names.Count > MaxNames ? names.Take(MaxNames).Append("…") : names)
+            );
+            rows[first] = rows[first].WarnIfProblem(new("groups_new", text) { IsAboutFile = true });
+        }
+
+        return rows;
     }
 
     private static ImportRow Compare(ImportRow row, PrintOwner old, NewMember member)
@@ -104,7 +172,12 @@ public static class MemberImportPlanner
         };
     }
 
-    private static List<ImportRow> ValidateRows(ImportTable table, QuestionList questions, MemberMatcher matcher)
+    private static List<ImportRow> ValidateRows(
+        ImportTable table,
+        QuestionList questions,
+        MemberMatcher matcher,
+        MemberTermsReader reader
+    )
     {
         var linesByNumber = new Dictionary<(ImportField, string?), int>();
         var screening = new RowScreening(table, questions, StatusChoices.ForMembers, (_, text) => text);
@@ -129,7 +202,8 @@ public static class MemberImportPlanner
             ];
             numbers.RemoveAll(number => number.Key is null);
             var problem = table.Validate(row, MemberColumns.UnionNumber, MemberColumns.StudentNumber)
-                ?? ValidateRow(table, row, surname, numbers, linesByNumber);
+                ?? ValidateRow(table, row, surname, numbers, linesByNumber)
+                ?? reader.Validate(row);
             if (problem is null)
             {
                 numbers.ForEach(number => linesByNumber.Add(number, row.Line));
@@ -192,4 +266,6 @@ public static class MemberImportPlanner
         string? ReadNumber(ImportField field) =>
             table.GetCell(row, field) is [_, ..] text ? MemberRules.NormalizeNumber(text) : null;
     }
+
+    private sealed record PlannedMember(NewMember Identity, StoredTerms Terms);
 }

@@ -25,7 +25,6 @@ internal static class MemberImportSql
             GROUP BY import_id, unit
             HAVING min(CASE WHEN NOT {IsDecidedSince} AND {IsStored("new")}
               AND (item.old_surname IS NOT NULL OR ({IsUnused("item.member")}
-                AND NOT EXISTS (SELECT 1 FROM print_limit WHERE member = item.member AND daily_sheets IS NOT NULL)
                 AND NOT EXISTS (SELECT 1 FROM print_grant WHERE member = item.member)))
               AND {IsOldNumberFree("union")} AND {IsOldNumberFree("student")} THEN 1 ELSE 0 END) = 1
             """;
@@ -47,7 +46,10 @@ internal static class MemberImportSql
               WHERE own.id = item.member AND own.surname = item.{side}_surname
                 AND own.union_number IS NOT DISTINCT FROM item.{side}_union
                 AND own.student_number IS NOT DISTINCT FROM item.{side}_student
-                AND quota.sheets IS NOT DISTINCT FROM item.{side}_limit) END)
+                AND quota.sheets IS NOT DISTINCT FROM item.{side}_limit
+                AND quota.daily_sheets IS NOT DISTINCT FROM item.{side}_daily_limit
+                AND quota.group_id IS NOT DISTINCT FROM item.{side}_group
+                AND quota.last_day IS NOT DISTINCT FROM item.{side}_last_day) END)
             """;
 
     private static string IsOldNumberFree(string kind)

@@ -7,6 +7,7 @@ public sealed class MemberImportStore(
     Tables tables,
     MemberDirectory members,
     QuotaStore quotas,
+    MemberGroupStore groups,
     MemberChangeWriter writer,
     TimeProvider time
 )
@@ -25,8 +26,9 @@ public sealed class MemberImportStore(
         );
         return new KnownMembers(
             await members.ListAllAsync(cancellationToken),
-            await quotas.ListLimitsAsync(cancellationToken),
-            unused.ToHashSet()
+            await quotas.ListTermsAsync(cancellationToken),
+            unused.ToHashSet(),
+            await groups.ListNamesAsync(cancellationToken)
         );
     }
 
@@ -53,8 +55,11 @@ public sealed class MemberImportStore(
         );
         await MarkAsActiveAsync(plan.ListedIds, cancellationToken);
 
+        var groupIds = await groups.SaveImportedAsync(id, plan.Groups, cancellationToken);
+        var changes = plan.Changes.Select(change => change with { NewTerms = change.NewTerms.WithGroupIds(groupIds) });
+
         var saved = 0;
-        foreach (var batch in MemberChangeUnits.Batch(plan.Changes, BatchSize))
+        foreach (var batch in MemberChangeUnits.Batch(changes, BatchSize))
         {
             saved += batch.Count;
             if (!await writer.SaveAsync(id, batch, remaining: total - saved, cancellationToken))
@@ -182,12 +187,13 @@ public sealed class MemberImportStore(
 
     /// <summary>Marks the earlier changes that an import asks for again, although it has no change for them.</summary>
     /// <remarks>
-    /// A row says nothing about its member's limit. A member who is removed a second time had another ID by then.
+    /// A row says nothing about a block. A member who is removed a second time had another ID by then.
     /// </remarks>
     private async Task ConfirmEarlierChangesAsync(Guid id, MemberImportPlan plan, CancellationToken cancellationToken)
     {
         const string ConfirmSql =
             "UPDATE print_import_change SET confirmed_by = @id WHERE confirmed_by IS NULL AND import_id <> @id";
+        var termsSql = plan.StatesTerms ? "old_as_imported IS DISTINCT FROM new_as_imported" : "FALSE";
         var changed = plan.Changes.Select(change => change.Member).OfType<long>();
         foreach (var batch in plan.ListedIds.Except(changed).Chunk(BatchSize))
         {
@@ -195,7 +201,7 @@ public sealed class MemberImportStore(
                 $"""
                 {ConfirmSql} AND member IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id bigint")})
                   AND (old_surname IS DISTINCT FROM new_surname OR old_union IS DISTINCT FROM new_union
-                    OR old_student IS DISTINCT FROM new_student)
+                    OR old_student IS DISTINCT FROM new_student OR {termsSql})
                 """,
                 ColumnTypes.ToJson(batch.Select(member => new { id = member }))
             );

@@ -4,8 +4,8 @@ namespace Actors.Printing;
 
 /// <summary>
 /// Asks whether an import blocks the members who have left, and unblocks those who are back. Blocking replaces the
-/// member's own monthly limit with 0. Only an undo restores it, and unblocking gives the general limit. The review also
-/// offers to remove unused members who are not in the file. Without an answer, nothing changes.
+/// member's own monthly limit with 0. Only an undo restores it, and unblocking gives the imported limit, if any. The
+/// review also offers to remove unused members who are not in the file. Without an answer, nothing changes.
 /// </summary>
 /// <param name="blocked">The IDs of the members whose limit is 0 before the import.</param>
 /// <param name="unused">The IDs of the members who have no files, prints or personal printers.</param>
@@ -19,13 +19,13 @@ internal sealed class MembershipReview(QuestionList questions, HashSet<long> blo
         "block",
         Translatable("Block them (replaces their own limit with 0)")
     );
-    private static readonly ImportChoice s_unblock = new("unblock", Translatable("Give them the general limit"));
+    private static readonly ImportChoice s_unblock = new("unblock", Translatable("Unblock them"));
     private static readonly ImportChoice s_remove = new("remove", Translatable("Remove them from the list"));
 
     private readonly HashSet<PrintOwner> _listed = [];
 
-    /// <summary>The new individual limits, by member ID.</summary>
-    public Dictionary<long, int?> Limits { get; } = [];
+    /// <summary>The IDs of the members who are blocked or unblocked by an answer.</summary>
+    private readonly HashSet<long> _toggled = [];
 
     /// <summary>The IDs of the members who have no row in the file.</summary>
     public HashSet<long> Absent { get; } = [];
@@ -59,6 +59,17 @@ internal sealed class MembershipReview(QuestionList questions, HashSet<long> blo
             rows.Where(pair => filter(pair.Row)).Select(pair => pair.Member).OfType<PrintOwner>();
     }
 
+    /// <summary>Returns a member's terms with the effect of the answers.</summary>
+    public StoredTerms Apply(long member, StoredTerms terms)
+    {
+        if (!_toggled.Contains(member))
+        {
+            return terms;
+        }
+
+        return blocked.Contains(member) ? terms.Unblock() : terms.Block();
+    }
+
     /// <summary>Adds the effect of the answers to a row.</summary>
     public ImportRow Describe(ImportRow row, PrintOwner? member)
     {
@@ -67,7 +78,7 @@ internal sealed class MembershipReview(QuestionList questions, HashSet<long> blo
             return row;
         }
 
-        var isChanged = Limits.ContainsKey(member.Id);
+        var isChanged = _toggled.Contains(member.Id);
         var wasBlocked = blocked.Contains(member.Id);
         if (IsImported(row) && wasBlocked)
         {
@@ -116,7 +127,7 @@ internal sealed class MembershipReview(QuestionList questions, HashSet<long> blo
         var members = candidates.Where(member => blocked.Contains(member.Id) == unblocks).ToList();
         if (IsChosen(id, members, change, getText))
         {
-            members.ForEach(member => Limits[member.Id] = unblocks ? null : 0);
+            _toggled.UnionWith(members.Select(member => member.Id));
         }
     }
 

@@ -6,6 +6,17 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
 {
     private const string SelectSql = "SELECT id, surname, union_number, student_number FROM print_member";
 
+    private const string SelectListedSql = """
+        SELECT id, surname, union_number, student_number, last_day
+        FROM print_member LEFT JOIN print_limit ON print_limit.member = print_member.id
+        """;
+
+    /// <summary>A group that is removed while a member is saved counts as removed afterwards.</summary>
+    private const string InsertMembershipSql = """
+        INSERT INTO print_limit (member, group_id, last_day)
+        SELECT id, (SELECT id FROM print_group WHERE id = @groupId AND name_key IS NOT NULL), @lastDay FROM print_member
+        """;
+
     private string ExactNumberMatchSql =>
         $"union_number IN {tables.JsonValuesSql("@numbers")} OR student_number IN {tables.JsonValuesSql("@numbers")}";
 
@@ -23,9 +34,13 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
         return $"{member.Surname} …{suffix}";
     }
 
+    /// <summary>Adds a member without a group or a last day.</summary>
+    public Task<long?> AddAsync(NewMember member, CancellationToken cancellationToken) =>
+        AddAsync(member, membership: null, cancellationToken);
+
     /// <summary>Adds a member and returns the new ID.</summary>
     /// <returns>Null if another member has one of the numbers, ignoring spaces, dashes and leading zeros.</returns>
-    public async Task<long?> AddAsync(NewMember member, CancellationToken cancellationToken)
+    public async Task<long?> AddAsync(NewMember member, Membership? membership, CancellationToken cancellationToken)
     {
         if (await IsNumberTakenAsync(member, old: null, cancellationToken))
         {
@@ -33,10 +48,13 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
         }
 
         var ids = await tables.WriteAsync<long?>(
-            """
+            $"""
+            {tables.AdvisoryLockSql(AdvisoryLock.PrintMembers)}
             INSERT INTO print_member (surname, union_number, student_number, search_key, used_at)
             VALUES (@Surname, @UnionNumber, @StudentNumber, @key, @now)
-            ON CONFLICT DO NOTHING RETURNING id
+            ON CONFLICT DO NOTHING RETURNING id;
+            {InsertMembershipSql}
+            WHERE @hasMembership AND search_key = @key AND used_at = @now ON CONFLICT DO NOTHING
             """,
             new
             {
@@ -45,6 +63,9 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
                 member.StudentNumber,
                 key = GetSearchKey(member),
                 now = time.GetUtcNow(),
+                hasMembership = membership is not null,
+                groupId = membership?.Group,
+                lastDay = membership?.LastDay,
             },
             cancellationToken
         );
@@ -52,8 +73,17 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
     }
 
     /// <summary>Changes a member's surname and numbers.</summary>
+    public Task<bool> UpdateAsync(PrintOwner old, NewMember member, CancellationToken cancellationToken) =>
+        UpdateAsync(old, member, membership: null, cancellationToken);
+
+    /// <summary>Changes a member's surname, numbers and, unless it is null, membership.</summary>
     /// <returns>False if another member has one of the numbers, or if the member no longer exists.</returns>
-    public async Task<bool> UpdateAsync(PrintOwner old, NewMember member, CancellationToken cancellationToken)
+    public async Task<bool> UpdateAsync(
+        PrintOwner old,
+        NewMember member,
+        Membership? membership,
+        CancellationToken cancellationToken
+    )
     {
         if (await IsNumberTakenAsync(member, old, cancellationToken))
         {
@@ -61,12 +91,16 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
         }
 
         var update = new SqlStatement(
-            """
+            $"""
             UPDATE print_member
             SET surname = @Surname, union_number = @UnionNumber, student_number = @StudentNumber, search_key = @key
             WHERE id = @Id AND NOT EXISTS (SELECT 1 FROM print_member other
               WHERE other.id <> @Id AND (other.union_number = @UnionNumber OR other.student_number = @StudentNumber))
-            RETURNING id
+            RETURNING id;
+            {InsertMembershipSql}
+            WHERE @hasMembership AND id = @Id
+              AND union_number IS NOT DISTINCT FROM @UnionNumber AND student_number IS NOT DISTINCT FROM @StudentNumber
+            ON CONFLICT (member) DO UPDATE SET group_id = excluded.group_id, last_day = excluded.last_day
             """,
             new
             {
@@ -75,6 +109,9 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
                 member.UnionNumber,
                 member.StudentNumber,
                 key = GetSearchKey(member),
+                hasMembership = membership is not null,
+                groupId = membership?.Group,
+                lastDay = membership?.LastDay,
             }
         );
         var updated = await tables.WriteAsync<long>(
@@ -177,7 +214,7 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
     /// <summary>Returns the member with this surname and number, or null.</summary>
     /// <param name="number">A union or student number in uppercase. A union number match takes precedence.</param>
     /// <param name="includeStudents">Whether to include members who have no union number.</param>
-    public async ValueTask<PrintOwner?> FindAsync(
+    public async ValueTask<ListedMember?> FindAsync(
         string surname,
         string number,
         bool includeStudents,
@@ -191,7 +228,7 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
             )
             .MinBy(Rank);
 
-        int Rank(PrintOwner member)
+        int Rank(ListedMember member)
         {
             if (member.UnionNumber == number)
             {
@@ -201,6 +238,9 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
             return member.StudentNumber == number ? 1 : 2;
         }
     }
+
+    public ValueTask<ListedMember?> FindAsync(long id, CancellationToken cancellationToken) =>
+        tables.FindAsync<ListedMember>($"{SelectListedSql} WHERE id = @id", new { id }, cancellationToken);
 
     /// <summary>Returns whether there are no members, apart from the one that sample data adds.</summary>
     public async Task<bool> IsEmptyAsync(CancellationToken cancellationToken)
@@ -239,13 +279,23 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
             cancellationToken
         );
 
+    public Task<ListPage<PrintOwner>> SearchAsync(ListQuery query, CancellationToken cancellationToken) =>
+        SearchAsync(query, group: null, cancellationToken);
+
     /// <summary>
     /// Searches members by part of a surname or number, ignoring leading zeros. Sorts by surname by default.
     /// </summary>
-    public Task<ListPage<PrintOwner>> SearchAsync(ListQuery query, CancellationToken cancellationToken) =>
+    /// <param name="group">A group's ID, <see cref="PrintGroups.None"/>, or null for all members.</param>
+    public Task<ListPage<PrintOwner>> SearchAsync(ListQuery query, long? group, CancellationToken cancellationToken) =>
         tables.PageAsync<PrintOwner>(
             new("id, surname, union_number, student_number", "print_member", "search_key, id")
             {
+                Where = group switch
+                {
+                    null => "1 = 1",
+                    PrintGroups.None => "id NOT IN (SELECT member FROM print_limit WHERE group_id IS NOT NULL)",
+                    _ => "id IN (SELECT member FROM print_limit WHERE group_id = @groupId)",
+                },
                 NameSearchSql = "search_key",
                 Sorts = { ["surname"] = "search_key", ["unionNumber"] = "union_number" },
             },
@@ -256,7 +306,7 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
                     (query.Search ?? "").Split(' ').Select(word => NormalizeNumber(word) is [_, ..] key ? key : word)
                 ),
             },
-            parameters: null,
+            new { groupId = group },
             cancellationToken
         );
 
@@ -334,15 +384,14 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
         return [.. exact.Select(member => member.Id)];
     }
 
-    private ValueTask<ImmutableArray<PrintOwner>> FindByNumberAsync(
+    private ValueTask<ImmutableArray<ListedMember>> FindByNumberAsync(
         string number,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync<PrintOwner>(
+        tables.ListAsync<ListedMember>(
             $"""
-            {SelectSql} WHERE {NormalizeNumberSql("union_number")} = @key OR {NormalizeNumberSql(
-                "student_number"
-            )} = @key
+            {SelectListedSql}
+            WHERE {NormalizeNumberSql("union_number")} = @key OR {NormalizeNumberSql("student_number")} = @key
               OR union_number = @number OR student_number = @number
             """,
             new { number, key = NormalizeNumber(number) },
@@ -385,7 +434,7 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
             return holders.Any(other =>
                 other.Id != old?.Id
                 && (
-                    NormalizeNumber(getNumber(other)) == NormalizeNumber(number)
+                    NormalizeNumber(getNumber(other.Owner)) == NormalizeNumber(number)
                     || NameKey.AreSame(other.Surname, member.Surname)
                 )
             );

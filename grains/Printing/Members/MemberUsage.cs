@@ -32,6 +32,10 @@ public sealed record MemberUsage(
 
     public int? GetDailyLimit() => OwnDailyLimit ?? GroupDailyLimit ?? GeneralDailyLimit;
 
+    public LimitSource GetMonthlySource() => GetSource(OwnLimit, GroupLimit);
+
+    public LimitSource GetDailySource() => GetSource(OwnDailyLimit, GroupDailyLimit);
+
     /// <summary>
     /// Returns the limit that leaves the fewest sheets, or null if there is no limit. The sheets left are negative if
     /// usage exceeds a limit.
@@ -60,4 +64,12 @@ public sealed record MemberUsage(
         var block = allowances.Find(allowance => allowance is { Limit: 0, Left: <= 0 });
         return block is null ? tightest : block with { Left = tightest!.Left };
     }
+
+    private static LimitSource GetSource(int? own, int? group) =>
+        (own, group) switch
+        {
+            (not null, _) => LimitSource.Own,
+            (_, not null) => LimitSource.Group,
+            _ => LimitSource.General,
+        };
 }

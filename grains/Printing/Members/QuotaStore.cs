@@ -69,18 +69,21 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Returns the individual monthly limits, by member ID.</summary>
-    internal async Task<Dictionary<long, int>> ListLimitsAsync(CancellationToken cancellationToken)
+    /// <summary>Returns the terms of the members who have any, by member ID.</summary>
+    internal async Task<Dictionary<long, StoredTerms>> ListTermsAsync(CancellationToken cancellationToken)
     {
-        var rows = await tables.ListAsync<LimitRow>(
-            "SELECT member, sheets FROM print_limit WHERE sheets IS NOT NULL",
+        var rows = await tables.ListAsync<TermsRow>(
+            "SELECT member, sheets, daily_sheets, group_id, last_day, as_imported FROM print_limit",
             parameters: null,
             cancellationToken
         );
-        return rows.ToDictionary(row => row.Member, row => row.Sheets);
+        return rows.ToDictionary(
+            row => row.Member,
+            row => StoredTerms.Read(new(row.Sheets, row.DailySheets, row.GroupId, row.LastDay), row.AsImported)
+        );
     }
 
-    /// <summary>Sets an individual limit. Null restores the general limit.</summary>
+    /// <summary>Sets an individual limit. Null restores the group's or the general limit.</summary>
     internal async Task SetLimitAsync(long member, QuotaLimits limits, CancellationToken cancellationToken)
     {
         var save = new SqlStatement(
@@ -149,5 +152,12 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    private sealed record LimitRow(long Member, int Sheets);
+    private sealed record TermsRow(
+        long Member,
+        int? Sheets,
+        int? DailySheets,
+        long? GroupId,
+        DateOnly? LastDay,
+        string? AsImported
+    );
 }

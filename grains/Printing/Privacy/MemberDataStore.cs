@@ -9,9 +9,10 @@ internal sealed class MemberDataStore(Tables tables)
     /// <summary>The values before and after each change in the journal of imports.</summary>
     private const string ImportedValuesSql = """
         (SELECT import_id, member, old_surname AS surname, old_union AS union_number, old_student AS student_number,
-          old_limit AS sheets, old_daily_limit AS daily_sheets
+          old_limit AS sheets, old_daily_limit AS daily_sheets, old_group AS group_id, old_last_day AS last_day
         FROM print_import_change WHERE old_surname IS NOT NULL
-        UNION ALL SELECT import_id, member, new_surname, new_union, new_student, new_limit, NULL
+        UNION ALL SELECT import_id, member, new_surname, new_union, new_student, new_limit, new_daily_limit,
+          new_group, new_last_day
         FROM print_import_change WHERE new_surname IS NOT NULL) AS imported
         """;
 
@@ -55,7 +56,8 @@ internal sealed class MemberDataStore(Tables tables)
     ) =>
         ListAsync<ImportedRow>(
             $"""
-            SELECT started_at, surname, union_number, student_number, sheets, daily_sheets
+            SELECT started_at, surname, union_number, student_number, sheets, daily_sheets, last_day,
+              (SELECT name FROM print_group WHERE print_group.id = group_id) AS group_name
             FROM {ImportedValuesSql} LEFT JOIN print_import ON print_import.id = import_id
             WHERE member = @member ORDER BY place DESC, surname
             """,
@@ -77,6 +79,16 @@ internal sealed class MemberDataStore(Tables tables)
             cancellationToken
         );
 
+    public ValueTask<MembershipRow?> FindMembershipAsync(long id, CancellationToken cancellationToken) =>
+        tables.FindAsync<MembershipRow>(
+            """
+            SELECT name AS group_name, last_day FROM print_limit LEFT JOIN print_group ON print_group.id = group_id
+            WHERE member = @id
+            """,
+            new { id },
+            cancellationToken
+        );
+
     public ValueTask<ImmutableArray<GrantRow>> ListGrantsAsync(long member, CancellationToken cancellationToken) =>
         ListAsync<GrantRow>(
             "SELECT at, sheets FROM print_grant WHERE member = @member ORDER BY at DESC",
@@ -88,6 +100,7 @@ internal sealed class MemberDataStore(Tables tables)
         ListAsync<PrintRow>(
             """
             SELECT fact.at, fact.sheets, fact.released, fact.is_refunded,
+              (SELECT name FROM print_group WHERE print_group.id = fact.group_id) AS group_name,
               coalesce(token.name, fact.terminal) AS terminal
             FROM print_fact fact LEFT JOIN api_token token ON token.id = fact.terminal
             WHERE fact.member = @member ORDER BY fact.at DESC
@@ -211,12 +224,23 @@ internal sealed class MemberDataStore(Tables tables)
         string? UnionNumber,
         string? StudentNumber,
         int? Sheets,
-        int? DailySheets
+        int? DailySheets,
+        string? GroupName,
+        DateOnly? LastDay
     );
+
+    public sealed record MembershipRow(string? GroupName, DateOnly? LastDay);
 
     public sealed record GrantRow(DateTimeOffset At, int Sheets);
 
-    public sealed record PrintRow(DateTimeOffset At, int Sheets, string Terminal, int Released, bool IsRefunded);
+    public sealed record PrintRow(
+        DateTimeOffset At,
+        int Sheets,
+        string Terminal,
+        int Released,
+        bool IsRefunded,
+        string? GroupName = null
+    );
 
     public sealed record RefundRequestRow(
         DateTimeOffset AskedAt,

@@ -14,6 +14,7 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
     )
     {
         var limit = await data.FindLimitAsync(member, cancellationToken);
+        var membership = await data.FindMembershipAsync(member, cancellationToken);
         var lastUse = await data.FindLastUseAsync(member, cancellationToken);
         var grants = await data.ListGrantsAsync(member, cancellationToken);
         var prints = await data.ListPrintsAsync(member, cancellationToken);
@@ -31,7 +32,9 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
         PrintOwner?[] profiles = identity is null && limit is null ? [] : [identity];
         return
         [
-            CreateSection("member", Translatable("Print member"), profiles, owner => Describe(owner, limit, lastUse)),
+            CreateSection("member", Translatable("Print member"), profiles, owner =>
+                Describe(owner, limit, membership, lastUse)
+            ),
             CreateSection("grants", Translatable("Sheets given or taken"), grants, DescribeGrant),
             CreateSection("files", Translatable("Files to print"), files, file => DescribeFile(file, released)),
             CreateSection("ipAddresses", Translatable("IP addresses of uploads"), addresses, DescribeIpAddress),
@@ -60,13 +63,20 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
             IsTruncated: rows.Count > PersonalDataSection.MaxItems
         );
 
-    private PersonalDataField[] Describe(PrintOwner? member, QuotaLimits? limit, DateTimeOffset? lastUse) =>
+    private PersonalDataField[] Describe(
+        PrintOwner? member,
+        QuotaLimits? limit,
+        MemberDataStore.MembershipRow? membership,
+        DateTimeOffset? lastUse
+    ) =>
         [
             new("surname", Translatable("Last name"), member?.Surname),
             new("unionNumber", organisation.Current.MemberNumberText, member?.UnionNumber),
             new("studentNumber", Translatable("Student number"), member?.StudentNumber),
             new("monthlySheets", Translatable("Sheets a month"), limit?.Monthly),
             new("dailySheets", Translatable("Sheets a day"), limit?.Daily),
+            new("group", Translatable("Group"), membership?.GroupName),
+            new("lastDay", Translatable("Last day"), membership?.LastDay),
             new("usedAt", Translatable("Last added, imported or sent a file"), lastUse),
         ];
 
@@ -78,6 +88,8 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
             new("studentNumber", Translatable("Student number"), row.StudentNumber),
             new("monthlySheets", Translatable("Sheets a month"), row.Sheets),
             new("dailySheets", Translatable("Sheets a day"), row.DailySheets),
+            new("group", Translatable("Group"), row.GroupName),
+            new("lastDay", Translatable("Last day"), row.LastDay),
         ];
 
     private static PersonalDataField[] DescribeGrant(MemberDataStore.GrantRow grant) =>
@@ -103,6 +115,7 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
         [
             new("at", Translatable("When"), print.At),
             new("terminal", Translatable("Print terminal"), print.Terminal),
+            new("group", Translatable("Group"), print.GroupName),
             new("sheets", Translatable("Sheets"), print.Sheets),
             new("releasedSheets", Translatable("Released sheets"), print.Released),
             new("refundedSheets", Translatable("Sheets refunded"), print.IsRefunded ? print.Sheets : 0),

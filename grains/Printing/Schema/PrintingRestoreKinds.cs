@@ -12,6 +12,7 @@ internal static class PrintingRestoreKinds
     private const string RevokedSurname = "REVOKED LINK";
 
     private static readonly ComparedTable s_members = new("print_member", "id");
+    private static readonly ComparedTable s_limits = new("print_limit", "member", "sheets, daily_sheets, last_day");
     private static readonly ComparedTable s_printers = new("print_printer", "id", "surname, mail");
     private static readonly ComparedTable s_terminals = ComparedTable.ForState(TerminalState.Name);
     private static readonly ComparedTable s_files = ComparedTable.ForState(PrintFileState.Name);
@@ -23,23 +24,42 @@ internal static class PrintingRestoreKinds
         {
             IsInferred = true,
         },
-        // A member without a row has the general limit, which only a limit of 0 is sure not to exceed.
+        // Groups come first, because a member's limit is compared with that of the group.
+        RestoreKind.FromSql(
+            "lowered-group-limits",
+            Translatable("groups of members with a lower limit"),
+            new("print_group", "id", "sheets, daily_sheets"),
+            $"""
+            UPDATE print_group AS own
+            SET sheets = iif({IsLowerSql("sheets", "own.sheets")}, other.sheets, own.sheets),
+              daily_sheets = iif({IsLowerSql("daily_sheets", "own.daily_sheets")}, other.daily_sheets, own.daily_sheets)
+            FROM replaced.print_group other
+            WHERE other.id = own.id AND own.name_key IS NOT NULL
+              AND ({IsLowerSql("sheets", "own.sheets")} OR {IsLowerSql("daily_sheets", "own.daily_sheets")})
+            """
+        ) with
+        {
+            IsInferred = true,
+        },
         RestoreKind.FromSql(
             "lowered-limits",
             Translatable("members who are blocked or have a lower limit"),
-            new("print_limit", "member", "sheets, daily_sheets"),
+            s_limits,
+            $"{KeepLowerLimitsSql("sheets")}; {KeepLowerLimitsSql("daily_sheets")}"
+        ) with
+        {
+            IsInferred = true,
+        },
+        RestoreKind.FromSql(
+            "earlier-last-days",
+            Translatable("members with an earlier last day"),
+            s_limits,
             """
-            INSERT INTO print_limit (member, sheets)
-            SELECT member, other.sheets FROM replaced.print_limit other LEFT JOIN main.print_limit own USING (member)
-            WHERE member IN (SELECT id FROM main.print_member) AND CASE WHEN own.member IS NULL THEN other.sheets = 0
-              ELSE other.sheets < coalesce(own.sheets, other.sheets + 1) END
-            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets;
-            INSERT INTO print_limit (member, daily_sheets)
-            SELECT member, other.daily_sheets
-            FROM replaced.print_limit other LEFT JOIN main.print_limit own USING (member)
-            WHERE member IN (SELECT id FROM main.print_member) AND other.daily_sheets
-              < coalesce(own.daily_sheets, (SELECT daily_sheets FROM main.print_general_limit), other.daily_sheets + 1)
-            ON CONFLICT (member) DO UPDATE SET daily_sheets = excluded.daily_sheets
+            INSERT INTO print_limit (member, last_day)
+            SELECT member, other.last_day FROM replaced.print_limit other LEFT JOIN main.print_limit own USING (member)
+            WHERE member IN (SELECT id FROM main.print_member) AND other.last_day IS NOT NULL
+              AND (own.last_day IS NULL OR other.last_day < own.last_day)
+            ON CONFLICT (member) DO UPDATE SET last_day = excluded.last_day
             """
         ) with
         {
@@ -111,6 +131,28 @@ internal static class PrintingRestoreKinds
         RestoreKind.FromAdditions("print-members", Translatable("members"), s_members),
         RestoreKind.FromAdditions("print-files", Translatable("print files"), new("print_file", "id")),
     ];
+
+    private static string KeepLowerLimitsSql(string column) =>
+        $"""
+            INSERT INTO print_limit (member, {column})
+            SELECT other.member, other.{column} FROM replaced.print_limit other
+            LEFT JOIN main.print_limit own ON own.member = other.member
+            LEFT JOIN main.print_group grouped ON grouped.id = own.group_id
+            WHERE other.member IN (SELECT id FROM main.print_member)
+              AND {IsLowerSql(column, $"own.{column}, grouped.{column}")}
+            ON CONFLICT (member) DO UPDATE SET {column} = excluded.{column}
+            """;
+
+    /// <summary>Returns the condition that the limit of <c>other</c> is below the one that applies in the backup.</summary>
+    /// <remarks>
+    /// Without a stored monthly limit, <c>Print:MonthlySheets</c> applies, which only a limit of 0 is sure not to exceed.
+    /// </remarks>
+    /// <param name="restored">The backup's limits that come before the general one, separated by commas.</param>
+    private static string IsLowerSql(string column, string restored)
+    {
+        var fallback = column == "sheets" ? 1 : int.MaxValue;
+        return $"other.{column} < coalesce({restored}, (SELECT {column} FROM main.print_general_limit), {fallback})";
+    }
 
     private static async Task<int> KeepRemovedTerminalsAsync(RestoreComparison comparison)
     {

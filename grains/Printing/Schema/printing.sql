@@ -43,7 +43,6 @@ CREATE TABLE print_import (
 
 -- What an import did to each member. old_surname is NULL if it added the member, and new_surname if it removed them.
 -- unit: shared by the changes that pass a student number between members, which can only be undone together.
--- old_daily_limit: the daily limit of a member whom the import removed. An import changes no other daily limit.
 -- An undo keeps what has been decided since, even to the same value (ADR 149).
 -- is_closed: staff or a program have saved the member's values or limits since.
 -- confirmed_by: the first later import that asked for the same again, until that one is undone.
@@ -62,6 +61,13 @@ CREATE TABLE print_import_change (
   old_daily_limit integer,
   is_closed       boolean NOT NULL DEFAULT FALSE,
   confirmed_by    $uuid$,
+  new_daily_limit integer,
+  old_group       bigint,
+  new_group       bigint,
+  old_last_day    $key$,
+  new_last_day    $key$,
+  old_as_imported text,
+  new_as_imported text,
   PRIMARY KEY (import_id, unit, member)
 );
 

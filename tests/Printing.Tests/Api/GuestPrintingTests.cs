@@ -18,7 +18,7 @@ public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>
         var (_, token) = await own.NewTerminalAsync();
         using var guest = new Guest(own.BaseAddress);
         using var byDefault = await guest.RegisterAsync();
-        await PrintApi.AssertErrorAsync(byDefault, HttpStatusCode.Forbidden, NotAMember);
+        await PrintApi.AssertErrorAsync(byDefault, HttpStatusCode.Forbidden, SwitchedOff);
 
         await SetUpGuestsAsync(own, isEnabled: true);
         var pin = await guest.NewFileAsync(pages: 1);
@@ -38,7 +38,10 @@ public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>
 
         await SetUpGuestsAsync(own, isEnabled: false);
         using var switchedOff = await guest.RegisterAsync();
-        await PrintApi.AssertErrorAsync(switchedOff, HttpStatusCode.Forbidden, NotAMember);
+        await PrintApi.AssertErrorAsync(switchedOff, HttpStatusCode.Forbidden, SwitchedOff);
+        using var printApiClient = await own.AnonymousClient.PostAsJsonAsync("/print/file", withoutOwner, Cancellation);
+        await PrintApi.AssertErrorAsync(printApiClient, HttpStatusCode.Forbidden, NotAMember);
+        Assert.Equal("guest-printing-off", (string?)(await own.DownloadFileAsync(pin)).File["allowance"]!["refusal"]);
         using var earlierFile = await own.EnterPinAtTerminalAsync(token, pin);
         await PrintApi.AssertErrorAsync(earlierFile, HttpStatusCode.Forbidden, LimitExceeded);
     }

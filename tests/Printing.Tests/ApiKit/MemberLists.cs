@@ -5,7 +5,7 @@ namespace Actors.ApiKit;
 /// <summary>Plans imports of members from rows of the form <c>surname;union number;student number</c>.</summary>
 internal static class MemberLists
 {
-    /// <param name="rows">The rows, separated by spaces.</param>
+    /// <param name="rows">The rows, separated by spaces. The first may be another header.</param>
     /// <param name="answers">Answers of the form <c>question:choice</c>.</param>
     public static async Task<MemberImportPlan> PlanAsync(
         this MemberImportStore imports,
@@ -13,7 +13,8 @@ internal static class MemberLists
         params string[] answers
     )
     {
-        var lines = $"surname;union_number;student_number {rows}".Split(' ');
+        var hasHeader = rows.StartsWith("surname;", StringComparison.Ordinal);
+        var lines = (hasHeader ? rows : $"surname;union_number;student_number {rows}").Split(' ');
         var sheet = new Sheet(
             "Members",
             [.. lines.Select((line, index) => new SheetRow(index + 1, [.. line.Split(';')]))]
@@ -24,7 +25,8 @@ internal static class MemberLists
                 .Select(answer => answer.Split(':'))
                 .ToImmutableDictionary(pair => pair[0], pair => pair[1], StringComparer.Ordinal),
         };
-        return MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(TestContext.Current.CancellationToken));
+        var known = await imports.LoadKnownAsync(TestContext.Current.CancellationToken);
+        return MemberImportPlanner.Plan(table, known, today: new(2027, 1, 15));
     }
 
     public static async Task<Guid> ImportAsync(this MemberImportStore imports, string rows, params string[] answers)

@@ -30,6 +30,8 @@ const messages = {
   daily_quota: describeDailyQuota,
   blocked: describeBlock,
   guest_quota_exceeded: describeGuestQuota,
+  guest_printing_off: () => L('Guest printing is switched off. Ask a member of staff.'),
+  membership_ended: () => L('Your membership has ended. Ask a member of staff to renew it.'),
   too_many_misses: () => L('Too many wrong PINs. Try again in a few minutes.'),
   offline: () => L('No connection. Nothing was printed. Try again.'),
   unconfirmed: () => L('No answer. Your file may still print, so wait a moment before you try again.'),
@@ -43,6 +45,8 @@ const errorsOfValidPins = [
   'daily_quota',
   'blocked',
   'guest_quota_exceeded',
+  'guest_printing_off',
+  'membership_ended',
 ];
 
 type PinMessage = keyof typeof messages;

@@ -9,7 +9,7 @@ internal sealed class PrintingPersonalData : ModulePersonalData
     public override StorageDeclaration[] Tables =>
         [
             new("print_member", Deleted, "Surname and numbers"),
-            new("print_import_change", Deleted, "Surname, numbers and limit before and after an import"),
+            new("print_import_change", Deleted, "Surname, numbers and terms before and after an import"),
             new("print_import", NotPersonal, "Time and size of an import"),
             new("print_file", Deleted, "File name, PIN and owner"),
             new("print_chunk", Deleted, "Documents") { IsUsedOnlyOnPostgres = true },

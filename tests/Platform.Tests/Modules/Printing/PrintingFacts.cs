@@ -29,6 +29,11 @@ internal sealed class PrintingFacts : ModuleFacts
             anyone                    PUT    /api/print/files/{pin}/document
             anyone                    DELETE /api/print/files/{pin}/job
             anyone                    PUT    /api/print/files/{pin}/missing-prints/{printId}
+            print.user.update         GET    /api/print/groups
+            print.user.update         POST   /api/print/groups
+            print.user.update         DELETE /api/print/groups/{groupId}
+            print.user.update         GET    /api/print/groups/{groupId}
+            print.user.update         PUT    /api/print/groups/{groupId}
             print.user.update         GET    /api/print/guests
             print.user.update         PUT    /api/print/guests
             print.user.create+print.user.update+print.user.delete GET /api/print/member-imports
@@ -74,6 +79,7 @@ internal sealed class PrintingFacts : ModuleFacts
             print.terminal.service    DELETE /api/print/terminals/{terminalId}/pin-lock
             token                     GET    /auth/me
             print.file.service        GET    /console/print/files
+            print.user.update         GET    /console/print/groups
             print.user.update         GET    /console/print/guests
             print.user.update         GET    /console/print/members
             print.user.create+print.user.update+print.user.delete GET /console/print/members/import
@@ -136,7 +142,10 @@ internal sealed class PrintingFacts : ModuleFacts
     public override string[] SelfExplanatorySettings => ["Mailbox:Address", "Mailbox:Interval"];
 
     public override (string Name, Type Type, Type Writer)[] JsonColumns =>
-        [("document-settings", typeof(DocumentSettings), typeof(ColumnTypes))];
+        [
+            ("document-settings", typeof(DocumentSettings), typeof(ColumnTypes)),
+            ("member-terms", typeof(MemberTerms), typeof(ColumnTypes)),
+        ];
 
     public override string StorageWithoutWithdrawals =>
         """

@@ -128,6 +128,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
               ('ended', @bytes, @bytes, 3, 3, 0, 0, FALSE, 's');
             INSERT INTO permit_source (name, address, procedure_number, token, mapping) VALUES ('s', 'a', 1, 't', '');
             INSERT INTO print_member (id, surname) VALUES (1, 'GONE'), (2, 'BLOCKED');
+            INSERT INTO print_group (id, name, name_key, sheets, daily_sheets) VALUES (1, 'Child', 'CHILD', 50, 5);
             INSERT INTO print_release (file, sheets, until) VALUES (@id, 4, @future);
             INSERT INTO print_printer (id, member, surname, language, mail, created_at)
             VALUES ('gone', 2, 'BLOCKED', '', NULL, 0), ('stays', 2, 'BLOCKED', '', 'a@example.org', 0);
@@ -229,7 +230,8 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             UPDATE permit_case SET ends = ends + 31, replaced_sheets = 1 WHERE key = 'manual_3';
             UPDATE permit_source SET address = NULL, procedure_number = NULL, token = NULL;
             DELETE FROM print_member WHERE id = 1;
-            INSERT INTO print_limit (member, sheets, daily_sheets) VALUES (2, 0, 3);
+            INSERT INTO print_limit (member, sheets, daily_sheets, last_day) VALUES (2, 0, 3, '2027-03-31');
+            UPDATE print_group SET sheets = 20, daily_sheets = 9;
             UPDATE print_release SET sheets = 0;
             DELETE FROM print_printer WHERE id = 'gone';
             UPDATE print_printer SET mail = 'b@example.org';

@@ -289,7 +289,7 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
         var known = await Imports.LoadKnownAsync(Cancellation);
         var rows = known.Members.Select(member =>
         {
-            var limit = known.Limits.TryGetValue(member.Id, out var sheets) ? $"{sheets}" : "";
+            var limit = known.GetTerms(member.Id).Values.Monthly;
             return $"{member.Surname};{member.UnionNumber};{member.StudentNumber};{limit}";
         });
         return string.Join(' ', rows);

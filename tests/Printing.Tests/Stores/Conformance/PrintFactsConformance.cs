@@ -251,7 +251,8 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
 
         var usage = await quotas.ListUsageAsync([1, 2, 3], TimeZoneInfo.Utc, Cancellation);
         Assert.Equal([0, 10, 10], usage.Select(month => month.GetMonthlyLimit(options)));
-        Assert.Equal(KeyValuePair.Create(1L, 0), Assert.Single(await quotas.ListLimitsAsync(Cancellation)));
+        var terms = await quotas.ListTermsAsync(Cancellation);
+        Assert.Equal((0, MemberTerms.None), (terms[1].Values.Monthly, terms[2].Values));
         Assert.Equal(new(Monthly: 10), await quotas.ReadGeneralLimitAsync(Cancellation));
 
         await quotas.SetGeneralLimitAsync(new(Monthly: null), Cancellation);

@@ -1,0 +1,3 @@
+namespace Actors.Printing.Tests.Stores;
+
+public sealed class SqliteMemberTermsTests : MemberTermsConformance<SqliteHarness>;
