@@ -158,7 +158,7 @@ internal static partial class BackupArchive
             }
 
             // The stream is not disposed, because that could read past the head.
-            _ = encrypted.GetDataStreamUtf8(passphrase.ToCharArray());
+            _ = Decrypt(encrypted, passphrase);
             return false;
         }
         catch (PgpDataValidationException)
@@ -266,6 +266,7 @@ internal static partial class BackupArchive
             is InvalidDataException
                 or EndOfStreamException
                 or PgpException
+                or UnsupportedPacketVersionException
                 or JsonException
                 or FormatException
                 or OverflowException
@@ -365,14 +366,24 @@ internal static partial class BackupArchive
         throw new InvalidDataException("The file is neither gzip data nor a passphrase-encrypted OpenPGP message.");
     }
 
+    /// <remarks>
+    /// OpenPGP's check of the key has only 16 bits. A wrong passphrase that passes it gives random bytes, which are
+    /// then no file.
+    /// </remarks>
+    /// <exception cref="PgpDataValidationException">The passphrase is wrong.</exception>
     private static Stream Decrypt(PgpPbeEncryptedData data, string? passphrase)
     {
+        const string NoFile = "The decrypted message contains no file.";
         var decrypted = data.GetDataStreamUtf8((passphrase ?? "").ToCharArray());
-        if (new PgpObjectFactory(decrypted).NextPgpObject() is not PgpLiteralData literal)
+        try
         {
-            throw new InvalidDataException("The OpenPGP message contains no file.");
+            return new PgpObjectFactory(decrypted).NextPgpObject() is PgpLiteralData literal
+                ? literal.GetInputStream()
+                : throw new InvalidDataException(NoFile);
         }
-
-        return literal.GetInputStream();
+        catch (Exception exception) when (IsFormatError(exception))
+        {
+            throw new PgpDataValidationException(NoFile, exception);
+        }
     }
 }
