@@ -31,7 +31,7 @@ internal static class JobEndpoints
         files
             .MapGet("", GetAsync)
             .WithName("getPrintFile")
-            .WithSummary("Returns a file and the state of its latest job.")
+            .WithSummary("Returns a file and its prints.")
             .Produces<PrintFileResponse>();
         files
             .MapPut("document", UploadEndpoint.UploadAndConvertAsync)
@@ -51,6 +51,13 @@ internal static class JobEndpoints
             .MapDelete("job", CancelAsync)
             .WithName("cancelPrint")
             .WithSummary("Cancels all waiting jobs with this file. Answers 409 if one has already begun.")
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status403Forbidden)
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        files
+            .MapDelete("prints/{printId}", CancelPrintAsync)
+            .WithName("cancelOnePrint")
+            .WithSummary("Cancels one waiting or paused print of this file. Answers 409 for any other. Idempotent.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -87,88 +94,46 @@ internal static class JobEndpoints
     }
 
     private static async Task<IResult> GetAsync(
-        HttpContext http,
+        string pin,
         IGrainFactory grains,
-        TerminalNames names,
-        MissingPrints missingPrints,
-        string pin
-    )
+        FileStatusReader status,
+        CancellationToken cancellationToken
+    ) =>
+        await grains.GetPrintFileGrain(pin).GetAsync() is { } file
+            ? Results.Ok(await status.ReadAsync(file, cancellationToken))
+            : PrintProblems.UnknownPin.ToResult();
+
+    private static async Task<IResult> CancelAsync(string pin, IGrainFactory grains, PrintOrders orders)
     {
-        if (await grains.GetPrintFileGrain(pin).GetAsync() is not { } file)
-        {
-            return PrintProblems.UnknownPin.ToResult();
-        }
-
-        var job = file.Job is { } place ? await grains.GetTerminalGrain(place.Terminal).GetJobAsync(place.Job) : null;
-        var prints = await missingPrints.ListAsync(file, job, http.RequestAborted);
-        job = job?.ForFile(file.Id);
-        var terminal = file.Job?.Terminal;
-        if (file.TakenAt is { } takenAt && (job is null || job.QueuedAt < takenAt))
-        {
-            // A print-api terminal fetched the file by PIN, which creates no job. Report that print as a job that the
-            // terminal has received.
-            var progress = new PrintProgress(PrintState.Taken, Sheet: null, Of: null, Reason: null);
-            terminal = file.TakenBy;
-            job = new PrintJobInfo(file.Id, Files: 1, file.Sheets, progress, takenAt);
-        }
-
-        var isInProgress = job?.IsInProgress() is true;
-        var needsTerminal = isInProgress || (job is not null && file.Options.TwoSided);
-        var terminalInfo = needsTerminal ? await grains.GetTerminalGrain(terminal!).GetAsync() : null;
-        if (job is { Progress.State: PrintState.Queued })
-        {
-            // Tell the user what the job is waiting for, such as a jam in the job before it.
-            job = job with { Progress = job.Progress with { Reason = terminalInfo?.Printer?.GetOngoingProblem() } };
-        }
-
-        var isSingleSidedInstead = file.Options.TwoSided && terminalInfo is { PrinterAbilities.TwoSided: false };
-
-        // A job in progress is polled every second, and its sheets are already reserved.
-        var quota =
-            file.QuotaAccount is { } account && !isInProgress
-                ? await grains.GetPrintQuotaGrain(account).GetAllowanceAsync(file.Id)
-                : null;
-        var name = job is null ? null : await names.FindAsync(terminal!, http.RequestAborted);
-        return Results.Ok(
-            new PrintFileResponse(
-                file.Pin,
-                file.Name,
-                file.StoredName,
-                file.Options,
-                file.Pages,
-                file.Sheets,
-                file.ExpiresAt,
-                job is null
-                    ? null
-                    : new PrintJobProgressResponse(
-                        job.Id,
-                        name,
-                        job.Progress.State,
-                        job.Progress.Sheet,
-                        job.Progress.Of,
-                        job.Progress.Reason,
-                        job.QueuedAt,
-                        job.GetSheetsPrintedBeforeFailure(),
-                        job.Sheets - job.GetSheetsPrintedBeforeFailure(),
-                        isSingleSidedInstead,
-                        isInProgress ? terminalInfo?.GetOfflineSince() : null
-                    ),
-                file.IsGuest,
-                quota
-            )
-            {
-                Prints = prints,
-            }
-        );
-    }
-
-    private static async Task<IResult> CancelAsync(IGrainFactory grains, string pin) =>
-        await grains.GetPrintFileGrain(pin).CancelJobsAsync(force: false) switch
+        var status = await grains.GetPrintFileGrain(pin).GetAsync() is { } file
+            ? await orders.CancelJobsAsync(file.Id, force: false, CancellationToken.None)
+            : CancelStatus.Unknown;
+        return status switch
         {
             CancelStatus.Cancelled => Results.NoContent(),
             CancelStatus.Taken => PrintProblems.JobAlreadyReceived.ToResult(),
             _ => PrintProblems.NoJob.ToResult(),
         };
+    }
+
+    private static async Task<IResult> CancelPrintAsync(
+        string pin,
+        Guid printId,
+        IGrainFactory grains,
+        PrintRecords records,
+        PrintOrders orders
+    )
+    {
+        var file = await grains.GetPrintFileGrain(pin).GetAsync();
+        if (await records.FindAsync(printId, CancellationToken.None) is not { } print || print.File != file?.Id)
+        {
+            return PrintProblems.NoJob.ToResult();
+        }
+
+        return await orders.CancelAsync(print, CancelScope.WaitingOrPaused, CancellationToken.None)
+            ? Results.NoContent()
+            : PrintProblems.JobAlreadyReceived.ToResult();
+    }
 }
 
 /// <summary>The settings that a client of the print service needs.</summary>
@@ -192,53 +157,4 @@ public sealed record PrintConfiguration(
     ImmutableArray<string> Formats,
     OfferedOptions Options,
     int? GuestSheets
-);
-
-/// <summary>A file to print.</summary>
-/// <param name="Name">The file name that the owner provided.</param>
-/// <param name="StoredName">The name under which the PDF can be downloaded, or null before the upload.</param>
-/// <param name="Pages">The number of pages in the document, or 0 before the upload.</param>
-/// <param name="Sheets">The number of sheets needed with the current options, or 0 before the upload.</param>
-/// <param name="ExpiresAt">The time at which the file is deleted.</param>
-/// <param name="Job">The latest job, or null if the file has not been printed recently.</param>
-/// <param name="IsGuest">Whether a guest sent the file.</param>
-/// <param name="Allowance">The sheets of the sender. Null without a limit, or while a job is in progress.</param>
-public sealed record PrintFileResponse(
-    string Pin,
-    string Name,
-    string? StoredName,
-    PrintOptions Options,
-    int Pages,
-    int Sheets,
-    DateTimeOffset ExpiresAt,
-    PrintJobProgressResponse? Job,
-    bool IsGuest = false,
-    SheetAllowance? Allowance = null
-)
-{
-    /// <summary>The latest ten prints that count or will count, with their refunds, newest first.</summary>
-    public ImmutableArray<FilePrint> Prints { get; init; } = [];
-}
-
-/// <summary>The progress of a file's print job. The numbers count only the sheets of this file.</summary>
-/// <param name="TerminalName">The terminal's name, or null.</param>
-/// <param name="Sheet">The number of the sheet being printed, or null if the terminal has not reported it.</param>
-/// <param name="Of">The total number of sheets, if the terminal reported it.</param>
-/// <param name="Reason">Why the job is waiting, has stopped or has failed, if the terminal reported a reason.</param>
-/// <param name="Printed">For a failed job, the sheets that came out and were charged. Otherwise null.</param>
-/// <param name="Refunded">For a failed job, the sheets that did not come out. Otherwise null.</param>
-/// <param name="IsSingleSidedInstead">Whether the file is set to two-sided, which this terminal cannot print.</param>
-/// <param name="TerminalOfflineSince">For a job in progress, since when its terminal has been offline, or null.</param>
-public sealed record PrintJobProgressResponse(
-    Guid Id,
-    string? TerminalName,
-    PrintState State,
-    int? Sheet,
-    int? Of,
-    string? Reason,
-    DateTimeOffset QueuedAt,
-    int? Printed,
-    int? Refunded,
-    bool IsSingleSidedInstead = false,
-    DateTimeOffset? TerminalOfflineSince = null
 );

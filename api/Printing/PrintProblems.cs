@@ -293,6 +293,15 @@ internal static class PrintProblems
             _ => CreateQuotaExceededResult(refused.Limit, refused.IsDaily, refused.Left),
         };
 
+    /// <summary>Creates the error for a terminal's PIN lookup, which names the limit but not the sheets that are left.</summary>
+    public static PrintResult CreateForLookup(QuotaOutcome refused) =>
+        refused switch
+        {
+            { Refusal: not null } => Create(refused),
+            { IsGuest: true } => new(NoGuestSheetsLeft),
+            _ => CreateQuotaExceededResult(refused.Limit, refused.IsDaily, left: null),
+        };
+
     public static Problem Get(PrintRefusal refusal) =>
         refusal is PrintRefusal.GuestPrintingOff ? GuestPrintingOff : MembershipEnded;
 

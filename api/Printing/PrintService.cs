@@ -1,7 +1,13 @@
 namespace Actors.Api.Printing;
 
-/// <summary>Queues print jobs at terminals.</summary>
-internal sealed class PrintService(IGrainFactory grains, IOptions<PrintingOptions> options, TimeProvider time)
+/// <summary>Turns each way of asking for a print into a job at a terminal.</summary>
+internal sealed class PrintService(
+    IGrainFactory grains,
+    PrintOrders orders,
+    PrintRecords records,
+    IOptions<PrintingOptions> options,
+    TimeProvider time
+)
 {
     /// <summary>How long to keep retrying a grain call that gets no response.</summary>
     public static readonly TimeSpan RetryTimeout = TimeSpan.FromSeconds(10);
@@ -36,18 +42,20 @@ internal sealed class PrintService(IGrainFactory grains, IOptions<PrintingOption
             return PrintProblems.CreateFilesNotFoundResult(missing);
         }
 
-        if (files.Any(file => !PrintingSample.MayPrint(terminal, file!)))
+        if (FindUnprintable(terminal, files!) is { } problem)
         {
-            return new(PrintProblems.SampleMismatch);
-        }
-
-        if (files.Any(file => !file!.IsUploaded))
-        {
-            return new(PrintProblems.FileNotUploaded);
+            return new(problem);
         }
 
         // A visitor types the PIN again because nothing has come out, not to order another copy.
-        if (token is null && files.SelectMany(file => state.GetOpenJobs(file!.Id)).Any(job => job.IsInProgress()))
+        var open = token is null
+            ? await records.ListOpenOfFilesAsync(files.Select(file => file!.Id), cancellationToken)
+            : [];
+        if (
+            open.Any(print =>
+                print.Terminal == terminal && print is { IsInProgress: true, State: not PrintState.Taken }
+            )
+        )
         {
             return new(PrintProblems.AlreadyQueued);
         }
@@ -58,44 +66,99 @@ internal sealed class PrintService(IGrainFactory grains, IOptions<PrintingOption
             return PrintProblems.CreateTooLongSingleSidedResult(options.Value);
         }
 
-        var effectiveFiles = prints.Select(print => print.File);
-        ImmutableArray<QueuedFile> queued =
-        [
-            .. effectiveFiles.Select(file => new QueuedFile(
-                file.Id,
-                file.Pin,
-                file.StoredName!,
-                file.Options.WithExplicitPages(file.Pages),
-                file.Sheets,
-                file.QuotaAccount,
-                Guid.NewGuid(),
-                file.Name,
-                file.ExpiresAt
-            )),
-        ];
-        var command = new QueuePrintJob(Guid.NewGuid(), token, queued);
-        var (status, exceededQuota) = await Retry.ExecuteAsync(
-            _ => grains.GetPrintSubmissionGrain(terminal).SubmitAsync(command),
+        var job = new QueuePrintJob(Guid.NewGuid(), token, [.. prints.Select(ToQueuedFile)]);
+        var isSingleSidedInstead = prints.Exists(print => print.IsSingleSidedInstead);
+        return await SubmitAsync(terminal, job, cancellationToken) switch
+        {
+            { ExceededQuota: { } refused } => PrintProblems.Create(refused),
+            { Status: QueueStatus.UnknownToken } => new(PrintProblems.UnknownQrToken),
+            { Status: QueueStatus.Full } => new(PrintProblems.TerminalQueueFull),
+            _ => new(
+                Problem: null,
+                Job: new(job.Id, job.Files.Length, job.Files.Sum(file => file.Sheets), isSingleSidedInstead)
+            ),
+        };
+    }
+
+    /// <summary>Reserves a print for a print-api terminal that has looked up a PIN. Its download charges it.</summary>
+    /// <returns>Either the refusal, or the file with the name and the options for that terminal.</returns>
+    public async Task<(PrintResult? Refusal, QueuedFile? File)> LookUpAsync(
+        string terminal,
+        PrintFileInfo file,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindUnprintable(terminal, [file]) is { } problem)
+        {
+            return (new(problem), null);
+        }
+
+        var print = EffectivePrint.For(file, (await grains.GetTerminalGrain(terminal).GetAsync()).PrinterAbilities);
+        var job = new QueuePrintJob(Guid.NewGuid(), Token: null, [ToQueuedFile(print)], IsLookup: true);
+
+        // That terminal shows no refusal, so the visitor's own page must.
+        if (print.Exceeds(options.Value.MaxPageCount))
+        {
+            await orders.RecordRefusalAsync(terminal, job, CancelReasons.TooManySheets, cancellationToken);
+            return (PrintProblems.CreateTooLongSingleSidedResult(options.Value), null);
+        }
+
+        var outcome = await SubmitAsync(terminal, job, cancellationToken);
+        if (outcome.ExceededQuota is { } refused)
+        {
+            await orders.RecordRefusalAsync(terminal, job, GetReason(refused), cancellationToken);
+            return (PrintProblems.CreateForLookup(refused), null);
+        }
+
+        return outcome.DownloadName is { } name
+            ? (null, job.Files[0] with { StoredName = name })
+            : (new(PrintProblems.UnknownTerminal), null);
+    }
+
+    private static Problem? FindUnprintable(string terminal, PrintFileInfo[] files)
+    {
+        if (files.Any(file => !PrintingSample.MayPrint(terminal, file)))
+        {
+            return PrintProblems.SampleMismatch;
+        }
+
+        return files.All(file => file.IsUploaded) ? null : PrintProblems.FileNotUploaded;
+    }
+
+    private static string GetReason(QuotaOutcome refused) =>
+        refused.Refusal switch
+        {
+            PrintRefusal.GuestPrintingOff => CancelReasons.GuestPrintingOff,
+            PrintRefusal.MembershipEnded => CancelReasons.MembershipEnded,
+            _ => CancelReasons.OverLimit,
+        };
+
+    private static QueuedFile ToQueuedFile(EffectivePrint print)
+    {
+        var file = print.File;
+        return new(
+            file.Id,
+            file.Pin,
+            file.StoredName!,
+            file.Options.WithExplicitPages(file.Pages),
+            file.Sheets,
+            file.QuotaAccount,
+            Print: Guid.NewGuid(),
+            file.Name,
+            file.ExpiresAt
+        );
+    }
+
+    /// <remarks>A submission that has begun is completed even if its caller leaves.</remarks>
+    private Task<PrintSubmissionOutcome> SubmitAsync(
+        string terminal,
+        QueuePrintJob job,
+        CancellationToken cancellationToken
+    ) =>
+        Retry.ExecuteAsync(
+            _ => orders.SubmitAsync(terminal, job, CancellationToken.None),
             RetryTimeout,
             time,
             cancellationToken
         );
-        if (exceededQuota is not null)
-        {
-            return PrintProblems.Create(exceededQuota);
-        }
-
-        if (status is QueueStatus.Queued)
-        {
-            var job = new QueuedJob(
-                command.Id,
-                queued.Length,
-                queued.Sum(file => file.Sheets),
-                prints.Exists(print => print.IsSingleSidedInstead)
-            );
-            return new(Problem: null, Job: job);
-        }
-
-        return new(status is QueueStatus.UnknownToken ? PrintProblems.UnknownQrToken : PrintProblems.TerminalQueueFull);
-    }
 }

@@ -47,7 +47,8 @@ public sealed class PrintingApiModule : IApiModule
         services.AddSingleton<PrintStatisticsService>();
         services.AddSingleton<HelpDeskService>();
         services.AddSingleton<MissingPrints>();
-        services.AddSingleton<PrintRefunder>();
+        services.AddSingleton<FileStatusReader>();
+        services.AddSingleton<FileDownloads>();
         services.AddSingleton<RefundService>();
         services.AddSingleton<BadgePrinterService>();
         services.AddSingleton<BadgeRequestQueue>();

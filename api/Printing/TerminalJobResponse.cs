@@ -2,10 +2,10 @@ namespace Actors.Api.Printing;
 
 /// <summary>A print job on a terminal.</summary>
 /// <param name="Files">The number of files in the job.</param>
-/// <param name="Sheet">The number of the sheet being printed, or null if the terminal has not reported it.</param>
+/// <param name="Sheet">The sheets that have come out so far, or null if the terminal has not reported it.</param>
 /// <param name="Reason">Why the job stopped or failed, if the terminal reported a reason.</param>
 /// <param name="IsOpen">Whether the job is unfinished and can be cancelled.</param>
-/// <param name="Printed">For a failed job, the sheets that came out and were charged. Otherwise null.</param>
+/// <param name="Printed">For a job that was cut short, the sheets that came out and were charged. Otherwise null.</param>
 public sealed record TerminalJobResponse(
     Guid Id,
     int Files,
@@ -28,6 +28,6 @@ public sealed record TerminalJobResponse(
             job.Progress.Reason,
             job.QueuedAt,
             isOpen,
-            job.GetSheetsPrintedBeforeFailure()
+            job.GetSheetsPrintedBeforeEnd()
         );
 }

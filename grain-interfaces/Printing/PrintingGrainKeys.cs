@@ -17,10 +17,6 @@ public static class PrintingGrainKeys
     public static IBadgeDispatcherGrain GetBadgeDispatcherGrain(this IGrainFactory grains) =>
         grains.GetGrain<IBadgeDispatcherGrain>(GrainId.Create("badgedispatcher", "badge-dispatcher"));
 
-    /// <summary>Gets the grain that submits print jobs to a terminal.</summary>
-    public static IPrintSubmissionGrain GetPrintSubmissionGrain(this IGrainFactory grains, string terminal) =>
-        grains.GetGrain<IPrintSubmissionGrain>(GrainId.Create("printsubmission", "print-submission:" + terminal));
-
     /// <summary>
     /// Gets the grain of a QR token. Pass the token without the prefix that is configured for QR codes.
     /// </summary>

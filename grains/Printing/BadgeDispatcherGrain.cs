@@ -124,7 +124,7 @@ internal sealed partial class BadgeDispatcherGrain(
             {
                 var isDue = time.GetUtcNow() - job.RequestedAt <= TerminalQueueRules.MaxWait;
                 var grain = GrainFactory.GetTerminalGrain(terminal);
-                if (isDue && await grain.QueueJobAsync(job.ToCommand()) is QueueStatus.Full)
+                if (isDue && await grain.QueueJobAsync(job.ToCommand()) is { Status: QueueStatus.Full })
                 {
                     return;
                 }

@@ -4,7 +4,7 @@ namespace Actors.Printing;
 internal sealed class PrintFileGrain(
     [PersistentState(PrintFileState.Name)] IPersistentState<PrintFileState> state,
     IFileStore files,
-    PrintLog printLog,
+    PrintRecords prints,
     PrintFileList fileList,
     FileExpiryStore expiries,
     FileLifetime lifetime,
@@ -13,15 +13,6 @@ internal sealed class PrintFileGrain(
     TimeProvider time
 ) : Grain, IPrintFileGrain, IMayBeEmpty
 {
-    /// <summary>If a terminal repeats a fetch by PIN within this time, no second print is counted.</summary>
-    private static readonly TimeSpan s_deduplicationWindow = TimeSpan.FromMinutes(1);
-
-    /// <summary>
-    /// How long sheets stay reserved in the quota when a terminal fetches the file by PIN. The same call normally
-    /// removes the reservation, so this lifetime matters only after a crash.
-    /// </summary>
-    private static readonly TimeSpan s_reservationLifetime = TimeSpan.FromMinutes(2);
-
     private readonly PrintingOptions _options = options.Value;
 
     /// <summary>The file as last saved. Read-only calls use this copy, so they never see an unsaved change.</summary>
@@ -62,9 +53,6 @@ internal sealed class PrintFileGrain(
                 StoredName: null,
                 Pages: 0,
                 Bytes: 0,
-                Terminal: null,
-                TakenAt: null,
-                Job: null,
                 command.IsGuest
             )
         );
@@ -93,144 +81,6 @@ internal sealed class PrintFileGrain(
     public Task<PrintFileOutcome> ChangeAsync(PrintOptionsChange change) =>
         ChangeAsync(file => file with { Options = file.Options.With(change) });
 
-    public async Task<FetchByPinOutcome> FetchForPrintingAsync(string terminal)
-    {
-        if (UnexpiredFile is not { StoredName: not null } file)
-        {
-            return new(IsInQuota: true, UnexpiredFile?.ToFileInfo(Pin));
-        }
-
-        var terminalGrain = GrainFactory.GetTerminalGrain(terminal);
-        var printer = (await terminalGrain.GetAsync()).PrinterAbilities;
-        var effective = EffectivePrint.For(file.ToFileInfo(Pin), printer);
-        if (effective.Exceeds(_options.MaxPageCount))
-        {
-            return new(IsInQuota: true, effective.File) { HasTooManySheets = true };
-        }
-
-        var now = time.GetUtcNow();
-
-        // A fetch with other options or after the download is not a retry. Otherwise one charged sheet would pay for any
-        // number of copies.
-        var isRetry =
-            file.Terminal == terminal
-            && now - file.TakenAt < s_deduplicationWindow
-            && file.TakenOptions == effective.File.Options
-            && await terminalGrain.IsExpectingDownloadAsync(file.StoredName);
-        if (!isRetry)
-        {
-            await CancelReplacedJobsAsync(file.Id);
-            var print = new PrintLogEntry(
-                Guid.NewGuid(),
-                file.Id,
-                file.ToFileInfo(Pin).QuotaAccount,
-                terminal,
-                now,
-                effective.File.Sheets
-            );
-            var quota = print.Member is { } member ? GrainFactory.GetPrintQuotaGrain(member) : null;
-            if (quota is not null)
-            {
-                var reservation = await quota.ReserveAsync([
-                    new SheetReservation(print.Id, print.Sheets, s_reservationLifetime, file.Id),
-                ]);
-                if (!reservation.IsReserved)
-                {
-                    return new(IsInQuota: false, file.ToFileInfo(Pin), reservation.Limit)
-                    {
-                        IsLimitDaily = reservation.IsDaily,
-                    };
-                }
-            }
-
-            // Charge the print before saving the state. If saving fails, the terminal retries and the print is charged
-            // twice, which is better than a free print.
-            try
-            {
-                await printLog.AddAsync(print, CancellationToken.None);
-                instruments.Sheets.Add(print.Sheets);
-            }
-            finally
-            {
-                if (quota is not null)
-                {
-                    await quota.ReleaseAsync([print.Id]);
-                }
-            }
-
-            await StoreAsync(file with { Terminal = terminal, TakenAt = now, TakenOptions = effective.File.Options });
-            await fileList.SetProgressAsync([FileProgress.From(print)], CancellationToken.None);
-        }
-
-        var downloadName = await terminalGrain.ExpectDownloadAsync(file.StoredName);
-        return new(
-            IsInQuota: true,
-            EffectivePrint.For(_file!.ToFileInfo(Pin), printer).File with
-            {
-                StoredName = downloadName,
-            }
-        );
-    }
-
-    public Task CancelReplacedJobsAsync(Guid file)
-    {
-        var terminals = _file?.Id == file ? _file.GetJobTerminals() : [];
-        return Task.WhenAll(
-            terminals.Select(id => GrainFactory.GetTerminalGrain(id).CancelReplacedJobsAsync(file, job: null))
-        );
-    }
-
-    public async Task<bool> RecordJobAsync(Guid file, PrintJobLocation job)
-    {
-        if (UnexpiredFile is not { StoredName: not null } existing || existing.Id != file)
-        {
-            return false;
-        }
-
-        await StoreAsync(existing.WithJob(job));
-        return true;
-    }
-
-    public async Task<CancelStatus> CancelJobsAsync(bool force)
-    {
-        if (UnexpiredFile is not { Job: { } latest } file)
-        {
-            return CancelStatus.Unknown;
-        }
-
-        var open = await ListOpenJobsAsync(file);
-        foreach (var (terminal, job) in open)
-        {
-            if (force)
-            {
-                await GrainFactory.GetTerminalGrain(terminal).ForceCancelJobAsync(job.Id);
-            }
-            else
-            {
-                await GrainFactory.GetTerminalGrain(terminal).CancelJobAsync(job.Id);
-            }
-        }
-
-        if (await ListOpenJobsAsync(file) is [var remaining, ..])
-        {
-            // The phone and the help desk show the latest job. Only a cancelled one makes way for an earlier one.
-            var shown = await GrainFactory.GetTerminalGrain(latest.Terminal).GetJobAsync(latest.Job);
-            if (shown is null or { Progress.State: PrintState.Cancelled })
-            {
-                await StoreAsync(file.WithJob(new PrintJobLocation(remaining.Job.Id, remaining.Terminal)));
-                var progress = FileProgress.From(file.Id, remaining.Terminal, remaining.Job);
-                await fileList.SetProgressAsync([progress], CancellationToken.None);
-            }
-
-            return CancelStatus.Taken;
-        }
-
-        // The jobs have ended by now, so this only reports how. The latest one may have been printed at another
-        // terminal while an earlier one waited.
-        var ended = open is [var first, ..] ? new PrintJobLocation(first.Job.Id, first.Terminal) : latest;
-        return await GrainFactory.GetTerminalGrain(ended.Terminal).CancelJobAsync(ended.Job);
-    }
-
     public async Task<bool> AddToHelpDeskListAsync()
     {
         if (UnexpiredFile is not { StoredName: not null } file)
@@ -238,26 +88,9 @@ internal sealed class PrintFileGrain(
             return false;
         }
 
-        var job = file.Job is { } place
-            ? await GrainFactory.GetTerminalGrain(place.Terminal).GetJobAsync(place.Job)
-            : null;
-
-        // Read the progress from the print log if the terminal no longer remembers the job, or if the file was later
-        // printed directly by PIN.
-        IEnumerable<FileProgress> prints;
-        if (job is null || job.QueuedAt < file.TakenAt)
-        {
-            var counted = await fileList.ListPrintsAsync([file.Id], CancellationToken.None);
-            prints = counted.Select(row => FileProgress.From(row.Print));
-        }
-        else
-        {
-            prints = [FileProgress.From(file.Id, file.Job!.Terminal, job)];
-        }
-
         var createdAt = file.ExpiresAt - await lifetime.GetAsync(file.IsGuest, CancellationToken.None);
         await fileList.UpsertAsync(file.ToFileInfo(Pin), createdAt, CancellationToken.None);
-        await fileList.SetProgressAsync(prints, CancellationToken.None);
+        await fileList.ShowLatestPrintAsync(file.Id, CancellationToken.None);
         return true;
     }
 
@@ -342,14 +175,6 @@ internal sealed class PrintFileGrain(
         }
     }
 
-    private async Task<List<(string Terminal, PrintJobInfo Job)>> ListOpenJobsAsync(StoredPrintFile file)
-    {
-        var terminals = await Task.WhenAll(
-            file.GetJobTerminals().Select(id => GrainFactory.GetTerminalGrain(id).GetAsync())
-        );
-        return [.. terminals.SelectMany(terminal => terminal.GetOpenJobs(file.Id).Select(job => (terminal.Id, job)))];
-    }
-
     private async Task StoreAsync(StoredPrintFile next)
     {
         await this.StoreAsync(state, new PrintFileState { File = next });
@@ -363,13 +188,13 @@ internal sealed class PrintFileGrain(
             return;
         }
 
-        foreach (var terminal in file.GetJobTerminals())
-        {
-            await GrainFactory.GetTerminalGrain(terminal).WithdrawFileAsync(file.Id);
-        }
-
         if (file.StoredName is { } name)
         {
+            foreach (var print in await prints.ListOpenOfFilesAsync([file.Id], CancellationToken.None))
+            {
+                await GrainFactory.GetTerminalGrain(print.Terminal).WithdrawFileAsync(file.Id);
+            }
+
             await fileList.DeleteAsync(file.Id, CancellationToken.None);
             await files.DeleteAsync(name, CancellationToken.None);
         }

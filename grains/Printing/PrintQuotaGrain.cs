@@ -2,7 +2,8 @@ namespace Actors.Printing;
 
 /// <inheritdoc cref="IPrintQuotaGrain"/>
 internal sealed class PrintQuotaGrain(
-    [PersistentState("print-quota")] IPersistentState<PrintQuotaState> state,
+    PrintRecords records,
+    PrintLedger ledger,
     QuotaStore store,
     GuestStore guests,
     JobReleaseStore releases,
@@ -13,28 +14,30 @@ internal sealed class PrintQuotaGrain(
     TimeProvider time
 ) : Grain, IPrintQuotaGrain
 {
-    private const int MaxReservations = 1_000;
-
     private readonly PrintingOptions _options = options.Value;
 
     private long MemberId => long.Parse(this.GetId(), CultureInfo.InvariantCulture);
 
     private bool IsGuestAccount => MemberId == GuestAccount.Id;
 
-    public async Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints)
+    public async Task<QuotaOutcome> ReserveAsync(string terminal, QueuePrintJob job)
     {
-        var held = GetActiveReservations(time.GetUtcNow());
-        var added = prints.RemoveAll(print => held.Any(reservation => reservation.Print == print.Print));
-        var demand = await DeductReleasedSheetsAsync(added);
+        var prints = PrintRecord
+            .ForJob(terminal, job, time.GetUtcNow())
+            .Where(print => print.Member == MemberId)
+            .ToList();
+        var held = (await ListHeldAsync()).RemoveAll(reservation =>
+            prints.Exists(print => print.Id == reservation.Print)
+        );
+        ImmutableArray<SheetReservation> added =
+        [
+            .. prints.Select(print => new SheetReservation(print.Id, print.Ordered, print.File)),
+        ];
+        var demand = await DeductReleasedSheetsAsync(held, added);
         var (fits, allowance) = await CheckLimitsAsync(demand);
         if (allowance is null)
         {
-            // Staff may set a limit while the prints wait. A sender without one is never refused.
-            if (held.Length + added.Length <= MaxReservations)
-            {
-                await AddReservationsAsync(held, added);
-            }
-
+            await ledger.AddAsync(prints, CancellationToken.None);
             return new(IsReserved: true, long.MaxValue);
         }
 
@@ -52,10 +55,7 @@ internal sealed class PrintQuotaGrain(
         if (!fits)
         {
             await fileList.MarkOverLimitAsync(added, CancellationToken.None);
-        }
 
-        if (!fits || held.Length + added.Length > MaxReservations)
-        {
             // The sender is asked to choose fewer pages, and needs to know how many would fit.
             var released = added.Sum(print => (long)print.Sheets) - demand.AddedSheets;
             return new(
@@ -67,26 +67,17 @@ internal sealed class PrintQuotaGrain(
             );
         }
 
-        await AddReservationsAsync(held, added);
+        await ledger.AddAsync(prints, CancellationToken.None);
         var left = Math.Max(0, allowance.Left - demand.AddedSheets);
         return new(IsReserved: true, left, allowance.Limit, IsGuestAccount, allowance.IsDaily);
     }
 
-    public async Task ReleaseAsync(ImmutableArray<Guid> prints)
-    {
-        var held = GetActiveReservations(time.GetUtcNow());
-        var left = held.RemoveAll(reservation => prints.Contains(reservation.Print));
-        if (left.Length < held.Length)
-        {
-            await StoreAsync(left);
-        }
-    }
-
-    public async Task<long> GetReservedSheetsAsync() => (await DeductReleasedSheetsAsync([])).HeldSheets;
+    public async Task<long> GetReservedSheetsAsync() =>
+        (await DeductReleasedSheetsAsync(await ListHeldAsync(), [])).HeldSheets;
 
     public async Task<SheetAllowance?> GetAllowanceAsync(Guid file)
     {
-        var demand = await DeductReleasedSheetsAsync([new(Guid.Empty, Sheets: 0, File: file)]);
+        var demand = await DeductReleasedSheetsAsync(await ListHeldAsync(), [new(Guid.Empty, Sheets: 0, File: file)]);
         var (_, allowance) = await CheckLimitsAsync(demand);
         return allowance is { Refusal: null }
             ? allowance with
@@ -104,10 +95,10 @@ internal sealed class PrintQuotaGrain(
         }
 
         // The allowance already lacks the sheets of a file that is being printed.
-        var held = GetActiveReservations(time.GetUtcNow());
+        var held = await ListHeldAsync();
         var claims = await releases.ListPriorClaimsAsync(MemberId, file, CancellationToken.None);
         var waiting = claims.RemoveAll(claim => held.Any(reservation => reservation.File == claim.File));
-        var demand = await DeductReleasedSheetsAsync(waiting);
+        var demand = await DeductReleasedSheetsAsync(held, waiting);
         return allowance with { Left = Math.Max(0, allowance.Left - demand.AddedSheets) };
     }
 
@@ -136,7 +127,7 @@ internal sealed class PrintQuotaGrain(
 
     public async Task<bool> WithdrawJobReleaseAsync(Guid file)
     {
-        if (GetActiveReservations(time.GetUtcNow()).Any(reservation => reservation.File == file))
+        if ((await ListHeldAsync()).Any(reservation => reservation.File == file))
         {
             return false;
         }
@@ -161,19 +152,20 @@ internal sealed class PrintQuotaGrain(
 
     public async Task EraseAsync()
     {
-        if (state.RecordExists)
-        {
-            await this.WriteOrDeactivateAsync(state.ClearStateAsync);
-        }
-
         DeactivateOnIdle();
         await store.DeleteAsync(MemberId, CancellationToken.None);
     }
 
-    private async Task<Demand> DeductReleasedSheetsAsync(ImmutableArray<SheetReservation> added)
+    /// <remarks>Read these before the usage. A sheet that is charged in between then counts twice, and not never.</remarks>
+    private ValueTask<ImmutableArray<SheetReservation>> ListHeldAsync() =>
+        records.ListHeldAsync(MemberId, CancellationToken.None);
+
+    private async Task<Demand> DeductReleasedSheetsAsync(
+        ImmutableArray<SheetReservation> held,
+        ImmutableArray<SheetReservation> added
+    )
     {
-        var held = GetActiveReservations(time.GetUtcNow());
-        Guid[] files = [.. held.Select(print => print.File).Concat(added.Select(print => print.File)).OfType<Guid>()];
+        Guid[] files = [.. held.Concat(added).Select(print => print.File)];
         var balance = new ReleaseBalance(
             files.Length == 0 ? [] : await releases.ListAsync(files, CancellationToken.None)
         );
@@ -203,7 +195,7 @@ internal sealed class PrintQuotaGrain(
 
     /// <summary>Applies the daily limits for guests. One grain decides for all guests in turn.</summary>
     private async Task<(bool Fits, SheetAllowance Allowance)> CheckGuestLimitsAsync(
-        ImmutableArray<StoredSheetReservation> held,
+        ImmutableArray<SheetReservation> held,
         ImmutableArray<SheetReservation> added
     )
     {
@@ -215,7 +207,7 @@ internal sealed class PrintQuotaGrain(
 
         var printed = await guests.ListSheetsOfTodayAsync(organisation.Value.Zone, CancellationToken.None);
         var fileIds = held.Select(reservation => reservation.File).Concat(added.Select(print => print.File));
-        var files = await guests.ListFilesAsync(fileIds.OfType<Guid>(), CancellationToken.None);
+        var files = await guests.ListFilesAsync(fileIds, CancellationToken.None);
         var (fits, left) = GuestLimits.CheckSheets(
             settings,
             used: [.. printed, .. held.Select(reservation => ToUsage(reservation.File, reservation.Sheets))],
@@ -223,48 +215,20 @@ internal sealed class PrintQuotaGrain(
         );
         return (fits, new SheetAllowance(settings.SheetsPerDevice, left, IsDaily: true));
 
-        GuestUsage ToUsage(Guid? file, int sheets)
+        GuestUsage ToUsage(Guid file, int sheets)
         {
             var sender = files.FirstOrDefault(candidate => candidate.File == file);
             return new GuestUsage(sender?.Device, sender?.Address, sheets);
         }
     }
 
-    private async Task AddReservationsAsync(
-        ImmutableArray<StoredSheetReservation> held,
-        ImmutableArray<SheetReservation> added
-    )
-    {
-        if (added.IsEmpty)
-        {
-            return;
-        }
-
-        // A reservation must expire even if its job never ends. By default, it lasts as long as a file is kept.
-        var retention = await fileLifetime.GetAsync(IsGuestAccount, CancellationToken.None);
-        var now = time.GetUtcNow();
-        var reservations = added.Select(print => new StoredSheetReservation(
-            print.Print,
-            print.Sheets,
-            now + (print.Lifetime ?? retention),
-            print.File
-        ));
-        await StoreAsync([.. held, .. reservations]);
-    }
-
     private async Task<MemberUsage> ReadUsageAsync() =>
         (await store.ListUsageAsync([MemberId], organisation.Value.Zone, CancellationToken.None))[0];
-
-    private ImmutableArray<StoredSheetReservation> GetActiveReservations(DateTimeOffset now) =>
-        state.State.Held.IsDefaultOrEmpty ? [] : state.State.Held.RemoveAll(reservation => reservation.Until <= now);
-
-    private Task StoreAsync(ImmutableArray<StoredSheetReservation> held) =>
-        this.StoreAsync(state, new PrintQuotaState { Held = held });
 
     /// <summary>The reserved and the requested prints, each with only the sheets that no release covers.</summary>
     /// <param name="Balance">The released sheets that remain after these prints.</param>
     private sealed record Demand(
-        ImmutableArray<StoredSheetReservation> Held,
+        ImmutableArray<SheetReservation> Held,
         ImmutableArray<SheetReservation> Added,
         ReleaseBalance Balance
     )

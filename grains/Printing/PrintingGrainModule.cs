@@ -42,7 +42,7 @@ public sealed class PrintingGrainModule : IGrainModule
             .AddHostedService<PrintFileListRepair>()
             // The collaborators of TerminalGrain. Each activation has its own scope.
             .AddSingleton<QrTokenIssuer>()
-            .AddSingleton<SheetAccounts>()
+            .AddSingleton<TerminalPrints>()
             .AddScoped<TerminalListUpdater>();
 
     public void AddStores(IServiceCollection services)
@@ -67,6 +67,9 @@ public sealed class PrintingGrainModule : IGrainModule
             .AddSingleton(new WebhookEventType(PrintWebhookEvents.EventType, Translatable("File printed")))
             .AddSingleton<MemberDirectory>()
             .AddSingleton<PrintLog>()
+            .AddSingleton<PrintRecords>()
+            .AddSingleton<PrintLedger>()
+            .AddSingleton<PrintOrders>()
             .AddSingleton<StorageUsageStore>()
             .AddSingleton<FileExpiryStore>()
             .AddSingleton<PrintFileList>()

@@ -2,15 +2,14 @@ namespace Actors.Printing;
 
 /// <summary>Owns one print terminal: its connection, its valid QR tokens and its queue of jobs and commands.</summary>
 /// <remarks>
-/// A change to the queue is stored before the caller or the terminal learns of it, together with the sheets that it
-/// frees. The quotas and the lists follow, and the next write retries them; the connection and a job's sheet counter
-/// are only in memory. If a write fails or conflicts, the grain deactivates, and the next call starts from what is
-/// stored.
+/// A change to the queue is stored before the caller or the terminal learns of it. <see cref="TerminalPrints"/> applies
+/// it to the records of the prints, which also keep each sheet that is reported. The connection is only in memory. If a
+/// write of the queue fails or conflicts, the grain deactivates, and the next call starts from what is stored.
 /// </remarks>
 internal sealed partial class TerminalGrain(
     [PersistentState(TerminalState.Name)] IPersistentState<TerminalState> state,
     QrTokenIssuer qrTokens,
-    SheetAccounts sheets,
+    TerminalPrints prints,
     TerminalListUpdater lists,
     PrintingInstruments instruments,
     IOptions<PrintingOptions> options,
@@ -27,7 +26,7 @@ internal sealed partial class TerminalGrain(
     private readonly TerminalLease _lease = new(time);
     private IGrainTimer? _rotationTimer;
     private IGrainTimer? _cleanupTimer;
-    private IGrainTimer? _deadlineTimer;
+    private IGrainTimer? _deliveryTimer;
 
     /// <summary>The interval at which jobs and commands are resent until the terminal confirms receipt.</summary>
     private static readonly TimeSpan s_redeliveryInterval = TimeSpan.FromSeconds(30);
@@ -38,12 +37,10 @@ internal sealed partial class TerminalGrain(
     /// </summary>
     private static readonly TimeSpan s_cleanupDelay = TimeSpan.FromSeconds(1);
 
-    /// <summary>How often waiting jobs are checked. A delivery checks them too, so nothing late is ever printed.</summary>
-    private static readonly TimeSpan s_deadlineInterval = TimeSpan.FromSeconds(15);
-
     private string Id => this.GetId();
 
-    private bool HasWaitingJobs => _terminal.Items.Any(job => !job.ListWaitingFiles().IsEmpty);
+    private IEnumerable<StoredQueueItem> BegunJobs =>
+        _terminal.Items.Where(job => job is { IsTaken: true, HasPrints: true });
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -60,7 +57,7 @@ internal sealed partial class TerminalGrain(
                 Id,
                 _lease.IsConnected,
                 _lease.IsConnected ? time.GetUtcNow() : _terminal.SeenAt,
-                _terminal.Items.Count(item => !item.IsTaken),
+                _terminal.Items.Count(item => item is { IsTaken: false, IsLookup: false }),
                 [.. _terminal.GetJobs()],
                 _terminal.Printer,
                 _terminal.Items.Count(item => item.Item.Command is null),
@@ -100,10 +97,16 @@ internal sealed partial class TerminalGrain(
         }
 
         await CancelOverdueJobsAsync(isOffline: !_lease.IsConnected);
+        await RecordInterruptionAsync();
         var next = await WithNextQrTokenAsync(_terminal.Connect(command.Abilities, time.GetUtcNow()));
         await StoreAndPropagateAsync(next);
 
         SetConnection(command.Connection, observer, command.Abilities);
+        foreach (var job in _terminal.ListUnconfirmedCancellations())
+        {
+            await PushCancellationAsync(job);
+        }
+
         await PushPendingItemsAsync();
         return new(ConnectStatus.Connected, _terminal.GetDisplayedToken());
     }
@@ -124,6 +127,11 @@ internal sealed partial class TerminalGrain(
             // This activation does not know the connection: the grain was reactivated, or the lease ran out. Register
             // the connection again.
             SetConnection(command.Connection, observer, command.Abilities);
+            foreach (var job in BegunJobs)
+            {
+                await prints.ReportAsync(Id, job.Item.Id, job.Progress);
+            }
+
             if (_terminal.GetDisplayedToken() is not { } token || token.ShownUntil <= time.GetUtcNow())
             {
                 await RotateQrTokenAsync();
@@ -164,7 +172,8 @@ internal sealed partial class TerminalGrain(
             _lease.Connection = null;
             StopTimers();
             var now = time.GetUtcNow();
-            await StoreAndPropagateAsync(_terminal.Disconnect(now) with { SeenAt = now });
+            await StoreAndPropagateAsync(_terminal.Disconnect() with { SeenAt = now });
+            await RecordInterruptionAsync();
         }
     }
 
@@ -185,66 +194,78 @@ internal sealed partial class TerminalGrain(
         return true;
     }
 
-    public Task<QueueStatus?> CheckJobAsync(QueuePrintJob command) =>
-        Task.FromResult(Check(new TerminalQueueItem(command.Id, command.Files, Command: null), command.Token));
+    public Task<QueueStatus?> CheckJobAsync(QueuePrintJob command) => Task.FromResult(Check(command));
 
-    public Task<QueueStatus> QueueJobAsync(QueuePrintJob command) =>
-        EnqueueAsync(new TerminalQueueItem(command.Id, command.Files, Command: null), command.Token);
+    public async Task<PrintSubmissionOutcome> QueueJobAsync(QueuePrintJob command)
+    {
+        await CancelOverdueJobsAsync();
+        if (_terminal.FindSameLookup(command) is { } same)
+        {
+            return new(QueueStatus.Queued, DownloadName: same.Item.Files[0].StoredName);
+        }
 
-    public Task<QueueStatus> QueueCommandAsync(Guid id, TerminalCommand command) =>
-        EnqueueAsync(new TerminalQueueItem(id, Files: [], command), token: null);
+        if (Check(command) is { } answer)
+        {
+            return new(answer);
+        }
+
+        foreach (var file in command.Files)
+        {
+            await CancelReplacedJobsAsync(file.File);
+        }
+
+        if (command.IsLookup && TerminalQueueRules.FindLookupToDrop(_terminal, options.Value.MaxWaiting) is { } oldest)
+        {
+            await CancelAsync(oldest, CancelReasons.NotDownloaded);
+        }
+
+        // Only a terminal with stored state is in the index, by which the hourly clean-up finds stray records.
+        if (!state.RecordExists)
+        {
+            await StoreAsync(_terminal);
+        }
+
+        await MatchRecordsIfStrayAsync();
+        _mayHaveStrayRecords = true;
+        WatchDeadlines();
+        if (await prints.AddAsync(Id, command) is { } refusal)
+        {
+            // The job may also have files of an owner who had enough sheets.
+            await MatchRecordsAsync(CancelReasons.OverLimit);
+            return new(Status: null, refusal);
+        }
+
+        var item = new TerminalQueueItem(command.Id, command.Files, Command: null);
+        var next = _terminal.Enqueue(item, command.IsLookup, time.GetUtcNow()).InvalidateToken(command.Token);
+
+        // A badge or a lookup must not replace the QR token that a visitor may be scanning.
+        var rotates = _lease.IsConnected && !BadgeJob.IsBadge(item) && !command.IsLookup;
+        await StoreAsync(rotates ? await WithNextQrTokenAsync(next) : next);
+        _mayHaveStrayRecords = false;
+        LogQueued(Id, item.Files.Length);
+
+        var downloadName = command.IsLookup ? _terminal.Items[^1].Item.Files[0].StoredName : null;
+        await DeliverAsync(rotates ? _terminal.GetDisplayedToken() : null);
+        return new(QueueStatus.Queued, DownloadName: downloadName);
+    }
+
+    public async Task<QueueStatus> QueueCommandAsync(Guid id, TerminalCommand command)
+    {
+        var item = new TerminalQueueItem(id, Files: [], command);
+        if (Check(item, token: null) is { } answer)
+        {
+            return answer;
+        }
+
+        var next = _terminal.Enqueue(item, isLookup: false, time.GetUtcNow());
+        await StoreAsync(_lease.IsConnected ? await WithNextQrTokenAsync(next) : next);
+        LogCommand(Id, command);
+        await PushPendingItemsAsync(_terminal.GetDisplayedToken());
+        return QueueStatus.Queued;
+    }
 
     public Task<PrintJobInfo?> GetJobAsync(Guid job) =>
         Task.FromResult(_terminal.FindQueuedItem(job)?.ToJobInfo() ?? _terminal.FindEndedJob(job));
-
-    public async Task<CancelStatus> CancelJobAsync(Guid job)
-    {
-        if (_terminal.FindQueuedItem(job) is not { } found)
-        {
-            return TerminalQueueRules.GetCancelStatus(_terminal.FindEndedJob(job));
-        }
-
-        if (found.HasBegun())
-        {
-            return CancelStatus.Taken;
-        }
-
-        await CancelAsync(found);
-        return CancelStatus.Cancelled;
-    }
-
-    public Task CancelReplacedJobsAsync(Guid file, Guid? job) =>
-        CancelJobsAsync(
-            item =>
-                (job is null || item.Item.Id == job) && item.ListWaitingFiles().Any(waiting => waiting.File == file),
-            CancelReasons.Replaced
-        );
-
-    public async Task<string> ExpectDownloadAsync(string storedName)
-    {
-        await StoreAsync(_terminal with { ExpectedDownload = WithdrawnFile.HashName(storedName) });
-        return _terminal.GetDownloadName(storedName, print: Guid.Empty);
-    }
-
-    public Task<bool> IsExpectingDownloadAsync(string storedName) =>
-        Task.FromResult(_terminal.ExpectedDownload == WithdrawnFile.HashName(storedName));
-
-    public async Task<bool> ForceCancelJobAsync(Guid job)
-    {
-        if (_terminal.FindQueuedItem(job) is not { } found)
-        {
-            await lists.UpdateFilesAsync(Id, _terminal);
-            return _terminal.FindEndedJob(job) is { Progress.State: PrintState.Cancelled };
-        }
-
-        await CancelAsync(found);
-        return true;
-    }
-
-    public Task CancelJobsOfAsync(ImmutableArray<long> members) =>
-        CancelJobsAsync(job => job.Item.Files.Any(file => file.Owner is { } owner && members.Contains(owner)));
-
-    public Task WithdrawFileAsync(Guid file) => WithdrawFilesAsync([file]);
 
     public async Task MarkSentInPrintApiFormatAsync(Guid connection, ImmutableArray<Guid> items)
     {
@@ -268,8 +289,20 @@ internal sealed partial class TerminalGrain(
             return true;
         }
 
+        if (found.HasPrints)
+        {
+            await prints.BeginAsync(Id, item);
+        }
+
         await StoreAndPropagateAsync(_terminal.Acknowledge(found, time.GetUtcNow()));
         return true;
+    }
+
+    public async Task<bool> TryContinueDownloadAsync(string storedName)
+    {
+        await CancelOverdueJobsAsync();
+        _terminal = _terminal with { BusyAt = time.GetUtcNow() };
+        return _terminal.MayDownload(storedName);
     }
 
     public async Task<bool> TryMarkFileDownloadedAsync(string storedName)
@@ -277,24 +310,14 @@ internal sealed partial class TerminalGrain(
         await CancelOverdueJobsAsync();
         if (_terminal.FindJobAwaitingDownload(storedName) is not var (item, file))
         {
-            if (_terminal.IsWithdrawn(storedName))
-            {
-                return false;
-            }
-
-            if (_terminal.ExpectedDownload is not null)
-            {
-                await StoreAsync(_terminal with { ExpectedDownload = null });
-            }
-
-            return true;
+            return _terminal.MayDownload(storedName);
         }
 
         var isAcknowledging = _lease.Connection?.Abilities.Acknowledges == true;
-        if (!isAcknowledging || item.IsPlain)
+        if (!isAcknowledging || item.IsPlain || item.IsLookup)
         {
-            await sheets.ChargeAsync(Id, [file], time.GetUtcNow());
-            await StoreAndPropagateAsync(_terminal.MarkFileDownloaded(item, file));
+            await prints.MarkDownloadedAsync(Id, item.Item.Id, file.Print);
+            await StoreAndPropagateAsync(_terminal.MarkFileDownloaded(item, file, time.GetUtcNow()));
         }
 
         return true;
@@ -307,38 +330,47 @@ internal sealed partial class TerminalGrain(
             return;
         }
 
-        // The job may no longer be in the queue, for example if staff cancelled it. The report still updates the
-        // printer's status.
+        // Charge before storing. After a crash in between, the terminal repeats its report.
+        var found = _terminal.FindQueuedItem(item);
+        var hasRecords =
+            found is null or { IsTaken: true, HasPrints: true } && await prints.ReportAsync(Id, item, progress);
+
+        var isFinal = progress.State is PrintState.Done or PrintState.Failed;
         var reported = _terminal.WithPrinterStatus(progress, time.GetUtcNow());
         var hasPrinterChanged = reported.Printer?.Problem != _terminal.Printer?.Problem;
-        if (_terminal.FindQueuedItem(item) is not { IsTaken: true } found)
+        if (found is not { IsTaken: true })
         {
-            if (hasPrinterChanged && _terminal.IsQueuedOrEnded(item))
+            // The job may have been cancelled. The report still updates its count and the printer's status.
+            var ended = _terminal.FindEndedJob(item);
+            var next = ended is null ? reported : reported.WithLateReport(ended, progress);
+            if ((hasPrinterChanged || next.Ended != _terminal.Ended) && _terminal.IsQueuedOrEnded(item))
             {
-                await StoreAndPropagateAsync(reported);
+                await StoreAndPropagateAsync(next);
+            }
+
+            if (hasRecords && !isFinal)
+            {
+                await PushCancellationAsync(item);
             }
 
             return;
         }
 
         var job = found.WithProgress(progress);
-        if (progress.State is PrintState.Done or PrintState.Failed)
+        if (isFinal)
         {
-            // Charge before storing. After a crash in between, the terminal repeats its report, and the log ignores the
-            // prints that it already has. Finishing the job releases its reservations, which refunds the other sheets.
-            await sheets.ChargeAsync(Id, job.GetPrintedFiles(), found.TakenAt!.Value);
             await StoreAndPropagateAsync(reported.FinishItem(job));
         }
         else if (progress.State != found.Progress.State || job.HasBegun() != found.HasBegun() || hasPrinterChanged)
         {
             await StoreAndPropagateAsync(reported.ReplaceItem(job));
 
-            // A job that stops before its first sheet is waiting again, and its visitor may have left already.
+            // A job that has stopped may have lost its file or its visitor already.
             await CancelOverdueJobsAsync();
         }
         else
         {
-            // Only the sheet counter changed. Keep it in memory to avoid a database write per sheet.
+            // Only the sheet counter changed, which the records keep.
             _terminal = reported.ReplaceItem(job);
         }
     }
@@ -354,13 +386,14 @@ internal sealed partial class TerminalGrain(
 
     public async Task CleanUpAsync(DateTimeOffset queuedBefore)
     {
-        // A terminal that never returns would otherwise hold its members' sheets for as long as the files are kept.
         var withoutUnreported = _terminal.FinishUnreportedJobs(_lease.IsConnected, time.GetUtcNow());
         if (withoutUnreported.Items.Length < _terminal.Items.Length)
         {
             await StoreAndPropagateAsync(withoutUnreported);
         }
 
+        await MatchRecordsAsync(reason: null);
+        await prints.AssumeUnconfirmedAsync(Id, time.GetUtcNow() - TerminalQueueRules.ReportTimeout);
         await CheckDeadlinesAsync();
         await CancelJobsAsync(job => job.QueuedAt < queuedBefore);
         if (_lease.IsConnected)
@@ -410,19 +443,20 @@ internal sealed partial class TerminalGrain(
         WatchDeadlines();
     }
 
-    /// <summary>Stores the state, releases the reserved sheets of finished prints, and updates the lists.</summary>
+    /// <summary>Stores the state, and updates the list of printers.</summary>
     private async Task StoreAndPropagateAsync(TerminalState next)
     {
         await StoreAsync(next);
-
-        // After a crash, the same reservations are released again, which is harmless.
-        foreach (var member in await sheets.ReleaseAsync(Id, _terminal.Releases ?? []))
-        {
-            _terminal = _terminal.RemovePendingReleases(member);
-        }
-
-        await lists.UpdateFilesAsync(Id, _terminal);
         await lists.UpdatePrinterAsync(Id, _terminal);
+    }
+
+    /// <summary>Records that the outcome of the begun jobs is unknown, so that they hold no sheets.</summary>
+    private async Task RecordInterruptionAsync()
+    {
+        foreach (var job in BegunJobs)
+        {
+            await prints.ReportAsync(Id, job.Item.Id, job.AsInterrupted().Progress);
+        }
     }
 
     private void SetConnection(Guid connection, ITerminalObserver observer, TerminalAbilities abilities)
@@ -449,131 +483,59 @@ internal sealed partial class TerminalGrain(
         _cleanupTimer = null;
     }
 
+    private QueueStatus? Check(QueuePrintJob job)
+    {
+        var answer = Check(new TerminalQueueItem(job.Id, job.Files, Command: null), job.Token);
+        return job.IsLookup && answer is QueueStatus.Full ? null : answer;
+    }
+
     private QueueStatus? Check(TerminalQueueItem item, string? token) =>
         _terminal.IsQueuedOrEnded(item.Id)
             ? QueueStatus.Queued
             : TerminalQueueRules.Reject(_terminal, item, token, options.Value.MaxWaiting, time.GetUtcNow());
 
-    /// <param name="token">The QR token that the user scanned, which the job uses up, or null.</param>
-    private async Task<QueueStatus> EnqueueAsync(TerminalQueueItem item, string? token)
-    {
-        if (Check(item, token) is { } answer)
-        {
-            return answer;
-        }
-
-        // A badge must not replace the QR token that a visitor may be scanning.
-        var next = _terminal.Enqueue(item, time.GetUtcNow()).InvalidateToken(token);
-        await StoreAsync(_lease.IsConnected && !BadgeJob.IsBadge(item) ? await WithNextQrTokenAsync(next) : next);
-
-        if (item.Command is { } command)
-        {
-            LogCommand(Id, command);
-        }
-        else
-        {
-            LogQueued(Id, item.Files.Length);
-        }
-
-        await PushPendingItemsAsync(_terminal.GetDisplayedToken());
-        await lists.UpdateFilesAsync(Id, _terminal);
-        return QueueStatus.Queued;
-    }
-
     private async Task PushPendingItemsAsync(QrToken? token = null)
     {
         await CancelOverdueJobsAsync();
+        await DeliverAsync(token);
+    }
+
+    private async Task DeliverAsync(QrToken? token = null)
+    {
+        if (_lease.Active is not { } connection)
+        {
+            return;
+        }
+
         var now = time.GetUtcNow();
-        if (
-            _lease.Active is { } connection
-            && TerminalQueueRules.ListItemsToDeliver(_terminal, connection.Abilities, now) is { IsEmpty: false } items
-        )
+        var items = TerminalQueueRules.ListItemsToDeliver(_terminal, connection.Abilities, now);
+        if (!connection.Abilities.Acknowledges)
+        {
+            (items, var wait) = connection.Spacing.Select(items, _terminal.BusyAt, now);
+            ScheduleDelivery(wait);
+        }
+
+        if (!items.IsEmpty)
         {
             connection.ItemsSentAt = now;
             await connection.Observer.OnPushAsync(new PendingItemsPush(items, token));
         }
-    }
-
-    private async Task CancelAsync(StoredQueueItem job, string? reason = null)
-    {
-        await StoreAndPropagateAsync(_terminal.Cancel(job, reason, time.GetUtcNow()));
-        if (_lease.Connection is { } connection)
+        else if (token is not null)
         {
-            await connection.Observer.OnPushAsync(new JobCancelledPush(job.Item.Id));
+            await PushQrTokenAsync();
         }
     }
 
-    private async Task CancelJobsAsync(Func<StoredQueueItem, bool> shouldCancel, string? reason = null)
+    private void ScheduleDelivery(TimeSpan? wait)
     {
-        foreach (var job in _terminal.Items.Where(item => item.Item.Command is null && shouldCancel(item)))
+        if (wait is { } dueTime)
         {
-            await CancelAsync(job, reason);
-        }
-    }
-
-    /// <summary>
-    /// Cancels the waiting jobs that have one of these files. If a print-api terminal may already be printing a job,
-    /// only these files are removed from it, so that the others are still charged when they are downloaded.
-    /// </summary>
-    private async Task WithdrawFilesAsync(List<Guid> files)
-    {
-        foreach (var job in _terminal.Items.Where(item => !item.IsTaken))
-        {
-            var withdrawn = job.WithoutFetchedFiles.Files.RemoveAll(file => !files.Contains(file.File));
-            if (withdrawn.IsEmpty)
-            {
-                continue;
-            }
-
-            if (_lease.MayBeAtPrintApiTerminal(job) && withdrawn.Length < job.Item.Files.Length)
-            {
-                await StoreAndPropagateAsync(
-                    _terminal.AddWithdrawn(withdrawn, time.GetUtcNow()).RemoveFiles(job, withdrawn)
-                );
-            }
-            else
-            {
-                await CancelAsync(job);
-            }
-        }
-    }
-
-    /// <summary>Cancels the jobs whose senders have left, and withdraws expired files, which are deleted only hourly.</summary>
-    private async Task CancelOverdueJobsAsync(bool isOffline = false)
-    {
-        var now = time.GetUtcNow();
-        DateTimeOffset? offlineSince = isOffline ? _terminal.SeenAt ?? DateTimeOffset.MinValue : null;
-        foreach (var job in _terminal.Items)
-        {
-            if (TerminalQueueRules.FindOverdueReason(job, offlineSince, now) is { } reason)
-            {
-                await CancelAsync(job, reason);
-            }
-        }
-
-        await WithdrawFilesAsync(TerminalQueueRules.ListExpiredFiles(_terminal, now));
-    }
-
-    /// <remarks>After a crash, the next call restarts the timer, at the latest that of the hourly clean-up.</remarks>
-    private void WatchDeadlines()
-    {
-        if (_deadlineTimer is null && HasWaitingJobs)
-        {
-            _deadlineTimer = this.RegisterGrainTimer(
-                CheckDeadlinesAsync,
-                new GrainTimerCreationOptions(s_deadlineInterval, s_deadlineInterval) { KeepAlive = true }
+            _deliveryTimer ??= this.RegisterGrainTimer(
+                () => PushPendingItemsAsync(),
+                dueTime,
+                Timeout.InfiniteTimeSpan
             );
-        }
-    }
-
-    private async Task CheckDeadlinesAsync()
-    {
-        // A lease that has run out may still be renewed, which would prove that the terminal was never offline.
-        await CancelOverdueJobsAsync(isOffline: _lease.Connection is null);
-        if (!HasWaitingJobs)
-        {
-            _deadlineTimer?.Dispose();
-            _deadlineTimer = null;
+            _deliveryTimer.Change(dueTime, Timeout.InfiniteTimeSpan);
         }
     }
 

@@ -8,7 +8,6 @@ internal static class FileEndpoints
 {
     private const int MaxBodyBytes = 64 << 10;
     private const int MaxFilesPerJob = 10;
-    private const int BufferBytes = 64 << 10;
 
     public static void MapFiles(this IEndpointRouteBuilder print)
     {
@@ -26,9 +25,13 @@ internal static class FileEndpoints
             .Produces<PrintApiFile>()
             .WithExample(PrintExamples.RegisterFileRequest, PrintExamples.FileResponse);
         print
-            .MapGet("/static/{filename}", DownloadAsync)
+            .MapGet("/static/{filename}", (HttpContext http, FileDownloads downloads, string filename) =>
+                downloads.DownloadAsync(http, filename)
+            )
             .WithName("getContent")
-            .WithSummary("Downloads a PDF. If a print-api terminal downloads it for a job, it counts as printed.")
+            .WithSummary(
+                "Downloads a PDF. If a print-api terminal downloads it for a job or a PIN, it counts as printed."
+            )
             .ProducesFile("application/pdf");
         var pins = print.MapGroup("/file/{pin}").RequireKnownPin().ProducesProblem(StatusCodes.Status403Forbidden);
         // The handler enforces the size limit itself, so that the error response has print-api's format.
@@ -49,7 +52,7 @@ internal static class FileEndpoints
             .WithName("getFile")
             .WithSummary(
                 "Returns the file's download name and print options. "
-                    + "If the caller is a terminal, the file counts as printed."
+                    + "If the caller is a terminal, the sheets are reserved, and charged by the download."
             )
             .ProducesProblem(StatusCodes.Status413PayloadTooLarge)
             .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
@@ -137,49 +140,28 @@ internal static class FileEndpoints
     private static async Task<IResult> GetAsync(
         HttpContext http,
         IGrainFactory grains,
-        IOptions<PrintingOptions> settings,
+        PrintService service,
         string pin
     )
     {
-        var grain = grains.GetPrintFileGrain(pin);
-        var terminal = TerminalNames.GetTerminalId(http.User);
-        if (terminal is not null && await grain.GetAsync() is { } found && !PrintingSample.MayPrint(terminal, found))
-        {
-            return PrintProblems.SampleMismatch.ToResult();
-        }
-
-        var outcome = terminal is not null
-            ? await grain.FetchForPrintingAsync(terminal)
-            : new FetchByPinOutcome(IsInQuota: true, await grain.GetAsync());
-        if (outcome.HasTooManySheets)
-        {
-            return PrintProblems.CreateTooLongSingleSidedResult(settings.Value).ToResult();
-        }
-
-        var (isInQuota, file, limit) = outcome;
-        if (!isInQuota && file is { IsGuest: true })
-        {
-            return PrintProblems.NoGuestSheetsLeft.ToResult();
-        }
-
-        if (!isInQuota)
-        {
-            return PrintProblems.CreateQuotaExceededResult(limit, outcome.IsLimitDaily, left: null).ToResult();
-        }
-
-        if (file is null)
+        if (await grains.GetPrintFileGrain(pin).GetAsync() is not { } file)
         {
             return PrintProblems.CreateFilesNotFoundResult(1).ToResult();
         }
 
-        if (file.StoredName is null)
+        if (TerminalNames.GetTerminalId(http.User) is not { } terminal)
         {
-            return PrintProblems.FileNotUploaded.ToResult();
+            return file.StoredName is { } name
+                ? CreateDownloadResponse(name, file.Options)
+                : PrintProblems.FileNotUploaded.ToResult();
         }
 
-        var options = terminal is null ? file.Options : file.Options.WithExplicitPages(file.Pages);
-        return SnakeJson.ToResult(new PrintApiDownload(file.StoredName, PrintApiOptions.From(options)));
+        var (refusal, print) = await service.LookUpAsync(terminal, file, http.RequestAborted);
+        return refusal?.ToResult() ?? CreateDownloadResponse(print!.StoredName, print.Options);
     }
+
+    private static IResult CreateDownloadResponse(string name, PrintOptions options) =>
+        SnakeJson.ToResult(new PrintApiDownload(name, PrintApiOptions.From(options)));
 
     private static async Task<IResult> ChangeOptionsAsync(
         HttpContext http,
@@ -231,67 +213,6 @@ internal static class FileEndpoints
 
         await intake.DeleteFileAsync(file);
         return CreateOkResponse();
-    }
-
-    /// <summary>
-    /// Streams a stored PDF. No API token is required, because the stored name cannot be guessed. A badge, however, is
-    /// available only to its terminal.
-    /// </summary>
-    private static async Task<IResult> DownloadAsync(
-        HttpContext http,
-        IFileStore store,
-        BadgeDownloads badges,
-        IGrainFactory grains,
-        TimeProvider time,
-        string filename
-    )
-    {
-        await using var content = BadgeJob.ParseFileName(filename) is { } badge
-            ? await badges.OpenAsync(badge, TerminalNames.GetTerminalId(http.User), http.RequestAborted)
-            : await store.OpenAsync(DownloadNames.GetStoredName(filename), http.RequestAborted);
-        if (content is null)
-        {
-            return Problem.NotFound.ToResult();
-        }
-
-        var response = http.Response;
-        response.ContentType = "application/pdf";
-        response.ContentLength = content.Length;
-        response.Headers.ContentDisposition = "inline; filename=\"document.pdf\"";
-        response.Headers.XContentTypeOptions = "nosniff";
-        if (http.IsHeadRequest())
-        {
-            return Results.Empty;
-        }
-
-        var buffer = new byte[BufferBytes];
-        var left = content.Length;
-        while (await content.ReadAsync(buffer, http.RequestAborted) is > 0 and var count)
-        {
-            left -= count;
-            if (left == 0 && TerminalNames.GetTerminalId(http.User) is { } terminal)
-            {
-                // Record the download before sending the last chunk, because a terminal prints every file that it
-                // receives completely. In the other order, a failure to record would resend the job and print it twice.
-                // In this order, a lost last chunk prints nothing, and the user can try again with the same PIN.
-                var mayComplete = await Retry.ExecuteAsync(
-                    _ => grains.GetTerminalGrain(terminal).TryMarkFileDownloadedAsync(filename),
-                    PrintService.RetryTimeout,
-                    time,
-                    CancellationToken.None
-                );
-                if (!mayComplete)
-                {
-                    // The file is gone or its job was cancelled, and its sheets have been released.
-                    http.Abort();
-                    return Results.Empty;
-                }
-            }
-
-            await response.Body.WriteAsync(buffer.AsMemory(0, count), http.RequestAborted);
-        }
-
-        return Results.Empty;
     }
 
     /// <summary>Prints at the terminal whose QR code was scanned.</summary>

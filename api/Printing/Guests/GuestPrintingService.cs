@@ -4,6 +4,7 @@ namespace Actors.Api.Printing;
 internal sealed class GuestPrintingService(
     GuestStore store,
     MemberDirectory members,
+    PrintOrders orders,
     IGrainFactory grains,
     PublicOptions organisation,
     StaffActions actions
@@ -54,6 +55,7 @@ internal sealed class GuestPrintingService(
                 }
 
                 await store.SaveSettingsAsync(settings, cancellationToken);
+                await orders.CheckJobsOfGuestsAsync(CancellationToken.None);
                 return true;
             }
         );

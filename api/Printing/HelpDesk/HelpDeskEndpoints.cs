@@ -19,6 +19,27 @@ internal static class HelpDeskEndpoints
                     + "Filters by `stage` (waiting, printed, failed or over-limit). "
                     + "Sorts by `at` (time), `owner` or `sheets`."
             );
+        var print = desk.MapGroup("prints/{printId}");
+        print
+            .MapDelete("", CancelPrintAsync)
+            .WithName("cancelPrintAtDesk")
+            .WithAuditAction(PrintAudit.CancelJob)
+            .Produces(StatusCodes.Status204NoContent)
+            .WithSummary(
+                "Cancels one print, even while it prints. Only the sheets that come out are charged. Idempotent."
+            );
+        print
+            .MapPut(
+                "refund",
+                (Guid printId, Caller caller, RefundService refunds, CancellationToken cancellationToken) =>
+                    RefundAsync(fileId: null, printId, caller, refunds, cancellationToken)
+            )
+            .WithName("refundPrintById")
+            .WithAuditAction(PrintAudit.RefundPrint)
+            .Produces(StatusCodes.Status204NoContent)
+            .WithSummary(
+                "Refunds one print, also after its file is gone, and cancels it if it is unfinished. Idempotent."
+            );
         var file = desk.MapGroup("files/{fileId}");
         file.MapPost("pin", ShowPinAsync)
             .WithName("showPin")
@@ -29,9 +50,13 @@ internal static class HelpDeskEndpoints
             .WithAuditAction(PrintAudit.CancelJob)
             .Produces(StatusCodes.Status204NoContent)
             .WithSummary(
-                "Cancels the job that contains this file, even if the terminal has received it. No sheets are charged."
+                "Cancels the jobs that contain this file, even while they print. Only the sheets that come out are charged."
             );
-        file.MapPut("refunds/{printId}", RefundAsync)
+        file.MapPut(
+                "refunds/{printId}",
+                (Guid fileId, Guid printId, Caller caller, RefundService refunds, HttpContext http) =>
+                    RefundAsync(fileId, printId, caller, refunds, http.RequestAborted)
+            )
             .WithName("refundPrint")
             .WithAuditAction(PrintAudit.RefundPrint)
             .Produces(StatusCodes.Status204NoContent)
@@ -87,15 +112,26 @@ internal static class HelpDeskEndpoints
         return Results.NoContent();
     }
 
-    private static async Task<IResult> RefundAsync(
-        Guid fileId,
+    private static async Task<IResult> CancelPrintAsync(
         Guid printId,
         Caller caller,
-        HelpDeskService desk,
+        RefundService refunds,
         CancellationToken cancellationToken
     )
     {
-        await desk.RefundPrintAsync(caller, fileId, printId, cancellationToken);
+        await refunds.CancelPrintAsync(caller, printId, cancellationToken);
+        return Results.NoContent();
+    }
+
+    private static async Task<IResult> RefundAsync(
+        Guid? fileId,
+        Guid printId,
+        Caller caller,
+        RefundService refunds,
+        CancellationToken cancellationToken
+    )
+    {
+        await refunds.RefundPrintAsync(caller, printId, fileId, cancellationToken);
         return Results.NoContent();
     }
 

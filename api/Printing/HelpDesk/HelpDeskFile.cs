@@ -26,4 +26,8 @@ public sealed record HelpDeskFile(
     ImmutableArray<PrintCharge> Charges,
     bool IsGuest = false,
     JobReleaseStatus? Release = null
-);
+)
+{
+    /// <summary>All prints of the file, newest first.</summary>
+    public ImmutableArray<FilePrint> Prints { get; init; } = [];
+}

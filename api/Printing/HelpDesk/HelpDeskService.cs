@@ -9,7 +9,8 @@ internal sealed class HelpDeskService(
     PrintFileList list,
     GuestStore guests,
     JobReleaseStore releases,
-    PrintRefunder refunder,
+    PrintRecords records,
+    PrintOrders orders,
     TerminalNames names,
     FileCountQuota uploads,
     StaffActions actions
@@ -55,14 +56,10 @@ internal sealed class HelpDeskService(
         await access.RecordReadAsync(PrintAudit.SearchFiles);
         var page = await list.SearchAsync(query, stage, cancellationToken);
         var terminals = await names.LoadAllAsync(cancellationToken);
-        var ownedFileIds = page.Items.Where(file => file.Owner is not null).Select(file => file.Id);
         var guestFiles = await guests.ListFilesAsync(page.Items.Select(file => file.Id), cancellationToken);
         var guestFileIds = guestFiles.Select(guest => guest.File).ToHashSet();
-        var prints = await list.ListPrintsAsync(ownedFileIds.Concat(guestFileIds), cancellationToken);
-        var charges = prints.ToLookup(
-            row => row.Print.File,
-            row => new PrintCharge(row.Print.Id, row.Print.At, row.Print.Sheets, row.IsRefunded, row.Released)
-        );
+        var prints = await records.ListOfFilesAsync(page.Items.Select(file => file.Id), cancellationToken);
+        var byFile = prints.ToLookup(print => print.File);
         var statuses = await ListReleaseStatusesAsync(page.Items, cancellationToken);
         return page.Select(file => new HelpDeskFile(
             file.Id,
@@ -75,10 +72,21 @@ internal sealed class HelpDeskService(
             file.State,
             file.Reason,
             terminals.GetValueOrDefault(file.Terminal ?? ""),
-            [.. charges[file.Id]],
+            [
+                .. byFile[file.Id]
+                    .Where(print => print is { Member: not null, Sheets: > 0 })
+                    .Reverse()
+                    .Select(PrintCharge.From),
+            ],
             guestFileIds.Contains(file.Id),
             statuses.GetValueOrDefault(file.Id)
-        ));
+        )
+        {
+            Prints =
+            [
+                .. byFile[file.Id].Select(print => FilePrint.From(print, terminals.GetValueOrDefault(print.Terminal))),
+            ],
+        });
     }
 
     public Task<string> ShowPinAsync(Caller caller, Guid id, CancellationToken cancellationToken) =>
@@ -89,33 +97,12 @@ internal sealed class HelpDeskService(
             caller,
             PrintAudit.CancelJob,
             id,
-            async file =>
+            async _ =>
             {
-                var status = await grains.GetPrintFileGrain(file.Pin).CancelJobsAsync(force: true);
+                var status = await orders.CancelJobsAsync(id, force: true, CancellationToken.None);
                 if (status is not CancelStatus.Cancelled)
                 {
                     throw new ProblemException(PrintProblems.NoJob);
-                }
-
-                return true;
-            },
-            cancellationToken
-        );
-
-    /// <summary>Refunds a print to its owner's quota. The print remains in the statistics.</summary>
-    public Task RefundPrintAsync(Caller caller, Guid id, Guid printId, CancellationToken cancellationToken) =>
-        WithFileAsync(
-            caller,
-            PrintAudit.RefundPrint,
-            id,
-            async _ =>
-            {
-                if (!await refunder.TryRefundAsync(id, printId, cancellationToken))
-                {
-                    throw new ProblemException(
-                        Problem.NotFound,
-                        Translatable("No such print was charged to this file's owner.")
-                    );
                 }
 
                 return true;

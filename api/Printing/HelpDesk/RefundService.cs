@@ -1,10 +1,10 @@
 namespace Actors.Api.Printing;
 
-/// <summary>Lets staff answer requests for refunds, and see a member's prints and refunds.</summary>
+/// <summary>Lets staff answer requests for refunds, cancel or refund one print, and see a member's prints.</summary>
 internal sealed class RefundService(
-    IGrainFactory grains,
     RefundRequestStore requests,
-    PrintRefunder refunder,
+    PrintRecords records,
+    PrintOrders orders,
     MemberDirectory members,
     TerminalNames names,
     StaffActions actions
@@ -48,7 +48,8 @@ internal sealed class RefundService(
                 request.PrinterProblem,
                 request.JobState,
                 request.JobReason
-            )
+            ),
+            request.State
         ));
     }
 
@@ -60,13 +61,11 @@ internal sealed class RefundService(
             id,
             async request =>
             {
-                // Cancel first: the job may be charged until then, and never afterwards.
-                if (request is { Charged: null, Job: { } job })
+                if (await records.FindAsync(id, CancellationToken.None) is { } print)
                 {
-                    await CancelAloneAsync(request, job);
+                    await orders.RefundAsync(print, CancellationToken.None);
                 }
 
-                await refunder.TryRefundAsync(request.File, id, CancellationToken.None);
                 await requests.AnswerAsync(id, RefundStatus.Granted, CancellationToken.None);
             },
             cancellationToken
@@ -112,33 +111,59 @@ internal sealed class RefundService(
         }
 
         await access.RecordReadAsync(PrintAudit.GetMember, subject: PrintAuditWords.Member(member));
-        var page = await requests.ListPrintsOfMemberAsync(member, query, cancellationToken);
+        var page = await records.ListOfMemberAsync(member, query, cancellationToken);
         var terminals = await names.LoadAllAsync(cancellationToken);
-        return page.Select(print => new FilePrint(
-            print.Id,
-            print.At,
-            terminals.GetValueOrDefault(print.Terminal),
-            print.Sheets,
-            print.Refund
-        ));
+        return page.Select(print => FilePrint.From(print, terminals.GetValueOrDefault(print.Terminal)));
     }
 
-    /// <summary>A grant forgives only the print that staff saw, and a cancelled job charges none of its files.</summary>
-    private async Task CancelAloneAsync(RefundRequest request, Guid job)
-    {
-        var terminal = grains.GetTerminalGrain(request.Terminal);
-        if ((await terminal.GetAsync()).GetOpenJobs(request.File).Any(open => open.Id == job && open.Files > 1))
-        {
-            throw new ProblemException(
-                Problem.Conflict,
-                Translatable(
-                    "This file was sent together with others, and their job is unfinished. Answer once it has "
-                        + "ended, or cancel all of it under Files."
-                )
-            );
-        }
+    /// <summary>Refunds a print, which stays in the statistics. It also works without the file.</summary>
+    /// <param name="file">The file that the print must belong to, or null for any.</param>
+    public Task RefundPrintAsync(Caller caller, Guid id, Guid? file, CancellationToken cancellationToken) =>
+        WithPrintAsync(
+            caller,
+            PrintAudit.RefundPrint,
+            id,
+            print =>
+                print is { IsCounted: true } && (file ?? print.File) == print.File
+                    ? orders.RefundAsync(print, CancellationToken.None)
+                    : throw new ProblemException(
+                        Problem.NotFound,
+                        Translatable("No such print was charged to this file's owner.")
+                    ),
+            cancellationToken
+        );
 
-        await terminal.ForceCancelJobAsync(job);
+    /// <summary>Cancels one print, even while it is printing. The other files of its job are still printed.</summary>
+    public Task CancelPrintAsync(Caller caller, Guid id, CancellationToken cancellationToken) =>
+        WithPrintAsync(
+            caller,
+            PrintAudit.CancelJob,
+            id,
+            async print =>
+            {
+                if (print is null || !await orders.CancelAsync(print, CancelScope.Any, CancellationToken.None))
+                {
+                    throw new ProblemException(PrintProblems.NoJob);
+                }
+            },
+            cancellationToken
+        );
+
+    private async Task WithPrintAsync(
+        Caller caller,
+        AuditAction action,
+        Guid id,
+        Func<PrintRecord?, Task> act,
+        CancellationToken cancellationToken
+    )
+    {
+        var print = await records.FindAsync(id, cancellationToken);
+        var about = print is null ? "" : Describe(print.Member, print.File, print.Sheets + print.Held);
+        await actions.RunAsync(caller, action, PrintScopes.FileService, about, async () =>
+        {
+            await act(print);
+            return true;
+        });
     }
 
     private async Task WithRequestAsync(
@@ -150,7 +175,8 @@ internal sealed class RefundService(
     )
     {
         var request = await requests.FindAsync(id, cancellationToken);
-        await actions.RunAsync(caller, action, PrintScopes.FileService, Describe(request), ActAsync);
+        var about = request is null ? "" : Describe(request.Member, request.File, request.Charged ?? request.Sheets);
+        await actions.RunAsync(caller, action, PrintScopes.FileService, about, ActAsync);
 
         async Task<bool> ActAsync()
         {
@@ -164,15 +190,9 @@ internal sealed class RefundService(
         }
     }
 
-    private static AuditDetails Describe(RefundRequest? request)
+    private static AuditDetails Describe(long? member, Guid file, int sheets)
     {
-        if (request is null)
-        {
-            return "";
-        }
-
-        var sheets = PrintAuditWords.Sheets(request.Charged ?? request.Sheets);
-        var about = PrintAuditWords.File + $" {request.File}: " + sheets;
-        return request.Member == GuestAccount.Id ? about : PrintAuditWords.Member(request.Member) + ", " + about;
+        var about = PrintAuditWords.File + $" {file}: " + PrintAuditWords.Sheets(sheets);
+        return member is null or GuestAccount.Id ? about : PrintAuditWords.Member(member.Value) + ", " + about;
     }
 }

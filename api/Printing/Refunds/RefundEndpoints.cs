@@ -10,7 +10,7 @@ internal static class RefundEndpoints
             .MapPut("missing-prints/{printId}", ReportMissingAsync)
             .WithName("reportMissingPrint")
             .WithSummary(
-                "Reports that one of the file's `prints` did not come out. Cancels its job if that has not begun, "
+                "Reports that one of the file's `prints` did not come out. Cancels it if it has not begun, "
                     + "and otherwise asks staff for a refund. Idempotent."
             )
             .WithDescription("Requires the owner's surname and number, or the key of the guest who sent the file.")
@@ -29,11 +29,7 @@ internal static class RefundEndpoints
             .WithName("grantRefundRequest")
             .WithAuditAction(PrintAudit.RefundPrint)
             .Produces(StatusCodes.Status204NoContent)
-            .ProducesProblem(StatusCodes.Status409Conflict)
-            .WithSummary(
-                "Refunds the print or, if it has not been charged yet, cancels its job. Idempotent. Answers 409 while "
-                    + "that job is unfinished and has other files."
-            );
+            .WithSummary("Refunds the print, and cancels it if it is unfinished. Idempotent.");
         desk.MapPost("{printId}/decline", DeclineAsync)
             .WithName("declineRefundRequest")
             .WithAuditAction(PrintAudit.DeclineRefund)

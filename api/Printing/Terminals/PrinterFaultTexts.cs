@@ -29,6 +29,12 @@ internal static class PrinterFaultTexts
             CancelReasons.TerminalOffline => Translatable("terminal was offline"),
             CancelReasons.TimedOut => Translatable("did not begin in time"),
             CancelReasons.Replaced => Translatable("sent again"),
+            CancelReasons.Deleted => Translatable("file deleted"),
+            CancelReasons.NotDownloaded => Translatable("not downloaded by the terminal"),
+            CancelReasons.OverLimit => Translatable("over the limit"),
+            CancelReasons.TooManySheets => Translatable("too many sheets single-sided"),
+            CancelReasons.GuestPrintingOff => Translatable("guest printing off"),
+            CancelReasons.MembershipEnded => Translatable("membership ended"),
             _ => null,
         };
 }

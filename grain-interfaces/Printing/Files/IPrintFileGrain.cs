@@ -24,33 +24,6 @@ public interface IPrintFileGrain : IGrainWithStringKey
     [Alias("change"), Idempotent]
     Task<PrintFileOutcome> ChangeAsync(PrintOptionsChange change);
 
-    /// <summary>Returns the file to a terminal at which the PIN was entered. The file then counts as printed.</summary>
-    /// <remarks>
-    /// Calls from the same terminal within one minute count as one print if the options match, and the terminal has not
-    /// downloaded the file in between. A new print cancels the jobs in which the file has not begun.
-    /// </remarks>
-    [Alias("take"), Idempotent]
-    Task<FetchByPinOutcome> FetchForPrintingAsync(string terminal);
-
-    /// <summary>Cancels the jobs in which this file has not begun, at all terminals. Call it before a new job is queued.</summary>
-    [Alias("replace-jobs"), Idempotent]
-    Task CancelReplacedJobsAsync(Guid file);
-
-    /// <summary>Records which job, at which terminal, prints this file. Call it after the job is queued.</summary>
-    /// <returns>
-    /// False if this PIN no longer belongs to <paramref name="file"/>, or the file has no content yet.
-    /// </returns>
-    [Alias("bind-job"), Idempotent]
-    Task<bool> RecordJobAsync(Guid file, PrintJobLocation job);
-
-    /// <summary>
-    /// Cancels the file's unfinished jobs at all terminals. A job that goes on printing becomes the file's latest job.
-    /// </summary>
-    /// <param name="force">Whether to also cancel the jobs that have begun.</param>
-    /// <returns><see cref="CancelStatus.Cancelled"/> only if no job goes on printing.</returns>
-    [Alias("cancel-jobs"), Idempotent]
-    Task<CancelStatus> CancelJobsAsync(bool force);
-
     /// <summary>
     /// Adds this file to the searchable list of files that the help desk uses. The entry includes the progress of the
     /// file's latest print.
@@ -60,7 +33,7 @@ public interface IPrintFileGrain : IGrainWithStringKey
     Task<bool> AddToHelpDeskListAsync();
 
     /// <summary>
-    /// Deletes the file and frees its PIN. Also cancels the file's jobs that no terminal has received yet.
+    /// Deletes the file and frees its PIN. Also cancels its waiting and paused prints.
     /// </summary>
     /// <returns>False if the PIN was not in use.</returns>
     [Alias("delete"), AtMostOnce]

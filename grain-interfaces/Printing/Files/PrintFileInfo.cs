@@ -5,9 +5,6 @@ namespace Actors.Printing;
 /// <param name="Pages">The number of pages, or 0 before the upload.</param>
 /// <param name="Sheets">The number of sheets needed with the current options, or 0 before the upload.</param>
 /// <param name="ExpiresAt">When the file expires and its PIN becomes free.</param>
-/// <param name="Job">The latest job that prints the file, or null.</param>
-/// <param name="TakenBy">The last terminal that fetched the file directly by PIN, without a job, or null.</param>
-/// <param name="TakenAt">When that terminal fetched the file, or null.</param>
 /// <param name="IsGuest">Whether a guest sent the file. It then has no owner.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.file-info")]
 public sealed record PrintFileInfo(
@@ -20,9 +17,6 @@ public sealed record PrintFileInfo(
     int Pages,
     int Sheets,
     DateTimeOffset ExpiresAt,
-    PrintJobLocation? Job,
-    string? TakenBy,
-    DateTimeOffset? TakenAt,
     bool IsGuest = false
 )
 {

@@ -28,7 +28,7 @@ public enum PrintState
     Unknown = 6,
 
     /// <summary>
-    /// The job was cancelled: by its sender before it had begun, by staff, or for one of <see cref="CancelReasons"/>.
+    /// The job was cancelled: by its sender, by staff, or for one of <see cref="CancelReasons"/>.
     /// </summary>
     Cancelled = 7,
 }

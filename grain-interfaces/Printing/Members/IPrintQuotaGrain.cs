@@ -2,22 +2,17 @@ namespace Actors.Printing;
 
 /// <summary>Enforces a member's daily and monthly sheet limits. The grain's key is the member ID.</summary>
 /// <remarks>
-/// Days and months follow <c>Public:TimeZone</c>. The sheets of a queued print stay reserved until the print is
-/// recorded as printed or is cancelled. The grain of <see cref="GuestAccount"/> applies the guests' daily limits.
+/// Days and months follow <c>Public:TimeZone</c>. A print in progress reserves the sheets that have
+/// not come out yet. The grain of <see cref="GuestAccount"/> applies the guests' daily limits.
 /// </remarks>
 [Alias("actors.printing.quota")]
 public interface IPrintQuotaGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Reserves sheets in the quota for each print. If they do not all fit, reserves nothing. A print that already has
-    /// a reservation is skipped.
+    /// Adds the records of the member's prints in a job, which reserves their sheets. If they do not all fit, adds none.
     /// </summary>
-    [Alias("reserve"), Idempotent]
-    Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints);
-
-    /// <summary>Removes the quota reservations of prints that have finished or were cancelled.</summary>
-    [Alias("release"), Idempotent]
-    Task ReleaseAsync(ImmutableArray<Guid> prints);
+    [Alias("reserve-job"), Idempotent]
+    Task<QuotaOutcome> ReserveAsync(string terminal, QueuePrintJob job);
 
     /// <summary>Returns the number of sheets that are currently reserved, apart from released ones.</summary>
     [Alias("get-held"), Idempotent]
@@ -57,7 +52,7 @@ public interface IPrintQuotaGrain : IGrainWithStringKey
     [Alias("grant"), Idempotent]
     Task<bool> GrantSheetsAsync(Guid id, int sheets);
 
-    /// <summary>Deletes the member's limit, grants and reservations.</summary>
+    /// <summary>Deletes the member's limits and grants.</summary>
     [Alias("erase"), Idempotent]
     Task EraseAsync();
 }

@@ -62,9 +62,13 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("check-job"), Idempotent, ReadOnly]
     Task<QueueStatus?> CheckJobAsync(QueuePrintJob command);
 
-    /// <summary>Queues a print job and invalidates the QR token that the user scanned. Idempotent by job ID.</summary>
-    [Alias("print"), Idempotent]
-    Task<QueueStatus> QueueJobAsync(QueuePrintJob command);
+    /// <summary>
+    /// Reserves a job's sheets, queues it, and invalidates the QR token that the user scanned. It replaces the waiting
+    /// and paused jobs of its files at this terminal. Idempotent by job ID.
+    /// </summary>
+    /// <remarks>A lookup that is repeated with the same options before its download is the same print.</remarks>
+    [Alias("submit"), Idempotent]
+    Task<PrintSubmissionOutcome> QueueJobAsync(QueuePrintJob command);
 
     /// <summary>Queues a command. Idempotent by ID.</summary>
     [Alias("command"), Idempotent]
@@ -78,22 +82,19 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("cancel"), AtMostOnce]
     Task<CancelStatus> CancelJobAsync(Guid job);
 
-    /// <summary>Cancels the jobs in which a file has not begun, because the file is being printed again.</summary>
-    /// <param name="job">The only job to consider, or null for all.</param>
-    [Alias("replace-jobs"), Idempotent]
-    Task CancelReplacedJobsAsync(Guid file, Guid? job);
+    /// <summary>Cancels one print if the scope includes it. The other files of its job are still printed.</summary>
+    [Alias("cancel-print"), Idempotent]
+    Task CancelPrintAsync(Guid print, CancelScope scope);
 
-    /// <summary>Records that the terminal has fetched a file by PIN, and returns the name under which to download it.</summary>
-    [Alias("expect-download"), Idempotent]
-    Task<string> ExpectDownloadAsync(string storedName);
+    /// <summary>Cancels the jobs in which a file is waiting or paused, because it is being printed again.</summary>
+    [Alias("replace"), Idempotent]
+    Task CancelReplacedJobsAsync(Guid file);
 
-    /// <summary>Returns whether the terminal's last fetch by PIN was of this file, which is not yet downloaded.</summary>
-    [Alias("is-expecting-download"), Idempotent, ReadOnly]
-    Task<bool> IsExpectingDownloadAsync(string storedName);
+    /// <summary>Cancels the jobs that must no longer be printed, without waiting for the next regular check.</summary>
+    [Alias("check-jobs"), Idempotent]
+    Task CheckJobsAsync();
 
-    /// <summary>
-    /// Cancels a job, even if the terminal has received it. If the terminal prints it anyway, the owner is not charged.
-    /// </summary>
+    /// <summary>Cancels a job, even if it is printing. The sheets that come out are charged.</summary>
     /// <returns>False if the job is unknown or has already finished. True if it was already cancelled.</returns>
     [Alias("abandon"), AtMostOnce]
     Task<bool> ForceCancelJobAsync(Guid job);
@@ -106,7 +107,7 @@ public interface ITerminalGrain : IGrainWithStringKey
     Task CancelJobsOfAsync(ImmutableArray<long> members);
 
     /// <summary>
-    /// Makes sure that a deleted file is not delivered, and releases its sheets. An acknowledged job is not changed.
+    /// Cancels the waiting and paused prints of a deleted file. One that is printing goes on unless it pauses.
     /// </summary>
     [Alias("withdraw-file"), Idempotent]
     Task WithdrawFileAsync(Guid file);
@@ -126,6 +127,10 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("acknowledge"), Idempotent]
     Task<bool> AcknowledgeAsync(Guid connection, Guid item);
 
+    /// <summary>Records that the terminal is downloading a large file. Returns false if it must not have it.</summary>
+    [Alias("fetching"), Idempotent]
+    Task<bool> TryContinueDownloadAsync(string storedName);
+
     /// <summary>
     /// Records that the terminal downloaded a file. If the job was sent in the print-api format, the file then counts
     /// as printed.
@@ -137,7 +142,8 @@ public interface ITerminalGrain : IGrainWithStringKey
     Task<bool> TryMarkFileDownloadedAsync(string storedName);
 
     /// <summary>
-    /// Records a job's progress. A job that is done is charged in full, and a failed job for the sheets that came out.
+    /// Records a job's progress, and charges the sheets that came out. A report about a job that has ended corrects
+    /// its charge, until the terminal has reported it as done or failed.
     /// </summary>
     [Alias("report"), Idempotent]
     Task ReportProgressAsync(Guid connection, Guid item, PrintProgress progress);

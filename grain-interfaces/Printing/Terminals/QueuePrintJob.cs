@@ -7,5 +7,8 @@ namespace Actors.Printing;
 /// member typed the PIN at the terminal instead.
 /// </param>
 /// <param name="Files">1 to 10 files, in print order.</param>
+/// <param name="IsLookup">
+/// Whether a print-api terminal has looked up the file's PIN. It then downloads the file without being sent a job.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.printing.queue")]
-public sealed record QueuePrintJob(Guid Id, string? Token, ImmutableArray<QueuedFile> Files);
+public sealed record QueuePrintJob(Guid Id, string? Token, ImmutableArray<QueuedFile> Files, bool IsLookup = false);

@@ -24,8 +24,4 @@ public sealed record TerminalInfo(
 
     /// <summary>Returns since when the terminal has been offline, or null if it is connected or never was.</summary>
     public DateTimeOffset? GetOfflineSince() => IsConnected ? null : SeenAt;
-
-    /// <summary>Returns the unfinished jobs that print this file, newest first.</summary>
-    public IEnumerable<PrintJobInfo> GetOpenJobs(Guid file) =>
-        Jobs.Take(OpenJobs).Where(job => job.FileIds?.Contains(file) is true);
 }

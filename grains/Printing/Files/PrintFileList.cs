@@ -1,7 +1,7 @@
 namespace Actors.Printing;
 
 /// <summary>The searchable table of uploaded files that the help desk reads.</summary>
-/// <remarks>File and terminal grains update it after writing their own state.</remarks>
+/// <remarks>A file's grain updates it after writing its state, and <see cref="PrintLedger"/> with each print.</remarks>
 public sealed class PrintFileList(Tables tables, TimeProvider time)
 {
     public const string WaitingStage = "waiting";
@@ -12,15 +12,6 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
     public const string OverLimitFilter = "over-limit";
 
     private const string OverLimitSql = "over_limit_at > @recently";
-
-    /// <summary>
-    /// Only a new print sets a row's sheets. The options may have changed since a known one began, and a release must
-    /// cover the current ones.
-    /// </summary>
-    private const string IsNewPrintSql = """
-        print_file.state IS NULL OR print_file.at < item.at
-        OR (print_file.at = item.at AND print_file.job IS DISTINCT FROM item.job)
-        """;
 
     private const string Columns =
         "id, pin, name, owner, sheets, expires_at, at, stage, state, reason, terminal, job, over_limit_at";
@@ -57,56 +48,42 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         );
     }
 
-    /// <summary>
-    /// Updates each file's row with the progress of its latest print. Progress of older prints is ignored.
-    /// </summary>
-    /// <remarks>A cancelled job does not hide an older one that goes on printing.</remarks>
-    internal async Task SetProgressAsync(IEnumerable<FileProgress> prints, CancellationToken cancellationToken)
-    {
-        var rows = prints
-            .OrderByDescending(print => print.At)
-            .DistinctBy(print => print.File)
-            .Select(print => new
+    /// <summary>Sets the sheets of a file's row to what its new print takes at that terminal, and clears its mark.</summary>
+    internal static SqlStatement StartPrint(PrintRecord print) =>
+        new(
+            "UPDATE print_file SET sheets = @Ordered, over_limit_at = NULL WHERE id = @File",
+            new { print.Ordered, print.File }
+        );
+
+    /// <summary>Copies a file's latest print in progress, or else its latest print, to its row.</summary>
+    /// <remarks>
+    /// A refusal is no print. <see cref="PrintState.Taken"/> counts as printed once it is charged, because print-api
+    /// terminals report no further progress.
+    /// </remarks>
+    internal static SqlStatement ShowLatestPrint(Guid file) =>
+        new(
+            $"""
+            UPDATE print_file SET terminal = shown.terminal, job = shown.job, at = shown.queued_at, state = shown.state,
+              reason = shown.reason, stage = CASE
+                WHEN shown.state NOT IN (@queued, @taken, @printing, @done) THEN '{FailedStage}'
+                WHEN shown.phase = 0 THEN '{WaitingStage}' ELSE '{PrintedStage}' END
+            FROM (SELECT terminal, job, queued_at, state, reason, phase FROM print_fact
+              WHERE file = @file AND (job IS NOT NULL OR sheets > 0)
+              ORDER BY held > 0 DESC, queued_at DESC, place DESC LIMIT 1) AS shown
+            WHERE print_file.id = @file
+            """,
+            new
             {
-                print.File,
-                print.Terminal,
-                print.Job,
-                print.Sheets,
-                At = ColumnTypes.ToTicks(print.At),
-                Stage = GetStage(print.State),
-                State = (int)print.State,
-                Reason = print.Reason is null ? null : ColumnText.Truncate(print.Reason),
-            })
-            .ToList();
-        if (rows.Count > 0)
-        {
-            var items = tables.JsonRowsSql(
-                "@rows",
-                "file uuid, terminal text, job uuid, at bigint, stage text, state integer, reason text, sheets integer"
-            );
-            await tables.WriteAsync(
-                $"""
-                UPDATE print_file SET terminal = item.terminal, job = item.job, at = item.at, stage = item.stage,
-                  state = item.state, reason = item.reason,
-                  sheets = CASE WHEN {IsNewPrintSql} THEN coalesce(item.sheets, print_file.sheets)
-                    ELSE print_file.sheets END,
-                  over_limit_at = CASE WHEN over_limit_at > item.at THEN over_limit_at END
-                FROM {items}
-                WHERE print_file.id = item.file AND (print_file.state IS NULL
-                  OR (print_file.at <= item.at AND (item.state <> @cancelled OR print_file.job = item.job))
-                  OR (print_file.state = @cancelled AND item.state IN (@printing, @stopped)))
-                """,
-                new
-                {
-                    rows = ColumnTypes.ToJson(rows),
-                    cancelled = (int)PrintState.Cancelled,
-                    printing = (int)PrintState.Printing,
-                    stopped = (int)PrintState.Stopped,
-                },
-                cancellationToken
-            );
-        }
-    }
+                file,
+                queued = (int)PrintState.Queued,
+                taken = (int)PrintState.Taken,
+                printing = (int)PrintState.Printing,
+                done = (int)PrintState.Done,
+            }
+        );
+
+    internal async Task ShowLatestPrintAsync(Guid file, CancellationToken cancellationToken) =>
+        await tables.WriteAsync([ShowLatestPrint(file)], cancellationToken);
 
     /// <summary>Marks files as over the limit, with the sheets that the refusing terminal needs for them.</summary>
     internal async Task MarkOverLimitAsync(IEnumerable<SheetReservation> prints, CancellationToken cancellationToken) =>
@@ -191,46 +168,5 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Returns the prints of these files, oldest first, with their refunds and released sheets.</summary>
-    public ValueTask<ImmutableArray<(PrintLogEntry Print, bool IsRefunded, int Released)>> ListPrintsAsync(
-        IEnumerable<Guid> files,
-        CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync(
-            $"""
-            SELECT id, file, member, terminal, at, sheets, is_refunded, released FROM print_fact
-            WHERE file IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id uuid")}) ORDER BY place
-            """,
-            new { rows = ColumnTypes.ToJson(files.Select(id => new { id })) },
-            (PrintRow row) => (row.ToEntry(), row.IsRefunded, row.Released),
-            cancellationToken
-        );
-
-    /// <summary>
-    /// Maps a job state to waiting, printed or failed. <see cref="PrintState.Taken"/> counts as printed, because
-    /// print-api terminals report no further progress.
-    /// </summary>
-    private static string GetStage(PrintState state) =>
-        state switch
-        {
-            PrintState.Taken or PrintState.Done => PrintedStage,
-            PrintState.Stopped or PrintState.Failed or PrintState.Unknown or PrintState.Cancelled => FailedStage,
-            _ => WaitingStage,
-        };
-
     private sealed record CountRow(string Stage, long Files);
-
-    private sealed record PrintRow(
-        Guid Id,
-        Guid File,
-        long? Member,
-        string Terminal,
-        DateTimeOffset At,
-        int Sheets,
-        bool IsRefunded,
-        int Released
-    )
-    {
-        public PrintLogEntry ToEntry() => new(Id, File, Member, Terminal, At, Sheets);
-    }
 }

@@ -1,11 +1,6 @@
-using Actors.Webhooks;
-
 namespace Actors.Printing;
 
-/// <summary>
-/// The print log: a table with one row each time a file is printed. Quotas and statistics use it. Rows are never
-/// deleted, but they lose their member ID.
-/// </summary>
+/// <summary>Sums up the prints of which sheets came out. Their records are never deleted, but lose their member ID.</summary>
 public sealed class PrintLog(Tables tables)
 {
     /// <summary>The sheets of a row that every view shows as released. A refund returns them to the release.</summary>
@@ -17,61 +12,6 @@ public sealed class PrintLog(Tables tables)
         """;
 
     private const string PeriodSql = "at >= @since AND at < @until AND sheets > 0";
-
-    /// <summary>
-    /// Appends a print to the log, and queues its webhook event in the same transaction. Idempotent by print ID.
-    /// </summary>
-    internal async ValueTask AddAsync(PrintLogEntry entry, CancellationToken cancellationToken)
-    {
-        if (SampleIds.IsSample(entry.Terminal))
-        {
-            // The sample terminal uses no paper, so it stays out of statistics and webhooks.
-            return;
-        }
-
-        WebhookEvent[] events = [PrintWebhookEvents.FromPrint(entry)];
-
-        // A print uses its file's released sheets first. The UPDATE only locks the release, so that two terminals
-        // cannot use the same sheets.
-        var insert = new SqlStatement(
-            $"""
-            UPDATE print_release SET sheets = sheets WHERE file = @File;
-            INSERT INTO print_fact (id, file, member, terminal, at, sheets, released, group_id)
-            VALUES (@Id, @File, @Member, @Terminal, @At, @Sheets, coalesce((
-              SELECT CASE WHEN unused < @Sheets THEN unused ELSE @Sheets END
-              FROM (SELECT sheets - {JobReleaseStore.UsedSql} AS unused FROM print_release WHERE file = @File) AS own
-            ), 0), {PrintGroups.SelectSql("@Member")})
-            ON CONFLICT (id) DO NOTHING
-            """,
-            new
-            {
-                entry.Id,
-                entry.File,
-                entry.Member,
-                entry.Terminal,
-                entry.At,
-                entry.Sheets,
-            }
-        );
-        await tables.WriteAndSignalAsync(
-            [WebhookOutbox.SignalName],
-            [WebhookOutbox.Queue(tables, events), insert],
-            cancellationToken
-        );
-    }
-
-    /// <summary>Removes the member IDs from the prints before a time.</summary>
-    internal Task AnonymiseOldAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
-        Tables.DeleteInBatchesAsync(limit =>
-            tables.WriteAsync(
-                """
-                UPDATE print_fact SET member = NULL
-                WHERE place IN (SELECT place FROM print_fact WHERE member IS NOT NULL AND at < @before LIMIT @limit)
-                """,
-                new { before, limit },
-                cancellationToken
-            )
-        );
 
     /// <summary>
     /// Returns the number of prints and sheets in a period, by day, member, terminal or group. The rows are sorted

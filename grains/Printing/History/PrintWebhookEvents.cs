@@ -8,7 +8,7 @@ internal static class PrintWebhookEvents
     /// <summary>A file was printed.</summary>
     public const string EventType = "print.printed";
 
-    public static WebhookEvent FromPrint(PrintLogEntry print)
+    public static WebhookEvent FromPrint(PrintRecord print)
     {
         var data = new
         {

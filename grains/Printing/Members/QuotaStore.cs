@@ -1,8 +1,8 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// Stores each member's sheet limits and grants (one-off additions or deductions of sheets). Only the member's
-/// <see cref="PrintQuotaGrain"/> adds grants.
+/// Stores each member's sheet limits and grants (one-off additions or deductions of sheets). The member's
+/// <see cref="PrintQuotaGrain"/> adds grants, and <see cref="PrintLedger"/> those that are refunds.
 /// </summary>
 public sealed class QuotaStore(Tables tables, TimeProvider time)
 {
@@ -106,14 +106,12 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
 
     /// <summary>
     /// Adds sheets to a member's quota for the current day and month. Repeating a call with the same ID has no effect.
-    /// A grant with the ID of a print is its refund.
     /// </summary>
     internal async Task GrantAsync(Guid id, long member, int sheets, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
             INSERT INTO print_grant (id, member, at, sheets) VALUES (@id, @member, @now, @sheets)
-            ON CONFLICT (member, id) DO NOTHING;
-            UPDATE print_fact SET is_refunded = TRUE WHERE id = @id AND member = @member
+            ON CONFLICT (member, id) DO NOTHING
             """,
             new
             {

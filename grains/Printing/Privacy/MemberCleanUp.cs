@@ -9,7 +9,7 @@ internal sealed class MemberCleanUp(
     PrinterStore printers,
     PrinterEraser printerEraser,
     MailCodeStore codes,
-    PrintLog printLog,
+    PrintLedger prints,
     QuotaStore quotas,
     JobReleaseStore releases,
     RefundRequestStore refundRequests,
@@ -22,7 +22,7 @@ internal sealed class MemberCleanUp(
         return FanOut.RunStepsAsync(
             [
                 () => formerMembers.RequestMissedErasuresAsync(cancellationToken),
-                () => ApplyAsync(PrintRetention.History, printLog.AnonymiseOldAsync),
+                () => ApplyAsync(PrintRetention.History, prints.AnonymiseOldAsync),
                 () => ApplyAsync(PrintRetention.History, quotas.DeleteOldGrantsAsync),
                 () => ApplyAsync(PrintRetention.History, refundRequests.DeleteOldAsync),
                 () => releases.DeleteExpiredAsync(cancellationToken),

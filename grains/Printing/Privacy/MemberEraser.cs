@@ -21,13 +21,9 @@ internal sealed class MemberEraser(
             return false;
         }
 
-        // A file knows only its latest job, and a job can outlive its file, so every terminal is asked.
+        // A job can outlive its file and its records, so every terminal is asked.
         await terminals.ForEachAsync(
-            async terminal =>
-            {
-                await grains.GetPrintSubmissionGrain(terminal).ForgetMembersAsync(members);
-                await grains.GetTerminalGrain(terminal).CancelJobsOfAsync(members);
-            },
+            terminal => grains.GetTerminalGrain(terminal).CancelJobsOfAsync(members),
             cancellationToken
         );
         await printerEraser.EraseAsync(await printers.ListAsync(members, cancellationToken), cancellationToken);

@@ -10,7 +10,7 @@ public sealed class RefundRequestStore(Tables tables)
     /// </remarks>
     public const int MaxOpenPerMember = 10;
 
-    /// <summary>A request with its print, which is in the log only once it is charged.</summary>
+    /// <summary>A request with its print.</summary>
     internal const string RequestsSql =
         "print_refund_request request LEFT JOIN print_fact fact ON fact.id = request.id";
 
@@ -22,21 +22,11 @@ public sealed class RefundRequestStore(Tables tables)
     private const string FromSql = $"{RequestsSql} LEFT JOIN print_file listed ON listed.id = request.file";
 
     private const string Columns = $"""
-        request.id, request.file, request.member, request.terminal, request.job, request.sheets, request.printed_at,
+        request.id, request.file, request.member, request.terminal, request.sheets, request.printed_at,
         request.asked_at, request.job_state, request.job_reason, request.is_connected, request.seen_at,
-        request.printer_problem, {StatusSql} AS status, fact.sheets AS charged, listed.name AS file_name
+        request.printer_problem, {StatusSql} AS status,
+          CASE WHEN fact.held = 0 AND fact.sheets > 0 THEN fact.sheets END AS charged, listed.name AS file_name, fact.state
         """;
-
-    private const string PrintsSql = $"""
-        (SELECT fact.id, fact.file, fact.member, fact.at, fact.terminal, fact.sheets, {StatusSql} AS refund
-        FROM print_fact fact LEFT JOIN print_refund_request request ON request.id = fact.id
-        WHERE fact.member IS NOT NULL
-        UNION ALL SELECT request.id, request.file, request.member, request.printed_at, request.terminal,
-          request.sheets, request.status
-        FROM {RequestsSql} WHERE fact.id IS NULL) AS prints
-        """;
-
-    private const string PrintColumns = "id, at, terminal, sheets, refund";
 
     /// <summary>Adds a request unless its print has one, and returns the stored request.</summary>
     /// <returns>Null if the member has too many open requests, or has just been removed.</returns>
@@ -44,9 +34,9 @@ public sealed class RefundRequestStore(Tables tables)
     {
         var insert = new SqlStatement(
             $"""
-            INSERT INTO print_refund_request (id, file, member, terminal, job, sheets, printed_at, asked_at, status,
+            INSERT INTO print_refund_request (id, file, member, terminal, sheets, printed_at, asked_at, status,
               job_state, job_reason, is_connected, seen_at, printer_problem)
-            SELECT @Id, @File, @Member, @Terminal, @Job, @Sheets, @PrintedAt, @AskedAt, 0,
+            SELECT @Id, @File, @Member, @Terminal, @Sheets, @PrintedAt, @AskedAt, 0,
               @jobState, @jobReason, @IsConnected, @SeenAt, @printerProblem
             WHERE @Member = {GuestAccount.Id} OR (EXISTS (SELECT 1 FROM print_member WHERE id = @Member)
               AND (SELECT count(*) FROM {RequestsSql} WHERE request.member = @Member AND {IsOpenSql}) < {MaxOpenPerMember})
@@ -58,7 +48,6 @@ public sealed class RefundRequestStore(Tables tables)
                 request.File,
                 request.Member,
                 request.Terminal,
-                request.Job,
                 request.Sheets,
                 request.PrintedAt,
                 request.AskedAt,
@@ -111,31 +100,6 @@ public sealed class RefundRequestStore(Tables tables)
         tables.FindAsync<long>(
             $"SELECT count(*) FROM {RequestsSql} WHERE {IsOpenSql}",
             parameters: null,
-            cancellationToken
-        );
-
-    /// <summary>Returns a file's latest prints, newest first.</summary>
-    public ValueTask<ImmutableArray<AccountedPrint>> ListPrintsOfFileAsync(
-        Guid file,
-        int limit,
-        CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync<AccountedPrint>(
-            $"SELECT {PrintColumns} FROM {PrintsSql} WHERE file = @file ORDER BY at DESC, id LIMIT @limit",
-            new { file, limit },
-            cancellationToken
-        );
-
-    /// <summary>Returns a page of a member's prints, newest first.</summary>
-    public Task<ListPage<AccountedPrint>> ListPrintsOfMemberAsync(
-        long member,
-        ListQuery query,
-        CancellationToken cancellationToken
-    ) =>
-        tables.PageAsync<AccountedPrint>(
-            new(PrintColumns, PrintsSql, "at DESC, id") { Where = "member = @member" },
-            query,
-            new { member },
             cancellationToken
         );
 

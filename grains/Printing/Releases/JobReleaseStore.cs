@@ -1,7 +1,7 @@
 namespace Actors.Printing;
 
 /// <summary>Stores the releases of jobs. Only the sender's <see cref="PrintQuotaGrain"/> changes them.</summary>
-/// <remarks>The print log records their use, so a print that fails before it is logged uses nothing.</remarks>
+/// <remarks>Each print records its use, so sheets that do not come out use nothing.</remarks>
 public sealed class JobReleaseStore(Tables tables, TimeProvider time)
 {
     /// <summary>The used sheets of the current row of <c>print_release</c>.</summary>

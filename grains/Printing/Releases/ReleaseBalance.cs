@@ -11,15 +11,10 @@ internal sealed class ReleaseBalance(IEnumerable<JobRelease> releases)
     public int GetUnused(Guid file) => _unused.GetValueOrDefault(file);
 
     /// <summary>Spends a file's released sheets on a print, and returns the rest, which the limits count.</summary>
-    public int Spend(Guid? file, int sheets)
+    public int Spend(Guid file, int sheets)
     {
-        if (file is not { } id)
-        {
-            return sheets;
-        }
-
-        var covered = Math.Min(sheets, GetUnused(id));
-        _unused[id] = GetUnused(id) - covered;
+        var covered = Math.Min(sheets, GetUnused(file));
+        _unused[file] = GetUnused(file) - covered;
         return sheets - covered;
     }
 }

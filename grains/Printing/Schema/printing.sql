@@ -128,7 +128,9 @@ CREATE TABLE print_release (
   until  bigint  NOT NULL
 );
 
--- One row for each print. at: when the terminal received the file. member: NULL if the file had no owner.
+-- One row for each print, from its order on. See PrintRecord. member: NULL if the file had no owner.
+-- ordered: the sheets of the whole print. sheets: those that came out, and are charged. held: those that it reserves.
+-- state: a PrintState. phase: a PrintPhase. options: JSON. The defaults describe a print of which only the charge is known.
 -- released: the part of sheets that a release covered, and that no limit counts.
 -- is_refunded: unlike the refund's row in print_grant, it stays when the print loses its member.
 -- group_id: the member's group at the time of the print. See PrintGroups.
@@ -142,7 +144,18 @@ CREATE TABLE print_fact (
   sheets      integer NOT NULL,
   released    integer NOT NULL DEFAULT 0,
   is_refunded boolean NOT NULL DEFAULT FALSE,
-  group_id    bigint
+  group_id    bigint,
+  job         $uuid$,
+  ordinal     integer NOT NULL DEFAULT 0,
+  options     text,
+  ordered     integer NOT NULL DEFAULT 0,
+  queued_at   bigint  NOT NULL DEFAULT 0,
+  state       integer NOT NULL DEFAULT 1,
+  phase       integer NOT NULL DEFAULT 3,
+  reason      text,
+  fault       text,
+  sheet       integer,
+  held        integer NOT NULL DEFAULT 0
 );
 
 CREATE UNIQUE INDEX print_fact_id ON print_fact (id);
@@ -150,6 +163,9 @@ CREATE INDEX print_fact_member ON print_fact (member, at) WHERE member IS NOT NU
 CREATE INDEX print_fact_personal ON print_fact (at) WHERE member IS NOT NULL;
 CREATE INDEX print_fact_at ON print_fact (at);
 CREATE INDEX print_fact_file ON print_fact (file);
+CREATE INDEX print_fact_held ON print_fact (member) WHERE held > 0;
+CREATE INDEX print_fact_unconfirmed ON print_fact (terminal, job) WHERE phase < 3;
+CREATE INDEX print_fact_empty ON print_fact (at) WHERE sheets = 0;
 
 -- Files ---------------------------------------------------------------------------------------------------------------
 
@@ -187,7 +203,7 @@ CREATE INDEX print_kept_file ON print_kept (file);
 CREATE INDEX print_kept_until ON print_kept (until);
 CREATE INDEX print_kept_upload ON print_kept (upload_key) WHERE upload_key IS NOT NULL;
 
--- The help desk's list of files: a copy of the state of the file and terminal grains. See PrintFileList.
+-- The help desk's list of files: a copy of the state of the file grains, and of print_fact. See PrintFileList.
 -- stage: waiting, printed or failed. state, reason, terminal, job: those of the newest print.
 -- at: when the newest print was requested, or else when the file was uploaded.
 -- over_limit_at: when the file was last found to exceed a limit. NULL once it is queued or printed.
@@ -357,15 +373,13 @@ CREATE INDEX print_badge_certificate ON print_badge (certificate);
 CREATE INDEX print_badge_pending ON print_badge (terminal, requested_at) WHERE is_pending;
 
 -- One row for each print of which its owner said that nothing came out. See RefundRequestStore.
--- id: the print's ID, which is in print_fact only once the print is charged. job: NULL if the print had ended.
--- status: a RefundStatus. A refund in print_fact grants the request too.
+-- id: the print's ID. status: a RefundStatus. A refund in print_fact grants the request too.
 -- job_state, job_reason, is_connected, seen_at, printer_problem: the job and its terminal as known at asked_at.
 CREATE TABLE print_refund_request (
   id              $uuid$  NOT NULL PRIMARY KEY,
   file            $uuid$  NOT NULL,
   member          bigint  NOT NULL,
   terminal        $key$   NOT NULL,
-  job             $uuid$,
   sheets          integer NOT NULL,
   printed_at      bigint  NOT NULL,
   asked_at        bigint  NOT NULL,

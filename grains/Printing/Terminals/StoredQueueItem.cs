@@ -8,6 +8,7 @@ namespace Actors.Printing;
 /// <param name="IsPlain">
 /// Whether the job was sent in the print-api format, which the terminal cannot acknowledge.
 /// </param>
+/// <param name="IsLookup">See <see cref="QueuePrintJob.IsLookup"/>.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.stored-item")]
 internal sealed record StoredQueueItem(
     TerminalQueueItem Item,
@@ -15,11 +16,18 @@ internal sealed record StoredQueueItem(
     DateTimeOffset? TakenAt,
     ImmutableArray<Guid> Fetched,
     PrintProgress Progress,
-    bool IsPlain = false
+    bool IsPlain = false,
+    bool IsLookup = false
 )
 {
     /// <summary>Whether the terminal has acknowledged the job.</summary>
     public bool IsTaken => TakenAt is not null;
+
+    /// <summary>Whether the job has begun, and its printer has stopped or its terminal has disappeared.</summary>
+    public bool IsPaused => Progress.State is PrintState.Stopped or PrintState.Unknown;
+
+    /// <summary>Whether the job has records of prints, which commands and badges have not.</summary>
+    public bool HasPrints => Item.Command is null && !BadgeJob.IsBadge(Item);
 
     /// <summary>The job or command, without the files that the terminal has already downloaded.</summary>
     public TerminalQueueItem WithoutFetchedFiles =>
@@ -40,65 +48,32 @@ internal sealed record StoredQueueItem(
 
     public StoredQueueItem AsInterrupted() => this with { Progress = Progress with { State = PrintState.Unknown } };
 
-    /// <summary>
-    /// Returns a copy with a terminal's report. Only a failed job keeps the number of printed sheets, which cannot
-    /// exceed the sheets that were reserved.
-    /// </summary>
+    /// <summary>Returns a copy with a terminal's report. Only a failed job keeps the number of printed sheets.</summary>
     public StoredQueueItem WithProgress(PrintProgress report)
     {
-        int? printed = report is { State: PrintState.Failed, Printed: { } sheets }
-            ? Math.Clamp(sheets, 0, WithoutFetchedFiles.Files.Sum(file => file.Sheets)) + CountFetchedSheets()
-            : null;
-        return this with { Progress = report with { Printed = printed } };
-    }
-
-    /// <summary>Returns the files of an ended job, each with only the sheets that came out.</summary>
-    /// <remarks>Files are printed in order. Those that a print-api terminal downloaded are already charged.</remarks>
-    public IEnumerable<QueuedFile> GetPrintedFiles()
-    {
-        var left = Progress.State is PrintState.Done ? int.MaxValue : (Progress.Printed ?? 0) - CountFetchedSheets();
-        foreach (var file in WithoutFetchedFiles.Files)
+        if (report.State is not PrintState.Failed)
         {
-            if (left <= 0)
-            {
-                yield break;
-            }
-
-            yield return file with
-            {
-                Sheets = Math.Min(file.Sheets, left),
-            };
-            left -= file.Sheets;
-        }
-    }
-
-    /// <remarks>A badge has no file IDs, because the help desk does not list it.</remarks>
-    public PrintJobInfo ToJobInfo()
-    {
-        var listed = Item.Files.RemoveAll(BadgeJob.IsBadge);
-        return new(
-            Item.Id,
-            Item.Files.Length,
-            Item.Files.Sum(file => file.Sheets),
-            Progress,
-            QueuedAt,
-            listed.Select(file => file.File).ToImmutableArray(),
-            listed.Select(file => file.Sheets).ToImmutableArray(),
-            Fetched.IsEmpty ? null : listed.Select(GetState).ToImmutableArray(),
-            listed.Select(file => file.Print).ToImmutableArray()
-        );
-    }
-
-    /// <summary>A downloaded file is printed, whatever becomes of the job. The others still wait for theirs.</summary>
-    private PrintState GetState(QueuedFile file)
-    {
-        if (Fetched.Contains(file.Print))
-        {
-            return PrintState.Taken;
+            return this with { Progress = report with { Printed = null } };
         }
 
-        return Progress.State is PrintState.Taken && !IsTaken ? PrintState.Queued : Progress.State;
+        var expected = WithoutFetchedFiles.Files.Sum(file => file.Sheets);
+        var printed = Math.Clamp(report.Printed ?? report.Sheet ?? Progress.Sheet ?? 0, 0, expected);
+        if (printed == expected && report.Reason is "file-missing")
+        {
+            // The terminal has come to a file that was taken out of the job.
+            return this with { Progress = new(PrintState.Done, expected, expected, Reason: null) };
+        }
+
+        var fetched = Item.Files.Sum(file => file.Sheets) - expected;
+        return this with { Progress = report with { Printed = printed + fetched } };
     }
 
-    private int CountFetchedSheets() => Item.Files.Where(file => Fetched.Contains(file.Print)).Sum(file => file.Sheets);
+    public StoredQueueItem WithFiles(IEnumerable<QueuedFile> files) =>
+        this with
+        {
+            Item = Item with { Files = [.. files] },
+        };
+
+    public PrintJobInfo ToJobInfo() =>
+        new(Item.Id, Item.Files.Length, Item.Files.Sum(file => file.Sheets), Progress, QueuedAt);
 }

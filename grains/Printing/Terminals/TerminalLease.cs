@@ -17,6 +17,11 @@ internal sealed class TerminalLease(TimeProvider time)
 
     public bool IsConnected => Active is not null;
 
+    /// <summary>Returns whether the terminal has given no sign of life for as long as a lease lasts.</summary>
+    /// <param name="seenAt">The stored time, because a new activation knows no connection yet.</param>
+    public bool HasLapsed(DateTimeOffset? seenAt) =>
+        time.GetUtcNow() - (Connection?.RenewedAt ?? seenAt) >= s_connectionLeaseDuration;
+
     /// <remarks>
     /// A new activation knows no connection until the next renewal. It must accept reports meanwhile, because the
     /// terminal sends each of them only once.
@@ -25,7 +30,7 @@ internal sealed class TerminalLease(TimeProvider time)
 
     /// <remarks>A print-api terminal never acknowledges a job, so assume that a connected one already has it.</remarks>
     public bool MayBeAtPrintApiTerminal(StoredQueueItem job) =>
-        job.IsPlain || !job.Fetched.IsEmpty || Active is { Abilities.Acknowledges: false };
+        job.IsPlain || job.IsLookup || !job.Fetched.IsEmpty || Active is { Abilities.Acknowledges: false };
 }
 
 /// <summary>
@@ -39,6 +44,8 @@ internal sealed record TerminalConnection(Guid Id, ITerminalObserver Observer)
 
     /// <summary>When the pending jobs and commands were last sent to the terminal.</summary>
     public DateTimeOffset ItemsSentAt { get; set; }
+
+    public JobSpacing Spacing { get; } = new();
 
     /// <summary>
     /// The ID of a newer connection, which replaces this one unless the terminal answers a ping here.

@@ -1,40 +1,21 @@
 namespace Actors.Printing;
 
-/// <summary>Copies a terminal's state to the lists of terminals, files and printers.</summary>
+/// <summary>Copies a terminal's state to the lists of terminals and printers.</summary>
 /// <remarks>
-/// Each activation of a terminal has its own instance, which remembers the rows that it wrote in order to skip
-/// unchanged ones. A failed update does not fail the print: the next state change, such as a QR token rotation, retries
+/// Each activation of a terminal has its own instance, which remembers the row that it wrote in order to skip an
+/// unchanged one. A failed update does not fail the print: the next state change, such as a QR token rotation, retries
 /// it.
 /// </remarks>
 internal sealed partial class TerminalListUpdater(
     TerminalIndex index,
-    PrintFileList fileList,
     TerminalPrinterList printerList,
     ILogger<TerminalGrain> logger
 )
 {
-    private List<FileProgress> _listedFiles = [];
     private ListedPrinter? _listedPrinter;
 
     /// <remarks>Call it before the first write of the state, so that every stored terminal can be found.</remarks>
     public async Task AddTerminalAsync(string terminalId) => await index.AddAsync(terminalId, CancellationToken.None);
-
-    public async Task UpdateFilesAsync(string terminalId, TerminalState terminal)
-    {
-        var files = terminal
-            .GetJobs()
-            .SelectMany(job => (job.FileIds ?? []).Select(file => FileProgress.From(file, terminalId, job)))
-            .ToList();
-        try
-        {
-            await fileList.SetProgressAsync(files.Except(_listedFiles), CancellationToken.None);
-            _listedFiles = files;
-        }
-        catch (IOException exception)
-        {
-            LogListUpdateFailed(exception, terminalId);
-        }
-    }
 
     public async Task UpdatePrinterAsync(string terminalId, TerminalState terminal)
     {
@@ -56,12 +37,6 @@ internal sealed partial class TerminalListUpdater(
     }
 
     public Task RemovePrinterAsync(string terminalId) => printerList.DeleteAsync(terminalId, CancellationToken.None);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Failed to write the job progress of terminal {Terminal} to the file list."
-    )]
-    private partial void LogListUpdateFailed(Exception exception, string terminal);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Failed to list the printer of terminal {Terminal}.")]
     private partial void LogPrinterListUpdateFailed(Exception exception, string terminal);

@@ -9,6 +9,12 @@ internal static class TerminalQueueRules
     /// <summary>How long a visitor is expected to stay at a terminal that is offline.</summary>
     public static TimeSpan MaxOutage { get; } = TimeSpan.FromMinutes(10);
 
+    /// <summary>How long a terminal may take to download a file whose PIN it has looked up.</summary>
+    public static TimeSpan MaxLookupWait { get; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>How long to wait for a job's final report after the terminal acknowledged the job.</summary>
+    public static TimeSpan ReportTimeout { get; } = TimeSpan.FromDays(1);
+
     /// <summary>Returns why the rest of a job must no longer be printed, as one of <see cref="CancelReasons"/>, or null.</summary>
     /// <param name="offlineSince">Null while the terminal is connected.</param>
     public static string? FindOverdueReason(StoredQueueItem job, DateTimeOffset? offlineSince, DateTimeOffset now)
@@ -18,8 +24,13 @@ internal static class TerminalQueueRules
             return null;
         }
 
-        // A badge is left for the staff at the door, and has no PIN with which to print it elsewhere.
         var waited = now - job.QueuedAt;
+        if (job.IsLookup)
+        {
+            return waited > MaxLookupWait ? CancelReasons.NotDownloaded : null;
+        }
+
+        // A badge is left for the staff at the door, and has no PIN with which to print it elsewhere.
         if (waited > MaxOutage && now - offlineSince > MaxOutage && !BadgeJob.IsBadge(job.Item))
         {
             return CancelReasons.TerminalOffline;
@@ -44,7 +55,8 @@ internal static class TerminalQueueRules
         }
 
         var isFull =
-            terminal.Items.Length >= maxWaiting || (BadgeJob.IsBadge(item) && !HasRoomForBadge(terminal, maxWaiting));
+            terminal.Items.Count(queued => !queued.IsLookup) >= maxWaiting
+            || (BadgeJob.IsBadge(item) && !HasRoomForBadge(terminal, maxWaiting));
         return isFull ? QueueStatus.Full : null;
     }
 
@@ -70,18 +82,15 @@ internal static class TerminalQueueRules
         [
             .. terminal
                 .Items.Where(item =>
-                    !item.IsTaken
+                    item is { IsTaken: false, IsLookup: false }
                     || (abilities.Reports && BadgeJob.IsBadge(item.Item) && now - item.QueuedAt <= MaxWait)
                 )
                 .Select(item => item.WithoutFetchedFiles),
         ];
 
-    /// <summary>Returns the IDs of the files that have expired while they waited for the terminal.</summary>
-    public static List<Guid> ListExpiredFiles(TerminalState terminal, DateTimeOffset now)
-    {
-        var waiting = terminal.Items.Where(job => !job.IsTaken).SelectMany(job => job.WithoutFetchedFiles.Files);
-        return [.. waiting.Where(queued => queued.ExpiresAt <= now).Select(queued => queued.File)];
-    }
+    /// <summary>Returns the oldest lookup if a new one needs its place. A lookup is never refused for lack of room.</summary>
+    public static StoredQueueItem? FindLookupToDrop(TerminalState terminal, int maxWaiting) =>
+        terminal.Items.Count(item => item.IsLookup) >= maxWaiting ? terminal.Items.First(item => item.IsLookup) : null;
 
     /// <summary>
     /// Badges get at most half of the queue. The dispatcher refills it at once, so a busy door would otherwise leave no

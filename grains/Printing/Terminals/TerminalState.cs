@@ -14,8 +14,6 @@ internal sealed record TerminalState
 
     private static readonly TimeSpan s_maxDownloadDuration = TimeSpan.FromHours(1);
 
-    /// <summary>How long to wait for a job's final progress report after the terminal acknowledged the job.</summary>
-    private static readonly TimeSpan s_reportTimeout = TimeSpan.FromDays(1);
     private static readonly PrintProgress s_queuedProgress = new(
         PrintState.Queued,
         Sheet: null,
@@ -65,13 +63,6 @@ internal sealed record TerminalState
     [Id(6)]
     public bool IsRemoved { get; init; }
 
-    /// <summary>
-    /// The quota reservations of finished prints that still have to be removed. They are saved in the same write that
-    /// finishes the print, so a crash cannot lose them.
-    /// </summary>
-    [Id(7)]
-    public ImmutableArray<PendingQuotaRelease>? Releases { get; init; }
-
     /// <summary>What the printer can do, or null if the terminal has not reported it.</summary>
     [Id(8)]
     public PrinterAbilities? Abilities { get; init; }
@@ -94,12 +85,9 @@ internal sealed record TerminalState
     [Id(11)]
     public Guid? UnlockId { get; init; }
 
-    /// <summary>
-    /// The hashed name of the file that the terminal has fetched by PIN and not yet downloaded, or null. It decides
-    /// whether the next fetch is charged, so it must survive a restart.
-    /// </summary>
-    [Id(12)]
-    public Guid? ExpectedDownload { get; init; }
+    /// <summary>When a print-api terminal last looked up a PIN or downloaded a file, for <see cref="JobSpacing"/>.</summary>
+    [Id(13)]
+    public DateTimeOffset? BusyAt { get; init; }
 
     /// <summary>Returns a copy in which arrays left uninitialized by deserialization are empty.</summary>
     public TerminalState WithInitializedArrays() =>
@@ -202,6 +190,24 @@ internal sealed record TerminalState
 
     public StoredQueueItem? FindQueuedItem(Guid id) => Items.FirstOrDefault(item => item.Item.Id == id);
 
+    /// <summary>Returns the job that has a print, unless a print-api terminal has already downloaded it.</summary>
+    public StoredQueueItem? FindItemOfPrint(Guid print) =>
+        Items.FirstOrDefault(item => item.WithoutFetchedFiles.Files.Any(file => file.Print == print));
+
+    /// <summary>Returns the lookup that this one repeats: the same file and options, not yet downloaded.</summary>
+    public StoredQueueItem? FindSameLookup(QueuePrintJob lookup) =>
+        Items.FirstOrDefault(item =>
+            lookup.IsLookup
+            && item is { IsLookup: true, Item.Files: [var file] }
+            && (file.File, file.Options) == (lookup.Files[0].File, lookup.Files[0].Options)
+        );
+
+    /// <summary>Returns the jobs that were cancelled after the terminal took them, and whose end it has not reported.</summary>
+    public IEnumerable<Guid> ListUnconfirmedCancellations() =>
+        Ended
+            .Where(job => job.Progress is { State: PrintState.Cancelled, Sheet: not null, Printed: null })
+            .Select(job => job.Id);
+
     /// <summary>
     /// Returns the oldest unacknowledged job for which the terminal still has to download this file, or null.
     /// </summary>
@@ -218,17 +224,12 @@ internal sealed record TerminalState
         return null;
     }
 
-    public bool IsWithdrawn(string storedName)
-    {
-        var hash = WithdrawnFile.HashName(storedName);
-        return Withdrawn?.Any(file => file.NameHash == hash) is true;
-    }
+    /// <summary>Returns whether a job has a file of this name, or else none that had it was cancelled.</summary>
+    public bool MayDownload(string storedName) =>
+        !IsWithdrawn(storedName)
+        || Items.Any(item => item.WithoutFetchedFiles.Files.Any(file => file.StoredName == storedName));
 
-    /// <summary>Returns the name under which the terminal may download a new print of a file.</summary>
-    public string GetDownloadName(string storedName, Guid print) =>
-        IsWithdrawn(storedName) ? DownloadNames.Create(storedName, print) : storedName;
-
-    public TerminalState AddWithdrawn(ImmutableArray<QueuedFile> files, DateTimeOffset now)
+    private TerminalState AddWithdrawn(ImmutableArray<QueuedFile> files, DateTimeOffset now)
     {
         var added = files.Select(file => new WithdrawnFile(
             WithdrawnFile.HashName(file.StoredName),
@@ -243,21 +244,12 @@ internal sealed record TerminalState
             Withdrawn = Withdrawn?.RemoveAll(file => file.Until <= now),
         };
 
-    public TerminalState Enqueue(TerminalQueueItem item, DateTimeOffset now)
-    {
-        var files = item.Files.Select(file => file with { StoredName = GetDownloadName(file.StoredName, file.Print) });
-        var stored = new StoredQueueItem(
-            item with
-            {
-                Files = [.. files],
-            },
-            now,
-            TakenAt: null,
-            Fetched: [],
-            s_queuedProgress
-        );
-        return this with { Items = Items.Add(stored) };
-    }
+    public TerminalState Enqueue(TerminalQueueItem item, bool isLookup, DateTimeOffset now) =>
+        this with
+        {
+            Items = Items.Add(CreateItem(item, isLookup, now)),
+            BusyAt = isLookup ? now : BusyAt,
+        };
 
     public TerminalState ReplaceItem(StoredQueueItem item) =>
         this with
@@ -266,22 +258,75 @@ internal sealed record TerminalState
         };
 
     /// <summary>Marks a file as downloaded, and ends the job if that was its last file.</summary>
-    public TerminalState MarkFileDownloaded(StoredQueueItem item, QueuedFile file)
+    public TerminalState MarkFileDownloaded(StoredQueueItem item, QueuedFile file, DateTimeOffset now)
     {
         var next = item with
         {
             Fetched = item.Fetched.Add(file.Print),
             Progress = item.Progress with { State = PrintState.Taken },
         };
-        return next.WithoutFetchedFiles.Files.IsEmpty ? FinishItem(next) : ReplaceItem(next).AddPendingReleases([file]);
+        return ReplaceOrFinish(next) with { BusyAt = now };
     }
 
-    /// <summary>Removes files from a job, and ends the job if all its other files have been downloaded.</summary>
-    public TerminalState RemoveFiles(StoredQueueItem item, ImmutableArray<QueuedFile> files)
+    /// <summary>Lets a deleted file expire in all jobs, which cancels its prints as soon as they wait or pause.</summary>
+    public TerminalState ExpireFile(Guid id, DateTimeOffset now)
     {
-        var next = item with { Item = item.Item with { Files = item.Item.Files.RemoveAll(files.Contains) } };
-        var released = AddPendingReleases(files);
-        return next.WithoutFetchedFiles.Files.IsEmpty ? released.FinishItem(next) : released.ReplaceItem(next);
+        var items = Items.Select(item =>
+            item.WithFiles(item.Item.Files.Select(file => file.File == id ? file with { ExpiresAt = now } : file))
+        );
+        return this with { Items = [.. items] };
+    }
+
+    /// <summary>Takes one file out of a job that a print-api terminal may have. It skips a file that it is refused.</summary>
+    public TerminalState RemoveFile(StoredQueueItem item, QueuedFile file, string? reason, DateTimeOffset now) =>
+        item.Item.Files.Length == 1
+            ? Cancel(item, reason, now)
+            : AddWithdrawn([file], now).ReplaceOrFinish(item.WithFiles(item.Item.Files.Remove(file)));
+
+    /// <summary>Ends a kiosk's job at one of its files, and makes the files that remain to be printed a new job.</summary>
+    /// <remarks>A kiosk knows a job only as a whole. It stops when it is told to, or when it is refused a file.</remarks>
+    /// <param name="isReached">Whether the kiosk has printed the files before this one.</param>
+    public TerminalState SplitJob(
+        StoredQueueItem item,
+        QueuedFile file,
+        bool isReached,
+        string? reason,
+        DateTimeOffset now
+    )
+    {
+        var files = item.Item.Files;
+        var index = files.IndexOf(file);
+        var ended =
+            item.IsTaken && !isReached
+                ? AddWithdrawn(files[index..], now).ReplaceItem(item.WithFiles(files[..index]))
+                : Cancel(item, reason, now);
+        var rest = item.IsTaken ? files[(index + 1)..] : files.Remove(file);
+        if (rest.IsEmpty)
+        {
+            return ended;
+        }
+
+        var job = new TerminalQueueItem(Guid.NewGuid(), rest, Command: null);
+        var queuedAt = item.IsTaken ? now : item.QueuedAt;
+        return ended with { Items = ended.Items.Add(ended.CreateItem(job, isLookup: false, queuedAt)) };
+    }
+
+    /// <summary>Shows a terminal's final report on a job that had ended without one.</summary>
+    public TerminalState WithLateReport(PrintJobInfo job, PrintProgress report)
+    {
+        if (
+            report.State is not (PrintState.Done or PrintState.Failed)
+            || job.Progress is not { State: PrintState.Cancelled or PrintState.Unknown, Printed: null }
+        )
+        {
+            return this;
+        }
+
+        var printed =
+            report.State is PrintState.Done ? job.Sheets : report.Printed ?? report.Sheet ?? job.Progress.Sheet;
+        var progress = job.Progress.State is PrintState.Cancelled ? job.Progress : report;
+        var corrected = job with { Progress = progress with { Printed = Math.Min(printed ?? 0, job.Sheets) } };
+        return this with { Ended = Ended.Replace(job, corrected) };
     }
 
     /// <summary>
@@ -292,21 +337,22 @@ internal sealed record TerminalState
             ? ReplaceItem(item with { TakenAt = now, Progress = item.Progress with { State = PrintState.Taken } })
             : FinishItem(item);
 
-    /// <summary>
-    /// Removes a job or command from the queue. A job is added to <see cref="Ended"/>, and its quota reservations are
-    /// marked for removal.
-    /// </summary>
+    /// <summary>Removes a job or command from the queue. A job is added to <see cref="Ended"/>.</summary>
     public TerminalState FinishItem(StoredQueueItem item) =>
-        AddPendingReleases(item.Item.Files) with
+        this with
         {
             Items = Items.RemoveAll(existing => existing.Item.Id == item.Item.Id),
             Ended = item.Item.Command is null ? [item.ToJobInfo(), .. Ended.Take(MaxEndedJobs - 1)] : Ended,
         };
 
     /// <param name="reason">One of <see cref="CancelReasons"/>, or null.</param>
-    public TerminalState Cancel(StoredQueueItem item, string? reason, DateTimeOffset now) =>
-        AddWithdrawn(item.IsTaken || BadgeJob.IsBadge(item.Item) ? [] : item.WithoutFetchedFiles.Files, now)
-            .FinishItem(item with { Progress = item.Progress with { State = PrintState.Cancelled, Reason = reason } });
+    public TerminalState Cancel(StoredQueueItem item, string? reason, DateTimeOffset now)
+    {
+        var sheet = item.IsTaken ? item.Progress.Sheet ?? 0 : (int?)null;
+        var progress = item.Progress with { State = PrintState.Cancelled, Reason = reason, Sheet = sheet };
+        return AddWithdrawn(item.IsTaken || !item.HasPrints ? [] : item.WithoutFetchedFiles.Files, now)
+            .FinishItem(item with { Progress = progress });
+    }
 
     /// <summary>
     /// Marks jobs as sent in the print-api format, so that no acknowledgement is expected. Commands sent in that format
@@ -322,7 +368,7 @@ internal sealed record TerminalState
     /// <summary>Returns the state for a new connection, which ends any earlier one.</summary>
     public TerminalState Connect(TerminalAbilities abilities, DateTimeOffset now)
     {
-        var next = Disconnect(now) with { SeenAt = now };
+        var next = Disconnect() with { SeenAt = now };
 
         // A print-api terminal may have taken over the API token of a kiosk, and would never correct its reports.
         return abilities.Reports ? next : next.WithoutPrinterReport();
@@ -330,40 +376,51 @@ internal sealed record TerminalState
 
     /// <summary>Returns the state after the terminal has disconnected.</summary>
     /// <remarks>
-    /// Acknowledged jobs get the state <see cref="PrintState.Unknown"/>. Those acknowledged more than a day ago are
-    /// also removed from the queue. Unacknowledged jobs and commands are resent when the terminal reconnects, and so
-    /// are unfinished badges.
+    /// Acknowledged jobs get the state <see cref="PrintState.Unknown"/>. Unacknowledged jobs and commands are resent
+    /// when the terminal reconnects, and so are unfinished badges.
     /// </remarks>
-    public TerminalState Disconnect(DateTimeOffset now)
+    public TerminalState Disconnect()
     {
         var items = Items.Select(item =>
             item.IsTaken && !item.IsUnstartedBadge() ? item.AsInterrupted() : item with { IsPlain = false }
         );
-        return (this with { Items = [.. items] }).FinishUnreportedJobs(isConnected: false, now);
+        return this with { Items = [.. items] };
     }
 
-    /// <summary>Ends the interrupted jobs that were acknowledged more than a day ago, without a charge.</summary>
+    /// <summary>Ends the interrupted jobs that were acknowledged more than a day ago.</summary>
     /// <param name="isConnected">If true, only jobs whose state is unknown count as interrupted.</param>
     public TerminalState FinishUnreportedJobs(bool isConnected, DateTimeOffset now) =>
         Items
-            .Where(item => item.TakenAt + s_reportTimeout < now)
+            .Where(item => item.TakenAt + TerminalQueueRules.ReportTimeout < now)
             .Where(item => !isConnected || item.Progress.State is PrintState.Unknown)
             .Select(item => item.IsUnstartedBadge() ? item : item.AsInterrupted())
             .Aggregate(this, static (next, item) => next.FinishItem(item));
 
-    /// <summary>Returns a copy without this member's entries in <see cref="Releases"/>.</summary>
-    public TerminalState RemovePendingReleases(long member) =>
-        this with
-        {
-            Releases = Releases?.RemoveAll(release => release.Member == member),
-        };
+    private TerminalState ReplaceOrFinish(StoredQueueItem item) =>
+        item.WithoutFetchedFiles.Files.IsEmpty ? FinishItem(item) : ReplaceItem(item);
 
-    private TerminalState AddPendingReleases(ImmutableArray<QueuedFile> files)
+    private StoredQueueItem CreateItem(TerminalQueueItem item, bool isLookup, DateTimeOffset now)
     {
-        var existing = Releases ?? [];
-        var added = files
-            .Where(file => file.Owner is not null)
-            .Select(file => new PendingQuotaRelease(file.Owner!.Value, file.Print));
-        return this with { Releases = existing.Union(added).ToImmutableArray() };
+        var stored = new StoredQueueItem(item, now, TakenAt: null, Fetched: [], s_queuedProgress, IsLookup: isLookup);
+        return stored.WithFiles(item.Files.Select(file => file with { StoredName = ChooseDownloadName(file) }));
+
+        // A print that has moved to another job may have used up its own name too.
+        string ChooseDownloadName(QueuedFile file)
+        {
+            var plain = DownloadNames.GetStoredName(file.StoredName);
+            if (!IsWithdrawn(plain))
+            {
+                return plain;
+            }
+
+            var own = DownloadNames.Create(plain, file.Print);
+            return IsWithdrawn(own) ? DownloadNames.Create(plain, item.Id) : own;
+        }
+    }
+
+    private bool IsWithdrawn(string storedName)
+    {
+        var hash = WithdrawnFile.HashName(storedName);
+        return Withdrawn?.Any(file => file.NameHash == hash) is true;
     }
 }

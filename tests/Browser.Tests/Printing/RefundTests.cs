@@ -65,11 +65,11 @@ public sealed class RefundTests
 
     private static async Task AddEarlierPrintsAsync(ApiServer api)
     {
-        var log = api.Services.GetRequiredService<PrintLog>();
+        var ledger = api.Services.GetRequiredService<PrintLedger>();
         for (var months = 1; months <= 3; months++)
         {
             var at = TimeProvider.System.GetUtcNow().AddMonths(-months);
-            await log.AddAsync(new(Guid.NewGuid(), Guid.NewGuid(), Member: 1, "gone", at, 10 * months), Cancellation);
+            await ledger.AddPrintedAsync(member: 1, "gone", at, 10 * months);
         }
     }
 }

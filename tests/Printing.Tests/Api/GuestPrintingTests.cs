@@ -46,6 +46,30 @@ public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>
         await PrintApi.AssertErrorAsync(earlierFile, HttpStatusCode.Forbidden, LimitExceeded);
     }
 
+    [Theory]
+    [InlineData(null, "cancelled")]
+    [InlineData("stopped", "cancelled")]
+    [InlineData("printing", "printing")]
+    public async Task SwitchOff_CancelsTheJobsThatAreWaitingOrPaused(string? reported, string expected)
+    {
+        await SetUpGuestsAsync(api, isEnabled: true);
+        using var guest = new Guest(api.BaseAddress);
+        var pin = await guest.NewFileAsync(pages: 2);
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        if (reported is not null)
+        {
+            await kiosk.AcknowledgeAsync(job);
+            await kiosk.ReportProgressAsync(job, reported, sheet: 1);
+        }
+
+        await SetUpGuestsAsync(api, isEnabled: false);
+
+        var shown = (await api.DownloadFileAsync(pin)).File["job"]!;
+        Assert.Equal(expected, (string?)shown["state"]);
+        Assert.Equal(expected is "cancelled" ? "guest-printing-off" : null, (string?)shown["reason"]);
+    }
+
     [Fact]
     public async Task Print_AtAKioskAfterGuestPrintingWasSwitchedOff_IsRefusedWithoutNamingALimit()
     {

@@ -101,7 +101,7 @@ public sealed class RefundRequestTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Grant_OneFileOfAnUnfinishedJob_WaitsSoThatTheOthersAreCharged()
+    public async Task Grant_OneFileOfAnUnfinishedJob_LeavesTheOthersCharged()
     {
         var owner = await NewOwnerAsync("Bundler");
         var friend = await NewOwnerAsync("Bundled");
@@ -114,9 +114,8 @@ public sealed class RefundRequestTests(PrintApi api)
         var print = await GetLatestPrintIdAsync(owner);
         await ReportAsync(owner, print);
 
-        await AnswerAsync(print, "grant", Conflict);
-        await kiosk.ReportProgressAsync(job, "done");
         await AnswerAsync(print, "grant");
+        await kiosk.ReportProgressAsync(job, "done");
 
         Assert.Equal(Limit, await GetSheetsLeftAsync(owner));
         Assert.Equal(Limit - 2, await GetSheetsLeftAsync(friend));
@@ -232,7 +231,6 @@ public sealed class RefundRequestTests(PrintApi api)
         return new(surname, number, path, pin);
     }
 
-    /// <summary>Each print has its own terminal, because a second fetch at the same one counts as a retry.</summary>
     private async Task<string> PrintByPinAsync(Owner owner)
     {
         using var printed = await api.EnterPinAtTerminalAsync((await api.NewTerminalAsync()).Token, owner.Pin);

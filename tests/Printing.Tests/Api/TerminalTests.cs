@@ -419,7 +419,7 @@ public sealed class TerminalTests(PrintApi api)
         var pin = await api.NewFileAsync();
         await using var terminal = await ConnectAsync(token);
         using var bot = await api.AnonymousClient.GetAsync($"/print/file/{pin}".ToUri(), Cancellation);
-        using var typed = await terminal.SubmitPinAsync(pin.ToLowerInvariant(), Cancellation);
+        using var typed = await api.GetAsTerminalAsync(token, $"/print/file/{pin.ToLowerInvariant()}");
         using var retried = await terminal.SubmitPinAsync(pin, Cancellation);
 
         // A terminal receives an explicit page range, so that it cannot print more pages than the member is charged

@@ -111,10 +111,24 @@ public abstract class PrintFixture
         return await AnonymousClient.PutAsync($"/api/print/files/{pin}/document", content, cancellationToken);
     }
 
-    /// <summary>Sends the request that a terminal makes when a member types a PIN.</summary>
+    /// <summary>Does what a print-api terminal does with a typed PIN: looks it up, and downloads its file.</summary>
+    /// <returns>The response to the lookup.</returns>
     public async Task<HttpResponseMessage> EnterPinAtTerminalAsync(string terminalToken, string pin)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Get, $"/print/file/{pin}");
+        var lookup = await GetAsTerminalAsync(terminalToken, $"/print/file/{pin}");
+        if (lookup.IsSuccessStatusCode)
+        {
+            var name = JsonNode.Parse(await lookup.Content.ReadAsStringAsync(Cancellation))!["filename"];
+            using var download = await GetAsTerminalAsync(terminalToken, $"/print/static/{name}");
+            download.EnsureSuccessStatusCode();
+        }
+
+        return lookup;
+    }
+
+    public async Task<HttpResponseMessage> GetAsTerminalAsync(string terminalToken, string path)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, path);
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", terminalToken);
         return await AnonymousClient.SendAsync(request, Cancellation);
     }

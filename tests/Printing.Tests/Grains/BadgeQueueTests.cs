@@ -42,11 +42,11 @@ public sealed class BadgeQueueTests(SharedCluster shared)
         var status = QueueStatus.Queued;
         while (status is QueueStatus.Queued)
         {
-            status = await world.Terminal.QueueJobAsync(CreateBadge(world));
+            status = (await world.Terminal.QueueJobAsync(CreateBadge(world))).Status!.Value;
         }
 
         Assert.Equal(QueueStatus.Full, status);
-        Assert.Equal(QueueStatus.Queued, await world.Terminal.QueueJobAsync(world.CreatePrintRequest()));
+        Assert.Equal(QueueStatus.Queued, (await world.Terminal.QueueJobAsync(world.CreatePrintRequest())).Status);
     }
 
     private static QueuePrintJob CreateBadge(PrintWorld world)

@@ -1,7 +1,7 @@
 namespace Actors.Printing.Tests.Grains;
 
 /// <summary>
-/// Tests that one wish is one print, while the visitor is there (ADR 178). Most cases run for a kiosk and for a
+/// Tests that one wish is one print, while the visitor is there. Most cases run for a kiosk and for a
 /// print-api terminal, and with all grains lost between the steps, as in a crash.
 /// </summary>
 [Collection(SharedClusterCollection.Name)]
@@ -26,7 +26,7 @@ public sealed class JobDeadlineTests(SharedCluster shared)
         await StayOfflineAsync(minutes: 1);
 
         Assert.True(await TryPrintAsync(job));
-        Assert.Equal((Sheets, 0), await ReadAccountAsync());
+        Assert.Equal((Sheets, 0), await _world.ReadAccountAsync());
     }
 
     [Theory]
@@ -39,9 +39,9 @@ public sealed class JobDeadlineTests(SharedCluster shared)
 
         Assert.False(await TryPrintAsync(job));
         await AssertCancelledAsync(job, CancelReasons.TerminalOffline);
-        Assert.Equal((0, 0), await ReadAccountAsync());
+        Assert.Equal((0, 0), await _world.ReadAccountAsync());
         Assert.True(await TryPrintAsync(await SubmitAsync(_world.TerminalId)));
-        Assert.Equal((Sheets, 0), await ReadAccountAsync());
+        Assert.Equal((Sheets, 0), await _world.ReadAccountAsync());
     }
 
     [Fact]
@@ -52,7 +52,10 @@ public sealed class JobDeadlineTests(SharedCluster shared)
 
         _world.Cluster.Clock.Advance(TimeSpan.FromMinutes(11));
 
-        await Poll.UntilAsync(async () => await ReadAccountAsync() == (0, 0), TestContext.Current.CancellationToken);
+        await Poll.UntilAsync(
+            async () => await _world.ReadAccountAsync() == (0, 0),
+            TestContext.Current.CancellationToken
+        );
     }
 
     [Theory]
@@ -64,7 +67,7 @@ public sealed class JobDeadlineTests(SharedCluster shared)
         await StayConnectedAsync(minutes: 20);
 
         Assert.True(await TryPrintAsync(job));
-        Assert.Equal((Sheets, 0), await ReadAccountAsync());
+        Assert.Equal((Sheets, 0), await _world.ReadAccountAsync());
     }
 
     [Theory]
@@ -79,7 +82,7 @@ public sealed class JobDeadlineTests(SharedCluster shared)
 
         Assert.False(await TryPrintAsync(job));
         await AssertCancelledAsync(job, CancelReasons.TimedOut);
-        Assert.Equal((0, 0), await ReadAccountAsync());
+        Assert.Equal((0, 0), await _world.ReadAccountAsync());
     }
 
     [Theory]
@@ -114,12 +117,12 @@ public sealed class JobDeadlineTests(SharedCluster shared)
         var job = await StartWithJobAsync(isKiosk, crashes);
         await _world.Quota.SetLimitAsync(Sheets);
 
-        Assert.True((await _world.File.FetchForPrintingAsync(_world.OtherTerminalId)).IsInQuota);
+        await _world.PrintByPinAsync(_world.OtherTerminalId);
         await StayOfflineAsync(minutes: 1);
 
         Assert.False(await TryPrintAsync(job));
         await AssertCancelledAsync(job, CancelReasons.Replaced);
-        Assert.Equal((Sheets, 0), await ReadAccountAsync());
+        Assert.Equal((Sheets, 0), await _world.ReadAccountAsync());
     }
 
     [Theory]
@@ -131,7 +134,7 @@ public sealed class JobDeadlineTests(SharedCluster shared)
 
         Assert.True(await TryPrintAsync(await SubmitAsync(_world.TerminalId)));
 
-        Assert.Equal((2 * Sheets, 0), await ReadAccountAsync());
+        Assert.Equal((2 * Sheets, 0), await _world.ReadAccountAsync());
     }
 
     [Fact]
@@ -142,7 +145,7 @@ public sealed class JobDeadlineTests(SharedCluster shared)
         var second = await SubmitAsync(_world.TerminalId);
 
         Assert.Equal((false, true), (await TryPrintAsync(first), await TryPrintAsync(second)));
-        Assert.Equal((Sheets, 0), await ReadAccountAsync());
+        Assert.Equal((Sheets, 0), await _world.ReadAccountAsync());
     }
 
     [Fact]
@@ -150,29 +153,28 @@ public sealed class JobDeadlineTests(SharedCluster shared)
     {
         var job = await StartWithJobAsync(isKiosk: false, crashes: false);
 
-        var fetched = await _world.File.FetchForPrintingAsync(_world.TerminalId);
+        await _world.PrintByPinAsync(_world.TerminalId);
 
-        Assert.True(await _world.Terminal.TryMarkFileDownloadedAsync(fetched.File!.StoredName!));
         Assert.False(await TryPrintAsync(job));
-        Assert.Equal((Sheets, 0), await ReadAccountAsync());
+        Assert.Equal((Sheets, 0), await _world.ReadAccountAsync());
     }
 
     [Theory]
     [MemberData(nameof(Variants))]
-    public async Task Pin_TypedAgainWithinAMinute_IsARetryOnlyBeforeTheDownload(bool isDownloaded, bool crashes)
+    public async Task Pin_TypedAgain_IsARetryOnlyBeforeTheDownload(bool isDownloaded, bool crashes)
     {
         await StartAsync(isKiosk: false, crashes);
-        var fetched = await _world.File.FetchForPrintingAsync(_world.TerminalId);
+        var fetched = await _world.LookUpAsync(_world.TerminalId);
         await CrashIfWantedAsync();
         if (isDownloaded)
         {
-            await _world.Terminal.TryMarkFileDownloadedAsync(fetched.File!.StoredName!);
+            await _world.Terminal.TryMarkFileDownloadedAsync(fetched.DownloadName!);
             await CrashIfWantedAsync();
         }
 
-        await _world.File.FetchForPrintingAsync(_world.TerminalId);
+        await _world.PrintByPinAsync(_world.TerminalId);
 
-        Assert.Equal((isDownloaded ? 2 * Sheets : Sheets, 0), await ReadAccountAsync());
+        Assert.Equal((isDownloaded ? 2 * Sheets : Sheets, 0), await _world.ReadAccountAsync());
     }
 
     [Fact]
@@ -181,7 +183,7 @@ public sealed class JobDeadlineTests(SharedCluster shared)
         var job = await StartWithJobAsync(isKiosk: true, crashes: false);
 
         var repeated = _world.CreatePrintRequest() with { Token = "USED" };
-        var outcome = await _world.Cluster.Grains.GetPrintSubmissionGrain(_world.TerminalId).SubmitAsync(repeated);
+        var outcome = await _world.SubmitAsync(repeated);
 
         Assert.Equal(QueueStatus.UnknownToken, outcome.Status);
         Assert.True(await TryPrintAsync(job));
@@ -193,16 +195,16 @@ public sealed class JobDeadlineTests(SharedCluster shared)
         await StartAsync(isKiosk: false, crashes: false);
         var job = _world.CreatePrintRequest();
         var first = job.Files[0] with { File = Guid.NewGuid(), StoredName = "first.pdf", Print = Guid.NewGuid() };
-        await _world.Terminal.QueueJobAsync(job with { Files = [first, job.Files[0]] });
+        var both = job with { Files = [first, job.Files[0]] };
+        await _world.Terminal.QueueJobAsync(both);
         await _world.Terminal.TryMarkFileDownloadedAsync(first.StoredName);
 
         await StayOfflineAsync(minutes: 11);
 
         Assert.False(await TryPrintAsync(job));
-        var info = (await _world.Terminal.GetJobAsync(job.Id))!;
         Assert.Equal(
             [(PrintState.Taken, null), (PrintState.Cancelled, CancelReasons.TerminalOffline)],
-            info.FileIds!.Value.Select(file => info.ForFile(file).Progress).Select(own => (own.State, own.Reason))
+            (await _world.ListPrintsAsync(both)).Select(print => (print.State, print.Reason))
         );
     }
 
@@ -224,10 +226,7 @@ public sealed class JobDeadlineTests(SharedCluster shared)
     private async Task<QueuePrintJob> SubmitAsync(string terminal)
     {
         var job = _world.CreatePrintRequest();
-        Assert.Equal(
-            QueueStatus.Queued,
-            (await _world.Cluster.Grains.GetPrintSubmissionGrain(terminal).SubmitAsync(job)).Status
-        );
+        Assert.Equal(QueueStatus.Queued, (await _world.SubmitAsync(job, terminal)).Status);
         var file = job.Files[0];
         var followsCancellation = (await _world.Terminal.GetAsync()).Jobs.Any(earlier =>
             earlier.Progress.State is PrintState.Cancelled
@@ -297,13 +296,5 @@ public sealed class JobDeadlineTests(SharedCluster shared)
     {
         var progress = (await _world.Terminal.GetJobAsync(job.Id))!.Progress;
         Assert.Equal((PrintState.Cancelled, reason), (progress.State, progress.Reason));
-    }
-
-    private async Task<(long Charged, long Held)> ReadAccountAsync()
-    {
-        var file = (await _world.File.GetAsync())!;
-        var list = _world.Cluster.Services.GetRequiredService<PrintFileList>();
-        var prints = await list.ListPrintsAsync([file.Id], TestContext.Current.CancellationToken);
-        return (prints.Sum(row => row.Print.Sheets), await _world.Quota.GetReservedSheetsAsync());
     }
 }

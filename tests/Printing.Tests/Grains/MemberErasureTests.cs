@@ -15,13 +15,10 @@ public sealed class MemberErasureTests(SharedCluster shared)
         var world = await PrintWorld.CreateAsync(cluster, new GrainFaults());
         var memberId = $"{world.MemberId}";
         var handler = GetHandler(world);
-        var submissions = world.Cluster.Grains.GetPrintSubmissionGrain(world.TerminalId);
         var earlier = world.CreatePrintRequest();
-        await world.File.FetchForPrintingAsync(world.TerminalId);
-        await submissions.SubmitAsync(earlier);
-        await world
-            .Cluster.Grains.GetPrintSubmissionGrain(world.OtherTerminalId)
-            .SubmitAsync(world.CreatePrintRequest());
+        await world.PrintByPinAsync(world.TerminalId);
+        await world.SubmitAsync(earlier);
+        await world.SubmitAsync(world.CreatePrintRequest(), world.OtherTerminalId);
         await world
             .Cluster.Services.GetRequiredService<Tables>()
             .WriteAsync("DELETE FROM print_member", parameters: null, Cancellation);
@@ -43,7 +40,7 @@ public sealed class MemberErasureTests(SharedCluster shared)
         Assert.Null(await handler.ExportAsync(memberId, Cancellation));
         Assert.Empty(await handler.FindAsync(new("Ada"), Cancellation));
         Assert.False(await world.Cluster.HasStoredStateAsync(world.File, PrintFileState.Name));
-        Assert.False(await world.Cluster.HasStoredStateAsync(world.Quota, "print-quota"));
+        Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());
         Assert.Equal(PrintState.Cancelled, (await world.Terminal.GetJobAsync(earlier.Id))!.Progress.State);
         Assert.True(await handler.EraseAsync(memberId, Cancellation));
     }
@@ -53,7 +50,7 @@ public sealed class MemberErasureTests(SharedCluster shared)
     {
         await using var cluster = await GrainCluster.StartAsync();
         var world = await PrintWorld.CreateAsync(cluster, new GrainFaults());
-        await world.File.FetchForPrintingAsync(world.TerminalId);
+        await world.PrintByPinAsync(world.TerminalId);
         await world.Terminal.QueueJobAsync(world.CreatePrintRequest());
 
         world.Cluster.Clock.Advance(TimeSpan.FromDays(3 * 365));

@@ -59,7 +59,9 @@ public sealed class PrintFileTimeTests
         await using var cluster = await GrainCluster.StartAsync();
         var list = cluster.Services.GetRequiredService<PrintFileList>();
         var (taken, queued) = (await UploadAsync("TAKEN1"), await UploadAsync("QUEUED"));
-        await cluster.Grains.GetPrintFileGrain(taken.Pin).FetchForPrintingAsync("hall");
+        await cluster
+            .Services.GetRequiredService<PrintLedger>()
+            .AddPrintedAsync(member: null, "hall", cluster.Clock.GetUtcNow(), sheets: 1, taken.Id);
         var job = new QueuePrintJob(
             Guid.NewGuid(),
             Token: null,
@@ -77,7 +79,6 @@ public sealed class PrintFileTimeTests
                 ),
             ]
         );
-        await cluster.Grains.GetPrintFileGrain(queued.Pin).RecordJobAsync(queued.Id, new(job.Id, "hall"));
         await cluster.Grains.GetTerminalGrain("hall").QueueJobAsync(job);
         var before = await ListAsync();
         Assert.Equal([PrintState.Queued, PrintState.Taken], before.Select(file => file.State).Order());

@@ -69,6 +69,60 @@ internal sealed class PrintWorld
             ]
         );
 
+    /// <summary>Orders a job as the API does, by default at <see cref="Terminal"/>.</summary>
+    public Task<PrintSubmissionOutcome> SubmitAsync(QueuePrintJob job, string? terminal = null) =>
+        Cluster
+            .Services.GetRequiredService<PrintOrders>()
+            .SubmitAsync(terminal ?? TerminalId, job, CancellationToken.None);
+
+    public Task<PrintSubmissionOutcome> LookUpAsync(string terminal) =>
+        SubmitAsync(CreatePrintRequest() with { IsLookup = true }, terminal);
+
+    /// <summary>Looks up the PIN at a print-api terminal, and downloads the file.</summary>
+    public async Task PrintByPinAsync(string terminal)
+    {
+        var name = (await LookUpAsync(terminal)).DownloadName!;
+        Assert.True(await Cluster.Grains.GetTerminalGrain(terminal).TryMarkFileDownloadedAsync(name));
+    }
+
+    /// <summary>Returns the prints of a job's files, in the job's order.</summary>
+    public async Task<PrintRecord[]> ListPrintsAsync(QueuePrintJob job)
+    {
+        var records = Cluster.Services.GetRequiredService<PrintRecords>();
+        return await Task.WhenAll(
+            job.Files.Select(async file => (await records.FindAsync(file.Print, CancellationToken.None))!)
+        );
+    }
+
+    /// <summary>Returns what the member's quota counts.</summary>
+    public async Task<(long Charged, long Held)> ReadAccountAsync()
+    {
+        var prints = await Cluster
+            .Services.GetRequiredService<PrintRecords>()
+            .ListOfMemberAsync(MemberId, new(), CancellationToken.None);
+        return (
+            prints.Items.Where(print => !print.IsRefunded).Sum(print => print.Sheets),
+            await Quota.GetReservedSheetsAsync()
+        );
+    }
+
+    /// <summary>Creates a job of several files of the member. The uploaded one is the second.</summary>
+    public QueuePrintJob CreateJobOfFiles(int count)
+    {
+        var job = CreatePrintRequest();
+        var others = Enumerable
+            .Range(1, count - 1)
+            .Select(number =>
+                job.Files[0] with
+                {
+                    File = Guid.NewGuid(),
+                    StoredName = $"other-{number}.pdf",
+                    Print = Guid.NewGuid(),
+                }
+            );
+        return job with { Files = [.. others.Take(1), job.Files[0], .. others.Skip(1)] };
+    }
+
     private async Task AddMemberAndFileAsync()
     {
         var member = new NewMember("ADA", UnionNumber, StudentNumber: null);

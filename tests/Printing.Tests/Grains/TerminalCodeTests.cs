@@ -180,27 +180,29 @@ public sealed class TerminalCodeTests(SharedCluster shared)
         return outcome.Token!.Text;
     }
 
-    private Task<QueueStatus> PrintAsync(GrainCluster cluster, string code, Guid? job = null) =>
-        GetTerminalGrain(cluster)
-            .QueueJobAsync(
-                new QueuePrintJob(
-                    job ?? Guid.NewGuid(),
-                    code,
-                    [
-                        new QueuedFile(
-                            Guid.NewGuid(),
-                            "AB12CD",
-                            "stored.pdf",
-                            PrintOptions.Default,
-                            Sheets: 1,
-                            Owner: null,
-                            Guid.NewGuid(),
-                            "a.pdf",
-                            ExpiresAt: cluster.Clock.GetUtcNow().AddDays(7)
-                        ),
-                    ]
+    private async Task<QueueStatus?> PrintAsync(GrainCluster cluster, string code, Guid? job = null) =>
+        (
+            await GetTerminalGrain(cluster)
+                .QueueJobAsync(
+                    new QueuePrintJob(
+                        job ?? Guid.NewGuid(),
+                        code,
+                        [
+                            new QueuedFile(
+                                Guid.NewGuid(),
+                                "AB12CD",
+                                "stored.pdf",
+                                PrintOptions.Default,
+                                Sheets: 1,
+                                Owner: null,
+                                Guid.NewGuid(),
+                                "a.pdf",
+                                ExpiresAt: cluster.Clock.GetUtcNow().AddDays(7)
+                            ),
+                        ]
+                    )
                 )
-            );
+        ).Status;
 
     private static Task<bool> IsQrTokenStoredAsync(GrainCluster cluster, string code) =>
         cluster.HasStoredStateAsync(cluster.Grains.GetQrTokenGrain(code), "qr-token");

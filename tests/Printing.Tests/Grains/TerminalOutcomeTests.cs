@@ -12,7 +12,7 @@ public sealed class TerminalOutcomeTests(SharedCluster shared)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(null, 0, 0)]
+    [InlineData(null, 2, 6)]
     [InlineData(0, 0, 0)]
     [InlineData(2, 1, 2)]
     [InlineData(3, 1, 3)]
@@ -106,7 +106,7 @@ public sealed class TerminalOutcomeTests(SharedCluster shared)
         var elsewhere = world.CreatePrintRequest();
         await SubmitAsync(world, first);
         await SubmitAsync(world, second);
-        await world.Cluster.Grains.GetPrintSubmissionGrain(world.OtherTerminalId).SubmitAsync(elsewhere);
+        await world.SubmitAsync(elsewhere, world.OtherTerminalId);
 
         await world.File.DeleteAsync();
 
@@ -157,7 +157,7 @@ public sealed class TerminalOutcomeTests(SharedCluster shared)
             await SubmitAsync(world, job);
             Assert.True(await world.Terminal.AcknowledgeAsync(_connection, job.Id));
             await world.Cluster.DeactivateAllAsync();
-            Assert.False((await world.File.FetchForPrintingAsync(world.OtherTerminalId)).IsInQuota);
+            Assert.NotNull((await world.LookUpAsync(world.OtherTerminalId)).ExceededQuota);
             Assert.False(await world.Quota.WithdrawJobReleaseAsync(file.Id));
             await world.Terminal.ReportProgressAsync(
                 _connection,
@@ -180,7 +180,7 @@ public sealed class TerminalOutcomeTests(SharedCluster shared)
         await world.Quota.SetLimitAsync(monthlySheets: null, dailySheets: 1);
         await world.Quota.ReleaseJobAsync(file.Id, file.Sheets, total: 2, file.ExpiresAt);
         world.Cluster.Clock.Advance(almostALifetime);
-        await world.Quota.ReserveAsync([new(Guid.NewGuid(), file.Sheets, File: file.Id)]);
+        await world.Quota.ReserveAsync(world.TerminalId, world.CreatePrintRequest());
 
         world.Cluster.Clock.Advance(almostALifetime);
         await world
@@ -188,33 +188,6 @@ public sealed class TerminalOutcomeTests(SharedCluster shared)
             .DeleteExpiredAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(file.Sheets - 2, await world.Quota.GetReservedSheetsAsync());
-    }
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task CleanUp_ADayAfterATerminalVanishedMidJob_FreesTheSheets(bool isNoticed)
-    {
-        var world = await shared.CreateWorldAsync();
-        var job = world.CreatePrintRequest();
-        await SubmitAsync(world, job);
-        await ConnectAsync(world, s_kiosk);
-        Assert.True(await world.Terminal.AcknowledgeAsync(_connection, job.Id));
-        if (isNoticed)
-        {
-            await world.Terminal.DisconnectAsync(_connection);
-        }
-
-        await world.Cluster.DeactivateAllAsync();
-        world.Cluster.Clock.Advance(TimeSpan.FromHours(23));
-        await world.Terminal.CleanUpAsync(queuedBefore: DateTimeOffset.MinValue);
-        Assert.Equal(PrintWorld.SheetsInFile, await world.Quota.GetReservedSheetsAsync());
-
-        world.Cluster.Clock.Advance(TimeSpan.FromHours(2));
-        await world.Terminal.CleanUpAsync(queuedBefore: DateTimeOffset.MinValue);
-
-        Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());
-        Assert.Equal(PrintState.Unknown, await GetStateAsync(world.Terminal, job));
     }
 
     [Fact]
@@ -229,7 +202,7 @@ public sealed class TerminalOutcomeTests(SharedCluster shared)
         await world.Quota.SetLimitAsync(monthlySheets: null, dailySheets: PrintWorld.SheetsInFile + 1);
 
         Assert.Equal(1, (await world.Quota.GetAllowanceAsync(file.Id))!.Left);
-        Assert.False((await world.Quota.ReserveAsync([new(Guid.NewGuid(), PrintWorld.SheetsInFile)])).IsReserved);
+        Assert.False((await world.Quota.ReserveAsync(world.TerminalId, world.CreatePrintRequest())).IsReserved);
     }
 
     [Fact]
@@ -240,7 +213,8 @@ public sealed class TerminalOutcomeTests(SharedCluster shared)
         var first = job.Files[0];
         var second = first with { File = Guid.NewGuid(), StoredName = "second.pdf", Print = Guid.NewGuid() };
         await ConnectAsync(world, TerminalAbilities.None);
-        await world.Terminal.QueueJobAsync(job with { Files = [first, second] });
+        job = job with { Files = [first, second] };
+        await world.Terminal.QueueJobAsync(job);
 
         await world.Terminal.TryMarkFileDownloadedAsync(first.StoredName);
         Assert.Equal([PrintState.Taken, PrintState.Queued], await ListFileStatesAsync());
@@ -248,11 +222,8 @@ public sealed class TerminalOutcomeTests(SharedCluster shared)
         await world.Terminal.ForceCancelJobAsync(job.Id);
         Assert.Equal([PrintState.Taken, PrintState.Cancelled], await ListFileStatesAsync());
 
-        async Task<List<PrintState>> ListFileStatesAsync()
-        {
-            var info = (await world.Terminal.GetJobAsync(job.Id))!;
-            return [.. info.FileIds!.Value.Select(file => FileProgress.From(file, world.TerminalId, info).State)];
-        }
+        async Task<IEnumerable<PrintState>> ListFileStatesAsync() =>
+            (await world.ListPrintsAsync(job)).Select(print => print.State);
     }
 
     private static async Task<PrintState> GetStateAsync(ITerminalGrain terminal, QueuePrintJob job) =>
@@ -260,7 +231,7 @@ public sealed class TerminalOutcomeTests(SharedCluster shared)
 
     private static async Task SubmitAsync(PrintWorld world, QueuePrintJob job)
     {
-        var outcome = await world.Cluster.Grains.GetPrintSubmissionGrain(world.TerminalId).SubmitAsync(job);
+        var outcome = await world.SubmitAsync(job);
         Assert.Equal(QueueStatus.Queued, outcome.Status);
     }
 

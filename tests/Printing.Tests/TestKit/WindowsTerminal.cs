@@ -105,9 +105,19 @@ public sealed class WindowsTerminal : IAsyncDisposable
         return contents;
     }
 
-    /// <summary>Submits a PIN, as when a user types it at the terminal.</summary>
-    public Task<HttpResponseMessage> SubmitPinAsync(string pin, CancellationToken cancellationToken) =>
-        _http.GetAsync(new Uri($"/print/file/{pin}", UriKind.Relative), cancellationToken);
+    /// <summary>Looks up a PIN and downloads its file, as when a user types it at the terminal.</summary>
+    /// <returns>The response to the lookup.</returns>
+    public async Task<HttpResponseMessage> SubmitPinAsync(string pin, CancellationToken cancellationToken)
+    {
+        var lookup = await _http.GetAsync(new Uri($"/print/file/{pin}", UriKind.Relative), cancellationToken);
+        if (lookup.IsSuccessStatusCode)
+        {
+            var file = JsonNode.Parse(await lookup.Content.ReadAsStringAsync(cancellationToken));
+            await DownloadFilesAsync(new JsonObject { ["files"] = new JsonArray(file) }, cancellationToken);
+        }
+
+        return lookup;
+    }
 
     /// <summary>Drops the connection without a close handshake, as in a power failure.</summary>
     public void Abort() => _socket.Abort();

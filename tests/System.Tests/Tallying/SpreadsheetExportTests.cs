@@ -58,7 +58,6 @@ public sealed class SpreadsheetExportTests(TallyApi api) : IClassFixture<TallyAp
         var members = api.Services.GetRequiredService<MemberDirectory>();
         var member = await members.AddAsync(new NewMember(surname, "1", null), Cancellation);
         var now = TimeProvider.System.GetUtcNow();
-        var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), member, "terminal", now, 1);
-        await api.Services.GetRequiredService<PrintLog>().AddAsync(print, Cancellation);
+        await api.Services.GetRequiredService<PrintLedger>().AddPrintedAsync(member, "terminal", now, sheets: 1);
     }
 }

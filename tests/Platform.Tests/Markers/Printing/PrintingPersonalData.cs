@@ -39,9 +39,7 @@ internal sealed class PrintingPersonalData : ModulePersonalData
     public override StorageDeclaration[] GrainStates =>
         [
             new("print-file", Deleted, "File name and owner"),
-            new("print-quota", Deleted, "The sheets reserved for a member"),
             new("terminal", Blanked, "File names and member IDs of queued jobs"),
-            new("print-submission", NotPlanted, "The same, only while a job is being queued"),
             new("pairing", NotPlanted, "The staff member who confirmed a kiosk, for ten minutes"),
             new("member-undo-intent", NotPersonal, "The size of an import that is being undone"),
             new("qr-token", NotPersonal, "A terminal's ID"),

@@ -22,6 +22,8 @@ internal sealed class PrintingFacts : ModuleFacts
             print.file.service        DELETE /api/print/desk/files/{fileId}/release
             print.file.service        GET    /api/print/desk/files/{fileId}/release
             print.file.service        PUT    /api/print/desk/files/{fileId}/release
+            print.file.service        DELETE /api/print/desk/prints/{printId}/
+            print.file.service        PUT    /api/print/desk/prints/{printId}/refund
             print.file.service        GET    /api/print/desk/refund-requests/
             print.file.service        POST   /api/print/desk/refund-requests/{printId}/decline
             print.file.service        POST   /api/print/desk/refund-requests/{printId}/grant
@@ -29,6 +31,7 @@ internal sealed class PrintingFacts : ModuleFacts
             anyone                    PUT    /api/print/files/{pin}/document
             anyone                    DELETE /api/print/files/{pin}/job
             anyone                    PUT    /api/print/files/{pin}/missing-prints/{printId}
+            anyone                    DELETE /api/print/files/{pin}/prints/{printId}
             print.user.update         GET    /api/print/groups
             print.user.update         POST   /api/print/groups
             print.user.update         DELETE /api/print/groups/{groupId}
@@ -151,7 +154,7 @@ internal sealed class PrintingFacts : ModuleFacts
         """
             print_badge print_chunk print_content print_deleted_member print_fact print_file print_file_expiry
             print_general_limit print_grant print_guest_file print_kept print_mail_code print_mailbox print_printer_job
-            print_terminal print_terminal_printer state:pairing state:print-quota state:print-submission
+            print_terminal print_terminal_printer state:pairing
             state:qr-token print_import print_import_change state:member-undo-intent print_refund_request
             """;
 }

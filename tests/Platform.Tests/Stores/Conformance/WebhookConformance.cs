@@ -15,10 +15,11 @@ public abstract partial class WebhookConformance<THarness> : StorageConformance<
     [Fact]
     public async Task Event_IsQueuedOnlyForSubscribedWebhooks_AndNotForRejectedOrDuplicateWrites()
     {
-        var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), Member: null, "hall", Now, 1);
-        await Storage.GetService<PrintLog>().AddAsync(print with { Id = Guid.NewGuid() }, Cancellation);
+        var ledger = Storage.GetService<PrintLedger>();
+        await ledger.AddPrintedAsync(member: null, "hall", Now, sheets: 1);
         await AddWebhookAsync("prints", WebhookEventTypes.Printed);
         await AddWebhookAsync("alerts", $"{WebhookEventTypes.Printed}_twice {WebhookEventTypes.AlertOpened}");
+        var print = await ledger.AddPrintedAsync(member: null, "hall", Now, sheets: 1);
 
         foreach (var code in (AlertCode[])[AlertCode.TooLong, AlertCode.EndMissing])
         {
@@ -31,7 +32,7 @@ public abstract partial class WebhookConformance<THarness> : StorageConformance<
                     Cancellation,
                     AlertWebhookEvents.FromAlerts(before: null, dossier, Language.English)
                 );
-            await Storage.GetService<PrintLog>().AddAsync(print, Cancellation);
+            await ledger.SaveAsync([(print with { Phase = PrintPhase.Open }, print)], Cancellation);
         }
 
         Assert.Equal(

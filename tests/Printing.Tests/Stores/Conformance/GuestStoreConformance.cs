@@ -29,7 +29,7 @@ public abstract class GuestStoreConformance<THarness> : StorageConformance<THarn
         await AddPrintAsync(file, GuestAccount.Id, s_midnightInParis, sheets: 2);
         await AddPrintAsync(file, account: 7, s_midnightInParis, sheets: 4);
         var refunded = await AddPrintAsync(file, GuestAccount.Id, s_midnightInParis, sheets: 8);
-        await Storage.GetService<QuotaStore>().GrantAsync(refunded, GuestAccount.Id, sheets: 8, Cancellation);
+        await Storage.GetService<PrintLedger>().RefundAsync(refunded, Cancellation);
 
         var usage = await Guests.ListSheetsOfTodayAsync(TimeZones.Find("Europe/Paris"), Cancellation);
 
@@ -78,8 +78,7 @@ public abstract class GuestStoreConformance<THarness> : StorageConformance<THarn
 
     private async Task<Guid> AddPrintAsync(GuestFile file, long account, DateTimeOffset at, int sheets)
     {
-        var print = new PrintLogEntry(Guid.NewGuid(), file.File, account, "hall", at, sheets);
-        await Storage.GetService<PrintLog>().AddAsync(print, Cancellation);
+        var print = await Storage.GetService<PrintLedger>().AddPrintedAsync(account, "hall", at, sheets, file.File);
         return print.Id;
     }
 }

@@ -231,8 +231,7 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
         var stored = await Members.ListAllAsync(Cancellation);
         var outdated = await Imports.PlanAsync("DURAND;4;", "unused:remove");
         await UploadAsync(stored[1]);
-        var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), stored[2].Id, "hall", Now, Sheets: 3);
-        await Storage.GetService<PrintLog>().AddAsync(print, Cancellation);
+        await Storage.GetService<PrintLedger>().AddPrintedAsync(stored[2].Id, "hall", Now, sheets: 3);
 
         Assert.False(await Imports.SaveAsync(Guid.NewGuid(), outdated, _ => { }, Cancellation));
         await Imports.ImportAsync("DURAND;4;", "unused:remove");

@@ -220,16 +220,14 @@ public abstract class MemberTermsConformance<THarness> : StorageConformance<THar
         var members = await Members.ListAllAsync(Cancellation);
         var group = Assert.Single(await Groups.ListAsync(Cancellation));
         var log = Storage.GetService<PrintLog>();
+        var ledger = Storage.GetService<PrintLedger>();
         var now = Storage.Clock.GetUtcNow();
         foreach (var (index, member) in ((long?[])[members[0].Id, members[1].Id, GuestAccount.Id, null]).Index())
         {
-            await log.AddAsync(
-                new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), member, "hall", now, index + 1),
-                Cancellation
-            );
+            await ledger.AddPrintedAsync(member, "hall", now, sheets: index + 1);
         }
 
-        await log.AnonymiseOldAsync(now.AddDays(1), Cancellation);
+        await ledger.AnonymiseOldAsync(now.AddDays(1), Cancellation);
 
         var totals = await log.GetTotalsAsync(
             PrintSumBy.Group,

@@ -7,15 +7,17 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
 
     private PrintLog PrintLog => Storage.GetService<PrintLog>();
 
+    private PrintLedger Ledger => Storage.GetService<PrintLedger>();
+
     [Fact]
-    public async Task Add_SamePrintTwice_CountsItOnce()
+    public async Task Add_SamePrintTwiceAndOneWithoutASheet_CountsOne()
     {
-        var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), Member: 7, "hall", s_noon, Sheets: 3);
+        var print = await Ledger.AddPrintedAsync(member: 7, "hall", s_noon, sheets: 3);
 
-        await PrintLog.AddAsync(print, Cancellation);
         Storage.Restart();
-        await PrintLog.AddAsync(print with { Sheets = 30 }, Cancellation);
+        await Ledger.AddAsync([print with { Ordered = 30 }, print with { Id = Guid.NewGuid() }], Cancellation);
 
+        Assert.Equal(print, await Storage.GetService<PrintRecords>().FindAsync(print.Id, Cancellation));
         Assert.Equal(
             [new("hall", 1, 3)],
             await PrintLog.GetTotalsAsync(
@@ -76,10 +78,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
                 [(1, -1, 1), (1, 0, 2), (1, 743, 4), (1, 744, 8), (2, 0, 16), (null, 0, 32)]
         )
         {
-            await PrintLog.AddAsync(
-                new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), member, "hall", january.AddHours(hours), sheets),
-                Cancellation
-            );
+            await Ledger.AddPrintedAsync(member, "hall", january.AddHours(hours), sheets);
         }
 
         await quotas.GrantAsync(Guid.NewGuid(), member: 1, sheets: 100, Cancellation);
@@ -110,10 +109,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         var midnightInParis = new DateTimeOffset(2040, 1, 10, 23, 0, 0, TimeSpan.Zero);
         await quotas.SetGeneralLimitAsync(new(Monthly: null, Daily: 10), Cancellation);
         Storage.Clock.SetUtcNow(midnightInParis.AddMinutes(-1));
-        await PrintLog.AddAsync(
-            new(Guid.NewGuid(), Guid.NewGuid(), 1, "hall", Storage.Clock.GetUtcNow(), 8),
-            Cancellation
-        );
+        await Ledger.AddPrintedAsync(1, "hall", Storage.Clock.GetUtcNow(), 8);
         Assert.Equal(new(10, Left: 2, IsDaily: true), await ReadAsync());
 
         Storage.Clock.SetUtcNow(midnightInParis);
@@ -134,15 +130,17 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
     {
         var releases = Storage.GetService<JobReleaseStore>();
         var now = Storage.Clock.GetUtcNow();
-        var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), Member: 7, "hall", now, Sheets: 3);
-        await releases.SetAsync(print.File, sheets: 4, heldUntil: now, Cancellation);
+        var file = Guid.NewGuid();
+        await releases.SetAsync(file, sheets: 4, heldUntil: now, Cancellation);
         await releases.DeleteExpiredAsync(Cancellation);
 
-        await PrintLog.AddAsync(print, Cancellation);
-        await PrintLog.AddAsync(print, Cancellation);
-        Assert.Equal(1, (await releases.GetAsync(print.File, Cancellation)).Unused);
-        await PrintLog.AddAsync(print with { Id = Guid.NewGuid() }, Cancellation);
-        await Storage.GetService<QuotaStore>().GrantAsync(print.Id, member: 7, sheets: 0, Cancellation);
+        var print = await Ledger.AddPrintedAsync(member: 7, "hall", now, sheets: 3, file);
+        await Ledger.SaveAsync([(print, print with { Sheets = 1 })], Cancellation);
+        Assert.Equal(3, (await releases.GetAsync(file, Cancellation)).Unused);
+        await Ledger.SaveAsync([(print with { Sheets = 1 }, print)], Cancellation);
+        Assert.Equal(1, (await releases.GetAsync(file, Cancellation)).Unused);
+        await Ledger.AddPrintedAsync(member: 7, "hall", now, sheets: 3, file);
+        await Ledger.RefundAsync(print.Id, Cancellation);
         Assert.Equal(3, (await releases.GetAsync(print.File, Cancellation)).Unused);
 
         await releases.WithdrawUnusedAsync(print.File, Cancellation);
@@ -167,11 +165,11 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
     {
         var quotas = Storage.GetService<QuotaStore>();
         var now = Storage.Clock.GetUtcNow();
-        var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), Member: 7, "hall", now, Sheets: 3);
-        await Storage.GetService<JobReleaseStore>().SetAsync(print.File, sheets: 2, heldUntil: now, Cancellation);
-        await PrintLog.AddAsync(print, Cancellation);
+        var file = Guid.NewGuid();
+        await Storage.GetService<JobReleaseStore>().SetAsync(file, sheets: 2, heldUntil: now, Cancellation);
+        var print = await Ledger.AddPrintedAsync(member: 7, "hall", now, sheets: 3, file);
 
-        await quotas.GrantAsync(print.Id, member: 7, sheets: 1, Cancellation);
+        await Ledger.RefundAsync(print.Id, Cancellation);
 
         var usage = Assert.Single(await quotas.ListUsageAsync([7], TimeZoneInfo.Utc, Cancellation));
         Assert.Equal((3L, 0L, 0L), (usage.Printed, usage.Released, usage.UsedThisMonth));
@@ -203,7 +201,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         async Task<Guid> AddFileAsync(string pin, long member)
         {
             var id = Guid.NewGuid();
-            var file = new PrintFileInfo(id, pin, "a", null, PrintOptions.Default, "a", 8, 8, expiry, null, null, null);
+            var file = new PrintFileInfo(id, pin, "a", null, PrintOptions.Default, "a", 8, 8, expiry);
             await Storage.GetService<FileExpiryStore>().AddNewAsync(pin, expiry, member, Cancellation);
             await list.UpsertAsync(file, now, Cancellation);
             return id;
@@ -224,10 +222,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
             "stored",
             Pages: 4,
             Sheets: 2,
-            now.AddDays(1),
-            Job: null,
-            TakenBy: null,
-            TakenAt: null
+            now.AddDays(1)
         );
         await list.UpsertAsync(file, now, Cancellation);
 
@@ -236,7 +231,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         Assert.Equal(4, Assert.Single(page.Items).Sheets);
         Assert.Equal(1, await list.CountOverLimitAsync(Cancellation));
 
-        await list.SetProgressAsync([new(file.Id, "hall", Job: null, now, PrintState.Taken)], Cancellation);
+        await Ledger.AddPrintedAsync(member: null, "hall", now, sheets: 2, file.Id);
         Assert.Equal(0, await list.CountOverLimitAsync(Cancellation));
     }
 
@@ -274,10 +269,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
             "stored",
             2,
             2,
-            expiry,
-            null,
-            null,
-            null
+            expiry
         );
         await Storage.GetService<FileExpiryStore>().AddNewAsync(file.Pin, expiry, owner.Id, Cancellation);
         await list.UpsertAsync(file, s_noon, Cancellation);
@@ -302,28 +294,18 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
             "stored",
             2,
             2,
-            expiry,
-            null,
-            null,
-            null
+            expiry
         );
         var other = file with { Id = Guid.NewGuid(), Owner = null };
-        var print = new PrintLogEntry(Guid.NewGuid(), file.Id, Member: 7, "hall", s_noon, Sheets: 2);
-        var stopped = new FileProgress(
-            file.Id,
-            "library",
-            Guid.NewGuid(),
-            s_noon.AddMinutes(1),
-            PrintState.Stopped,
-            "paper-out"
-        );
         await list.UpsertAsync(file, s_noon, Cancellation);
         await list.UpsertAsync(other, s_noon, Cancellation);
-        await list.SetProgressAsync([stopped], Cancellation);
-        await list.SetProgressAsync([FileProgress.From(print)], Cancellation);
+        var printed = await Ledger.AddPrintedAsync(member: 7, "hall", s_noon.AddMinutes(2), sheets: 2, file.Id);
+        var at = s_noon.AddMinutes(1);
+        var queued = new PrintRecord(Guid.NewGuid(), file.Id, 7, "library", Guid.NewGuid(), 0, null, 2, at, at);
+        var stopped = queued with { State = PrintState.Stopped, Reason = "paper-out" };
+        await Ledger.AddAsync([queued], Cancellation);
+        await Ledger.SaveAsync([(queued, stopped)], Cancellation);
         await list.UpsertAsync(file with { Sheets = 4 }, s_noon, Cancellation);
-        await PrintLog.AddAsync(print, Cancellation);
-        await Storage.GetService<QuotaStore>().GrantAsync(print.Id, member: 7, sheets: 2, Cancellation);
 
         Assert.Equal(
             new(
@@ -342,18 +324,18 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
             ),
             Assert.Single((await list.SearchAsync(new("these muller", Sort: "owner"), "failed", Cancellation)).Items)
         );
-        Assert.Equal((print, true, 0), Assert.Single(await list.ListPrintsAsync([file.Id, other.Id], Cancellation)));
+        Assert.Equal(
+            [printed, stopped],
+            await Storage.GetService<PrintRecords>().ListOfFilesAsync([file.Id, other.Id], Cancellation)
+        );
         Assert.Equal(1, (await list.CountByStageAsync(Cancellation))["waiting"]);
-        var cancelled = stopped with { File = other.Id, State = PrintState.Cancelled, Sheets = 3 };
-        await list.SetProgressAsync([cancelled], Cancellation);
-        Assert.Equal(2, (await list.CountByStageAsync(Cancellation))["failed"]);
-        Assert.Equal(3, (await list.FindAsync(other.Id, Cancellation))!.Sheets);
 
-        // An older job that goes on printing replaces the cancelled one, even if the cancellation is written again.
-        var older = stopped with { File = other.Id, Job = Guid.NewGuid(), At = s_noon };
-        await list.SetProgressAsync([older], Cancellation);
-        await list.SetProgressAsync([cancelled], Cancellation);
-        Assert.Equal(older.Job, (await list.FindAsync(other.Id, Cancellation))!.Job);
+        // The newer print is shown once the older one has ended.
+        await Ledger.SaveAsync(
+            [(stopped, PrintSettlement.End(stopped, PrintState.Cancelled, reason: null))],
+            Cancellation
+        );
+        Assert.Equal(printed.Job, (await list.FindAsync(file.Id, Cancellation))!.Job);
         await list.DeleteAsync(other.Id, Cancellation);
         Assert.Null(await list.FindAsync(other.Id, Cancellation));
         Assert.NotNull(await list.FindAsync(file.Id, Cancellation));
@@ -376,10 +358,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
                 ]
         )
         {
-            await PrintLog.AddAsync(
-                new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), member, terminal, s_noon.AddHours(hours), sheets),
-                Cancellation
-            );
+            await Ledger.AddPrintedAsync(member, terminal, s_noon.AddHours(hours), sheets);
         }
 
         var (since, until) = (s_noon.AddHours(-12), s_noon.AddHours(13));

@@ -19,10 +19,10 @@ public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THa
     {
         var releases = Storage.GetService<JobReleaseStore>();
         var id = Guid.NewGuid();
-        var file = new PrintFileInfo(id, "PIN", "a", null, PrintOptions.Default, "a", 9, 9, Now, null, null, null);
+        var file = new PrintFileInfo(id, "PIN", "a", null, PrintOptions.Default, "a", 9, 9, Now);
         await Storage.GetService<QuotaStore>().SetLimitAsync(1, new(Monthly: null, Daily: 4), Cancellation);
         await releases.SetAsync(id, sheets: 5, Now, Cancellation);
-        await Storage.GetService<PrintLog>().AddAsync(new(Guid.NewGuid(), id, 1, "hall", Now, 3), Cancellation);
+        await Storage.GetService<PrintLedger>().AddPrintedAsync(member: 1, "hall", Now, sheets: 3, id);
         var exporter = new MemberExporter(Data, releases, OrganisationProvider.Fixed(new()));
 
         var sections = await exporter.ExportAsync(member: 1, identity: null, [file], Cancellation);
@@ -72,7 +72,7 @@ public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THa
         Storage.Clock.Advance(TimeSpan.FromDays(10));
         var bob = await AddActiveMemberAsync("BOB", "2");
 
-        await Storage.GetService<PrintLog>().AnonymiseOldAsync(Now, Cancellation);
+        await Storage.GetService<PrintLedger>().AnonymiseOldAsync(Now, Cancellation);
         await Storage.GetService<QuotaStore>().DeleteOldGrantsAsync(Now, Cancellation);
         await Storage.GetService<MailCodeStore>().DeleteOldAsync(Now, Cancellation);
         await Storage.GetService<PrinterStore>().DeleteOldJobsAsync(Now, Cancellation);
@@ -155,7 +155,7 @@ public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THa
         await Expiries.AddNewAsync(surname, Now.AddDays(7), id, Cancellation);
         await Storage.GetService<QuotaStore>().SetLimitAsync(id, new(10, Daily: 4), Cancellation);
         await Storage.GetService<QuotaStore>().GrantAsync(Guid.NewGuid(), id, 5, Cancellation);
-        await Storage.GetService<PrintLog>().AddAsync(new(Guid.NewGuid(), file, id, "hall", Now, 3), Cancellation);
+        await Storage.GetService<PrintLedger>().AddPrintedAsync(id, "hall", Now, sheets: 3, file);
         await printers.AddAsync(printer, Cancellation);
         await printers.AddJobAsync(printer.Id, file, "Essay", "user", new(PrintOptions.Default), Cancellation);
         await Storage.GetService<MailCodeStore>().AddAsync(printer, "a@example.org", "1", "192.0.2.1", Cancellation);

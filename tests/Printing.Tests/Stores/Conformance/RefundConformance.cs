@@ -15,7 +15,6 @@ public abstract class RefundConformance<THarness> : StorageConformance<THarness>
     {
         var first = CreateRequest(await AddMemberAsync("ANN")) with
         {
-            Job = Guid.NewGuid(),
             JobState = PrintState.Stopped,
             JobReason = "paper-jam",
             SeenAt = Now,
@@ -53,28 +52,29 @@ public abstract class RefundConformance<THarness> : StorageConformance<THarness>
     }
 
     [Fact]
-    public async Task Prints_BeforeAndAfterTheChargeAndTheRefund_ListThePrintOnce()
+    public async Task Prints_WithARequestForARefund_ShowItsStatus()
     {
-        var request = CreateRequest(await AddMemberAsync("ANN"));
-        await Requests.AddAsync(request, Cancellation);
-        await AssertListedAsync(sheets: 3, RefundStatus.Requested);
+        var ledger = Storage.GetService<PrintLedger>();
+        var print = await ledger.AddPrintedAsync(await AddMemberAsync("ANN"), "hall", Now, sheets: 2);
+        await Requests.AddAsync(CreateRequest(print.Member!.Value) with { Id = print.Id }, Cancellation);
+        await AssertListedAsync(RefundStatus.Requested);
 
-        await Storage
-            .GetService<PrintLog>()
-            .AddAsync(new(request.Id, request.File, request.Member, "hall", Now, 2), Cancellation);
-        await Requests.AnswerAsync(request.Id, RefundStatus.Declined, Cancellation);
-        await AssertListedAsync(sheets: 2, RefundStatus.Declined);
+        await Requests.AnswerAsync(print.Id, RefundStatus.Declined, Cancellation);
+        await AssertListedAsync(RefundStatus.Declined);
 
-        await Storage.GetService<QuotaStore>().GrantAsync(request.Id, request.Member, 2, Cancellation);
-        await AssertListedAsync(sheets: 2, RefundStatus.Granted);
-        Assert.Single((await Requests.SearchAsync(new(), isAnswered: true, Cancellation)).Items);
+        await ledger.RefundAsync(print.Id, Cancellation);
+        await AssertListedAsync(RefundStatus.Granted);
+        Assert.Equal(
+            2,
+            Assert.Single((await Requests.SearchAsync(new(), isAnswered: true, Cancellation)).Items).Charged
+        );
 
-        async Task AssertListedAsync(int sheets, RefundStatus status)
+        async Task AssertListedAsync(RefundStatus status)
         {
-            var expected = new AccountedPrint(request.Id, request.PrintedAt, "hall", sheets, status);
-            var ofMember = await Requests.ListPrintsOfMemberAsync(request.Member, new(), Cancellation);
-            Assert.Equal(expected, Assert.Single(ofMember.Items));
-            Assert.Equal(expected, Assert.Single(await Requests.ListPrintsOfFileAsync(request.File, 10, Cancellation)));
+            var records = Storage.GetService<PrintRecords>();
+            var ofMember = await records.ListOfMemberAsync(print.Member.Value, new(), Cancellation);
+            Assert.Equal(status, Assert.Single(ofMember.Items).Refund);
+            Assert.Equal(ofMember.Items, await records.ListOfFilesAsync([print.File], Cancellation));
         }
     }
 
@@ -114,7 +114,7 @@ public abstract class RefundConformance<THarness> : StorageConformance<THarness>
         await AddPrintAsync("library", april.AddDays(1), sheets: 8);
         await AddPrintAsync("hall", april.AddDays(-20), sheets: 16);
         await AddPrintAsync("hall", april.AddDays(9), sheets: 32);
-        await Storage.GetService<QuotaStore>().GrantAsync(refunded, member: 7, sheets: 1, Cancellation);
+        await Storage.GetService<PrintLedger>().RefundAsync(refunded, Cancellation);
 
         var totals = await log.GetTerminalTotalsByMonthAsync(
             new(2024, 3, 15),
@@ -126,12 +126,8 @@ public abstract class RefundConformance<THarness> : StorageConformance<THarness>
         Assert.Equal([new("hall", 2, 3, Refunded: 1)], totals[new(2024, 3, 1)]);
         Assert.Equal([new("hall", 1, 4), new("library", 1, 8)], totals[new(2024, 4, 1)]);
 
-        async Task<Guid> AddPrintAsync(string terminal, DateTimeOffset at, int sheets)
-        {
-            var id = Guid.NewGuid();
-            await log.AddAsync(new(id, Guid.NewGuid(), Member: 7, terminal, at, sheets), Cancellation);
-            return id;
-        }
+        async Task<Guid> AddPrintAsync(string terminal, DateTimeOffset at, int sheets) =>
+            (await Storage.GetService<PrintLedger>().AddPrintedAsync(member: 7, terminal, at, sheets)).Id;
     }
 
     private async Task<long> AddMemberAsync(string surname) =>
@@ -143,7 +139,6 @@ public abstract class RefundConformance<THarness> : StorageConformance<THarness>
             Guid.NewGuid(),
             member,
             "hall",
-            Job: null,
             Sheets: 3,
             Now,
             Now,
