@@ -4,7 +4,7 @@ namespace Actors.Bench.Printing;
 
 /// <summary>
 /// A minimal terminal for the print-api protocol. It keeps its latest QR token, records when a job arrives and
-/// downloads the job's files.
+/// downloads the job's files. It acknowledges jobs, because a terminal that does not gets only one in 30 seconds.
 /// </summary>
 internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
 {
@@ -29,6 +29,7 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
         _socket.Options.KeepAliveInterval = TimeSpan.Zero;
         _socket.Options.SetRequestHeader("Authorization", token);
         await _socket.ConnectAsync(new UriBuilder(ApiAddress) { Scheme = "ws", Path = "/qr" }.Uri, _stop.Token);
+        await SendAsync(_socket, new { hello = new { ack = true } });
         _receiveLoop = ReadAsync(_socket);
         await _firstQrToken.Task;
     }
@@ -79,7 +80,30 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
 
     private static TaskCompletionSource<long> NewJobSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Downloads the files of a job, which acknowledges the job.</summary>
+    private Task SendAsync(ClientWebSocket socket, object message) =>
+        socket.SendAsync(
+            JsonSerializer.SerializeToUtf8Bytes(message),
+            WebSocketMessageType.Text,
+            endOfMessage: true,
+            _stop.Token
+        );
+
+    /// <summary>Prints a job. One that arrives before the hello was read has no ID.</summary>
+    private async Task PrintAsync(ClientWebSocket socket, JsonElement job)
+    {
+        var hasId = job.TryGetProperty("id", out var id);
+        if (hasId)
+        {
+            await SendAsync(socket, new { ack = id });
+        }
+
+        await DownloadAsync(job.GetProperty("files"));
+        if (hasId)
+        {
+            await SendAsync(socket, new { id, state = "done" });
+        }
+    }
+
     private async Task DownloadAsync(JsonElement files)
     {
         foreach (var file in files.EnumerateArray())
@@ -110,9 +134,9 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
                 var message = JsonSerializer.Deserialize<JsonElement>(_buffer.AsSpan(0, part.Count));
                 QrToken = message.GetProperty("qr_token").GetString()!;
                 _firstQrToken.TrySetResult(QrToken);
-                if (message.TryGetProperty("files", out var files))
+                if (message.TryGetProperty("files", out _))
                 {
-                    await DownloadAsync(files);
+                    await PrintAsync(socket, message);
                     _jobArrival.TrySetResult(at);
                 }
             }

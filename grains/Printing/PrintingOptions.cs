@@ -153,6 +153,10 @@ public sealed class PrintingOptions : ISettings
     /// <remarks>Not a setting. Only tests change it.</remarks>
     public int MaxWaiting { get; internal set; } = 50;
 
+    /// <summary>How long after its last download a print-api terminal is sent the next job.</summary>
+    /// <remarks>Not a setting. Only tests change it.</remarks>
+    public TimeSpan JobPause { get; internal set; } = TimeSpan.FromSeconds(30);
+
     /// <summary>The printer name shown in print dialogs, notifications and emails. Default: Counter.</summary>
     [StringLength(60, MinimumLength = 1), NotSecret]
     public string PrinterName { get; set; } = "Counter";

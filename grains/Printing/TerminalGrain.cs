@@ -245,7 +245,7 @@ internal sealed partial class TerminalGrain(
         LogQueued(Id, item.Files.Length);
 
         var downloadName = command.IsLookup ? _terminal.Items[^1].Item.Files[0].StoredName : null;
-        await DeliverAsync(rotates ? _terminal.GetDisplayedToken() : null);
+        await DeliverAsync(command.IsLookup ? null : _terminal.GetDisplayedToken());
         return new(QueueStatus.Queued, DownloadName: downloadName);
     }
 
@@ -464,6 +464,7 @@ internal sealed partial class TerminalGrain(
         _lease.Connection = new TerminalConnection(connection, observer)
         {
             Abilities = abilities,
+            Spacing = new(options.Value.JobPause),
             RenewedAt = time.GetUtcNow(),
         };
         StopTimers();

@@ -15,7 +15,8 @@ internal sealed class FileStatusReader(IGrainFactory grains, PrintRecords record
             prints = await records.ListOfFilesAsync([file.Id], cancellationToken);
         }
 
-        var shown = prints.FirstOrDefault(print => print.IsInProgress) ?? prints.FirstOrDefault();
+        var shown =
+            prints.Length > 1 ? await records.FindCurrentAsync(file.Id, cancellationToken) : prints.FirstOrDefault();
 
         // A print in progress is polled every second, and its sheets are already reserved.
         var allowance =

@@ -6,7 +6,7 @@ namespace Actors.Api.Printing;
 /// <param name="Pages">The number of pages in the document, or 0 before the upload.</param>
 /// <param name="Sheets">The number of sheets needed with the current options, or 0 before the upload.</param>
 /// <param name="ExpiresAt">The time at which the file is deleted.</param>
-/// <param name="Job">The latest print in progress, or else the latest print. Null if there is none.</param>
+/// <param name="Job">A print in progress, or else the last one to have ended. Null if there is none.</param>
 /// <param name="IsGuest">Whether a guest sent the file.</param>
 /// <param name="Allowance">The sheets of the sender. Null without a limit, or while a job is in progress.</param>
 public sealed record PrintFileResponse(

@@ -55,7 +55,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             new { print.Ordered, print.File }
         );
 
-    /// <summary>Copies a file's latest print in progress, or else its latest print, to its row.</summary>
+    /// <summary>Copies the print that stands for a file to its row.</summary>
     /// <remarks>
     /// A refusal is no print. <see cref="PrintState.Taken"/> counts as printed once it is charged, because print-api
     /// terminals report no further progress.
@@ -69,7 +69,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
                 WHEN shown.phase = 0 THEN '{WaitingStage}' ELSE '{PrintedStage}' END
             FROM (SELECT terminal, job, queued_at, state, reason, phase FROM print_fact
               WHERE file = @file AND (job IS NOT NULL OR sheets > 0)
-              ORDER BY held > 0 DESC, queued_at DESC, place DESC LIMIT 1) AS shown
+              ORDER BY {PrintRecords.CurrentFirstSql} LIMIT 1) AS shown
             WHERE print_file.id = @file
             """,
             new

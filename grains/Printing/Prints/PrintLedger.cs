@@ -84,9 +84,9 @@ public sealed class PrintLedger(Tables tables, TimeProvider time)
             $"""
             DELETE FROM print_fact WHERE id = @Id AND sheets = 0;
             INSERT INTO print_fact (id, file, member, terminal, job, ordinal, options, ordered, queued_at, at, state,
-              phase, reason, held, sheets, group_id)
+              phase, reason, held, sheets, changed_at, group_id)
             VALUES (@Id, @File, @Member, @Terminal, @Job, @Ordinal, @options, @Ordered, @QueuedAt, @At, @state,
-              @phase, @Reason, @Held, 0, {PrintGroups.SelectSql("@Member")})
+              @phase, @Reason, @Held, 0, @QueuedAt, {PrintGroups.SelectSql("@Member")})
             ON CONFLICT (id) DO NOTHING
             """,
             new
@@ -114,7 +114,7 @@ public sealed class PrintLedger(Tables tables, TimeProvider time)
         }
     }
 
-    private static IEnumerable<SqlStatement> Update(PrintRecord before, PrintRecord print)
+    private IEnumerable<SqlStatement> Update(PrintRecord before, PrintRecord print)
     {
         // New sheets use the file's release first. The first statement only locks it, so that two terminals cannot use
         // the same sheets.
@@ -123,6 +123,7 @@ public sealed class PrintLedger(Tables tables, TimeProvider time)
             UPDATE print_release SET sheets = sheets WHERE file = @File;
             UPDATE print_fact SET job = @Job, at = @At, state = @state, phase = @phase, reason = @reason,
               fault = @fault, sheet = @Sheet, held = @Held, sheets = @Sheets,
+              changed_at = CASE WHEN state = @state THEN changed_at ELSE @now END,
               released = CASE
                 WHEN @Sheets < released THEN @Sheets
                 WHEN @Sheets <= sheets THEN released
@@ -148,6 +149,7 @@ public sealed class PrintLedger(Tables tables, TimeProvider time)
                 print.Sheet,
                 print.Held,
                 print.Sheets,
+                now = time.GetUtcNow(),
             }
         );
         if (

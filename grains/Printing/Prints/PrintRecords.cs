@@ -3,6 +3,9 @@ namespace Actors.Printing;
 /// <summary>Reads the records of prints. <see cref="PrintLedger"/> writes them.</summary>
 public sealed class PrintRecords(Tables tables)
 {
+    /// <summary>Puts the print first that stands for its file: one in progress, or else the last to have ended.</summary>
+    internal const string CurrentFirstSql = "held > 0 DESC, changed_at DESC, place DESC";
+
     /// <summary>The condition of the index on terminal and job. SQLite uses the index only if a query repeats it.</summary>
     private const string IsUnconfirmedSql = "fact.phase < 3";
 
@@ -18,6 +21,12 @@ public sealed class PrintRecords(Tables tables)
 
     public async Task<PrintRecord?> FindAsync(Guid id, CancellationToken cancellationToken) =>
         (await ListAsync("fact.id = @id", new { id }, cancellationToken)).FirstOrDefault();
+
+    /// <summary>Returns the print that stands for a file, or null if it has none.</summary>
+    public async Task<PrintRecord?> FindCurrentAsync(Guid file, CancellationToken cancellationToken) =>
+        (
+            await ListAsync($"fact.file = @file ORDER BY {CurrentFirstSql} LIMIT 1", new { file }, cancellationToken)
+        ).FirstOrDefault();
 
     /// <summary>Returns all prints of these files, newest first.</summary>
     public ValueTask<ImmutableArray<PrintRecord>> ListOfFilesAsync(

@@ -130,7 +130,8 @@ CREATE TABLE print_release (
 
 -- One row for each print, from its order on. See PrintRecord. member: NULL if the file had no owner.
 -- ordered: the sheets of the whole print. sheets: those that came out, and are charged. held: those that it reserves.
--- state: a PrintState. phase: a PrintPhase. options: JSON. The defaults describe a print of which only the charge is known.
+-- state: a PrintState. changed_at: when it got that state. phase: a PrintPhase. options: JSON.
+-- The defaults describe a print of which only the charge is known.
 -- released: the part of sheets that a release covered, and that no limit counts.
 -- is_refunded: unlike the refund's row in print_grant, it stays when the print loses its member.
 -- group_id: the member's group at the time of the print. See PrintGroups.
@@ -155,7 +156,8 @@ CREATE TABLE print_fact (
   reason      text,
   fault       text,
   sheet       integer,
-  held        integer NOT NULL DEFAULT 0
+  held        integer NOT NULL DEFAULT 0,
+  changed_at  bigint  NOT NULL DEFAULT 0
 );
 
 CREATE UNIQUE INDEX print_fact_id ON print_fact (id);

@@ -5,12 +5,10 @@ namespace Actors.Printing;
 /// That terminal empties its download folder when a job arrives, although its PDF viewer may not have read the last
 /// file yet (print-winapp, <c>PrinterModel.ParseResponseFromSocket</c>). It reports no end, so only a pause helps.
 /// </remarks>
-internal sealed class JobSpacing
+internal sealed class JobSpacing(TimeSpan pause)
 {
-    private readonly HashSet<Guid> _sent = [];
-    private DateTimeOffset? _sentAt;
-
-    public static TimeSpan Pause { get; } = TimeSpan.FromSeconds(30);
+    /// <summary>When each job was sent that the terminal may still download.</summary>
+    private readonly Dictionary<Guid, DateTimeOffset?> _sent = [];
 
     /// <summary>Returns the commands, the jobs that were sent before, and the next job if the pause is over.</summary>
     /// <param name="busyAt">When the terminal last looked up a PIN or downloaded a file, or null.</param>
@@ -21,17 +19,20 @@ internal sealed class JobSpacing
         DateTimeOffset now
     )
     {
-        _sent.IntersectWith(pending.Select(item => item.Id));
-        var wait = (new[] { _sentAt, busyAt }.Max() + Pause - now) ?? TimeSpan.Zero;
-        if (wait <= TimeSpan.Zero && pending.FirstOrDefault(IsUnsentJob) is { } next)
+        foreach (var ended in _sent.Keys.Except(pending.Select(item => item.Id)).ToList())
         {
-            _sent.Add(next.Id);
-            _sentAt = now;
-            wait = Pause;
+            _sent.Remove(ended);
+        }
+
+        var wait = (_sent.Values.Append(busyAt).Max() + pause - now) ?? TimeSpan.Zero;
+        while (wait <= TimeSpan.Zero && pending.FirstOrDefault(IsUnsentJob) is { } next)
+        {
+            _sent[next.Id] = now;
+            wait = pause;
         }
 
         return (pending.RemoveAll(IsUnsentJob), pending.Any(IsUnsentJob) ? wait : null);
     }
 
-    private bool IsUnsentJob(TerminalQueueItem item) => item.Command is null && !_sent.Contains(item.Id);
+    private bool IsUnsentJob(TerminalQueueItem item) => item.Command is null && !_sent.ContainsKey(item.Id);
 }

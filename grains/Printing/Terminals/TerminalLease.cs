@@ -45,7 +45,7 @@ internal sealed record TerminalConnection(Guid Id, ITerminalObserver Observer)
     /// <summary>When the pending jobs and commands were last sent to the terminal.</summary>
     public DateTimeOffset ItemsSentAt { get; set; }
 
-    public JobSpacing Spacing { get; } = new();
+    public required JobSpacing Spacing { get; init; }
 
     /// <summary>
     /// The ID of a newer connection, which replaces this one unless the terminal answers a ping here.

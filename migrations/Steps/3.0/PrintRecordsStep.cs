@@ -46,8 +46,8 @@ internal sealed class PrintRecordsStep : IStep
 
         data.Execute(
             $"""
-            INSERT INTO print_fact (id, file, member, terminal, at, queued_at, ordered, sheets, state)
-            SELECT id, file, member, terminal, printed_at, printed_at, sheets, 0, {ToNumber("Unknown")}
+            INSERT INTO print_fact (id, file, member, terminal, at, queued_at, changed_at, ordered, sheets, state)
+            SELECT id, file, member, terminal, printed_at, printed_at, printed_at, sheets, 0, {ToNumber("Unknown")}
             FROM print_refund_request request WHERE NOT EXISTS (SELECT 1 FROM print_fact WHERE id = request.id)
             """
         );
@@ -197,9 +197,9 @@ internal sealed class PrintRecordsStep : IStep
         data.Execute(
             """
             INSERT INTO print_fact (id, file, member, terminal, at, sheets, job, ordinal, options, ordered, queued_at,
-              state, phase, reason, fault, sheet, held)
+              state, phase, reason, fault, sheet, held, changed_at)
             VALUES (@Id, @File, @Member, @terminal, @at, 0, @Job, @Ordinal, @Options, @Ordered, @QueuedAt,
-              @state, @phase, @reason, @fault, @Sheet, @held)
+              @state, @phase, @reason, @fault, @Sheet, @held, @at)
             ON CONFLICT (id) DO UPDATE SET job = excluded.job, ordinal = excluded.ordinal, options = excluded.options,
               ordered = excluded.ordered, queued_at = excluded.queued_at, state = excluded.state,
               reason = excluded.reason, sheet = excluded.sheet

@@ -43,7 +43,7 @@ public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>
         await PrintApi.AssertErrorAsync(printApiClient, HttpStatusCode.Forbidden, NotAMember);
         Assert.Equal("guest-printing-off", (string?)(await own.DownloadFileAsync(pin)).File["allowance"]!["refusal"]);
         using var earlierFile = await own.EnterPinAtTerminalAsync(token, pin);
-        await PrintApi.AssertErrorAsync(earlierFile, HttpStatusCode.Forbidden, LimitExceeded);
+        await PrintApi.AssertErrorAsync(earlierFile, HttpStatusCode.Forbidden, SwitchedOff);
     }
 
     [Theory]

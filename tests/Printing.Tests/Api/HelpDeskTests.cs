@@ -167,12 +167,11 @@ public sealed class HelpDeskTests(PrintApi api)
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
         await kiosk.AcknowledgeAsync(job);
         await kiosk.ReportProgressAsync(job, "stopped", reason: "paper-out");
-        await using var other = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
-        await Assert.ThrowsAsync<HubException>(() => other.PrintAsync(pin));
+        Assert.Equal(0, (int)(await GetSingleItemAsync("members?search=stuck"))["left"]!);
 
         await SendExpectingStatusAsync(NoContent, "DELETE", $"{file}/job");
         Assert.Equal("paper-out", (string?)(await api.GetTerminalAsync(id))["printer"]!["problem"]);
-        await kiosk.ReportProgressAsync(job, "done");
+        await kiosk.ReportProgressAsync(job, "printing", sheet: 0);
         Assert.Null((await api.GetTerminalAsync(id))["printer"]!["problem"]);
         await kiosk.PrintAsync(pin);
         Assert.Equal(0, (int)(await GetSingleItemAsync("members?search=stuck"))["left"]!);
@@ -200,9 +199,9 @@ public sealed class HelpDeskTests(PrintApi api)
         Assert.True((bool)(await SendExpectingStatusAsync(OK, "GET", $"terminals/{id}"))["jobs"]![0]!["isOpen"]!);
 
         await SendExpectingStatusAsync(NoContent, "DELETE", $"terminals/{id}/jobs/{job}");
-        await jammed.ReportProgressAsync(job, "done");
+        await jammed.ReportFailureAsync(job, "cancelled", printed: 1);
 
-        Assert.Equal(2, (int)(await GetSingleItemAsync("members?search=moved"))["left"]!);
+        Assert.Equal(1, (int)(await GetSingleItemAsync("members?search=moved"))["left"]!);
         await SendExpectingStatusAsync(NotFound, "DELETE", $"terminals/{id}/jobs/{Guid.NewGuid()}");
         await SendExpectingStatusAsync(NotFound, "DELETE", $"terminals/unknown/jobs/{job}");
     }
@@ -213,10 +212,10 @@ public sealed class HelpDeskTests(PrintApi api)
         var (_, _, pin) = await NewMemberWithFileAsync("Impatient");
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
         await using var other = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
-        var jammed = (string)(await kiosk.PrintAsync(pin))["id"]!;
-        await kiosk.AcknowledgeAsync(jammed);
+        var running = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        await kiosk.AcknowledgeAsync(running);
         var second = (string)(await kiosk.PrintAsync(pin))["id"]!;
-        await kiosk.ReportProgressAsync(jammed, "stopped", reason: "paper-jam");
+        await kiosk.ReportProgressAsync(running, "printing", sheet: 1);
         var third = (string)(await other.PrintAsync(pin))["id"]!;
 
         using var response = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancellation);
@@ -224,8 +223,8 @@ public sealed class HelpDeskTests(PrintApi api)
         Assert.Equal(Conflict, response.StatusCode);
         Assert.False(await kiosk.AcknowledgeAsync(second));
         Assert.False(await other.AcknowledgeAsync(third));
-        await AssertStateAsync("stopped");
-        await kiosk.ReportProgressAsync(jammed, "done");
+        await AssertStateAsync("printing");
+        await kiosk.ReportProgressAsync(running, "done");
         await AssertStateAsync("done");
 
         async Task AssertStateAsync(string state)
@@ -266,7 +265,7 @@ public sealed class HelpDeskTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Cancel_EarlierJobRemainsAndTheLatestIsDone_KeepsShowingTheLatest()
+    public async Task Cancel_EarlierJobRemainsAndTheLatestIsDone_ShowsTheOneInProgress()
     {
         var (_, _, pin) = await NewMemberWithFileAsync("Persistent");
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
@@ -275,8 +274,8 @@ public sealed class HelpDeskTests(PrintApi api)
 
         await SendExpectingStatusAsync(Conflict, "DELETE", $"files/{pin}/job", client: api.AnonymousClient);
 
-        Assert.Equal("done", (string?)(await api.DownloadFileAsync(pin)).File["job"]!["state"]);
-        Assert.Equal("done", (string?)(await GetSingleItemAsync("desk/files?search=persistent"))["state"]);
+        Assert.Equal("taken", (string?)(await api.DownloadFileAsync(pin)).File["job"]!["state"]);
+        Assert.Equal("taken", (string?)(await GetSingleItemAsync("desk/files?search=persistent"))["state"]);
     }
 
     [Fact]

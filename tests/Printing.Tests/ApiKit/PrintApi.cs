@@ -84,6 +84,7 @@ public class PrintApi : PrintFixture, IAsyncLifetime
             services =>
             {
                 services.GetSettings<PrintingOptions>().ProbeTime = s_pingTimeout;
+                services.GetSettings<PrintingOptions>().JobPause = TimeSpan.Zero;
                 services
                     .AddSingleton<TimeProvider>(_clock)
                     .AddSingleton<IIncomingGrainCallFilter>(_terminalCalls)

@@ -330,11 +330,13 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         );
         Assert.Equal(1, (await list.CountByStageAsync(Cancellation))["waiting"]);
 
-        // The newer print is shown once the older one has ended.
+        // An ended print is shown only until another one changes.
         await Ledger.SaveAsync(
             [(stopped, PrintSettlement.End(stopped, PrintState.Cancelled, reason: null))],
             Cancellation
         );
+        Storage.Clock.Advance(TimeSpan.FromMilliseconds(1));
+        await Ledger.SaveAsync([(printed, printed with { State = PrintState.Done })], Cancellation);
         Assert.Equal(printed.Job, (await list.FindAsync(file.Id, Cancellation))!.Job);
         await list.DeleteAsync(other.Id, Cancellation);
         Assert.Null(await list.FindAsync(other.Id, Cancellation));
