@@ -19,9 +19,9 @@ public sealed record GroupName(long Id, string Name, string? NameKey, string? Im
         return string.Join(' ', string.Concat(visible).Split(default(char[]), StringSplitOptions.RemoveEmptyEntries));
     }
 
-    /// <summary>Returns what all spellings of a name share. Case, accents and spaces are ignored.</summary>
+    /// <summary>Returns what all spellings of a name share. It ignores case, accents, spaces and a full stop.</summary>
     /// <remarks>Unlike in a person's name, signs count: "-18" and "+18" are different groups.</remarks>
-    public static string GetKey(string name) => string.Concat(Tidy(name).EnumerateRunes().Select(GetKey));
+    public static string GetKey(string name) => string.Concat(Tidy(name).TrimEnd('.').EnumerateRunes().Select(GetKey));
 
     private static string GetKey(Rune character) =>
         Rune.GetUnicodeCategory(character) switch

@@ -11,13 +11,8 @@ internal sealed class MemberTermsReader(ImportTable table, ImportedGroups groups
     /// <summary>Library systems write a day such as 9999-12-31 for a membership without an end.</summary>
     private const int MaxYear = 2999;
 
-    private static readonly ImportField[] s_fields =
-    [
-        MemberColumns.MonthlyLimit,
-        MemberColumns.DailyLimit,
-        MemberColumns.Group,
-        MemberColumns.LastDay,
-    ];
+    private static readonly ImportField[] s_limits = [MemberColumns.MonthlyLimit, MemberColumns.DailyLimit];
+    private static readonly ImportField[] s_fields = [MemberColumns.Group, MemberColumns.LastDay, .. s_limits];
 
     private static readonly string[] s_endlessWords = Array.ConvertAll(
         (
@@ -27,12 +22,17 @@ internal sealed class MemberTermsReader(ImportTable table, ImportedGroups groups
         NameKey.From
     );
 
+    /// <summary>The limits whose column has a number that consists of digits only.</summary>
+    private readonly ImportField[] _withoutDecimals = Array.FindAll(s_limits, limit =>
+        table.Rows.Any(row => table.GetCell(row, limit) is [_, ..] cell && cell.All(char.IsAsciiDigit))
+    );
+
     public bool HasColumns => Array.Exists(s_fields, Has);
 
     /// <summary>Returns why one of a row's cells cannot be read, or null.</summary>
     public ImportProblem? Validate(SheetRow row)
     {
-        foreach (var field in (ImportField[])[MemberColumns.MonthlyLimit, MemberColumns.DailyLimit])
+        foreach (var field in s_limits)
         {
             if (GetText(row, field) is { } cell && ReadLimit(row, field) is null)
             {
@@ -147,8 +147,19 @@ internal sealed class MemberTermsReader(ImportTable table, ImportedGroups groups
     private string? GetLastDayText(SheetRow row) =>
         GetText(row, MemberColumns.LastDay) is { } text && !s_endlessWords.Contains(NameKey.From(text)) ? text : null;
 
-    private int? ReadLimit(SheetRow row, ImportField field) =>
-        GetText(row, field) is { } cell ? ImportTable.ReadCount(cell, MemberTerms.MaxSheets) : null;
+    private int? ReadLimit(SheetRow row, ImportField field)
+    {
+        if (GetText(row, field) is not { } cell)
+        {
+            return null;
+        }
+
+        // 1.200 can only be twelve hundred sheets, but 1.000 is one sheet in a column that has three decimals.
+        var hasThousands =
+            cell.Split('.', ',') is [[>= '1' and <= '9', ..] and { Length: <= 3 }, { Length: 3 } last]
+            && (last != "000" || _withoutDecimals.Contains(field));
+        return ImportTable.ReadCount(hasThousands ? cell.Remove(cell.Length - 4, 1) : cell, MemberTerms.MaxSheets);
+    }
 
     private long? ReadGroup(SheetRow row) => GetText(row, MemberColumns.Group) is { } name ? groups.GetId(name) : null;
 
@@ -168,5 +179,5 @@ internal sealed class MemberTermsReader(ImportTable table, ImportedGroups groups
     }
 
     private DateOnly? ParseDay(string text, DateOrder order) =>
-        WrittenDates.Parse(text, order, today.Year + MaxYearsAhead);
+        WrittenDates.Parse(text, order, today.Year + MaxYearsAhead) ?? WrittenDates.ParseNumber(text);
 }

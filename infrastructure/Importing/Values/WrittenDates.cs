@@ -6,6 +6,7 @@ namespace Actors.Importing;
 public static partial class WrittenDates
 {
     private const int MinMonthNameLength = 3;
+    private const int SerialNumberLength = 5;
 
     private static readonly string[] s_months = (
         "JANUARY FEBRUARY MARCH APRIL MAY JUNE JULY AUGUST SEPTEMBER OCTOBER NOVEMBER DECEMBER "
@@ -42,6 +43,26 @@ public static partial class WrittenDates
         return DateOnly.TryParseExact(iso, "yyyy-M-d", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
             ? date
             : null;
+    }
+
+    /// <summary>Reads a day of this century that is written as 20271231, or as a spreadsheet's serial number.</summary>
+    /// <remarks>Most numbers are no dates, so call it only for a column that is known to hold dates.</remarks>
+    public static DateOnly? ParseNumber(string text)
+    {
+        if (!DateOnly.TryParseExact(text, "yyyyMMdd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date))
+        {
+            if (
+                text.Length != SerialNumberLength
+                || !int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var serial)
+            )
+            {
+                return null;
+            }
+
+            date = DateOnly.FromDateTime(DateTime.FromOADate(serial));
+        }
+
+        return date.Year is >= 2000 and < 2100 ? date : null;
     }
 
     /// <summary>Returns the number of the only month that starts with a word, or null.</summary>

@@ -43,6 +43,13 @@ public abstract class WithdrawalConformance : IDisposable
         var kinds = PlatformRestoreKinds.ListWithdrawals(SiloModules.All.GetSchemas());
         Assert.Empty(kinds.Select(kind => kind.Name).Except(report.Kept.Keys));
         await AssertWithdrawnAsync(after);
+
+        // The format of the last release, which the other tests also replace, has no groups or last days.
+        await ChangeAsync(after, async sample =>
+        {
+            Assert.Equal(["2027-03-31"], await sample.ListAsync("SELECT last_day FROM print_limit"));
+            Assert.Equal(["20 5"], await sample.ListAsync("SELECT sheets || ' ' || daily_sheets FROM print_group"));
+        });
     }
 
     [Theory]
@@ -403,8 +410,6 @@ public abstract class WithdrawalConformance : IDisposable
         Assert.True(file.ExpiresAt <= TimeProvider.System.GetUtcNow());
         Assert.Equal(["BLOCKED"], await sample.ListAsync("SELECT surname FROM print_member"));
         Assert.Equal(["3"], await sample.ListAsync("SELECT CAST(daily_sheets AS text) FROM print_limit"));
-        Assert.Equal(["2027-03-31"], await sample.ListAsync("SELECT last_day FROM print_limit"));
-        Assert.Equal(["20 5"], await sample.ListAsync("SELECT sheets || ' ' || daily_sheets FROM print_group"));
         Assert.Equal(["0"], await sample.ListAsync("SELECT CAST(sheets AS text) FROM print_release"));
         Assert.Equal(["stays"], await sample.ListAsync("SELECT id FROM print_printer WHERE surname = 'BLOCKED'"));
         Assert.Empty(await sample.ListAsync("SELECT id FROM print_printer WHERE mail IS NOT NULL"));

@@ -38,6 +38,11 @@ public abstract class MemberTermsConformance<THarness> : StorageConformance<THar
     [InlineData($"{Header} AUBRY;1;;;;", ";;;")]
     [InlineData($"{Header} AUBRY;1;Child;;0;5", "Child;;0;5")]
     [InlineData($"{Header} AUBRY;1;Child;9999-12-31;1\u00a0000;-", "Child;;1000;")]
+    [InlineData($"{Header} AUBRY;1;CHILD.;46752;1.200;5", "Child;2027-12-31;1200;5")]
+    [InlineData(
+        $"{Header} AUBRY;1;Child;20271231;1,000;5 BLANC;2;;01/01/28;20;",
+        "Child;2027-12-31;1000;5 ;2028-01-01;20;"
+    )]
     public async Task Import_OfACorrectedFile_ChangesOnlyItsColumnsAndCanBeUndone(string rows, string expected)
     {
         await Imports.ImportAsync(Aubry);
@@ -107,7 +112,7 @@ public abstract class MemberTermsConformance<THarness> : StorageConformance<THar
     [InlineData("2027-02-30;", "date_invalid")]
     [InlineData("soon;", "date_invalid")]
     [InlineData(";-5", "limit_invalid")]
-    [InlineData(";1.500", "limit_invalid")]
+    [InlineData(";1.000", "limit_invalid")]
     [InlineData(";unlimited", "limit_invalid")]
     public async Task Plan_WithAnUnreadableCell_RefusesTheRowAndClearsNothing(string cells, string code)
     {
