@@ -13,6 +13,24 @@ public sealed class InterruptedTerminalTests
         };
         """;
 
+    /// <summary>Adds <c>setOnline</c>, which cuts the hub's connection or lets it return.</summary>
+    private const string NetworkScript = """
+        {
+          let isOnline = true;
+          let socket;
+          window.WebSocket = class extends WebSocket {
+            constructor(...values) {
+              if (!isOnline) throw new Error('offline');
+              socket = super(...values);
+            }
+          };
+          window.setOnline = (value) => {
+            isOnline = value;
+            if (!value) socket.close();
+          };
+        }
+        """;
+
     [Fact]
     public async Task Job_CancelledByStaff_StopsBeforeTheNextBatch()
     {
@@ -31,6 +49,29 @@ public sealed class InterruptedTerminalTests
         await WaitForSheetsAsync(screen, 10 + 1);
         await EndBatchAsync(screen);
         await room.WaitForChargeAsync(printed: 10 + 1);
+    }
+
+    [Fact]
+    public async Task Page_Reconnected_RepeatsItsCountAndLearnsOfACancellation()
+    {
+        await using var room = await PrintRoom.OpenAsync();
+        await using var terminal = await OpenTerminalAsync(room);
+        var screen = terminal.Page;
+        var pin = await room.UploadAsync("thesis.pdf", pages: 12);
+        await room.PrintAsync(screen, pin);
+        await WaitForSheetsAsync(screen, 10);
+
+        await screen.EvaluateAsync("setOnline(false)");
+        await room.WaitForStateAsync(pin, "unknown");
+        await screen.EvaluateAsync("setOnline(true)");
+        await room.WaitForStateAsync(pin, "printing");
+
+        await screen.EvaluateAsync("setOnline(false)");
+        await room.WaitForStateAsync(pin, "unknown");
+        await room.DeleteFileAsync(pin);
+        await screen.EvaluateAsync("setOnline(true)");
+        await Expect(screen.Locator("#now")).ToHaveTextAsync("The job was cancelled. Collect your 10 sheets.");
+        await room.WaitForChargeAsync(printed: 10);
     }
 
     [Fact]
@@ -77,6 +118,7 @@ public sealed class InterruptedTerminalTests
         await terminal.OpenAsync("en-GB", cameras: 0);
         await terminal.Page.SetViewportSizeAsync(1024, 600);
         await terminal.Page.AddInitScriptAsync(SlowPrinterScript);
+        await terminal.Page.AddInitScriptAsync(NetworkScript);
         await room.OpenTerminalAsync(terminal.Page, room.Token);
         return terminal;
     }
