@@ -16,7 +16,7 @@ internal static class PrintedFile
             Guid? file = null
         )
         {
-            var cancellation = TestContext.Current.CancellationToken;
+            var cancellation = CancellationToken.None;
             var print = new PrintRecord(
                 Guid.NewGuid(),
                 file ?? Guid.NewGuid(),
