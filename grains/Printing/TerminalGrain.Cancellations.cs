@@ -58,14 +58,21 @@ internal sealed partial class TerminalGrain
                 continue;
             }
 
-            // The visitor has given up on a job that makes no progress, so its other files must not come out either.
-            if (job.IsTaken && !job.IsPaused)
+            // Only the record knows of a terminal that has disappeared without a disconnection.
+            var ofJob = await prints.ListAsync(Id, job.Item.Id);
+            if (ofJob.FirstOrDefault(record => record.Id == print) is not { IsOpen: true } earlier)
             {
-                await CancelAloneAsync(print, CancelScope.Waiting, CancelReasons.Replaced);
+                continue;
             }
-            else if ((await prints.ListAsync(Id, job.Item.Id)).Any(record => record.Id == print && record.IsOpen))
+
+            // The visitor has given up on a job that makes no progress, so its other files must not come out either.
+            if (!job.IsTaken || earlier.State is PrintState.Stopped or PrintState.Unknown)
             {
                 await CancelAsync(job, CancelReasons.Replaced);
+            }
+            else
+            {
+                await CancelAloneAsync(print, CancelScope.Waiting, CancelReasons.Replaced);
             }
         }
     }
@@ -116,21 +123,30 @@ internal sealed partial class TerminalGrain
 
         var file = job.Item.Files.First(queued => queued.Print == print);
         var now = time.GetUtcNow();
-        var next =
-            !job.IsTaken && _lease.MayBeAtPrintApiTerminal(job)
-                ? _terminal.RemoveFile(job, file, reason, now)
-                : _terminal.SplitJob(job, file, isReached: open[0].Id == print, reason, now);
+        var isReached = open[0].Id == print;
+
+        // Nothing stops a terminal that has the later files and is not told, so a new job would print them twice.
+        var isTold = isReached && _lease.Connection is { Abilities.HearsCancellations: true };
+        var goesOn = job.IsTaken
+            ? job.HasLastFile && !isTold && job.Item.Files[^1].Print != print
+            : _lease.MayBeAtPrintApiTerminal(job);
+
+        // The visitor of a job that its terminal has lost may have left long ago.
+        var queuedAt = job.IsTaken && open[0].State is not PrintState.Unknown ? now : job.QueuedAt;
+        var next = goesOn
+            ? _terminal.RemoveFile(job, file, reason, now)
+            : _terminal.SplitJob(job, file, isReached, reason, queuedAt, now);
         await StoreCancellationAsync(next, reason);
         if (_terminal.FindQueuedItem(job.Item.Id) is null)
         {
             await PushCancellationAsync(job.Item.Id);
         }
 
+        await CancelAbandonedJobsAsync(isOffline: false);
         await DeliverAsync();
     }
 
-    /// <summary>Cancels the jobs whose senders have left, and the prints that may no longer begin or resume.</summary>
-    private async Task CancelOverdueJobsAsync(bool isOffline = false)
+    private async Task CancelAbandonedJobsAsync(bool isOffline)
     {
         var now = time.GetUtcNow();
         DateTimeOffset? offlineSince = isOffline ? _terminal.SeenAt ?? DateTimeOffset.MinValue : null;
@@ -141,6 +157,13 @@ internal sealed partial class TerminalGrain
                 await CancelAsync(job, reason);
             }
         }
+    }
+
+    /// <summary>Cancels the jobs whose senders have left, and the prints that may no longer begin or resume.</summary>
+    private async Task CancelOverdueJobsAsync(bool isOffline = false)
+    {
+        await CancelAbandonedJobsAsync(isOffline);
+        var now = time.GetUtcNow();
 
         // From the last to the first, so that no file moves to a new job only to be cancelled there.
         var files = _terminal.Items.SelectMany(job => job.WithoutFetchedFiles.Files).Reverse().ToList();

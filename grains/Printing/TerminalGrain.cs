@@ -308,6 +308,11 @@ internal sealed partial class TerminalGrain(
     public async Task<bool> TryMarkFileDownloadedAsync(string storedName)
     {
         await CancelOverdueJobsAsync();
+        if (_terminal.FindJobEndingWith(storedName) is { } begun)
+        {
+            await StoreAsync(_terminal.ReplaceItem(begun with { HasLastFile = true }));
+        }
+
         if (_terminal.FindJobAwaitingDownload(storedName) is not var (item, file))
         {
             return _terminal.MayDownload(storedName);

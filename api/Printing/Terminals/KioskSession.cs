@@ -9,7 +9,7 @@ internal sealed class KioskSession(
     string prefix,
     PrintingOptions options,
     TimeProvider time
-) : TerminalSession(terminal, grain, new TerminalAbilities(Acknowledges: true, Reports: true))
+) : TerminalSession(terminal, grain, new TerminalAbilities(Acknowledges: true, Reports: true, HearsCancellations: true))
 {
     public override CancellationToken ConnectionClosed => connection.ConnectionAborted;
 

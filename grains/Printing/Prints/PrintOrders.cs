@@ -16,7 +16,9 @@ public sealed class PrintOrders(IGrainFactory grains, PrintRecords records, Prin
     {
         var grain = grains.GetTerminalGrain(terminal);
         var open = await records.ListOpenOfFilesAsync(job.Files.Select(file => file.File), cancellationToken);
-        var replaced = open.RemoveAll(print => print.Terminal == terminal || !print.IsWaitingOrPaused);
+
+        // Each terminal decides for itself. After a restart, its records may still call a lost print running.
+        var replaced = open.RemoveAll(print => print.Terminal == terminal);
 
         // Cancel first, so that no crash leaves two jobs for one wish, and the sheets of the old job are free again.
         if (!replaced.IsEmpty && await grain.CheckJobAsync(job) is null)

@@ -9,6 +9,7 @@ namespace Actors.Printing;
 /// Whether the job was sent in the print-api format, which the terminal cannot acknowledge.
 /// </param>
 /// <param name="IsLookup">See <see cref="QueuePrintJob.IsLookup"/>.</param>
+/// <param name="HasLastFile">Whether the terminal has downloaded the last of an acknowledged job's files.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.stored-item")]
 internal sealed record StoredQueueItem(
     TerminalQueueItem Item,
@@ -17,14 +18,12 @@ internal sealed record StoredQueueItem(
     ImmutableArray<Guid> Fetched,
     PrintProgress Progress,
     bool IsPlain = false,
-    bool IsLookup = false
+    bool IsLookup = false,
+    bool HasLastFile = false
 )
 {
     /// <summary>Whether the terminal has acknowledged the job.</summary>
     public bool IsTaken => TakenAt is not null;
-
-    /// <summary>Whether the job has begun, and its printer has stopped or its terminal has disappeared.</summary>
-    public bool IsPaused => Progress.State is PrintState.Stopped or PrintState.Unknown;
 
     /// <summary>Whether the job has records of prints, which commands and badges have not.</summary>
     public bool HasPrints => Item.Command is null && !BadgeJob.IsBadge(Item);

@@ -224,6 +224,13 @@ internal sealed record TerminalState
         return null;
     }
 
+    /// <summary>Returns the acknowledged job of several files whose last download this is, or null.</summary>
+    public StoredQueueItem? FindJobEndingWith(string storedName) =>
+        Items.FirstOrDefault(item =>
+            item is { IsTaken: true, HasLastFile: false, Item.Files.Length: > 1 }
+            && item.Item.Files[^1].StoredName == storedName
+        );
+
     /// <summary>Returns whether a job has a file of this name, or else none that had it was cancelled.</summary>
     public bool MayDownload(string storedName) =>
         !IsWithdrawn(storedName)
@@ -277,7 +284,7 @@ internal sealed record TerminalState
         return this with { Items = [.. items] };
     }
 
-    /// <summary>Takes one file out of a job that a print-api terminal may have. It skips a file that it is refused.</summary>
+    /// <summary>Takes one file out of a job whose other files the terminal prints in any case.</summary>
     public TerminalState RemoveFile(StoredQueueItem item, QueuedFile file, string? reason, DateTimeOffset now) =>
         item.Item.Files.Length == 1
             ? Cancel(item, reason, now)
@@ -286,11 +293,13 @@ internal sealed record TerminalState
     /// <summary>Ends a kiosk's job at one of its files, and makes the files that remain to be printed a new job.</summary>
     /// <remarks>A kiosk knows a job only as a whole. It stops when it is told to, or when it is refused a file.</remarks>
     /// <param name="isReached">Whether the kiosk has printed the files before this one.</param>
+    /// <param name="queuedAt">The time from which the new job's deadlines count.</param>
     public TerminalState SplitJob(
         StoredQueueItem item,
         QueuedFile file,
         bool isReached,
         string? reason,
+        DateTimeOffset queuedAt,
         DateTimeOffset now
     )
     {
@@ -307,7 +316,9 @@ internal sealed record TerminalState
         }
 
         var job = new TerminalQueueItem(Guid.NewGuid(), rest, Command: null);
-        var queuedAt = item.IsTaken ? now : item.QueuedAt;
+
+        // A terminal that misses the cancellation must not print these files in both jobs.
+        ended = ended.AddWithdrawn(rest, now);
         return ended with { Items = ended.Items.Add(ended.CreateItem(job, isLookup: false, queuedAt)) };
     }
 

@@ -6,7 +6,11 @@ public sealed class InterruptedPrintTests(SharedCluster shared)
 {
     private const int Sheets = PrintWorld.SheetsInFile;
 
-    private static readonly TerminalAbilities s_kiosk = new(Acknowledges: true, Reports: true);
+    private static readonly TerminalAbilities s_kiosk = new(
+        Acknowledges: true,
+        Reports: true,
+        HearsCancellations: true
+    );
 
     private readonly Guid _connection = Guid.NewGuid();
     private readonly TerminalScreen _screen = new();
@@ -109,6 +113,57 @@ public sealed class InterruptedPrintTests(SharedCluster shared)
         await WaitForCancellationAsync(job);
     }
 
+    [Fact]
+    public async Task Kiosk_DisappearedWithTheServer_LosesItsPrintToAReprint()
+    {
+        var job = await BeginAsync();
+        await ReportAsync(job, PrintState.Printing, sheet: 1);
+        await _world.Cluster.DeactivateAllAsync();
+        _world.Cluster.Clock.Advance(TimeSpan.FromMinutes(2));
+
+        await _world.PrintByPinAsync(_world.OtherTerminalId);
+
+        var print = Assert.Single(await _world.ListPrintsAsync(job));
+        Assert.Equal((PrintState.Cancelled, CancelReasons.Replaced), (print.State, print.Reason));
+        Assert.Equal((1 + Sheets, 0), await _world.ReadAccountAsync());
+        await ConnectAsync(s_kiosk);
+        await WaitForCancellationAsync(job);
+    }
+
+    [Fact]
+    public async Task CancelPrint_OfAJobThatWasLostLongAgo_DoesNotSendItsOtherFileAgain()
+    {
+        var job = await BeginAsync(files: 2);
+        await Terminal.DisconnectAsync(_connection);
+        _world.Cluster.Clock.Advance(TimeSpan.FromMinutes(31));
+        await ConnectAsync(s_kiosk);
+
+        await Terminal.CancelPrintAsync(job.Files[0].Print, CancelScope.WaitingOrPaused);
+
+        var other = (await _world.ListPrintsAsync(job))[1];
+        Assert.Equal((PrintState.Cancelled, CancelReasons.TimedOut), (other.State, other.Reason));
+    }
+
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(1, false)]
+    [InlineData(1, true)]
+    public async Task CancelPrint_TerminalHasAllFilesAndIsNotTold_LeavesTheOthersInTheirJob(int index, bool isOnHub)
+    {
+        var job = await BeginAsync(files: 3);
+        await Terminal.SetAbilitiesAsync(_connection, s_kiosk with { HearsCancellations = isOnHub });
+        foreach (var file in job.Files)
+        {
+            Assert.True(await Terminal.TryMarkFileDownloadedAsync(file.StoredName));
+        }
+
+        await Terminal.CancelPrintAsync(job.Files[index].Print, CancelScope.Any);
+        await ReportAsync(job, PrintState.Done, 3 * Sheets);
+
+        Assert.All(await _world.ListPrintsAsync(job), print => Assert.Equal(job.Id, print.Job));
+        Assert.Equal((3 * Sheets, 0), await _world.ReadAccountAsync());
+    }
+
     [Theory]
     [InlineData(PrintState.Failed)]
     [InlineData(PrintState.Done)]
@@ -141,6 +196,7 @@ public sealed class InterruptedPrintTests(SharedCluster shared)
         await Terminal.CancelPrintAsync(job.Files[0].Print, CancelScope.Any);
 
         await WaitForCancellationAsync(job);
+        Assert.False(await Terminal.TryMarkFileDownloadedAsync(job.Files[1].StoredName));
         await ReportAsync(job, PrintState.Failed, sheet, "cancelled");
         await PrintTheRestAsync(job);
         Assert.Equal((sheet + Sheets, 0), await _world.ReadAccountAsync());
