@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Actors.Importing;
 
 namespace Actors.Printing;
@@ -6,7 +7,7 @@ namespace Actors.Printing;
 /// Finds the existing members whom the rows of an import replace. A row inherits that member's files and history, so it
 /// must be about the same person.
 /// </summary>
-internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
+internal sealed partial class MemberMatcher(IReadOnlyList<PrintOwner> known)
 {
     private const string SamePerson = "same";
     private const string OtherPerson = "other";
@@ -30,6 +31,28 @@ internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
             FindByUnionNumber(row)?.UnionNumber ?? row.UnionNumber,
             FindByStudentNumber(row)?.StudentNumber ?? row.StudentNumber
         );
+
+    /// <summary>Returns a number without what a spreadsheet's format has added, as in 10041.0 and 10,041.</summary>
+    /// <remarks>Some cards do have grouped digits, so those are joined only if that gives a member's number.</remarks>
+    public string Unformat(string number)
+    {
+        if (!number.AsSpan().ContainsAny('.', ',') || IsKnown(number))
+        {
+            return number;
+        }
+
+        if (DecimalRegex().IsMatch(number))
+        {
+            return number.Split('.', ',')[0];
+        }
+
+        var joined = string.Concat(number.Where(char.IsAsciiDigit));
+        return GroupedRegex().IsMatch(number) && IsKnown(joined) ? joined : number;
+
+        bool IsKnown(string text) =>
+            _byUnionNumber.Contains(MemberDirectory.NormalizeNumber(text))
+            || _byStudentNumber.Contains(MemberDirectory.NormalizeNumber(text));
+    }
 
     /// <summary>Returns a row's numbers in a form that is the same for all their spellings.</summary>
     public (string? Union, string? Student) GetNumberKeys(NewMember row) =>
@@ -157,6 +180,12 @@ internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
         var similar = number is null ? [] : members[MemberDirectory.NormalizeNumber(number)].ToList();
         return similar.MaxBy(old => (NameKey.AreSame(old.Surname, surname), getNumber(old) == number));
     }
+
+    [GeneratedRegex(@"^\d+[.,]00?$", RegexOptions.NonBacktracking)]
+    private static partial Regex DecimalRegex();
+
+    [GeneratedRegex(@"^\d{1,3}([.,]\d{3})+$", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex GroupedRegex();
 
     private PrintOwner? FindByUnionNumber(NewMember row) =>
         Match(_byUnionNumber, row.UnionNumber, row.Surname, old => old.UnionNumber);

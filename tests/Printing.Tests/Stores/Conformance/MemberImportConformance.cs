@@ -24,6 +24,16 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
         Assert.Contains("“The same person”", $"{Assert.Single(plan.Rows).Problem}", StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Import_WithNumbersThatASpreadsheetFormatted_AddsNoTwin()
+    {
+        await Imports.ImportAsync("AUBRY;10041; BLANC;10042;7001 CARON;10.043;");
+
+        await Imports.ImportAsync("AUBRY;10041.0; BLANC;10,042;7.001 CARON;10.043; DURAND;10044.0;");
+
+        Assert.Equal("AUBRY;10041;; BLANC;10042;7001; CARON;10.043;; DURAND;10044;;", await DescribeAsync());
+    }
+
     [Theory]
     [InlineData("surname:other", 1)]
     [InlineData("surname:same", null)]
