@@ -169,7 +169,7 @@ internal sealed class PrintFileGrain(
         }
 
         var allowance = await GrainFactory.GetPrintQuotaGrain(account).GetAllowanceAsync(file.Id);
-        if (allowance is not null && file.Sheets > allowance.Left)
+        if (allowance is { Refusal: null } && file.Sheets > allowance.Left)
         {
             await fileList.MarkOverLimitAsync([new(Guid.Empty, file.Sheets, File: file.Id)], CancellationToken.None);
         }

@@ -152,12 +152,12 @@ internal sealed class HelpDeskService(
         {
             ProblemException.ThrowIfInvalid(body);
             var account = await FindAccountAsync(file);
-            if (account is GuestAccount.Id && !(await guests.ReadSettingsAsync(cancellationToken)).IsEnabled)
+            var allowance = account is null
+                ? null
+                : await grains.GetPrintQuotaGrain(account.Value).GetAllowanceAsync(id);
+            if (allowance?.Refusal is { } refusal)
             {
-                throw new ProblemException(
-                    Problem.Conflict,
-                    Translatable("Guest printing is off, so this file cannot be printed.")
-                );
+                throw new ProblemException(Problem.Conflict, JobReleaseStatus.Explain(refusal));
             }
 
             if (
@@ -224,6 +224,13 @@ internal sealed class HelpDeskService(
         var allowance = await FindAccountAsync(file) is { } account
             ? await grains.GetPrintQuotaGrain(account).GetAllowanceForReleaseAsync(file.Id)
             : null;
+        if (allowance?.Refusal is { } refusal)
+        {
+            // No release would help, but staff can still take back an earlier one.
+            var unused = (await releases.GetAsync(file.Id, CancellationToken.None)).Unused;
+            return new(file.Sheets, Excess: 0, released, unused, refusal);
+        }
+
         return new(file.Sheets, allowance?.CountExcess(file.Sheets) ?? 0, released, allowance?.Released ?? 0);
     }
 

@@ -156,6 +156,31 @@ public sealed class MemberGroupTests(MemberGroupTests.GroupApi api) : IClassFixt
     }
 
     [Fact]
+    public async Task Release_AfterTheLastDay_IsNeitherOfferedNorAccepted()
+    {
+        var (path, unionNumber) = await AddMemberAsync(group: null);
+        var pin = await api.NewFileAsync(pages: 25, number: unionNumber);
+        var file = await api.Server.Services.GetRequiredService<IGrainFactory>().GetPrintFileGrain(pin).GetAsync();
+        var release = $"/api/print/desk/files/{file!.Id}/release";
+        Assert.Equal(5, (int)(await GetAsync(release))["excess"]!);
+
+        await PutAsync(
+            path,
+            new
+            {
+                surname = PrintFixture.Surname,
+                unionNumber,
+                lastDay = PastDay,
+            }
+        );
+
+        var status = await GetAsync(release);
+        Assert.Equal("0 membership-ended", $"{status["excess"]} {status["refusal"]}");
+        using var released = await api.AdminClient.PutAsJsonAsync(release, new { released = 25 }, Cancellation);
+        await released.ShouldBeProblemAsync(HttpStatusCode.Conflict, "conflict");
+    }
+
+    [Fact]
     public async Task PersonalPrinter_AfterTheLastDay_RefusesDocumentsInItsLanguage()
     {
         var ipp = new IppClient(api);

@@ -37,4 +37,29 @@ public sealed class MemberGroupConsoleTests(ConsoleHost host)
         await groups.ClickAndConfirmAsync("Remove", "Its members stay");
         groups.ShouldHaveNoRow("Looking for work");
     }
+
+    [Fact]
+    public async Task GeneralLimit_SavedForTheDayOnly_LeavesTheMonthToTheSetting()
+    {
+        var options = host.Factory.Services.GetRequiredService<IOptions<PrintingOptions>>().Value;
+        var quotas = host.Factory.Services.GetRequiredService<QuotaStore>();
+        var cancellation = TestContext.Current.CancellationToken;
+        await quotas.SetGeneralLimitAsync(new(Monthly: null), cancellation);
+        options.MonthlySheets = 30;
+        try
+        {
+            await using var page = await host.OpenPageAsync("/console/print/members");
+            await page.ClickAsync("Set general limit");
+            await page.FillAsync("Sheets a day", "4");
+            await page.SubmitAsync();
+
+            page.ShouldShow("4 a day · 30 a month");
+            Assert.Equal(new(Monthly: null, Daily: 4), await quotas.ReadGeneralLimitAsync(cancellation));
+        }
+        finally
+        {
+            options.MonthlySheets = null;
+            await quotas.SetGeneralLimitAsync(new(Monthly: null), cancellation);
+        }
+    }
 }

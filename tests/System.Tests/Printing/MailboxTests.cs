@@ -61,6 +61,35 @@ public sealed class MailboxTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Message_AfterTheMembersLastDay_GetsThatReasonInHerLanguage()
+    {
+        await _server.StartAsync();
+        await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync(language: "de"), "ann@example.org");
+        var id = (await _server.GetAsync("/api/print/members?search=Ann"))["items"]![0]!["id"];
+        var member = new
+        {
+            surname = "Ann",
+            unionNumber = "7",
+            lastDay = "2020-03-31",
+        };
+        using var ended = await _server.Client.PutAsJsonAsync(
+            $"/api/print/members/by-id/{id}",
+            member,
+            TestContext.Current.CancellationToken
+        );
+        ended.EnsureSuccessStatusCode();
+
+        await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, "please", PdfAttachment);
+
+        var reply = await _server.WaitForNextMailAsync();
+        Assert.StartsWith(
+            "essay.pdf: Ihre Mitgliedschaft ist abgelaufen.",
+            (string?)reply["text"],
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task Messages_FromAVerifiedAddressWithoutAPrinter_GetOneReplyWithInstructions()
     {
         await _server.StartAsync("--Public:Language=en");
