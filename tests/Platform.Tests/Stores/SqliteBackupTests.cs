@@ -66,10 +66,7 @@ public sealed class SqliteBackupTests : BackupConformance
                 "a.pdf",
                 1,
                 1,
-                BackupSample.Now.AddYears(100),
-                null,
-                null,
-                null
+                BackupSample.Now.AddYears(100)
             );
             await serving.GetRequiredService<PrintFileList>().UpsertAsync(file, BackupSample.Now, Cancellation);
         }

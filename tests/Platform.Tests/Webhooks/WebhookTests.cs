@@ -168,10 +168,20 @@ public sealed partial class WebhookTests : IAsyncLifetime
 
     private async Task PrintAsync(string pin, string terminal)
     {
-        var file = Grains.GetPrintFileGrain(pin);
-        await file.ReserveAsync(new(Guid.NewGuid(), "a.pdf", Source: "", Member: null, PrintOptions.Default));
-        await file.AttachContentAsync(new($"2026-01-01-{pin}.pdf", Pages: 1, Bytes: 3));
-        await file.FetchForPrintingAsync(terminal);
+        var file = new QueuedFile(
+            Guid.NewGuid(),
+            pin,
+            $"{pin}.pdf",
+            PrintOptions.Default,
+            Sheets: 1,
+            Owner: null,
+            Guid.NewGuid(),
+            "a.pdf",
+            ExpiresAt: null
+        );
+        var grain = Grains.GetTerminalGrain(terminal);
+        await grain.QueueJobAsync(new(Guid.NewGuid(), Token: null, [file], IsLookup: true));
+        await grain.TryMarkFileDownloadedAsync(file.StoredName);
         _world.AdvanceSeconds(1);
     }
 

@@ -295,7 +295,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
         new(id, new(id, [1], [1], null), "label", null, s_now, IsOff: false, null, 0, null, null);
 
     private static StoredPrintFile CreateFile() =>
-        new(Guid.NewGuid(), "a", "web", null, PrintOptions.Default, s_distantFuture, "a.pdf", 1, 1, null, null, null);
+        new(Guid.NewGuid(), "a", "web", null, PrintOptions.Default, s_distantFuture, "a.pdf", 1, 1);
 
     private async Task SaveAudiencesAsync(string sites, DetailAudience address, DetailAudience plate)
     {
