@@ -48,6 +48,14 @@ internal sealed class PrintPage(Phone phone)
                 })
             );
 
+    /// <summary>Uploads the page's first file as the member Ivanov, and returns its PIN.</summary>
+    public async Task<string> UploadAsMemberAsync(string name, int pages)
+    {
+        await FillMemberDetailsAsync("Ivanov", "1015000");
+        await ChooseFilesAsync((name, PdfBuilder.WithPageCount(pages)));
+        return (await Pins.TextContentAsync())!;
+    }
+
     /// <summary>Drops a file onto the page.</summary>
     public Task DropFileAsync(string name, byte[] content) =>
         Page.EvaluateAsync(

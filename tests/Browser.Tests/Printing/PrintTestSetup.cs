@@ -35,7 +35,14 @@ internal static class PrintTestSetup
             Cancellation
         );
         members.EnsureSuccessStatusCode();
-        using var terminal = await client.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Cancellation);
+        return await CreateTerminalAsync(api, "Hall");
+    }
+
+    /// <summary>Creates a terminal, and returns its token.</summary>
+    public static async Task<string> CreateTerminalAsync(ApiServer api, string name)
+    {
+        using var client = api.CreateClient();
+        using var terminal = await client.PostAsJsonAsync("/api/print/terminals", new { name }, Cancellation);
         terminal.EnsureSuccessStatusCode();
         return (await terminal.Content.ReadFromJsonAsync<JsonElement>(Cancellation)).GetProperty("token").GetString()!;
     }

@@ -17,9 +17,8 @@ public sealed class RefundTests
         await phone.Page.SetViewportSizeAsync(360, 900);
         await page.FillMemberDetailsAsync("Ivanov", "1015000");
         await page.ChooseFilesAsync(("thesis.pdf", PdfBuilder.WithPageCount(3)));
-        using var terminal = api.CreateClient(admin: false);
-        terminal.DefaultRequestHeaders.Authorization = new("Bearer", token);
-        await terminal.GetStringAsync($"/print/file/{await page.Pins.TextContentAsync()}".ToUri(), Cancellation);
+        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancellation);
+        using var printed = await terminal.SubmitPinAsync((await page.Pins.TextContentAsync())!, Cancellation);
 
         var report = phone.Page.GetByRole(AriaRole.Button, new() { Name = "Nothing came out" });
         await report.FocusAsync();
@@ -27,7 +26,7 @@ public sealed class RefundTests
         await phone.Page.Keyboard.PressAsync("Enter");
         await page.ExpectTextAsync(".prints", "You have asked for a refund.");
         await Expect(report).ToHaveCountAsync(0);
-        await Expect(phone.Page.Locator(".missing-prints")).ToBeFocusedAsync();
+        await Expect(phone.Page.Locator(".file-prints")).ToBeFocusedAsync();
         await page.SaveScreenshotAsync("refund-requested");
 
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console");

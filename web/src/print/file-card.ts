@@ -1,11 +1,13 @@
 import { formatDateTime, getLanguage, getNumberFormat, L, N, translateElements } from '../i18n';
+import type { PrintJob } from '../printing/jobs';
 import { canonicalisePageRanges } from '../printing/page-ranges';
 import { normaliseTypedCode } from '../shared/typed-code';
 import { byId, create, setText } from '../ui/dom';
 import { getApiTime } from '../ui/http';
+import type { OptionsChange } from './file-options';
+import { FilePrintsView } from './file-prints-view';
 import { isPhoto } from './formats';
-import { describeJob } from './job-status';
-import { MissingPrintsView } from './missing-prints-view';
+import { describeJob, isRefused } from './job-status';
 import { Preview } from './preview';
 import { describeProblem } from './problem-messages';
 import type { FileUpload } from './file-upload';
@@ -37,7 +39,7 @@ export class FileCard {
   private readonly shortEdgeCheckbox: HTMLInputElement;
   private readonly colourCheckbox: HTMLInputElement;
   private readonly preview: Preview;
-  private readonly missingPrints: MissingPrintsView;
+  private readonly prints: FilePrintsView;
   private isCopied = false;
   /**
    * The preview opens by itself once per upload. This is the `storedName` of the upload that it last opened
@@ -56,15 +58,10 @@ export class FileCard {
     this.shortEdgeCheckbox = this.findElement('[name=short-edge]');
     this.colourCheckbox = this.findElement('[name=colour]');
     this.preview = new Preview(this.element, file, () => this.show());
-    this.missingPrints = new MissingPrintsView(
-      this.findElement('.missing-prints'),
-      file.missingPrints,
-      (id) => file.reportMissingPrint(id),
-    );
+    this.prints = new FilePrintsView(this.findElement('.file-prints'), file.prints, file);
     const actions = {
       copy: () => this.copyPin(),
       share: () => this.sharePin(),
-      'take-back': () => file.cancelJob(),
       again: onRetry,
       approve: () => this.approve(),
       refit: () => {
@@ -84,15 +81,20 @@ export class FileCard {
       file.onChange();
     });
     const options = this.findElement<HTMLDetailsElement>('details');
-    options.addEventListener('input', () =>
-      file.setOptions({
-        pages: canonicalisePageRanges(this.pagesField.value),
-        copies: Number(normaliseTypedCode(this.copiesField.value)),
-        twoSided: this.twoSidedCheckbox.checked,
-        shortEdge: this.shortEdgeCheckbox.checked,
-        colour: this.readColour(),
-      }),
-    );
+    const readers: readonly [HTMLInputElement, () => OptionsChange][] = [
+      [this.pagesField, () => ({ pages: this.readPages() })],
+      [this.copiesField, () => ({ copies: this.readCopies() })],
+      [this.twoSidedCheckbox, () => ({ twoSided: this.twoSidedCheckbox.checked })],
+      [this.shortEdgeCheckbox, () => ({ shortEdge: this.shortEdgeCheckbox.checked })],
+      [this.colourCheckbox, () => ({ colour: this.colourCheckbox.checked })],
+    ];
+    for (const [field, read] of readers) {
+      field.addEventListener('input', () => {
+        file.setOptions(read());
+        // A warning that appears above the field must not push it behind the selection bar.
+        field.scrollIntoView({ block: 'nearest' });
+      });
+    }
     options.addEventListener('change', () => (file.canRetry ? onRetry() : void file.saveOptions()));
     options.addEventListener('toggle', () => {
       if (options.open) this.preview.open();
@@ -102,14 +104,9 @@ export class FileCard {
     this.show();
   }
 
-  /** Whether the file has a PIN and has not been sent to a terminal yet. */
-  get isWaitingForTerminal(): boolean {
-    const { isPrintable, job } = this.file;
-    return isPrintable && (job === null || job.state === 'cancelled');
-  }
-
   get isReadyToPrint(): boolean {
-    return this.isWaitingForTerminal && this.file.refusal === null;
+    const { isPrintable, isUnsent, refusal, optionsState } = this.file;
+    return isPrintable && isUnsent && refusal === null && optionsState !== 'unsaved';
   }
 
   /** Whether the options and the preview are open. Opening them closes those of the other cards. */
@@ -132,14 +129,14 @@ export class FileCard {
     this.setElementText('.name', file.name);
     this.setElementText('.phase', this.describePhase());
     this.showPin(isPrintable ? (file.pin ?? '') : '');
-    this.setElementText('.job', job ? describeJob(job) : '');
-    this.findElement('.job').dataset['state'] = job?.terminalOfflineSince ? 'unknown' : (job?.state ?? '');
+    this.setElementText('.unsaved', isPrintable ? this.describeUnsavedOptions() : '');
+    this.showJob(job);
     // The form for the surname and number explains its own errors.
     const isAboutOwner =
       phase === 'refused' && ['not-a-member', 'owner-missing'].includes(problem?.key ?? '');
     const message = isAboutOwner
       ? L('Waiting to upload')
-      : describeProblem(problem ?? file.pollProblem ?? file.refusal);
+      : describeProblem(problem ?? file.optionsProblem ?? file.pollProblem ?? file.refusal);
     this.setElementText('.problem', message);
     this.element.classList.toggle('is-refused', isPrintable && file.refusal !== null);
     this.setElementText('.expiry', isReady ? this.describeValidity() : '');
@@ -150,7 +147,6 @@ export class FileCard {
       select: isPrintable,
       copy: isPrintable && 'clipboard' in navigator,
       share: isPrintable && 'share' in navigator,
-      'take-back': job?.state === 'queued',
       again: file.canRetry,
       stop: isSending || phase === 'waiting',
       remove: phase === 'ready' || phase === 'refused',
@@ -166,7 +162,7 @@ export class FileCard {
       this.findElement<HTMLDetailsElement>('details').open = true;
     }
     this.showOptions();
-    this.missingPrints.show();
+    this.prints.show(file.currentPrint);
   }
 
   /** Removes the card and releases its preview. */
@@ -192,12 +188,17 @@ export class FileCard {
     element.replaceChildren(...halves.map((half) => create('span', '', half)));
   }
 
+  private showJob(job: PrintJob | null): void {
+    const { canPrintAgain } = this.file;
+    this.setElementText('.job', job ? describeJob(job, canPrintAgain) : '');
+    const element = this.findElement('.job');
+    element.dataset['state'] = job?.terminalOfflineSince ? 'unknown' : (job?.state ?? '');
+    element.classList.toggle('is-resolved', isRefused(job) && canPrintAgain);
+  }
+
   private showOptions(): void {
-    const { sheetCount, optionsError, options } = this.file;
-    const sheets =
-      sheetCount === null ? L('Print options') : N('{count} sheet', '{count} sheets', sheetCount);
-    const sides = this.file.effectiveOptions.twoSided ? L('Double-sided') : L('Single-sided');
-    this.setElementText('.summary-text', `${sheets} · ${sides}`);
+    const { optionsError, options } = this.file;
+    this.setElementText('.summary-text', this.summariseOptions());
     const hasHiddenPreview = this.file.needsApproval && !this.isExpanded && this.preview.isAvailable;
     this.setElementText('summary .link', hasHiddenPreview ? L('Show preview') : L('Change'));
     for (const part of this.element.querySelectorAll<HTMLElement>('[for^=pages], [id^=pages]'))
@@ -208,9 +209,11 @@ export class FileCard {
       String(optionsError?.key === 'pages-form' || optionsError?.key === 'beyond'),
     );
     this.copiesField.setAttribute('aria-invalid', String(optionsError?.key === 'copies-form'));
-    // Do not overwrite a field while the user is typing in it.
-    if (document.activeElement !== this.pagesField) this.pagesField.value = options.pages;
-    if (document.activeElement !== this.copiesField) this.copiesField.value = String(options.copies || '');
+    // A field that has the cursor keeps the user's spelling, unless its value was changed elsewhere.
+    if (document.activeElement !== this.pagesField || this.readPages() !== options.pages)
+      this.pagesField.value = options.pages;
+    if (document.activeElement !== this.copiesField || !Object.is(this.readCopies(), options.copies))
+      this.copiesField.value = String(options.copies || '');
     this.showPrinterOptions();
     this.preview.show();
   }
@@ -230,10 +233,32 @@ export class FileCard {
     this.findElement('.option-limits').hidden = limits === '';
   }
 
-  /** Returns null until the user has made a choice, so that the default is not saved as one. */
-  private readColour(): boolean | null {
-    const isDefault = this.colourCheckbox.checked && typeof this.file.options.colour !== 'boolean';
-    return isDefault ? null : this.colourCheckbox.checked;
+  private readPages(): string {
+    return canonicalisePageRanges(this.pagesField.value);
+  }
+
+  private readCopies(): number {
+    return Number(normaliseTypedCode(this.copiesField.value));
+  }
+
+  /** Gives a number of sheets only for options that are stored. */
+  private summariseOptions(): string {
+    const { sheetCount, optionsState, effectiveOptions } = this.file;
+    if (optionsState === 'saving') return L('Saving…');
+    if (optionsState === 'unsaved') return L('Not saved yet');
+    const sheets =
+      sheetCount === null ? L('Print options') : N('{count} sheet', '{count} sheets', sheetCount);
+    return `${sheets} · ${effectiveOptions.twoSided ? L('Double-sided') : L('Single-sided')}`;
+  }
+
+  /** Says what the PIN prints if that is not what the fields show. */
+  private describeUnsavedOptions(): string {
+    const { optionsState, optionsProblem, storedSheetCount: sheets } = this.file;
+    if (optionsState !== 'unsaved' || sheets === null) return '';
+    // A request without an answer may still have arrived.
+    if (optionsProblem?.key === 'options-unconfirmed')
+      return L('The PIN may still print with the previous options (sheets: {sheets}).', { sheets });
+    return L('Not saved. The PIN still prints with the previous options (sheets: {sheets}).', { sheets });
   }
 
   private findElement<T extends HTMLElement>(selector: string): T {
@@ -245,11 +270,9 @@ export class FileCard {
   }
 
   private describePhase(): string {
-    const { phase, progress, needsApproval, format, optionsError, releasedSheets } = this.file;
+    const { phase, progress, needsApproval, format, releasedSheets } = this.file;
     const { isAvailable: hasPreview } = this.preview;
     if (needsApproval) return this.isExpanded && hasPreview ? L('This is how it will look on A4.') : '';
-    if (optionsError && this.isWaitingForTerminal)
-      return L('Not saved. The PIN still prints with the previous options.');
     if (releasedSheets > 0)
       return N(
         'Staff have released {count} extra sheet for this file.',
@@ -265,6 +288,7 @@ export class FileCard {
 
   private describeValidity(): string {
     const { expiresAt, memberSheetsLeft: sheets, isLimitDaily } = this.file;
+    if (this.file.optionsState === 'saving') return L('Saving…');
     if (expiresAt === null) return '';
     if (expiresAt <= getApiTime()) return L('This file has expired.');
     const expiry = L('Valid until {date}', { date: formatDateTime(new Date(expiresAt)) });
@@ -301,7 +325,16 @@ export class FileCard {
 
   private remove(): void {
     if (this.file.phase !== 'ready' || this.file.needsApproval) this.file.cancelUpload();
-    else if (window.confirm(L('Delete “{name}”? Its PIN will stop working.', { name: this.file.name })))
-      void this.file.remove();
+    else if (window.confirm(this.describeDeletion())) void this.file.remove();
+  }
+
+  private describeDeletion(): string {
+    const { name, prints } = this.file;
+    const sentences = [L('Delete “{name}”? Its PIN will stop working.', { name })];
+    if (prints.all.some((print) => print.canCancel))
+      sentences.push(L('Its unfinished print is cancelled. Only the sheets that came out are counted.'));
+    if (prints.all.some(({ state }) => state === 'printing'))
+      sentences.push(L('The print that has begun continues, and its sheets are counted.'));
+    return sentences.join(' ');
   }
 }

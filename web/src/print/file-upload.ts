@@ -6,9 +6,12 @@ import {
 } from '../printing/jobs';
 import { expandPageRange, countSheets, type PrintOptions } from '../printing/pages';
 import { getApiTime, type ApiResult } from '../ui/http';
+import { findOutage } from '../ui/outage';
 import { removeSavedFile, addSavedFile, type SavedFile } from './device-storage';
+import { FileOptions, type OptionsChange } from './file-options';
+import { FilePrints, type ListedPrint } from './file-prints';
 import { allFormats, detectFormat, isPhoto, sniffPhotoFormat } from './formats';
-import { MissingPrints } from './missing-prints';
+import { isRefused } from './job-status';
 import { isFileAlreadyUploaded, type FileOwner, type PrintApi, type PrintFile } from './print-api';
 import type { Problem, ProblemKey } from './problem-messages';
 import { createProblem, getLimitMessageValues, toProblem, type PrintOperation } from './problems';
@@ -31,11 +34,12 @@ export type UploadPhase = 'waiting' | 'sending' | 'checking' | 'refused' | 'read
 
 const retryableProblemKeys: readonly ProblemKey[] = [
   'outage',
-  'change-unconfirmed',
+  'options-unconfirmed',
   'wait',
   'failed',
   'not-a-member',
   'owner-missing',
+  'membership-ended',
   'too-much-kept',
   'too-many-sheets',
   'beyond',
@@ -61,8 +65,6 @@ export class FileUpload {
   problem: Problem | null = null;
   /** Why the API refuses to report the file's state for now. The outage notice covers other failures. */
   pollProblem: Problem | null = null;
-  /** The options selected by the user, which may not be saved yet. */
-  options: PrintOptions = { pages: '', copies: 1, twoSided: false };
   job: PrintJob | null = null;
   expiresAt: number | null = null;
   isSelected = false;
@@ -81,22 +83,26 @@ export class FileUpload {
   isPinUnsaved = false;
   /** The job that the file had when it was sent again. Its result says nothing about the new print. */
   supersededJobId: string | null = null;
-  readonly missingPrints: MissingPrints;
+  readonly prints: FilePrints;
   onChange: () => void = () => undefined;
   private pageCount = 0;
   /** Whether the sender is a member whose limit is 0, and who has no added sheets. */
   private isBlocked = false;
+  /** Why the sender may not print at all, whatever sheets are left. */
+  private senderRefusal: Problem | null = null;
   private sheetsLeft: number | null = null;
   /** Whether the upload has ended, and the API has yet to say whether its sender may print it. */
   private isAwaitingAllowance = false;
   private sniffedFormat: string | null = null;
-  private savedOptions: PrintOptions = this.options;
-  private lastSave = Promise.resolve(true);
+  private readonly fileOptions = new FileOptions({
+    canSave: () => this.pin !== null && !this.isRemoved() && this.optionsError === null,
+    send: (change) => this.context.api.updateOptions(this.pin!, change),
+    onChange: () => this.onChange(),
+  });
   private pollTimer: ReturnType<typeof setTimeout> | undefined;
   private uploadAbortController = new AbortController();
   private isSavedOnDevice = false;
   private isGuestFile = false;
-  private isCancellationUnconfirmed = false;
 
   constructor(
     private readonly context: PrintContext,
@@ -109,7 +115,7 @@ export class FileUpload {
     public pin: string | null = null,
   ) {
     this.phase = file ? 'waiting' : 'ready';
-    this.missingPrints = new MissingPrints(context);
+    this.prints = new FilePrints(context);
   }
 
   static fromExistingPin(
@@ -131,12 +137,50 @@ export class FileUpload {
     return this.context.getOfferedOptions();
   }
 
+  /** The options selected by the user, which may not be saved yet. */
+  get options(): PrintOptions {
+    return this.fileOptions.chosen;
+  }
+
+  /** Whether the PIN prints with the selected options. */
+  get optionsState(): 'saved' | 'saving' | 'unsaved' {
+    if (this.fileOptions.isSaved) return 'saved';
+    return this.optionsProblem ? 'unsaved' : 'saving';
+  }
+
+  /** Why the selected options are invalid or could not be saved, or null. */
+  get optionsProblem(): Problem | null {
+    const { failure } = this.fileOptions;
+    if (this.optionsError || !failure) return this.optionsError;
+    const outage = findOutage(failure);
+    return outage ? createProblem('options-unconfirmed', { outage }) : this.toProblem('change', failure);
+  }
+
   /** The selected options, without double-sided if it is not on offer or the job's terminal lacks it. */
   get effectiveOptions(): PrintOptions {
-    // A selected file is about to be printed again, perhaps at another terminal.
-    const job = this.isSelected || this.job?.state === 'cancelled' ? null : this.job;
-    const isSingleSided = this.offeredOptions.twoSided === 'none' || job?.isSingleSidedInstead;
-    return isSingleSided || this.isSinglePage ? { ...this.options, twoSided: false } : this.options;
+    return this.limitToTerminal(this.options);
+  }
+
+  /** The print that `job` describes, unless the file is being sent again. */
+  get currentPrint(): ListedPrint | undefined {
+    const { job } = this;
+    if (!job || job.id === this.supersededJobId) return undefined;
+    return this.prints.findByJob(job);
+  }
+
+  /** Whether nothing that the page knows of stands in the way of entering the PIN again. */
+  get canPrintAgain(): boolean {
+    const { job } = this;
+    if (!this.isPrintable || this.refusal || this.optionsProblem) return false;
+    if (!job || !isRefused(job)) return true;
+    if (this.optionsState !== 'saved') return false;
+    const sheets =
+      this.countSheets({ ...this.options, twoSided: this.options.twoSided && !job.isSingleSidedInstead }) ??
+      0;
+    // The page may have loaded before the maximum was lowered.
+    if (job.reason === 'too-many-sheets')
+      return sheets < (job.refunded ?? 0) && sheets <= this.context.configuration.maxSheets;
+    return this.sheetsLeft === null || sheets - this.releasedSheets <= this.sheetsLeft;
   }
 
   /** Whether the page offers to print the file, with its PIN or with "Print now". */
@@ -149,7 +193,9 @@ export class FileUpload {
   /** Why a terminal would refuse the file now, or null. The page then does not call it ready. */
   get refusal(): Problem | null {
     if (this.hasExpired) return this.isUnprinted ? createProblem('expired') : null;
-    return this.guestLimitWarning ?? this.quotaWarning;
+    if (this.senderRefusal && this.isGuestFile && this.context.getOwner())
+      return createProblem('sent-as-guest');
+    return this.senderRefusal ?? this.guestLimitWarning ?? this.quotaWarning;
   }
 
   /** Whether there are no pages or sides to choose. A page range that is already set stays editable. */
@@ -181,13 +227,13 @@ export class FileUpload {
     const sheets = this.context.configuration.guestSheets;
     if (!this.isGuestFile || !sheets || this.countedSheets <= sheets) return null;
     // A released file keeps its PIN and controls after it is sent. `quotaWarning` covers another print.
-    if (this.job) return null;
+    if (this.job && !isRefused(this.job)) return null;
     return createProblem(this.context.getOwner() ? 'sent-as-guest' : 'guest-file-too-long', { sheets });
   }
 
-  /** The sheets that the member has left. Null for a guest or a blocked member, or without a limit. */
+  /** The sheets that the member has left. Null for a guest, a member who may not print, or no limit. */
   get memberSheetsLeft(): number | null {
-    return this.isGuestFile || this.isBlocked ? null : this.sheetsLeft;
+    return this.isGuestFile || this.isBlocked || this.senderRefusal ? null : this.sheetsLeft;
   }
 
   /** A warning that too few sheets are left for the next print, or null. The PIN may still work later. */
@@ -204,10 +250,17 @@ export class FileUpload {
 
   /** The number of sheets, or null if the page count is unknown or the pages or copies are invalid. */
   get sheetCount(): number | null {
-    const numbers = expandPageRange(this.options.pages, this.pageCount);
-    return this.pageCount === 0 || typeof numbers === 'string' || !this.hasValidCopies()
-      ? null
-      : countSheets(numbers.length, this.effectiveOptions);
+    return this.hasValidCopies() ? this.countSheets(this.effectiveOptions) : null;
+  }
+
+  /** The number of sheets with the options that the API was last known to have. */
+  get storedSheetCount(): number | null {
+    return this.countSheets(this.limitToTerminal(this.fileOptions.stored));
+  }
+
+  /** Whether no terminal has the file: it was never sent, or its job was cancelled or refused. */
+  get isUnsent(): boolean {
+    return !this.job || this.job.state === 'cancelled' || isRefused(this.job);
   }
 
   get isUnprinted(): boolean {
@@ -220,7 +273,7 @@ export class FileUpload {
 
   /** Fewer pages or another day help a sender who is only short of sheets, so that sender keeps the PIN. */
   private get isRefusedWhateverTheOptions(): boolean {
-    return this.hasExpired || (this.isBlocked && this.releasedSheets === 0);
+    return this.hasExpired || this.senderRefusal !== null || (this.isBlocked && this.releasedSheets === 0);
   }
 
   /** The sheets of the next print that count towards the limit. */
@@ -240,8 +293,7 @@ export class FileUpload {
     if (validationError) return this.setPhase('refused', validationError);
     if (this.pin === null) await this.createRemoteFile(signal);
     if (this.pin === null || signal.aborted) return;
-    if (this.options !== this.savedOptions && !(await this.saveOptions()))
-      return this.setPhase('refused', this.problem);
+    if (!(await this.saveOptions())) return this.setPhase('refused', this.optionsProblem);
     const result = await this.context.api.upload(
       this.pin,
       this.file,
@@ -293,28 +345,33 @@ export class FileUpload {
     return this.storedName === null ? null : this.context.api.downloadContent(this.storedName);
   }
 
-  setOptions(options: PrintOptions): void {
-    this.options = options;
-    this.showProblem(this.optionsError);
+  /** Changes some options, and saves them once the user pauses. */
+  setOptions(change: OptionsChange): void {
+    this.fileOptions.edit(change);
+    this.showProblem(null);
   }
 
-  /** Saves the print options. Returns false if they are invalid or the request fails. */
-  saveOptions(): Promise<boolean> {
-    // Send one request at a time. Otherwise a delayed request could replace newer options.
-    const send = () => this.sendOptions();
-    this.lastSave = this.lastSave.then(send, send);
-    return this.lastSave;
+  /** Saves the print options now. Returns false if they are invalid or the request fails. */
+  async saveOptions(): Promise<boolean> {
+    await this.fileOptions.save();
+    return this.optionsProblem === null;
+  }
+
+  /** Saves the print options before the page is frozen or closed. */
+  flushOptions(): void {
+    this.fileOptions.flush();
   }
 
   /** Fetches the file's state and schedules the next poll. */
   async refresh(): Promise<void> {
     clearTimeout(this.pollTimer);
     if (this.pin === null || this.phase !== 'ready') return;
-    const { savedOptions, pin } = this;
+    const { pin } = this;
+    const { revision } = this.fileOptions;
     const result = await this.context.api.getFile(pin);
     if (this.isRemoved() || pin !== this.pin) return;
     this.isAwaitingAllowance = false;
-    if (result.kind === 'ok') this.applyFileState(result.value, savedOptions);
+    if (result.kind === 'ok') this.applyFileState(result.value, revision);
     // Check the code, because a proxy's 404 must not make the device forget the PIN.
     else if (result.kind === 'refused' && result.code === 'files_unknown')
       return this.handleDeleted(this.pin);
@@ -329,22 +386,12 @@ export class FileUpload {
     );
   }
 
-  async cancelJob(): Promise<void> {
-    if (this.pin === null) return;
-    this.problem = this.toProblem('cancel', await this.context.api.cancelJob(this.pin)) ?? this.optionsError;
-    this.isCancellationUnconfirmed = this.problem?.key === 'change-unconfirmed';
-    this.onChange();
-    await this.refresh();
-    this.onChange();
+  async cancelPrint(printId: string): Promise<void> {
+    if (this.pin !== null) await this.followAction(this.prints.cancel(this.pin, printId));
   }
 
   async reportMissingPrint(printId: string): Promise<void> {
-    if (this.pin === null) return;
-    const report = this.missingPrints.report(this.pin, printId, this.getOwner());
-    this.onChange();
-    await report;
-    this.onChange();
-    await this.refresh();
+    if (this.pin !== null) await this.followAction(this.prints.report(this.pin, printId, this.getOwner()));
   }
 
   async remove(): Promise<void> {
@@ -356,16 +403,24 @@ export class FileUpload {
     else this.showProblem(this.toProblem('remove', result));
   }
 
-  private async sendOptions(): Promise<boolean> {
-    this.showProblem(this.optionsError);
-    if (this.problem) return false;
-    if (this.pin === null || this.options === this.savedOptions) return true;
-    const requested = this.options;
-    const result = await this.context.api.updateOptions(this.pin, requested);
-    if (result.kind === 'ok') this.savedOptions = requested;
-    // The user may have typed invalid options during the request.
-    this.showProblem(this.optionsError ?? this.toProblem('change', result));
-    return this.problem === null;
+  /** Shows the beginning and the result of an action on a print. */
+  private async followAction(action: Promise<void>): Promise<void> {
+    this.onChange();
+    await action;
+    this.onChange();
+    await this.refresh();
+  }
+
+  private limitToTerminal(options: PrintOptions): PrintOptions {
+    // A selected file is about to be printed again, perhaps at another terminal.
+    const job = this.isSelected || this.isUnsent ? null : this.job;
+    const isSingleSided = this.offeredOptions.twoSided === 'none' || job?.isSingleSidedInstead;
+    return isSingleSided || this.isSinglePage ? { ...options, twoSided: false } : options;
+  }
+
+  private countSheets(options: PrintOptions): number | null {
+    const numbers = expandPageRange(options.pages, this.pageCount);
+    return this.pageCount === 0 || typeof numbers === 'string' ? null : countSheets(numbers.length, options);
   }
 
   private async createRemoteFile(signal: AbortSignal): Promise<void> {
@@ -379,35 +434,32 @@ export class FileUpload {
       return this.setPhase('refused', createProblem('owner-missing'));
     if (result.kind !== 'ok') return this.setPhase('refused', this.toProblem('register', result));
     this.pin = result.value.pin;
-    this.savedOptions = requested;
+    this.fileOptions.confirm(requested, requested);
     if (owner) this.context.onOwnerAccepted(owner);
     if (signal.aborted) void this.context.api.deleteFile(this.pin, owner);
   }
 
-  private applyFileState(info: PrintFile, savedBefore: PrintOptions): void {
-    this.missingPrints.update(info.prints ?? []);
+  private applyFileState(info: PrintFile, optionsRevision: number): void {
+    this.prints.update(info);
     this.pageCount = info.pages;
     this.storedName = info.storedName;
     this.isGuestFile = info.isGuest === true;
     this.sheetsLeft = info.allowance?.left ?? null;
     this.releasedSheets = info.allowance?.released ?? 0;
     this.isLimitDaily = info.allowance?.isDaily ?? false;
+    const { refusal, lastDay = null } = info.allowance ?? {};
+    this.senderRefusal = refusal ? createProblem(refusal, { lastDay }) : null;
     this.isBlocked = !this.isGuestFile && info.allowance?.limit === 0 && info.allowance.left <= 0;
-    // Staff may have changed the limit since the page was loaded.
+    // Staff may have changed the limit, or switched guest printing on or off, since the page was loaded.
     const { configuration } = this.context;
-    if (this.isGuestFile && info.allowance && configuration.guestSheets)
-      configuration.guestSheets = info.allowance.limit;
-    if (info.job && info.job.id !== this.job?.id) this.isSelected = false;
-    // The job's new state answers whether it was cancelled.
-    const isSettled = this.isCancellationUnconfirmed && info.job?.state !== 'queued';
-    if (isSettled && this.problem?.key === 'change-unconfirmed') this.problem = this.optionsError;
-    if (isSettled) this.isCancellationUnconfirmed = false;
+    if (this.isGuestFile && info.allowance)
+      configuration.guestSheets = refusal === 'guest-printing-off' ? null : info.allowance.limit;
+    if (info.job && info.job.id !== this.job?.id && !isRefused(info.job)) this.isSelected = false;
     this.job = info.job;
-    if (this.problem?.key === 'job-taken' && !isJobInProgress(info.job)) this.problem = this.optionsError;
     this.expiresAt = Date.parse(info.expiresAt);
-    // `savedBefore` holds the options that were saved when this poll started. If the user has changed the
-    // options since that save, keep the user's. Otherwise use the API's.
-    if (this.options === savedBefore) this.options = this.savedOptions = info.options;
+    this.fileOptions.update(info.options, optionsRevision);
+    // The API answers again, so a save that got no answer can be repeated.
+    if (['options-unconfirmed', 'wait'].includes(this.optionsProblem?.key ?? '')) void this.saveOptions();
     // Add the file to the saved list only once. Adding it at every poll would reorder the list.
     if (!this.isSavedOnDevice)
       this.isPinUnsaved = !addSavedFile(
@@ -419,6 +471,9 @@ export class FileUpload {
 
   private handleDeleted(pin: string): void {
     removeSavedFile(pin, getApiTime());
+    // Deleting a file cancels its paused prints, so their last known states are no longer true.
+    this.job = null;
+    this.prints.update({ prints: [], uncountedPrints: [] });
     // The API no longer has the file. If the user uploaded it during this visit, show an error. Otherwise
     // remove it silently.
     if (this.file) this.setPhase('refused', createProblem('pin-gone'));

@@ -266,9 +266,11 @@ function showSelection(): void {
   }
   const sheets = files.reduce((sum, file) => sum + (file.sheetCount ?? 0), 0);
   const lines = [N('{count} file', '{count} files', files.length)];
-  // A file with invalid options has no number of sheets, so the sum would be wrong.
-  if (files.every((file) => file.sheetCount !== null))
+  // The sum must not include options that are invalid or not stored.
+  if (files.every((file) => file.optionsState === 'saved' && file.sheetCount !== null))
     lines.push(N('{count} sheet', '{count} sheets', sheets));
+  else if (files.some((file) => file.optionsState === 'unsaved')) lines.push(L('Not saved yet'));
+  else if (files.some((file) => file.optionsState === 'saving')) lines.push(L('Saving…'));
   setText(byId('selection-words'), lines.join('\n'));
   showPrinterWarnings(files.length > 0);
 }
@@ -391,7 +393,7 @@ async function printSelectedFiles(context: PrintContext, code: string): Promise<
   const files = getSelectedFiles();
   if (files.length > maxFilesPerJob) return createProblem('too-many-files', { files: maxFilesPerJob });
   for (const file of files) {
-    if (!(await file.saveOptions())) return file.problem;
+    if (!(await file.saveOptions())) return file.optionsProblem;
   }
   const pins = files.map((file) => file.pin ?? '');
   for (const file of files) {
@@ -482,13 +484,21 @@ function addEventListeners(context: PrintContext): void {
   byId('print-now').addEventListener('click', () => void printNow(context, dialog));
   for (const event of ['hashchange', 'online'])
     window.addEventListener(event, () => void claimTerminalFromLink(context));
-  window.addEventListener('online', () => retryUploads('outage'));
+  window.addEventListener('online', () => retryUploads('outage', 'options-unconfirmed'));
   window.addEventListener('beforeunload', (event) => {
     if (isUploading() && !visit.hasEnded) event.preventDefault();
   });
   document.addEventListener('visibilitychange', () => {
-    if (!document.hidden) void refreshAllFiles();
+    if (document.hidden) flushOptions();
+    else void refreshAllFiles();
   });
+  // Safari can close a page without hiding it first.
+  window.addEventListener('pagehide', flushOptions);
+  window.addEventListener('online', flushOptions);
+}
+
+function flushOptions(): void {
+  for (const { file } of cards) file.flushOptions();
 }
 
 async function refreshAllFiles(): Promise<void> {

@@ -179,7 +179,7 @@ export class Preview {
     const pages = togglePage(this.getSelectedPages(count), page, count);
     // At least one page must stay selected.
     if (pages === null) return;
-    this.file.setOptions({ ...this.file.options, pages });
+    this.file.setOptions({ pages });
     void this.file.saveOptions();
   }
 

@@ -1,4 +1,4 @@
-import type { PrintJob } from '../printing/jobs';
+import type { JobState, PrintJob } from '../printing/jobs';
 import type { PrintOptions } from '../printing/pages';
 import {
   request,
@@ -7,15 +7,38 @@ import {
   type ApiResult,
   type RequestOptions,
 } from '../ui/http';
+import type { OptionsChange } from './file-options';
 import { ensureGuestKey, getGuestHeaders } from './guest-key';
 
-/** A print that counts towards the owner's limit, or will once it has ended. */
+/** One print of a file, from the moment that it was ordered. */
 export interface FilePrint {
   readonly id: string;
+  /** When the terminal began the print, or else when it was ordered. */
   readonly at: string;
   readonly terminalName: string | null;
-  readonly sheets: number;
+  readonly state: JobState;
+  readonly reason: string | null;
+  /** The printer's last fault during this print, or null. */
+  readonly fault: string | null;
+  /** The sheets of the whole print. */
+  readonly ordered: number;
+  /** The sheets that have come out so far. */
+  readonly printed: number;
+  /** Whether the print is waiting or paused. */
+  readonly canCancel: boolean;
   readonly refund: 'requested' | 'declined' | 'granted' | null;
+}
+
+/** How many sheets the sender of a file may print. */
+export interface Allowance {
+  readonly limit: number;
+  readonly left: number;
+  readonly isDaily?: boolean;
+  readonly released?: number;
+  /** Why the sender may not print at all. */
+  readonly refusal?: 'guest-printing-off' | 'membership-ended' | null;
+  /** The last day of a membership that has ended, such as `2026-06-30`. */
+  readonly lastDay?: string | null;
 }
 
 /** A file, as returned by the API. */
@@ -29,16 +52,22 @@ export interface PrintFile {
   readonly sheets: number;
   readonly expiresAt: string;
   readonly job: PrintJob | null;
-  /** The latest prints, newest first. */
-  readonly prints?: readonly FilePrint[];
+  /** The latest prints that count towards the sender's limit, or will. */
+  readonly prints: readonly FilePrint[];
+  /** The latest other prints, such as those that were refused or ended without a sheet. */
+  readonly uncountedPrints: readonly FilePrint[];
   readonly isGuest?: boolean;
-  /** The sender's sheets. Null without a limit, or while a job is in progress. */
-  readonly allowance?: {
-    readonly limit: number;
-    readonly left: number;
-    readonly isDaily?: boolean;
-    readonly released?: number;
-  } | null;
+  /** Null without a limit, or while a job is in progress. */
+  readonly allowance?: Allowance | null;
+}
+
+/** Print options as the print-api routes name them. */
+interface ApiOptions {
+  readonly pages: string;
+  readonly copies: number;
+  readonly two_sided: boolean;
+  readonly short_edge?: boolean;
+  readonly colour?: boolean | null;
 }
 
 /** An upload that has made no progress for this long has failed. It leaves time for a queue of conversions. */
@@ -75,10 +104,13 @@ export class PrintApi {
     return send(`${this.prefix}/file`, { body });
   }
 
-  updateOptions(pin: string, options: PrintOptions): Promise<ApiResult<unknown>> {
+  /** Changes some options, even if the page is closed meanwhile, and returns all of them. */
+  updateOptions(pin: string, change: OptionsChange): Promise<ApiResult<PrintOptions>> {
     return send(this.buildUrl(`${this.prefix}/file`, pin), {
       method: 'PATCH',
-      body: { options: toApiOptions(options) },
+      body: { options: toApiOptions(change) },
+      keepalive: true,
+      read: async (response) => fromApiOptions(((await response.json()) as { options: ApiOptions }).options),
     });
   }
 
@@ -97,16 +129,16 @@ export class PrintApi {
     return send(this.buildUrl('/api/print/files', pin), { isPoll: true });
   }
 
-  cancelJob(pin: string): Promise<ApiResult<unknown>> {
-    return send(this.buildUrl('/api/print/files', pin, '/job'), { method: 'DELETE' });
+  cancelPrint(pin: string, printId: string): Promise<ApiResult<unknown>> {
+    return send(this.buildUrl('/api/print/files', pin, `/prints/${printId}`), { method: 'DELETE' });
   }
 
-  /** Cancels the print's job if it has not begun, and otherwise asks staff for a refund. */
+  /** Cancels the print if it has not begun, and otherwise asks staff for a refund. */
   reportMissingPrint(
     pin: string,
     printId: string,
     owner: FileOwner | null,
-  ): Promise<ApiResult<{ readonly isCancelled: boolean; readonly refund: FilePrint['refund'] }>> {
+  ): Promise<ApiResult<{ readonly refund: FilePrint['refund'] }>> {
     const url = this.buildUrl('/api/print/files', pin, `/missing-prints/${printId}`);
     return send(url, { method: 'PUT', body: { ...owner } });
   }
@@ -187,12 +219,20 @@ function waitForProgress(xhr: XMLHttpRequest): () => void {
 const send = <T>(url: string, options: RequestOptions<T> = {}): Promise<ApiResult<T>> =>
   request(url, { ...options, headers: getGuestHeaders() });
 
-const toApiOptions = ({ pages, copies, twoSided, shortEdge, colour }: PrintOptions): object => ({
+const toApiOptions = ({ pages, copies, twoSided, shortEdge, colour }: OptionsChange): object => ({
   pages,
   copies,
   two_sided: twoSided,
   short_edge: shortEdge,
   colour,
+});
+
+const fromApiOptions = (options: ApiOptions): PrintOptions => ({
+  pages: options.pages,
+  copies: options.copies,
+  twoSided: options.two_sided,
+  shortEdge: options.short_edge ?? false,
+  colour: options.colour ?? null,
 });
 
 /**

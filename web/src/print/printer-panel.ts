@@ -242,7 +242,8 @@ export class PrinterPanel {
       body: { ...owner, language: getLanguage() },
     });
     button.disabled = false;
-    if (result.kind === 'refused' && result.status === 403) return this.page.promptForOwner('not-a-member');
+    if (result.kind === 'refused' && result.status === 403 && result.code !== 'membership_ended')
+      return this.page.promptForOwner('not-a-member');
     if (result.kind === 'ok') this.page.onOwnerAccepted(owner);
     this.setPrinter(result.kind === 'ok' ? result.value.secret : null, this.toProblem(result));
     await this.refresh();

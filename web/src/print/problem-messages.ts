@@ -1,4 +1,4 @@
-import { L, N } from '../i18n';
+import { formatCalendarDate, L, N } from '../i18n';
 import {
   describeBlock,
   describeDailyQuota,
@@ -34,6 +34,8 @@ export interface ProblemValues {
   /** The HTTP status. */
   readonly status?: number;
   readonly outage?: Outage;
+  /** The last day of a membership, or null if it is unknown. */
+  readonly lastDay?: string | null;
 }
 
 /** From this many seconds on, a wait is shown in minutes. */
@@ -53,6 +55,13 @@ const messages = {
   'owner-missing': () => L('Enter your last name and number to upload your files.'),
   'not-a-member': () =>
     L('No member matches this last name and number. Check your card, or ask staff to register you.'),
+  'membership-ended': ({ lastDay }) =>
+    lastDay
+      ? L('Your membership ended on {date}. Ask a member of staff to renew it.', {
+          date: formatCalendarDate(lastDay),
+        })
+      : L('Your membership has ended. Ask a member of staff to renew it.'),
+  'guest-printing-off': () => L('Guest printing is switched off. Ask a member of staff.'),
 
   // Uploading and deleting files
   'bad-name': () => L('This file name is not allowed. Rename the file, for example to “document.pdf”.'),
@@ -100,6 +109,8 @@ const messages = {
     L('Too many refund requests are waiting for an answer. Ask a member of staff.'),
 
   // Print options
+  'options-unconfirmed': ({ outage = 'service' }) =>
+    `${describeCause(outage)} ${L('Keep this page open until your options are saved.')}`,
   'pages-form': () => L('Enter page numbers or ranges, such as 1-5, 8.'),
   beyond: ({ pages = 0 }) => describeMissingPage(pages),
   'copies-form': ({ sheets = 0 }) => L('Enter a number of copies from 1 to {sheets}.', { sheets }),

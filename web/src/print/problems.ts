@@ -72,10 +72,12 @@ const problemKeys: Readonly<Record<string, ProblemKey>> = {
   file_too_long: 'too-many-sheets',
   file_truncated: 'truncated',
   files_too_many: 'too-much-kept',
+  guest_printing_off: 'guest-printing-off',
   job_files_too_many: 'job-files-too-many',
   mail_address_invalid: 'mail-address-invalid',
   mail_code_invalid: 'mail-code-invalid',
   mail_codes_too_many: 'mail-codes-too-many',
+  membership_ended: 'membership-ended',
   page_unknown: 'beyond',
   print_not_counted: 'print-not-counted',
   refund_requests_too_many: 'refund-requests-too-many',
@@ -120,6 +122,8 @@ function getProblemKey(operation: PrintOperation, { status, code, message }: Err
   // The print-api routes return no error code, so these errors are recognised by their English message.
   if (message.includes('too many files')) return 'too-much-kept';
   if (message.includes('sample terminal')) return 'sample-mismatch';
+  if (message.includes('Guest printing is switched off')) return 'guest-printing-off';
+  if (message.includes('membership has ended')) return 'membership-ended';
   if (message.includes('limit for guests')) return 'guest-quota';
   if (isBlocked(message)) return 'blocked';
   if (isDailyLimit(message)) return 'daily-quota';

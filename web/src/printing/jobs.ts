@@ -12,9 +12,9 @@ export interface PrintJob {
   readonly of: number | null;
   readonly reason: string | null;
   readonly queuedAt: string;
-  /** For a failed job, the sheets that came out and were charged. */
+  /** For a job that has failed, is cancelled or is unknown, the sheets that came out and were charged. */
   readonly printed?: number | null;
-  /** For a failed job, the sheets that did not come out. */
+  /** For such a job, the sheets that did not come out. */
   readonly refunded?: number | null;
   /** Whether the file is set to double-sided, which this terminal cannot print. */
   readonly isSingleSidedInstead?: boolean;

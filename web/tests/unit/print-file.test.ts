@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { PrintConfiguration, PrintJob } from '../../src/printing/jobs';
-import type { FileOwner, PrintApi, PrintFile } from '../../src/print/print-api';
+import type { OptionsChange } from '../../src/print/file-options';
+import type { Allowance, FileOwner, PrintApi, PrintFile } from '../../src/print/print-api';
 import {
   removeSavedFile,
   loadSavedFiles,
@@ -28,7 +29,7 @@ class FakeServer {
   private stored: string | null = null;
 
   acceptsGuests = false;
-  allowance: { limit: number; left: number; released?: number } | null = null;
+  allowance: Allowance | null = null;
 
   createFile = (owner: FileOwner | null, name: string) => {
     this.asked.push(`register ${name}`);
@@ -51,17 +52,22 @@ class FakeServer {
   /** How long each of the next option changes takes to arrive, in milliseconds. */
   changeDelays: number[] = [];
 
-  updateOptions = async (pin: string, options: PrintFile['options']) => {
-    this.asked.push(`change ${pin} ${options.pages}`);
+  /** The failures with which the next option changes end. */
+  changeFailures: ApiResult<never>[] = [];
+  readonly changes: OptionsChange[] = [];
+
+  updateOptions = async (pin: string, change: OptionsChange) => {
+    this.asked.push(`change ${pin} ${change.pages}`);
+    this.changes.push(change);
     const delay = this.changeDelays.shift();
     if (delay) await new Promise((resolve) => setTimeout(resolve, delay));
-    this.options = options;
-    return ok;
+    const failure = this.changeFailures.shift();
+    if (failure) return failure;
+    this.options = { ...this.options, ...change };
+    return { kind: 'ok', value: this.options };
   };
 
   job: PrintJob | null = null;
-
-  cancelJob = () => Promise.resolve(this.job ? refused(409) : ok);
 
   deleteFile = (pin: string) => {
     this.asked.push(`remove ${pin}`);
@@ -81,6 +87,8 @@ class FakeServer {
           sheets: this.pages,
           expiresAt: '2026-11-30T03:00:00Z',
           job: this.job,
+          prints: [],
+          uncountedPrints: [],
           isGuest: this.acceptsGuests,
           allowance: this.allowance,
         },
@@ -120,6 +128,12 @@ afterEach(() => {
 const pdf = (size = 10, name = 'a.pdf') =>
   new File([new Uint8Array(size)], name, { type: 'application/pdf' });
 const chosen = (file = pdf()) => new FileUpload(service, file.name, file);
+
+async function uploaded(): Promise<FileUpload> {
+  const file = chosen();
+  await file.upload();
+  return file;
+}
 
 describe('counting sheets', () => {
   it.each(['scan.pdf', 'scan'])('is converted if %s is really a JPEG', async (name) => {
@@ -193,15 +207,14 @@ describe('counting sheets', () => {
     expect(file.isPrintable).toBe(true);
   });
 
-  it('knows that a guest is refused once guest printing is off', async () => {
-    server.acceptsGuests = true;
-    server.allowance = { limit: 20, left: 0 };
-    service.getOwner = () => null;
-    service.isGuest = () => true;
-    const file = chosen();
-    await file.upload();
-    expect(file.refusal?.key).toBe('guest-quota');
-  });
+  it.each(['guest-printing-off', 'membership-ended'] as const)(
+    'withdraws the PIN and names no limit for the refusal %s',
+    async (refusal) => {
+      server.allowance = { limit: 20, left: 0, refusal };
+      const file = await uploaded();
+      expect([file.refusal?.key, file.isPrintable, file.memberSheetsLeft]).toEqual([refusal, false, null]);
+    },
+  );
 
   it('no longer offers the PIN of an expired file', async () => {
     const file = chosen();
@@ -279,7 +292,7 @@ describe('uploading a file', () => {
     const file = chosen();
     await file.upload();
     expect(file.problem?.key).toBe('too-many-sheets');
-    file.setOptions({ ...file.options, pages: '1-3' });
+    file.setOptions({ pages: '1-3' });
     expect(file.canRetry).toBe(true);
     await file.upload();
     expect(server.asked).toEqual(['register a.pdf', 'upload AB12CD', 'change AB12CD 1-3', 'upload AB12CD']);
@@ -307,9 +320,13 @@ describe('print options', () => {
   ])('%j are not sent: %s', async (wish, key) => {
     const file = chosen();
     await file.upload();
-    file.setOptions({ ...file.options, ...wish });
+    file.setOptions(wish);
     expect(await file.saveOptions()).toBe(false);
-    expect(file.problem?.key).toBe(key);
+    expect([file.optionsState, file.optionsProblem?.key, file.storedSheetCount]).toEqual([
+      'unsaved',
+      key,
+      12,
+    ]);
     expect(server.asked.filter((asked) => asked.startsWith('change'))).toEqual([]);
   });
 
@@ -318,9 +335,9 @@ describe('print options', () => {
     async (copies) => {
       const file = chosen();
       await file.upload();
-      file.setOptions({ ...file.options, copies });
+      file.setOptions({ copies });
       expect(file.sheetCount).toBeNull();
-      expect(file.problem?.key).toBe('copies-form');
+      expect(file.optionsProblem?.key).toBe('copies-form');
     },
   );
 
@@ -338,53 +355,165 @@ describe('print options', () => {
     const file = chosen();
     await file.upload();
     server.changeDelays = [100];
-    file.setOptions({ ...file.options, pages: '1-2' });
+    file.setOptions({ pages: '1-2' });
     void file.saveOptions();
     await vi.advanceTimersByTimeAsync(50);
 
-    file.setOptions({ ...file.options, copies: NaN });
+    file.setOptions({ copies: NaN });
     await vi.advanceTimersByTimeAsync(50);
 
     expect(server.options.pages).toBe('1-2');
-    expect(file.problem?.key).toBe('copies-form');
+    expect(file.optionsProblem?.key).toBe('copies-form');
   });
 
-  it('reports a refused cancellation only until the job ends', async () => {
-    const file = chosen();
-    await file.upload();
-    server.job = { id: '1', state: 'stopped' } as PrintJob;
-    await file.cancelJob();
-    expect(file.problem?.key).toBe('job-taken');
+  it('are saved while the cursor stays in the field, once for a burst of typing', async () => {
+    const file = await uploaded();
+    for (const pages of ['1', '1-', '1-2']) file.setOptions({ pages });
+    expect(file.optionsState).toBe('saving');
 
-    server.job = { ...server.job, state: 'done' };
+    await vi.advanceTimersByTimeAsync(1_000);
+
+    expect(server.changes).toEqual([{ pages: '1-2' }]);
+    expect([file.optionsState, file.sheetCount]).toEqual(['saved', 2]);
+  });
+
+  it('are sent at once when the page is hidden, even if an earlier save is unanswered', async () => {
+    const file = await uploaded();
+    server.changeDelays = [5_000];
+    file.setOptions({ pages: '1' });
+    await vi.advanceTimersByTimeAsync(1_000);
+    file.setOptions({ pages: '1-2' });
+
+    file.flushOptions();
+    expect(server.options.pages).toBe('1-2');
+
+    await vi.advanceTimersByTimeAsync(5_000);
+    expect([server.options.pages, file.optionsState]).toEqual(['1-2', 'saved']);
+  });
+
+  it('are not sent when the page is hidden if they are invalid or unchanged', async () => {
+    const file = await uploaded();
+    file.flushOptions();
+    await vi.advanceTimersByTimeAsync(0);
+    file.setOptions({ pages: '1-' });
+    file.flushOptions();
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect(server.changes).toEqual([]);
+  });
+
+  it('are marked as unsaved during an outage, and saved when it ends', async () => {
+    const file = await uploaded();
+    server.changeFailures = [{ kind: 'offline' }];
+    server.found = { kind: 'offline' };
+    file.setOptions({ pages: '1-2' });
+    await vi.advanceTimersByTimeAsync(10_000);
+    expect([file.optionsState, file.optionsProblem?.key]).toEqual(['unsaved', 'options-unconfirmed']);
+    expect(file.storedSheetCount).toBe(12);
+
+    server.found = null;
+    await vi.advanceTimersByTimeAsync(3_000);
+
+    expect([server.options.pages, file.optionsState, file.optionsProblem]).toEqual(['1-2', 'saved', null]);
+  });
+
+  it('are not sent again by themselves after the API has refused them', async () => {
+    const file = await uploaded();
+    server.changeFailures = [refused(413)];
+    file.setOptions({ pages: '1-2' });
+    await vi.advanceTimersByTimeAsync(10_000);
+    expect(server.changes).toHaveLength(1);
+    expect([file.optionsState, file.optionsProblem?.key]).toEqual(['unsaved', 'too-many-sheets']);
+  });
+
+  it('of two tabs are merged, and both show the result', async () => {
+    const first = await uploaded();
+    const second = FileUpload.fromExistingPin(service, loadSavedFiles(now)[0]!);
+    await second.refresh();
+
+    first.setOptions({ pages: '1-2' });
+    await first.saveOptions();
+    second.setOptions({ copies: 1, twoSided: true });
+    await second.saveOptions();
+
+    const merged = { pages: '1-2', copies: 1, twoSided: true };
+    expect([server.options, second.options]).toEqual([merged, merged]);
+    await first.refresh();
+    expect(first.options).toEqual(merged);
+  });
+
+  it('follow another tab while one of them is invalid here', async () => {
+    const file = await uploaded();
+    file.setOptions({ copies: NaN });
+    server.options = { ...server.options, pages: '3-5' };
     await file.refresh();
-
-    expect(file.problem).toBeNull();
+    expect([file.options.pages, file.options.copies, file.storedSheetCount]).toEqual(['3-5', NaN, 3]);
   });
 
-  it('still reports invalid options when the job is cancelled', async () => {
-    const file = chosen();
-    await file.upload();
-    file.setOptions({ ...file.options, copies: NaN });
+  it('are not undone by a poll that a save has overtaken', async () => {
+    const file = await uploaded();
+    const stale = await server.getFile('AB12CD');
+    const answer = Promise.withResolvers<ApiResult<PrintFile>>();
+    vi.spyOn(server, 'getFile').mockReturnValueOnce(answer.promise);
+    const poll = file.refresh();
+    file.setOptions({ pages: '1-2' });
+    await file.saveOptions();
 
-    await file.cancelJob();
+    answer.resolve(stale);
+    await poll;
 
-    expect(file.problem?.key).toBe('copies-form');
+    expect(file.options.pages).toBe('1-2');
   });
 
   it('leaves the newest options on the server when an earlier save is slow', async () => {
     const file = chosen();
     await file.upload();
     server.changeDelays = [100, 10];
-    file.setOptions({ ...file.options, pages: '1-2' });
+    file.setOptions({ pages: '1-2' });
     void file.saveOptions();
     await vi.advanceTimersByTimeAsync(10);
 
-    file.setOptions({ ...file.options, pages: '3' });
+    file.setOptions({ pages: '3' });
     void file.saveOptions();
     await vi.advanceTimersByTimeAsync(200);
 
     expect(server.options.pages).toBe('3');
+  });
+});
+
+describe('a PIN that a terminal has refused', () => {
+  async function refuse(reason: string, part: Partial<PrintJob> = {}): Promise<FileUpload> {
+    const file = await uploaded();
+    server.job = { id: 'j', state: 'failed', reason, printed: 0, refunded: 12, ...part } as PrintJob;
+    await file.refresh();
+    return file;
+  }
+
+  it('can be entered again once staff have released the print', async () => {
+    server.allowance = { limit: 10, left: 10 };
+    const file = await refuse('over-limit');
+    expect([file.canPrintAgain, file.isSelected]).toEqual([false, true]);
+
+    server.allowance = { limit: 10, left: 10, released: 2 };
+    await file.refresh();
+
+    expect([file.canPrintAgain, file.isUnsent]).toEqual([true, true]);
+  });
+
+  it.each(['over-limit', 'too-many-sheets'])('for %s works once fewer pages are stored', async (reason) => {
+    server.allowance = reason === 'over-limit' ? { limit: 10, left: 10 } : null;
+    const file = await refuse(reason);
+    expect(file.canPrintAgain).toBe(false);
+    file.setOptions({ pages: '1-2' });
+    expect(file.canPrintAgain).toBe(false);
+    await file.saveOptions();
+    expect(file.canPrintAgain).toBe(true);
+  });
+
+  it('is not said to work if the file fits only double-sided, which that terminal lacks', async () => {
+    server.allowance = { limit: 10, left: 10 };
+    server.options = { ...server.options, twoSided: true };
+    const file = await refuse('over-limit', { isSingleSidedInstead: true });
+    expect([file.refusal, file.canPrintAgain]).toEqual([null, false]);
   });
 });
 
@@ -412,7 +541,7 @@ describe('a guest’s file', () => {
     const file = chosen();
     await file.upload();
     expect(file.guestLimitWarning?.key).toBe('guest-file-too-long');
-    file.setOptions({ ...file.options, pages: '1-10' });
+    file.setOptions({ pages: '1-10' });
     expect(file.guestLimitWarning).toBeNull();
     expect(file.isPrintable).toBe(true);
   });
@@ -423,7 +552,7 @@ describe('a guest’s file', () => {
     const file = chosen();
     await file.upload();
     expect(file.isSinglePage).toBe(true);
-    file.setOptions({ ...file.options, copies: 11 });
+    file.setOptions({ copies: 11 });
     expect(file.isPrintable).toBe(false);
   });
 
@@ -432,9 +561,9 @@ describe('a guest’s file', () => {
     server.allowance = { limit: 10, left: 3 };
     const file = chosen();
     await file.upload();
-    file.setOptions({ ...file.options, pages: '1-4' });
+    file.setOptions({ pages: '1-4' });
     expect(file.quotaWarning).toEqual({ key: 'guest-quota', values: { sheetsLeft: 3 } });
-    file.setOptions({ ...file.options, pages: '1-11' });
+    file.setOptions({ pages: '1-11' });
     server.allowance = { limit: 10, left: 2, released: 7 };
     await file.refresh();
     expect(file.quotaWarning).toEqual({ key: 'released-quota', values: { sheets: 9 } });
@@ -499,6 +628,14 @@ describe('my files', () => {
     await file.refresh();
     expect(file.phase).toBe('removed');
     expect(loadSavedFiles(now)).toEqual([]);
+  });
+
+  it('show no paused print once the file was deleted elsewhere', async () => {
+    server.job = { id: 'j', state: 'stopped' } as PrintJob;
+    const file = await uploaded();
+    server.found = { ...refused(404), code: 'files_unknown' };
+    await file.refresh();
+    expect([file.problem?.key, file.job]).toEqual(['pin-gone', null]);
   });
 
   it('are polled every second while printing', async () => {

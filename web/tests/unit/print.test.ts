@@ -80,6 +80,9 @@ describe('an error response', () => {
     ['upload', 416, '', 'beyond'],
     ['upload', 404, '', 'pin-gone'],
     ['change', 413, '', 'too-many-sheets'],
+    ['print', 403, 'Guest printing is switched off. Ask a member of staff.', 'guest-printing-off'],
+    ['print', 403, 'Your membership has ended. Ask a member of staff to renew it.', 'membership-ended'],
+    ['register', 403, 'Your membership has ended. Ask a member of staff to renew it.', 'membership-ended'],
     ['change', 422, '', 'pages-form'],
     ['print', 400, '', 'qr-unknown'],
     ['print', 403, '', 'quota'],
@@ -141,13 +144,40 @@ describe('the job status texts', () => {
     [{ state: 'printing', sheet: 0, of: 12 }, 'Hall · Printing…'],
     [
       { state: 'stopped', reason: 'paper-out' },
-      'Hall · Printing is paused. The printer is out of paper. Printing will resume once the problem is fixed.',
+      'Hall · Printing is paused. The printer is out of paper. Printing will resume once the problem is fixed. You can also print at another terminal. If you print the file again or delete it, the rest of this print is cancelled.',
+    ],
+    [
+      { state: 'cancelled', printed: 3, refunded: 5 },
+      'Hall · Printing was cancelled. 3 sheets came out. 5 sheets were not counted. Your PIN still works.',
+    ],
+    [
+      { state: 'cancelled', reason: 'not-downloaded', printed: 0, refunded: 8 },
+      'Hall · Cancelled, because the terminal did not download the file. No sheets were counted. Your PIN still works.',
+    ],
+    [
+      { state: 'failed', reason: 'over-limit' },
+      'Hall · The terminal refused your PIN, because you had too few sheets left. No sheets were counted. You can now enter your PIN again.',
     ],
     [{ state: 'done', terminalName: null }, 'Your printout is ready'],
-  ])('%j', (part, words) => expect(describeJob(job(part))).toBe(words));
+  ])('%j', (part, words) => expect(describeJob(job(part), true)).toBe(words));
+
+  it('say what an unknown print has cost so far', () => {
+    expect(describeJob(job({ state: 'unknown', printed: 3, refunded: 9 }), true)).toContain(
+      'Sheets counted so far: 3. If it later reports more, they are counted too.',
+    );
+  });
+
+  it.each<Partial<PrintJob>>([
+    { state: 'cancelled', reason: 'guest-printing-off' },
+    { state: 'cancelled', reason: 'deleted' },
+    { state: 'failed', reason: 'membership-ended' },
+    { state: 'failed', reason: 'paper-jam' },
+  ])('do not invite another try after %j if it would be refused', (part) => {
+    expect(describeJob(job(part), false)).not.toMatch(/again|still works/);
+  });
 
   it('show an untranslated reason unchanged', () => {
-    expect(describeJob(job({ state: 'failed', reason: 'E-42' }))).toContain('E-42');
+    expect(describeJob(job({ state: 'failed', reason: 'E-42' }), true)).toContain('E-42');
   });
 
   it('exist for every state in every language', () => {
@@ -161,7 +191,7 @@ describe('the job status texts', () => {
       'unknown',
       'cancelled',
     ] as const;
-    const describeStates = () => states.map((state) => describeJob(job({ state, terminalName: null })));
+    const describeStates = () => states.map((state) => describeJob(job({ state, terminalName: null }), true));
     const english = describeStates();
     for (const language of ['ru', 'fr', 'de']) {
       useLanguage(language);

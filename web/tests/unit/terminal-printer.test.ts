@@ -77,7 +77,7 @@ describe('the status of a job at a faulty printer', () => {
     [{ printed: 1, refunded: 4 }, '1 sheet came out. 4 sheets were not counted.'],
     [{ printed: 0, refunded: 5 }, 'No sheets were counted.'],
     [{ state: 'queued', reason: 'paper-out' }, 'Waiting to print · The printer is out of paper.'],
-  ])('%j', (part, words) => expect(describeJob({ ...job, ...part })).toContain(words));
+  ])('%j', (part, words) => expect(describeJob({ ...job, ...part }, true)).toContain(words));
 });
 
 describe('form fields and comments', () => {
