@@ -5,7 +5,7 @@ namespace Actors.Api.Printing;
 /// <param name="Excess">Those that neither the limit nor a release covers.</param>
 /// <param name="Released">All sheets that were released for the file, including the printed ones.</param>
 /// <param name="Unused">The released sheets that are neither printed nor reserved for a job.</param>
-/// <param name="Refusal">Why the sender may print nothing at all, or null. No release helps then, so the excess is 0.</param>
+/// <param name="Refusal">Why the sender may print nothing at all, or null. The excess is then 0.</param>
 public sealed record JobReleaseStatus(int Sheets, int Excess, int Released, int Unused, PrintRefusal? Refusal = null)
 {
     internal static LocalizableText Explain(PrintRefusal refusal) =>

@@ -1,6 +1,6 @@
 namespace Actors.Api.Printing;
 
-/// <summary>What was printed in a period, by month, terminal and group. A refund counts in the month of its print.</summary>
+/// <summary>A period's prints by month, terminal and group. A refund counts in the month of its print.</summary>
 /// <param name="From">The first day of the period, in Public:TimeZone.</param>
 /// <param name="To">The day after the last day of the period.</param>
 /// <param name="Months">Every month from the period's first print to its last, oldest first.</param>
@@ -14,7 +14,7 @@ public sealed record PrintPeriodReport(
 /// <summary>The totals of a month or of a whole period.</summary>
 /// <param name="Month">The first day of the month, or null for the whole period.</param>
 /// <param name="Terminals">The terminals that printed, with the most sheets first.</param>
-/// <param name="Groups">The same prints by the group that their sender had at the time, with the most sheets first.</param>
+/// <param name="Groups">The same prints by their sender's group at the time, with the most sheets first.</param>
 public sealed record PrintReportSection(
     DateOnly? Month,
     ImmutableArray<PrintStatisticsRow> Terminals,

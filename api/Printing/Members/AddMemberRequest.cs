@@ -7,7 +7,7 @@ public sealed record AddMemberRequest(
     [property: StringLength(MemberEndpoints.MaxTextLength)] string? StudentNumber = null
 )
 {
-    /// <summary>The ID of the member's group, or null for none. A request that omits it keeps the stored value.</summary>
+    /// <summary>The group's ID, or null for none. A request that omits it keeps the stored value.</summary>
     public long? GroupId
     {
         get;

@@ -9,7 +9,7 @@ internal sealed class MemberLimitService(QuotaStore quotas, StaffActions actions
         return stored with { MonthlySheets = stored.MonthlySheets ?? options.Value.MonthlySheets };
     }
 
-    /// <summary>Returns only what staff have set, so that a form does not save <c>Print:MonthlySheets</c> with it.</summary>
+    /// <summary>Returns only what staff have set, so that a form does not save <c>Print:MonthlySheets</c>.</summary>
     public async Task<MemberLimit> GetStoredGeneralLimitAsync(Caller caller, CancellationToken cancellationToken)
     {
         actions.Authorize(caller, PrintScopes.UserUpdate);

@@ -5,6 +5,6 @@ internal sealed record OwnedPrinter(PersonalPrinter Printer, PrintOwner Owner)
 {
     public string Id => Printer.Id;
 
-    /// <summary>Whether the owner's last day has passed. The printer then refuses documents, until it is renewed.</summary>
+    /// <summary>Whether the owner's last day has passed. The printer then refuses documents.</summary>
     public bool HasEnded { get; init; }
 }

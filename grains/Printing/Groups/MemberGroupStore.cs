@@ -3,7 +3,7 @@ namespace Actors.Printing;
 /// <summary>Stores the groups of members. A removed group keeps its row, so that reports can name it.</summary>
 public sealed class MemberGroupStore(Tables tables)
 {
-    /// <summary>Forms offer all groups in one menu. An import of a wrong column must not create one per member.</summary>
+    /// <summary>Groups are listed in menus. An import of a wrong column must not create one per member.</summary>
     public const int MaxGroups = 1_000;
 
     private const string SelectSql = """
@@ -92,7 +92,7 @@ public sealed class MemberGroupStore(Tables tables)
         return !removed.IsEmpty;
     }
 
-    /// <summary>Creates the groups that a file names and that do not exist, and notes by which key it names each.</summary>
+    /// <summary>Creates a file's new groups, and notes by which key it names each group.</summary>
     /// <returns>The stored ID of each group, by its ID in the plan.</returns>
     internal async Task<Dictionary<long, long>> SaveImportedAsync(
         Guid importId,

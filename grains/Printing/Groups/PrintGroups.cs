@@ -1,6 +1,6 @@
 namespace Actors.Printing;
 
-/// <summary>The group under which a print is reported. Unlike the member, it stays when the print is anonymised.</summary>
+/// <summary>The group under which a print is reported. Unlike the member, it survives anonymisation.</summary>
 public static class PrintGroups
 {
     /// <summary>Stands for the members who have no group. The IDs of groups start at 1.</summary>

@@ -84,7 +84,7 @@ public sealed class PrintLog(Tables tables)
         CancellationToken cancellationToken
     ) => GetTotalsByMonthAsync("terminal", from, to, zone, cancellationToken);
 
-    /// <summary>Works like <see cref="GetTerminalTotalsByMonthAsync"/>, with the keys of <see cref="PrintSumBy.Group"/>.</summary>
+    /// <summary>Returns the totals of each month, with the keys of <see cref="PrintSumBy.Group"/>.</summary>
     public Task<ILookup<DateOnly, PrintTotals>> GetGroupTotalsByMonthAsync(
         DateOnly from,
         DateOnly to,

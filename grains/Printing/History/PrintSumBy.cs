@@ -12,6 +12,6 @@ public enum PrintSumBy
     /// <summary>By terminal. The key is the terminal's ID.</summary>
     Terminal = 2,
 
-    /// <summary>By the sender's group at the time of the print. The key is its ID, 0 for none, or -1 for guests.</summary>
+    /// <summary>By the sender's group at the time. The key is its ID, 0 for none, or -1 for guests.</summary>
     Group = 3,
 }

@@ -52,7 +52,8 @@ internal static partial class MemberTermsHeaders
 
     /// <summary>Sheets alone, as in "Monthly pages", may be what was printed. They count only as a rate.</summary>
     [GeneratedRegex(
-        $@"^({Sheets}|{Printing}|{Rate}|{Filler})*({Limit}|({Sheets})[\s_]*({Rate}))({Limit}|{Sheets}|{Printing}|{Rate}|{Filler})*$",
+        $@"^({Sheets}|{Printing}|{Rate}|{Filler})*({Limit}|({Sheets})[\s_]*({Rate}))"
+            + $"({Limit}|{Sheets}|{Printing}|{Rate}|{Filler})*$",
         Options | RegexOptions.NonBacktracking
     )]
     private static partial Regex LimitRegex();

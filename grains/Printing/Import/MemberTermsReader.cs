@@ -90,7 +90,7 @@ internal sealed class MemberTermsReader(ImportTable table, ImportedGroups groups
     public bool IsBlocked(StoredTerms terms) =>
         terms.Values.Monthly == 0 && !(Has(MemberColumns.MonthlyLimit) && terms.AsImported.Monthly == 0);
 
-    /// <summary>Adds a member's terms to the preview of an imported row, with what changes and what staff's edits keep.</summary>
+    /// <summary>Adds a member's terms to a row's preview, with what changes and which edits are kept.</summary>
     public ImportRow Describe(ImportRow row, StoredTerms old, StoredTerms terms)
     {
         var changes = s_fields

@@ -1,7 +1,7 @@
 namespace Actors.Printing;
 
 /// <summary>A member's limits and usage in the current month and day, in sheets.</summary>
-/// <param name="OwnLimit">The member's individual monthly limit, or null if the group's or the general one applies.</param>
+/// <param name="OwnLimit">The member's individual monthly limit, or null.</param>
 /// <param name="Granted">The sheets that staff added or refunded this month, minus those that they deducted.</param>
 /// <param name="GeneralLimit">The limit that staff set, or null if <c>Print:MonthlySheets</c> applies.</param>
 /// <param name="Released">The part of <paramref name="Printed"/> that staff released, without refunded prints.</param>

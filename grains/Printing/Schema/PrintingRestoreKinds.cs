@@ -143,9 +143,9 @@ internal static class PrintingRestoreKinds
             ON CONFLICT (member) DO UPDATE SET {column} = excluded.{column}
             """;
 
-    /// <summary>Returns the condition that the limit of <c>other</c> is below the one that applies in the backup.</summary>
+    /// <summary>Returns the condition that the limit of <c>other</c> is lower than in the backup.</summary>
     /// <remarks>
-    /// Without a stored monthly limit, <c>Print:MonthlySheets</c> applies, which only a limit of 0 is sure not to exceed.
+    /// Without a stored monthly limit, <c>Print:MonthlySheets</c> applies. Only 0 is sure not to exceed it.
     /// </remarks>
     /// <param name="restored">The backup's limits that come before the general one, separated by commas.</param>
     private static string IsLowerSql(string column, string restored)

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Importing;
 
-/// <summary>Reads dates that are written in figures, or with an English, French, German, Spanish or Russian month.</summary>
+/// <summary>Reads dates in figures, or with an English, French, German, Spanish or Russian month.</summary>
 public static partial class WrittenDates
 {
     private const int MinMonthNameLength = 3;
