@@ -40,7 +40,7 @@ public sealed class PrintRecords(Tables tables)
         CancellationToken cancellationToken
     ) => ListOfFilesAsync(files, "fact.phase = 0", cancellationToken);
 
-    /// <summary>Returns a page of a member's <see cref="PrintRecord.IsCounted"/> prints, newest first.</summary>
+    /// <summary>Returns a page of a member's prints that have a charge or a request for a refund, newest first.</summary>
     public async Task<ListPage<PrintRecord>> ListOfMemberAsync(
         long member,
         ListQuery query,
@@ -50,7 +50,7 @@ public sealed class PrintRecords(Tables tables)
         var page = await tables.PageAsync<Row>(
             new(Columns, FromSql, "fact.at DESC, fact.place DESC")
             {
-                Where = "fact.member = @member AND (fact.phase = 0 OR fact.sheets > 0 OR request.id IS NOT NULL)",
+                Where = "fact.member = @member AND (fact.sheets > 0 OR request.id IS NOT NULL)",
             },
             query,
             new { member },

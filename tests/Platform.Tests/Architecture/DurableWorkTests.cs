@@ -9,8 +9,6 @@ public sealed class DurableWorkTests
         "MeetingGrain",
         // The reminder is the expiry of the code.
         "PairingGrain",
-        // It completes or rolls back many submissions under one reminder, which saves two writes for each job.
-        "PrintSubmissionGrain",
         // It polls for as long as the shop is connected.
         "ShopGrain",
         // Holds and offers expire for as long as sign-up is open.
