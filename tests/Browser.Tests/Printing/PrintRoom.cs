@@ -16,7 +16,8 @@ internal sealed class PrintRoom(ApiServer api, string token) : IAsyncDisposable
 
     public static async Task<PrintRoom> OpenAsync()
     {
-        var api = await PrintTestSetup.StartApiAsync();
+        // Held sheets are shown only for a member with a limit.
+        var api = await PrintTestSetup.StartApiAsync("--Print:MonthlySheets", "100");
         return new PrintRoom(api, await PrintTestSetup.CreateMemberAndTerminalAsync(api));
     }
 
