@@ -15,35 +15,45 @@ internal sealed class Allowances(ShopWorld world)
 
     public bool IsThisMonth(DateTimeOffset time) => GetDay(time).Month == world.Today.Month;
 
-    /// <summary>Returns the orders that have sheets set aside. Those are given back after a file's lifetime.</summary>
-    public IEnumerable<Order> GetHolds(Upload upload) =>
-        Ledger.Orders.Where(order =>
-            order.Upload == upload.Name && order.IsOpen && order.At + ShopWorld.GetLifetime(upload) > world.Now
-        );
+    /// <summary>Returns whether sheets are set aside for a file.</summary>
+    public bool IsHeld(Upload upload) => Ledger.Prints.Exists(print => print.Upload == upload.Name && print.Held > 0);
 
     /// <summary>Counts the sheets that are set aside for an account, and that no release covers.</summary>
-    public int CountHeld(Func<Upload, bool> isCounted, params IEnumerable<Order> further) =>
+    public int CountHeld(Func<Upload, bool> isCounted, params IEnumerable<Print> further) =>
         Ledger
             .Uploads.Where(isCounted)
             .Sum(upload =>
             {
-                var orders = GetHolds(upload).Concat(further.Where(order => order.Upload == upload.Name));
-                return Math.Max(0, orders.Sum(order => order.Sheets) - Ledger.CountUnusedRelease(upload.Name));
+                var prints = Ledger.Prints.Concat(further).Where(print => print.Upload == upload.Name);
+                return Math.Max(0, prints.Sum(print => print.Held) - Ledger.CountUnusedRelease(upload.Name));
             });
 
     /// <summary>Counts what guests have used today. A guest's refund counts for the day of the print.</summary>
     public int CountUsedByGuests(Func<Upload, bool> isCounted) =>
         Ledger
-            .Printouts.Where(printout =>
-                isCounted(Ledger.Get(printout.Upload)) && !printout.IsRefunded && IsToday(printout.At)
-            )
-            .Sum(printout => printout.Sheets - printout.Released);
+            .Charged.Where(print => isCounted(Ledger.Get(print.Upload)) && !print.IsRefunded && IsToday(print.CountsAt))
+            .Sum(print => print.Told - print.Released);
 
-    /// <summary>Returns what an account has left after some further orders, or null if it has no limit.</summary>
-    public int? GetLeft(string account, params IEnumerable<Order> further)
+    /// <summary>Counts what staff gave a member in a period. A refund also covers the sheets reported after it.</summary>
+    public int CountGranted(string account, Func<DateTimeOffset, bool> isInPeriod)
+    {
+        var credits = Ledger.Credits.Where(credit => credit.Account == account && isInPeriod(credit.At));
+        var refunds = Ledger.Charged.Where(print =>
+            print.Account == account && print.RefundedAt is { } at && isInPeriod(at)
+        );
+        return credits.Sum(credit => credit.Sheets) + refunds.Sum(print => print.Told - print.Released);
+    }
+
+    /// <summary>Returns what an account has left after some further prints, or null if it has no limit.</summary>
+    public int? GetLeft(string account, params IEnumerable<Print> further)
     {
         if (world.Members.Find(member => member.Text("id") == account) is { } listed)
         {
+            if (world.HasEnded(listed))
+            {
+                return 0;
+            }
+
             var monthly = (int?)listed["monthlySheets"] - CountUsed(account, IsThisMonth);
             var daily = (int?)listed["dailySheets"] - CountUsed(account, IsToday);
             return new[] { monthly, daily }.Min() - CountHeld(IsOwn, further);
@@ -63,11 +73,11 @@ internal sealed class Allowances(ShopWorld world)
         static bool IsGuest(Upload upload) => upload.IsGuest;
     }
 
-    /// <summary>Counts the sheets of some new orders that neither a sender's limit nor a release covers.</summary>
-    public int CountExcess(string account, params IEnumerable<Order> orders)
+    /// <summary>Counts the sheets of some new prints that neither a sender's limit nor a release covers.</summary>
+    public int CountExcess(string account, params IEnumerable<Print> prints)
     {
-        var uncovered = CountHeld(IsOwn, orders) - CountHeld(IsOwn);
-        return Math.Clamp(-GetLeft(account, orders) ?? 0, 0, uncovered);
+        var uncovered = CountHeld(IsOwn, prints) - CountHeld(IsOwn);
+        return Math.Clamp(-GetLeft(account, prints) ?? 0, 0, uncovered);
 
         bool IsOwn(Upload upload) => upload.Account == account;
     }
@@ -76,8 +86,7 @@ internal sealed class Allowances(ShopWorld world)
 
     private int CountUsed(string account, Func<DateTimeOffset, bool> isInPeriod)
     {
-        var printouts = Ledger.Printouts.Where(printout => printout.Account == account && isInPeriod(printout.At));
-        var credits = Ledger.Credits.Where(credit => credit.Account == account && isInPeriod(credit.At));
-        return printouts.Sum(printout => printout.Sheets - printout.Released) - credits.Sum(credit => credit.Sheets);
+        var prints = Ledger.Charged.Where(print => print.Account == account && isInPeriod(print.CountsAt));
+        return prints.Sum(print => print.Told - print.Released) - CountGranted(account, isInPeriod);
     }
 }

@@ -34,6 +34,12 @@ internal sealed class BadgeDoor(ShopWorld world)
         }
     }
 
+    /// <summary>Returns a badge that must still come out at a terminal.</summary>
+    public Badge? FindDueBadge(Terminal terminal) =>
+        world.Ledger.Badges.Find(badge =>
+            badge.Terminal == terminal && !badge.IsPrinted && world.Now - badge.At < MaxWait - World.Margin
+        );
+
     public async Task CheckAsync()
     {
         var id = (await world.Staff.ListAsync($"{Campaign}/badge-printers")).SingleOrDefault()?.Text("terminalId");
@@ -52,11 +58,10 @@ internal sealed class BadgeDoor(ShopWorld world)
             ("staff", PairedWith),
             ("the list", shown)
         );
-        var missing = world.Ledger.Badges.Find(badge =>
-            !badge.IsPrinted
-            && world.GetDevice(badge.Terminal).IsConnected
-            && world.Now - badge.At < MaxWait - World.Margin
-        );
+        var missing = world
+            .Devices.Where(device => device.IsConnected)
+            .Select(device => FindDueBadge(device.Terminal))
+            .FirstOrDefault(badge => badge is not null);
         Invariant.Holds(
             "printing: a badge comes out as soon as its terminal is connected",
             missing is null,

@@ -83,7 +83,7 @@ internal sealed record PrintBadge(Person Person, bool OnScanner) : Step<ShopWorl
         var reply = OnScanner
             ? await world.Public.PostAsync($"/pointage/badge?uuid={world.Door.Reader}", new { certificate, requestId })
             : await world.Staff.PostAsync($"{BadgeDoor.Campaign}/certificates/{certificate}/badge", new { requestId });
-        var isJammed = world.Ledger.Orders.Exists(order => order.Terminal == terminal && order.State is "stopped");
+        var isJammed = world.GetDevice(terminal) is KioskDevice { IsStopped: true };
         var canPrint =
             world.GetDevice(terminal).IsConnected
             && !isJammed

@@ -45,14 +45,17 @@ internal enum Document
 
 internal enum Terminal
 {
-    /// <summary>Uses the hub, acknowledges jobs and reports their progress.</summary>
+    /// <summary>Uses the hub, and prints through CUPS, so it counts each sheet and sees a jam.</summary>
     Kiosk,
+
+    /// <summary>Uses the hub too, and knows only what it has handed to the printer.</summary>
+    Browser,
 
     /// <summary>Uses print-api's WebSocket, and prints whatever it downloads.</summary>
     Windows,
 }
 
-/// <summary>A room with two print terminals and a help desk.</summary>
+/// <summary>A room with a print terminal of each kind, and a help desk.</summary>
 internal sealed record CopyShop(Season Season, Limit GeneralLimit, bool KioskIsSingleSided) : Setup
 {
     public DateOnly FirstDay =>

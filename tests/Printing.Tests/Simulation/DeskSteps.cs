@@ -10,30 +10,16 @@ internal enum GuestPolicy
     Off,
 }
 
-/// <summary>Staff refund the last print of a file.</summary>
-[Step("help desk", "PUT /api/print/desk/files/{fileId}/refunds/{printId}", Weight = 70)]
-internal sealed record Refund(Document Document) : FileStep(Document)
-{
-    protected override bool IsPossibleIn(ShopWorld world) => world.HasFile(Document) && FindPrintout(world) is not null;
-
-    protected override async Task<Outcome> RunInAsync(ShopWorld world)
-    {
-        var printout = FindPrintout(world)!;
-        var charge = world.Desk[printout.Upload].Row.Items("charges").Last(charge => !charge.Flag("isRefunded"));
-        world.Ledger.Refund(printout, world.Now);
-        return (await world.Staff.PutAsync($"{world.GetDeskPath(Document)}/refunds/{charge["id"]}")).Required().Outcome;
-    }
-
-    private Printout? FindPrintout(ShopWorld world) =>
-        world.Ledger.Printouts.FindLast(printout => printout.Upload == GetUpload(world).Name && !printout.IsRefunded);
-}
-
 /// <summary>Staff take payment for the sheets over the limit, and release them.</summary>
 [Step(StepAttribute.Basics, "PUT /api/print/desk/files/{fileId}/release", Weight = 35)]
 internal sealed record Release(Document Document) : FileStep(Document)
 {
     protected override bool IsPossibleIn(ShopWorld world) =>
-        world.HasFile(Document) && world.Desk[GetUpload(world).Name].Release.Number("excess") > 0;
+        world.HasFile(Document)
+        && (
+            world.Desk[GetUpload(world).Name].Release.Number("excess") > 0
+            || world.FindRefusal(GetUpload(world)) is not null
+        );
 
     protected override async Task<Outcome> RunInAsync(ShopWorld world)
     {
@@ -44,7 +30,7 @@ internal sealed record Release(Document Document) : FileStep(Document)
         var tooMany = await world.Staff.PutAsync(path, new { released = released + 1 });
         Invariant.Holds("printing: staff can release only the excess", !tooMany.IsSuccess, $"{status}: {tooMany}");
         var reply = await world.Staff.PutAsync(path, new { released });
-        if (upload.IsGuest && !world.AllowsGuests)
+        if (world.FindRefusal(upload) is not null)
         {
             return reply.IsSuccess
                 ? throw new ViolationException("printing: nothing is released that cannot print", $"{reply}")
@@ -60,8 +46,7 @@ internal sealed record Release(Document Document) : FileStep(Document)
             && world.Desk[other.Name].Release.Number("excess") > 0
         );
         var goesToWaitingJob =
-            world.Allowances.GetHolds(upload).Any()
-            && (world.Allowances.GetLeft(upload.Account) < 0 || isOtherOverLimit);
+            world.Allowances.IsHeld(upload) && (world.Allowances.GetLeft(upload.Account) < 0 || isOtherOverLimit);
         world.Ledger.Update(upload with { Released = released });
         var after = await world.Staff.GetJsonAsync(path);
         world.CheckSeparately(() =>
@@ -85,7 +70,7 @@ internal sealed record WithdrawRelease(Document Document) : FileStep(Document)
     {
         var upload = GetUpload(world);
         var reply = await world.Staff.DeleteAsync($"{world.GetDeskPath(Document)}/release");
-        var isPrinting = world.Allowances.GetHolds(upload).Any();
+        var isPrinting = world.Allowances.IsHeld(upload);
         Invariant.Holds(
             "printing: a release can be taken back unless its file is being printed",
             reply.IsSuccess != isPrinting,
@@ -121,7 +106,8 @@ internal sealed record ShowPin(Document Document) : FileStep(Document)
 [Step("limits", "POST /api/print/members/by-id/{memberId}/grants", Weight = 20)]
 internal sealed record GrantSheets(Person Person, bool Deducts) : Step<ShopWorld>
 {
-    protected override bool IsPossibleIn(ShopWorld world) => world.FindMember(Person)?["left"] is not null;
+    protected override bool IsPossibleIn(ShopWorld world) =>
+        world.MayPrint(Person) && world.FindMember(Person)!["left"] is not null;
 
     protected override async Task<Outcome> RunInAsync(ShopWorld world)
     {
@@ -207,6 +193,8 @@ internal sealed record SetGuestPrinting(GuestPolicy Policy) : Step<ShopWorld>
             var shown = world.Guests["settings"].Deserialize<GuestSettings>(JsonSerializerOptions.Web);
             Invariant.Agree("views: a limit is as staff set it", "guests", ("staff", settings), ("the page", shown));
         });
-        return (await world.Staff.PutAsync("/api/print/guests", settings)).Required().Outcome;
+        (await world.Staff.PutAsync("/api/print/guests", settings)).Required();
+        world.Guests = await world.Staff.GetJsonAsync("/api/print/guests");
+        return Outcome.Done;
     }
 }

@@ -7,7 +7,7 @@ internal abstract class Device(ShopWorld world, Terminal terminal)
 {
     private static readonly TimeSpan s_renewalInterval = TimeSpan.FromSeconds(5);
 
-    private TerminalTraffic.Connection _connection = new();
+    public Terminal Terminal => terminal;
 
     public string Id { get; private set; } = "";
 
@@ -32,6 +32,9 @@ internal abstract class Device(ShopWorld world, Terminal terminal)
 
     protected Client Http => world.Public.WithToken(Token);
 
+    /// <summary>What the API has sent on the latest connection.</summary>
+    protected TerminalTraffic.Connection Sent { get; private set; } = new();
+
     private ITerminalGrain Grain => world.Get<IGrainFactory>().GetTerminalGrain(Id);
 
     public async Task AddAsync()
@@ -45,12 +48,13 @@ internal abstract class Device(ShopWorld world, Terminal terminal)
 
     public async Task ConnectAsync()
     {
-        world.CancelAbandonedOrders();
-        _connection = world.Traffic.Expect(Grain.GetGrainId());
+        world.Withdrawals.ApplyStandingReasons();
+        Sent = world.Traffic.Expect(Grain.GetGrainId());
         QrCode = "";
         await OpenAsync();
         IsConnected = true;
-        await WaitUntilAsync("shows a QR code", () => QrCode.Length > 0 && _connection.Id != Guid.Empty);
+        await WaitUntilAsync("shows a QR code", () => QrCode.Length > 0 && Sent.Id != Guid.Empty);
+        await GreetAsync();
     }
 
     public async Task DisconnectAsync()
@@ -63,12 +67,28 @@ internal abstract class Device(ShopWorld world, Terminal terminal)
         RecordPresence();
         IsConnected = false;
         await CloseAsync();
-        await WaitUntilAsync("is known to be gone", () => _connection.HasEnded);
-        var taken = world.Ledger.Orders.FindAll(order =>
-            order.Terminal == terminal && order.IsOpen && !order.IsWaiting
-        );
-        taken.ForEach(order => world.Ledger.SetState(order.Job!, "unknown"));
+        await WaitUntilAsync("is known to be gone", () => Sent.HasEnded);
+        FallSilent();
     }
+
+    public virtual Task UnplugAsync(bool losesPower)
+    {
+        IsOn = false;
+        return DisconnectAsync();
+    }
+
+    /// <summary>Notes that no one can know what becomes of the prints that it has begun.</summary>
+    public void FallSilent()
+    {
+        world.Ledger.Update(
+            print => print.Terminal == terminal && print is { IsOpen: true, BeganAt: not null },
+            print => print with { Stage = print.Told == print.Sheets ? Stage.Over : Stage.Silent }
+        );
+        world.Withdrawals.ApplyStandingReasons();
+    }
+
+    /// <summary>Drops all that it has got from the API, which no longer knows of it.</summary>
+    public virtual void Forget() => Claim = null;
 
     public void RecordPresence()
     {
@@ -83,34 +103,34 @@ internal abstract class Device(ShopWorld world, Terminal terminal)
     {
         if (IsConnected && IsRemoved)
         {
-            await WaitUntilAsync("is disconnected once it is removed", () => _connection.HasEnded);
+            await WaitUntilAsync("is disconnected once it is removed", () => Sent.HasEnded);
             await DisconnectAsync();
         }
         else if (IsConnected)
         {
-            await WaitUntilAsync("is renewed", () =>
-                _connection.HasEnded || _connection.RenewedAt > world.Now - s_renewalInterval
-            );
+            await WaitUntilAsync("is renewed", () => Sent.HasEnded || Sent.RenewedAt > world.Now - s_renewalInterval);
         }
     }
 
     /// <summary>Receives all that has been sent, and does what the device does without a person.</summary>
-    public Task CatchUpAsync() => WaitUntilAsync("gets its jobs, commands and QR codes", async () =>
+    public Task CatchUpAsync() => WaitUntilAsync("gets its jobs, commands and QR codes", () =>
         {
-            var state = await Grain.GetAsync();
-            var hasQrCode = QrCode.EndsWith(_connection.QrToken, StringComparison.Ordinal);
-            var isServed = hasQrCode && HasReceived(state) && !world.Ledger.Commands.Contains(terminal);
-            return isServed || !IsConnected || _connection.HasEnded;
+            var hasQrCode = QrCode.EndsWith(Sent.QrToken, StringComparison.Ordinal);
+            var isServed = hasQrCode && HasReceived(Sent) && !world.Ledger.Commands.Contains(terminal);
+            return isServed || !IsConnected || Sent.HasEnded;
         });
 
     protected abstract Task OpenAsync();
+
+    /// <summary>Sends what it sends after each connection.</summary>
+    protected virtual Task GreetAsync() => Task.CompletedTask;
 
     protected abstract Task CloseAsync();
 
     /// <summary>Handles the messages that have arrived.</summary>
     protected abstract Task ReadMessagesAsync();
 
-    protected abstract bool HasReceived(TerminalInfo state);
+    protected abstract bool HasReceived(TerminalTraffic.Connection sent);
 
     protected void ReceiveCommand()
     {
@@ -137,14 +157,14 @@ internal abstract class Device(ShopWorld world, Terminal terminal)
         world.Ledger.Badges = world.Ledger.Badges.Replace(badge!, badge! with { IsPrinted = true });
     }
 
-    /// <summary>Checks that a file of a message is what an order asked for.</summary>
-    protected void CheckFile(JsonNode file, Order order)
+    /// <summary>Checks that a file of a message is what its sender asked for.</summary>
+    protected void CheckFile(JsonNode file, Print print)
     {
-        var upload = world.Ledger.Get(order.Upload);
+        var upload = world.Ledger.Get(print.Upload);
         Invariant.Agree(
             "printing: a terminal gets the file and the options that were asked for",
             upload.Name,
-            ("the request", (upload.StoredName, order.Sheets)),
+            ("the request", (upload.StoredName, print.Sheets)),
             (
                 "the terminal",
                 (
@@ -155,10 +175,27 @@ internal abstract class Device(ShopWorld world, Terminal terminal)
         );
     }
 
-    private Task WaitUntilAsync(string expectation, Func<bool> condition) =>
-        WaitUntilAsync(expectation, () => Task.FromResult(condition()));
+    /// <summary>Downloads the file of a print, which works exactly if it is still wanted, and still exists.</summary>
+    protected async Task<bool> TryDownloadAsync(string name, Print print)
+    {
+        var upload = world.Ledger.Get(print.Upload);
+        var reply = await Http.GetAsync($"/print/static/{name}");
+        Invariant.Holds(ShopInvariants.OneWish, !reply.IsSuccess || print.IsOpen, $"{print} was downloaded.");
+        Invariant.Holds(
+            "printing: a print that is wanted comes out",
+            reply.IsSuccess || !print.IsOpen || !world.IsLive(upload),
+            $"{print}: {reply}"
+        );
+        var uploaded = PdfBuilder.WithPageCount((int)upload.Document);
+        Invariant.Holds(
+            "printing: a terminal downloads what was uploaded",
+            !reply.IsSuccess || reply.Body.SequenceEqual(uploaded),
+            print.Upload
+        );
+        return reply.IsSuccess;
+    }
 
-    private Task WaitUntilAsync(string expectation, Func<Task<bool>> condition) =>
+    private Task WaitUntilAsync(string expectation, Func<bool> condition) =>
         Poll.UntilAsync(
             async () =>
             {
@@ -167,7 +204,7 @@ internal abstract class Device(ShopWorld world, Terminal terminal)
                     await ReadMessagesAsync();
                 }
 
-                return await condition();
+                return condition();
             },
             () => $"{terminal} {expectation}",
             TimeSpan.FromMilliseconds(5),

@@ -41,11 +41,6 @@ internal sealed class FileInvariants(ShopWorld world, Dictionary<string, string>
                     reply.Status is HttpStatusCode.NotFound,
                     $"{upload.Name}: {reply}"
                 );
-                Invariant.Holds(
-                    ShopInvariants.StaysGone,
-                    !IsAboutToPrint(upload),
-                    $"{upload.Name} waits at a terminal."
-                );
                 await CheckCleanUpAsync(upload);
             }
         }
@@ -74,25 +69,13 @@ internal sealed class FileInvariants(ShopWorld world, Dictionary<string, string>
         }
     }
 
-    /// <summary>The job of a deleted file ends at once. After a restore, it ends when its terminal connects.</summary>
-    private bool IsAboutToPrint(Upload upload) =>
-        upload.IsDeleted
-        && Ledger.Orders.Exists(order =>
-            order.Upload == upload.Name && order.IsWaiting && world.GetDevice(order.Terminal).IsConnected
-        );
-
-    /// <summary>An hourly job deletes the content of expired files, and gives back the sheets of their jobs.</summary>
+    /// <summary>An hourly job deletes the content of expired files.</summary>
     private async Task CheckCleanUpAsync(Upload upload)
     {
         if (world.Now - upload.ExpiresAt > TimeSpan.FromHours(2) && !world.Installation.WasRestored)
         {
             var content = await world.Public.GetAsync($"/print/static/{upload.StoredName}");
-            var isWaiting = Ledger.Orders.Exists(order => order.Upload == upload.Name && order.IsWaiting);
-            Invariant.Holds(
-                ShopInvariants.StaysGone,
-                !content.IsSuccess && !isWaiting,
-                $"{upload.Name}: {content.Status}, waiting: {isWaiting}"
-            );
+            Invariant.Holds(ShopInvariants.StaysGone, !content.IsSuccess, $"{upload.Name}: {content.Status}");
         }
     }
 
@@ -116,29 +99,21 @@ internal sealed class FileInvariants(ShopWorld world, Dictionary<string, string>
                 )
             )
         );
-        var printouts = Ledger.Printouts.Where(printout => printout.Upload == upload.Name);
-        var charges = string.Join(
-            ", ",
-            row.Items("charges")
-                .Select(charge => (charge.Number("sheets"), charge.Number("released"), charge.Flag("isRefunded")))
-        );
-        Invariant.Agree(
-            ShopInvariants.Charges,
-            $"{upload.Name}: sheets, released, refunded",
-            (
-                "the paper",
-                string.Join(
-                    ", ",
-                    printouts.Select(printout => (printout.Sheets, printout.Released, printout.IsRefunded))
-                )
-            ),
-            ("the desk", charges)
-        );
+        new PrintInvariants(world, upload, file, row).Check();
         CheckOwner(upload, row);
         CheckAllowance(upload, file["allowance"]);
         CheckRelease(upload, release);
         world.CheckSeparately(() => CheckSheetsAtDesk(upload, row));
-        world.CheckSeparately(() => CheckProgress(upload, file["job"], row));
+        Invariant.Agree(
+            "views: the help desk files a print under the stage of its state",
+            upload.Name,
+            ("its state", GetStage(row.Text("state"))),
+            ("the desk", row.Text("stage"))
+        );
+        var charges = ShopInvariants.Join(
+            row.Items("charges")
+                .Select(charge => (charge.Number("sheets"), charge.Number("released"), charge.Flag("isRefunded")))
+        );
         facts[upload.Name] = $"{upload.Layout}, {release["released"]} released, charged {charges}";
     }
 
@@ -156,12 +131,12 @@ internal sealed class FileInvariants(ShopWorld world, Dictionary<string, string>
     private void CheckAllowance(Upload upload, JsonNode? allowance)
     {
         // The phone is not told the allowance while its job is in progress.
-        if (allowance is null && Ledger.Orders.Exists(order => order.Upload == upload.Name && order.IsOpen))
+        if (allowance is null && Ledger.Prints.Exists(print => print.Upload == upload.Name && print.IsOpen))
         {
             return;
         }
 
-        var left = upload.IsGuest && !world.AllowsGuests ? 0 : world.Allowances.GetLeft(upload.Account);
+        var left = world.FindRefusal(upload) is not null ? 0 : world.Allowances.GetLeft(upload.Account);
         Invariant.Agree(
             ShopInvariants.Charges,
             $"sheets left for {upload.Name}",
@@ -179,13 +154,20 @@ internal sealed class FileInvariants(ShopWorld world, Dictionary<string, string>
             ("staff", upload.Released),
             ("the desk", release.Number("released"))
         );
-        if (upload.IsGuest && !world.AllowsGuests)
+        if (world.FindRefusal(upload) is not null)
         {
             return;
         }
 
-        var order = new Order(Job: null, upload.Name, Terminal.Kiosk, release.Number("sheets"), world.Now);
-        var excess = world.Allowances.CountExcess(upload.Account, order);
+        var print = new Print(
+            upload.Name,
+            upload.Account,
+            Terminal.Kiosk,
+            upload.Layout,
+            release.Number("sheets"),
+            world.Now
+        );
+        var excess = world.Allowances.CountExcess(upload.Account, print);
 
         // The sender's other files at the desk may get the free sheets first.
         var hasRival = Ledger.Uploads.Exists(other =>
@@ -214,42 +196,5 @@ internal sealed class FileInvariants(ShopWorld world, Dictionary<string, string>
             sheets.Contains(row.Number("sheets")),
             $"{upload.Name} takes {sheets[0]}, and the desk says {row["sheets"]}"
         );
-    }
-
-    private void CheckProgress(Upload upload, JsonNode? job, JsonNode row)
-    {
-        const string invariant = "views: phone and help desk say how a file's latest request went";
-        var orders = Ledger.Orders.FindAll(order => order.Upload == upload.Name);
-        var latest = orders.LastOrDefault();
-        Invariant.Agree(
-            invariant,
-            $"stage of {upload.Name}",
-            ("its state", GetStage(row.Text("state"))),
-            ("the desk", row.Text("stage"))
-        );
-
-        // A cancelled job does not hide an earlier one that goes on, so either can be shown.
-        var mayShowEarlier = orders.Count > 1 && orders.Exists(order => order.State is "cancelled" or "given up");
-        if (mayShowEarlier || latest?.State is "given up")
-        {
-            return;
-        }
-
-        Invariant.Agree(
-            invariant,
-            upload.Name,
-            ("the terminal", latest?.State ?? ""),
-            ("the phone", job?.Text("state") ?? ""),
-            ("the desk", row.Text("state"))
-        );
-        if (latest is { State: "failed" })
-        {
-            Invariant.Agree(
-                invariant,
-                $"{upload.Name}: printed, refunded",
-                ("the terminal", (latest.Printed, latest.Sheets - latest.Printed)),
-                ("the phone", (job!.Number("printed"), job!.Number("refunded")))
-            );
-        }
     }
 }

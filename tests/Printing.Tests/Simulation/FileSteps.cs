@@ -84,7 +84,7 @@ internal sealed record Send(Document Document, Route Route, Choice Choice) : Fil
         !world.HasFile(Document)
         && IsValid(Choice)
         && (MayPrint(world) || Choice is Choice.Plain)
-        && (Route is not Route.PrintDialog || FindPrinter(world) is not null);
+        && (Route is not Route.PrintDialog || (MayPrint(world) && FindPrinter(world) is not null));
 
     protected override async Task<Outcome> RunInAsync(ShopWorld world)
     {
@@ -112,8 +112,7 @@ internal sealed record Send(Document Document, Route Route, Choice Choice) : Fil
         return Outcome.Done;
     }
 
-    private bool MayPrint(ShopWorld world) =>
-        Owner is { } person ? world.FindMember(person) is not null : world.AllowsGuests;
+    private bool MayPrint(ShopWorld world) => Owner is { } person ? world.MayPrint(person) : world.AllowsGuests;
 
     private OwnPrinter? FindPrinter(ShopWorld world) => Owner is { } person ? world.FindPrinter(person) : null;
 
@@ -204,7 +203,7 @@ internal sealed record ChangeOptions(Document Document, Choice Choice) : FileSte
 }
 
 /// <summary>Someone deletes a file. A stranger knows the PIN, and has a surname and a number too.</summary>
-[Step("cancelling", "DELETE /print/file/{pin}", "DELETE /api/print/desk/files/{fileId}", Weight = 20)]
+[Step("cancelling", "DELETE /print/file/{pin}", "DELETE /api/print/desk/files/{fileId}", Weight = 35)]
 internal sealed record DeleteFile(Document Document, Actor Actor) : FileStep(Document)
 {
     protected override async Task<Outcome> RunInAsync(ShopWorld world)
@@ -230,7 +229,6 @@ internal sealed record DeleteFile(Document Document, Actor Actor) : FileStep(Doc
             var content = await world.Public.GetAsync($"/print/static/{upload.StoredName}");
             Invariant.Holds(ShopInvariants.StaysGone, !content.IsSuccess, $"{upload.Name} can be downloaded.");
             world.Ledger.Update(upload with { IsDeleted = true });
-            world.Ledger.Cancel(order => order.Upload == upload.Name && order.IsWaiting);
         }
 
         return reply.Outcome;
@@ -242,7 +240,7 @@ internal sealed record DeleteFile(Document Document, Actor Actor) : FileStep(Doc
 internal sealed record CreatePrinter(Person Person) : Step<ShopWorld>
 {
     protected override bool IsPossibleIn(ShopWorld world) =>
-        world.FindMember(Person) is not null && world.FindPrinter(Person) is null;
+        world.MayPrint(Person) && world.FindPrinter(Person) is null;
 
     protected override async Task<Outcome> RunInAsync(ShopWorld world)
     {

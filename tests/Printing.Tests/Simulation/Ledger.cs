@@ -40,54 +40,7 @@ internal sealed record Upload(
     public bool IsGuest => !char.IsDigit(Account[0]);
 }
 
-/// <summary>One file of an accepted request.</summary>
-/// <param name="Job">The job's ID, or null if the Windows terminal fetched the file by PIN.</param>
-/// <param name="Sheets">The sheets that the sender's options take at this terminal.</param>
-internal sealed record Order(string? Job, string Upload, Terminal Terminal, int Sheets, DateTimeOffset At)
-{
-    public static readonly string[] OpenStates = ["queued", "taken", "printing", "stopped", "unknown"];
-
-    /// <summary>The state that follows from what the terminal and staff did, in the words of the API.</summary>
-    public string State { get; init; } = "queued";
-
-    /// <summary>Whether the Windows terminal has downloaded it, which is all that it tells.</summary>
-    public bool IsDownloaded { get; init; }
-
-    /// <summary>When the kiosk was allowed to print it.</summary>
-    public DateTimeOffset? TakenAt { get; init; }
-
-    /// <summary>The sheets that the kiosk has reported.</summary>
-    public int Printed { get; init; }
-
-    public bool IsOpen => !IsDownloaded && OpenStates.Contains(State);
-
-    public bool IsWaiting => State is "queued";
-
-    /// <summary>Whether the kiosk's last report was that it has no paper for the first sheet.</summary>
-    public bool LacksPaper { get; init; }
-
-    public bool HasNotBegun => IsWaiting || (State is "stopped" && LacksPaper);
-}
-
-/// <summary>Paper that came out of a printer and is to be charged.</summary>
-/// <param name="Released">The part of the sheets for which staff had been paid.</param>
-internal sealed record Printout(
-    int Number,
-    string Upload,
-    string Account,
-    Terminal Terminal,
-    DateTimeOffset At,
-    int Sheets,
-    int Released
-)
-{
-    public bool IsRefunded { get; init; }
-
-    /// <summary>The job's ID, or null if the Windows terminal fetched the file by PIN.</summary>
-    public string? Job { get; init; }
-}
-
-/// <summary>Sheets that staff added to a member's allowance, or refunded, or deducted.</summary>
+/// <summary>Sheets that staff added to a member's allowance, or deducted.</summary>
 internal sealed record Credit(string Account, DateTimeOffset At, int Sheets);
 
 /// <summary>A badge that a check-in or staff have asked for.</summary>
@@ -98,11 +51,7 @@ internal sealed record Ledger
 {
     public ImmutableList<Upload> Uploads { get; set; } = [];
 
-    public ImmutableList<Order> Orders { get; set; } = [];
-
-    public ImmutableList<Printout> Printouts { get; set; } = [];
-
-    public ImmutableList<Complaint> Complaints { get; set; } = [];
+    public ImmutableList<Print> Prints { get; set; } = [];
 
     public ImmutableList<Credit> Credits { get; set; } = [];
 
@@ -116,38 +65,42 @@ internal sealed record Ledger
     /// <summary>When each terminal was last connected.</summary>
     public ImmutableDictionary<Terminal, DateTimeOffset> SeenAt { get; set; } = [];
 
+    /// <summary>The prints of which a terminal has told at least one sheet.</summary>
+    public IEnumerable<Print> Charged => Prints.Where(print => print.Told > 0);
+
     public Upload Get(string name) => Uploads.Single(upload => upload.Name == name);
 
     public void Update(Upload upload) => Uploads = Uploads.Replace(Get(upload.Name), upload);
 
-    public void Update(Order order, Order next) => Orders = Orders.Replace(order, next);
+    public Print GetPrint(string id) => Prints.Single(print => print.Id == id);
 
-    /// <summary>Changes the state of a job's files that are still open.</summary>
-    public void SetState(string job, string state) =>
-        Orders = Orders.ConvertAll(order => order.Job == job && order.IsOpen ? order with { State = state } : order);
+    /// <summary>Returns the prints of a print's job, in the order in which they come out.</summary>
+    public ImmutableList<Print> GetJob(Print print) =>
+        Prints.FindAll(other => other.Id == print.Id || (other.Job is not null && other.Job == print.Job));
 
-    public void Cancel(Func<Order, bool> isCancelled) =>
-        Orders.FindAll(order => order.IsOpen && isCancelled(order)).ForEach(order => SetState(order.Job!, "cancelled"));
+    public void Update(Print print) => Prints = Prints.Replace(GetPrint(print.Id), print);
 
-    /// <summary>Counts the released sheets of a file that were printed and not refunded.</summary>
-    public int CountUsedRelease(string upload) =>
-        Printouts
-            .Where(printout => printout.Upload == upload && !printout.IsRefunded)
-            .Sum(printout => printout.Released);
+    public void Update(Predicate<Print> isChanged, Func<Print, Print> change) =>
+        Prints = Prints.ConvertAll(print => isChanged(print) ? change(print) : print);
 
-    public int CountUnusedRelease(string upload) => Get(upload).Released - CountUsedRelease(upload);
-
-    public void AddPrintout(string upload, Terminal terminal, DateTimeOffset at, int sheets, string? job = null)
+    /// <summary>Notes that a terminal has told the API of all paper of a print. A file's release pays first.</summary>
+    public void Tell(Print print, Stage stage, DateTimeOffset now)
     {
-        var released = Math.Min(sheets, CountUnusedRelease(upload));
-        Printouts = Printouts.Add(
-            new(Printouts.Count, upload, Get(upload).Account, terminal, at, sheets, released) { Job = job }
+        var released = Math.Min(print.Paper - print.Told, CountUnusedRelease(print.Upload));
+        Update(
+            print with
+            {
+                Stage = stage,
+                Told = print.Paper,
+                Released = print.Released + released,
+                BeganAt = print.BeganAt ?? now,
+            }
         );
     }
 
-    public void Refund(Printout printout, DateTimeOffset at)
-    {
-        Printouts = Printouts.Replace(printout, printout with { IsRefunded = true });
-        Credits = Credits.Add(new(printout.Account, at, printout.Sheets - printout.Released));
-    }
+    /// <summary>Counts the released sheets of a file that were printed and not refunded.</summary>
+    public int CountUsedRelease(string upload) =>
+        Prints.Where(print => print.Upload == upload && !print.IsRefunded).Sum(print => print.Released);
+
+    public int CountUnusedRelease(string upload) => Get(upload).Released - CountUsedRelease(upload);
 }

@@ -17,10 +17,13 @@ internal sealed record Limits(int? MonthlySheets, int? DailySheets)
 
     public static Limits Read(JsonNode view) => new((int?)view["monthlySheets"], (int?)view["dailySheets"]);
 
-    /// <summary>Returns the limits that a member has regardless of the general ones.</summary>
+    /// <summary>Returns the limits that a member has regardless of the group's and the general ones.</summary>
     public static Limits ReadOwn(JsonNode member) =>
         new(
             member.Flag("hasOwnLimit") ? Read(member).MonthlySheets : null,
             member.Flag("hasOwnDailyLimit") ? Read(member).DailySheets : null
         );
+
+    /// <summary>Returns these limits, with other ones in place of those that are not set.</summary>
+    public Limits Or(Limits other) => new(MonthlySheets ?? other.MonthlySheets, DailySheets ?? other.DailySheets);
 }

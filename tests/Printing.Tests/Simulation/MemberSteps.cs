@@ -155,7 +155,7 @@ internal sealed record ImportMembers(
         var account = member.Text("id");
         var isInUse =
             world.Ledger.Uploads.Exists(upload => upload.Account == account && world.IsLive(upload))
-            || world.Ledger.Printouts.Exists(printout => printout.Account == account)
+            || world.Ledger.Charged.Any(print => print.Account == account)
             || world.FindPrinter(Absent!.Value) is not null;
         if (Review is Review.BlockAndUnblock)
         {
@@ -212,13 +212,10 @@ internal abstract record ErasureStep(Person Person) : Step<ShopWorld>
         var ledger = world.Ledger;
         world.Decisions.About(Person);
         world.Erased.Add(account);
-
-        // A job is cancelled as a whole, also if the terminal already has this member's part of it.
-        var erased = ledger.Orders.FindAll(order => ledger.Get(order.Upload).Account == account);
-        ledger.Cancel(order => erased.Exists(own => own.Job == order.Job));
         ledger.Uploads = ledger.Uploads.ConvertAll(upload =>
             upload.Account == account ? upload with { IsDeleted = true } : upload
         );
+        world.Withdrawals.WithdrawErased();
         return EraseAsync(world);
     }
 

@@ -33,7 +33,7 @@ public sealed class PrintSimulationTests : SimulationTests
             [
                 "DELETE /api/print/terminals/{terminalId}/pin-lock",
             ],
-            ["The world's two terminals exist from the start, and their names decide nothing."] =
+            ["The world's terminals exist from the start, and their names decide nothing."] =
             [
                 "POST /api/print/terminals",
                 "PATCH /api/print/terminals/{terminalId}",
@@ -52,18 +52,168 @@ public sealed class PrintSimulationTests : SimulationTests
         };
 
     [Fact]
+    public Task Jam_FilePrintedElsewhereOrDeleted_ChargesWhatCameOutAndDropsTheRest() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, TwelveAMonth)
+            TypePin(AdasThesis, Kiosk)
+            WorkOnJob(Kiosk, JamsAfterOneSheet)
+            WorkOnJob(Kiosk, JamsAfterOneSheet)
+            TypePin(AdasThesis, Browser)
+            WorkOnJob(Browser, Done)
+            Refund(AdasThesis, Oldest: true, ByFile: true)
+            TypePin(BobsForm, Kiosk)
+            WorkOnJob(Kiosk, OneSheet)
+            DeleteFile(BobsForm, Sender)
+            WorkOnJob(Kiosk, JamsAfterOneSheet)
+            Refund(BobsForm)
+            TypePin(GussMap, Kiosk)
+            WorkOnJob(Kiosk, NoPaper)
+            SetGuestPrinting(Off)
+            TypePin(GussMap, Windows)
+            """
+        );
+
+    [Fact]
+    public Task Kiosk_GoneInTheMiddleOfAJob_HoldsNothingAndIsCorrectedDaysLater() =>
+        ReplayAsync(
+            """
+            CopyShop(EndOfMonth, SixADay)
+            TypePin(AdasThesis, Kiosk)
+            WorkOnJob(Kiosk, OneSheet)
+            Unplug(Kiosk)
+            WorkOnJob(Kiosk, JamsAfterOneSheet)
+            TypePin(AdasLetter, Windows)
+            TypePin(BobsForm, Browser)
+            WorkOnJob(Browser, DiesAfterOneSheet)
+            Refund(AdasThesis)
+            Wait(ADay)
+            Wait(ADay)
+            PlugIn(Kiosk)
+            PlugIn(Browser)
+            """
+        );
+
+    [Fact]
+    public Task Job_OneOfItsPrintsCancelled_PrintsAndChargesTheOthers() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, None)
+            ScanCode(AdasLetter, Kiosk, WithTwoOthers)
+            WorkOnJob(Kiosk, OneSheet)
+            DeleteFile(AdasThesis, Sender)
+            WorkOnJob(Kiosk, Done)
+            WorkOnJob(Kiosk, Done)
+            ScanCode(GussMap, Browser, WithAnother)
+            WorkOnJob(Browser, OneSheet)
+            CancelPrint(GussMap)
+            CancelPrint(GussMap, ByStaff: true)
+            WorkOnJob(Browser, Done)
+            ScanCode(BobsForm, Browser, Alone)
+            WorkOnJob(Browser, OneSheet)
+            CancelAtTerminal(Browser)
+            """
+        );
+
+    [Fact]
+    public Task Pin_LookedUpByTheWindowsTerminal_IsChargedByItsDownloadAlone() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, TwelveAMonth)
+            TypePin(AdasThesis, Windows, Stalls: true)
+            TypePin(AdasThesis, Windows, Stalls: true)
+            Wait(TenMinutes)
+            DownloadLate()
+            TypePin(AdasThesis, Windows, Stalls: true)
+            Restart()
+            DownloadLate()
+            ScanCode(BobsForm, Windows, Alone)
+            ScanCode(GussMap, Windows, Alone)
+            TypePin(AdasLetter, Windows, Stalls: true)
+            CancelPrint(AdasLetter)
+            DownloadLate()
+            """
+        );
+
+    [Fact]
+    public Task Member_InAGroupAndAfterHerLastDay_IsRefusedWithTheReason() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, None)
+            SaveGroup(SixADay)
+            SetMembership(Ada, EndsToday, InGroup: true)
+            TypePin(AdasLetter, Windows)
+            TypePin(AdasThesis, Windows)
+            RemoveGroup()
+            TypePin(AdasThesis, Windows)
+            WaitUntil(JustAfter, NextBoundary)
+            TypePin(AdasLetter, Windows)
+            TypePin(AdasLetter, Kiosk)
+            Release(AdasLetter)
+            """
+        );
+
+    [Fact]
+    public Task Jam_AcrossRestartsAndARestore_IsChargedAsLastSeen() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, TwelveAMonth)
+            ScanCode(BobsForm, Kiosk, WithAnother)
+            WorkOnJob(Kiosk, JamsAfterOneSheet)
+            Deactivate()
+            Restart()
+            TypePin(GussMap, Browser)
+            WorkOnJob(Browser, OneSheet)
+            BackUp()
+            WorkOnJob(Kiosk, Done)
+            Unplug(Browser)
+            Restore()
+            CancelJobs(BobsForm)
+            CancelJobs(BobsForm, ByStaff: true)
+            SetGuestPrinting(Off)
+            """
+        );
+
+    [Fact]
+    public Task Job_OneFileAboutToExpire_PrintsTheOther() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, None)
+            WaitUntil(JustBefore, SecondBoundary)
+            ScanCode(GussMap, Windows, WithAnother, PowerFails: true)
+            PlugIn(Windows)
+            """
+        );
+
+    [Fact]
+    public Task Job_JammedOrSilentForLong_DoesNotPrintItsOtherFilesUnattended() =>
+        ReplayAsync(
+            """
+            CopyShop(MidJune, None)
+            ScanCode(GussMap, Kiosk, WithAnother)
+            WorkOnJob(Kiosk, JamsAfterOneSheet)
+            ScanCode(BobsForm, Browser, Alone)
+            WorkOnJob(Browser, GoesOfflineAfterOneSheet)
+            Wait(ADay)
+            Wait(AnHour)
+            Wait(AnHour)
+            PlugIn(Browser)
+            """
+        );
+
+    [Fact]
     public Task Job_AtATerminalThatDies_DoesNotComeOutWhenItIsBack() =>
         ReplayAsync(
             """
             CopyShop(MidJune, None)
-            ScanCode(AdasLetter, Windows, PowerFails: true)
+            ScanCode(AdasLetter, Windows, Alone, PowerFails: true)
             TypePin(AdasLetter, Kiosk)
-            WorkOnJob(Done)
+            WorkOnJob(Kiosk, Done)
             PlugIn(Windows)
-            ScanCode(BobsForm, Windows, WithAnother: true, PowerFails: true)
+            ScanCode(BobsForm, Windows, WithAnother, PowerFails: true)
             Wait(ADay)
             PlugIn(Windows)
-            ScanCode(AdasLetter, Windows)
+            ScanCode(AdasLetter, Windows, Alone)
             TypePin(AdasLetter, Windows)
             TypePin(AdasLetter, Windows)
             """
@@ -75,9 +225,9 @@ public sealed class PrintSimulationTests : SimulationTests
             """
             CopyShop(EndOfMonth, TwelveAMonth)
             TypePin(AdasThesis, Kiosk)
-            WorkOnJob(Printing)
+            WorkOnJob(Kiosk, OneSheet)
             Wait(ADay)
-            WorkOnJob(Done)
+            WorkOnJob(Kiosk, Done)
             """
         );
 
@@ -86,7 +236,7 @@ public sealed class PrintSimulationTests : SimulationTests
         ReplayAsync(
             """
             CopyShop(MidJune, None)
-            ScanCode(AdasLetter, Kiosk)
+            ScanCode(AdasLetter, Kiosk, Alone)
             BackUp()
             DeleteFile(AdasLetter, Sender)
             Restore()
@@ -98,13 +248,13 @@ public sealed class PrintSimulationTests : SimulationTests
         ReplayAsync(
             """
             CopyShop(EndOfMonth, TwelveAMonth)
-            ScanCode(BobsForm, Kiosk)
+            ScanCode(BobsForm, Kiosk, Alone)
             NothingCameOut(BobsForm)
             TypePin(GussMap, Windows)
             NothingCameOut(GussMap, ByStranger: true)
             NothingCameOut(GussMap)
             AnswerRefundRequest(GussMap, Grants: true)
-            ScanCode(AdasLetter, Windows)
+            ScanCode(AdasLetter, Windows, Alone)
             NothingCameOut(AdasLetter, ByStranger: true)
             NothingCameOut(AdasLetter)
             BackUp()
@@ -124,13 +274,13 @@ public sealed class PrintSimulationTests : SimulationTests
             """
             CopyShop(MidJune, TwelveAMonth)
             TypePin(AdasThesis, Kiosk)
-            WorkOnJob(Stopped)
+            WorkOnJob(Kiosk, JamsAfterOneSheet)
             NothingCameOut(AdasThesis)
             AnswerRefundRequest(AdasThesis)
-            WorkOnJob(FailsAfterOneSheet)
+            WorkOnJob(Kiosk, FailsAfterOneSheet)
             AnswerRefundRequest(AdasThesis, Grants: true)
             TypePin(BobsForm, Kiosk)
-            WorkOnJob(Stopped)
+            WorkOnJob(Kiosk, JamsAfterOneSheet)
             NothingCameOut(BobsForm)
             AnswerRefundRequest(BobsForm, Grants: true)
             """
@@ -142,7 +292,7 @@ public sealed class PrintSimulationTests : SimulationTests
             """
             CopyShop(MidJune, SixADay)
             TypePin(BobsForm, Windows)
-            ScanCode(BobsForm, Windows)
+            ScanCode(BobsForm, Windows, Alone)
             Deactivate()
             TypePin(BobsForm, Windows)
             """
@@ -153,11 +303,11 @@ public sealed class PrintSimulationTests : SimulationTests
         ReplayAsync(
             """
             CopyShop(MidJune, TwelveAMonth)
-            ScanCode(AdasThesis, Kiosk)
-            WorkOnJob(Taken)
+            ScanCode(AdasThesis, Kiosk, Alone)
+            WorkOnJob(Kiosk, Begins)
             Wait(AnHour)
             TypePin(AdasThesis, Kiosk)
-            WorkOnJob(NoPaper)
+            WorkOnJob(Kiosk, NoPaper)
             """
         );
 

@@ -2,7 +2,7 @@ using Actors.ApiKit.Simulation;
 
 namespace Actors.Printing.Tests.Simulation;
 
-/// <summary>Compares the refunds that senders, the help desk, the members' panels and the report show.</summary>
+/// <summary>Compares the refunds that the help desk, the members' panels and the report show.</summary>
 internal sealed class RefundInvariants(ShopWorld world)
 {
     private Ledger Ledger => world.Ledger;
@@ -14,57 +14,43 @@ internal sealed class RefundInvariants(ShopWorld world)
         await CheckReportAsync();
     }
 
-    private static string Join<T>(IEnumerable<T> items) =>
-        string.Join(" | ", items.Select(item => $"{item}").Order(StringComparer.Ordinal));
-
     private async Task CheckRequestsAsync()
     {
-        var complaints = Ledger.Complaints.FindAll(complaint => !complaint.IsErased(world));
+        var complaints = Ledger.Prints.FindAll(print =>
+            print.Complaint is not null && !world.Erased.Contains(print.Account)
+        );
         foreach (var isAnswered in (bool[])[false, true])
         {
             var rows = (await world.Staff.GetJsonAsync($"/api/print/desk/refund-requests?answered={isAnswered}")).Items(
                 "items"
             );
             var expected = complaints
-                .Select(complaint => (complaint.Print, Status: complaint.GetStatus(Ledger)))
-                .Where(complaint => complaint.Status is "requested" != isAnswered);
+                .Where(print => print.Complaint is "requested" != isAnswered)
+                .Select(print => (print.Id, print.Complaint));
             Invariant.Agree(
                 "views: staff see each request for a refund once, with its answer",
                 isAnswered ? "answered" : "open",
-                ("the senders", Join(expected)),
-                ("the desk", Join(rows.Select(row => (row.Text("id"), row.Text("status")))))
-            );
-        }
-
-        foreach (var complaint in complaints.Where(complaint => world.IsLive(Ledger.Get(complaint.Upload))))
-        {
-            var file = await world.Public.GetJsonAsync($"/api/print/files/{Ledger.Get(complaint.Upload).Pin}");
-            var print = file.Items("prints").Find(print => print.Text("id") == complaint.Print);
-            Invariant.Agree(
-                "views: a sender sees the answer to a request for a refund",
-                complaint.Upload,
-                ("staff", complaint.GetStatus(Ledger)),
-                ("the phone", print?.Text("refund") ?? "missing")
+                ("the senders", ShopInvariants.Join(expected)),
+                ("the desk", ShopInvariants.Join(rows.Select(row => (row.Text("id"), row.Text("status")))))
             );
         }
     }
 
     private async Task CheckMembersAsync()
     {
-        var uncharged = Ledger
-            .Complaints.Where(complaint => complaint.FindPrintout(Ledger) is null)
-            .Select(complaint => complaint.Print)
-            .ToHashSet();
         foreach (var account in world.Members.Select(member => member.Text("id")))
         {
             var rows = (await world.Staff.GetJsonAsync($"/api/print/members/by-id/{account}/prints")).Items("items");
-            var charged = rows.Where(row => !uncharged.Contains(row.Text("id")));
-            var printouts = Ledger.Printouts.Where(printout => printout.Account == account);
+            var charged = rows.Where(row => row.Number("printed") > 0);
+            var prints = Ledger.Charged.Where(print => print.Account == account);
             Invariant.Agree(
                 ShopInvariants.Charges,
                 $"member {account}: sheets, refunded",
-                ("the paper", Join(printouts.Select(printout => (printout.Sheets, printout.IsRefunded)))),
-                ("the panel", Join(charged.Select(row => (row.Number("sheets"), row.Text("refund") is "granted"))))
+                ("the paper", ShopInvariants.Join(prints.Select(print => (print.Told, print.IsRefunded)))),
+                (
+                    "the panel",
+                    ShopInvariants.Join(charged.Select(row => (row.Number("printed"), row.Text("refund") is "granted")))
+                )
             );
         }
     }
@@ -80,21 +66,17 @@ internal sealed class RefundInvariants(ShopWorld world)
                     .Select(row => ($"{month["month"]} {row["key"]}", row.Number("sheets"), row.Number("refunded")))
             );
         var printed = Ledger
-            .Printouts.GroupBy(printout =>
-                $"{Allowances.GetDay(printout.At):yyyy-MM}-01 {world.GetDevice(printout.Terminal).Id}"
+            .Charged.GroupBy(print =>
+                $"{Allowances.GetDay(print.CountsAt):yyyy-MM}-01 {world.GetDevice(print.Terminal).Id}"
             )
             .Select(row =>
-                (
-                    row.Key,
-                    row.Sum(printout => printout.Sheets),
-                    row.Where(printout => printout.IsRefunded).Sum(printout => printout.Sheets)
-                )
+                (row.Key, row.Sum(print => print.Told), row.Where(print => print.IsRefunded).Sum(print => print.Told))
             );
         Invariant.Agree(
             ShopInvariants.Charges,
             "sheets and refunded sheets by month and terminal",
-            ("the paper", Join(printed)),
-            ("the report", Join(shown))
+            ("the paper", ShopInvariants.Join(printed)),
+            ("the report", ShopInvariants.Join(shown))
         );
     }
 }

@@ -5,7 +5,10 @@ namespace Actors.Printing.Tests.Simulation;
 /// <summary>Compares the members, terminals and statistics with each other and with what has been printed.</summary>
 internal sealed class ShopInvariants(ShopWorld world)
 {
-    public const string Charges = "printing: sheets charged are sheets printed less refunds";
+    public const string Charges =
+        "printing: the sheets charged equal the sheets that came out, as far as the terminal can tell, less refunds";
+    public const string NeverTheRest =
+        "printing: a connected terminal never prints the rest of what was cancelled, replaced or deleted";
     public const string PrintsOnce = "printing: one request prints once";
     public const string OneWish = "printing: what she asked for once comes out at most once, and while she is there";
     public const string StaysGone = "withdrawals: a deleted or expired file is gone";
@@ -14,18 +17,26 @@ internal sealed class ShopInvariants(ShopWorld world)
 
     private Ledger Ledger => world.Ledger;
 
+    /// <summary>Writes a collection so that its order does not matter.</summary>
+    public static string Join<T>(IEnumerable<T> items) =>
+        string.Join(" | ", items.Select(item => $"{item}").Order(StringComparer.Ordinal));
+
     public async Task<Dictionary<string, string>> CheckAsync(Step? step)
     {
+        await CheckTerminalsAsync();
         world.Members = await world.Staff.ListAsync("/api/print/members");
+        world.Group = (await world.Staff.ListAsync("/api/print/groups")).SingleOrDefault();
         world.Guests = await world.Staff.GetJsonAsync("/api/print/guests");
+
+        // A restore can switch guest printing off.
+        world.Withdrawals.ApplyStandingReasons();
         var general = Limits.Read(await world.Staff.GetJsonAsync("/api/print/member-limit"));
         CheckDecisions(general);
-        await CheckTerminalsAsync();
         world.Members.ForEach(member => CheckMember(member, general));
         CheckGuests();
         await new FileInvariants(world, _facts).CheckAsync();
-        await CheckStatisticsAsync("day", printout => $"{Allowances.GetDay(printout.At):O}");
-        await CheckStatisticsAsync("terminal", printout => world.GetDevice(printout.Terminal).Id);
+        await CheckStatisticsAsync("day", print => $"{Allowances.GetDay(print.CountsAt):O}");
+        await CheckStatisticsAsync("terminal", print => world.GetDevice(print.Terminal).Id);
         await CheckStatisticsAsync("member", GetMemberKey);
         await new RefundInvariants(world).CheckAsync();
         await CheckPrintersAsync();
@@ -39,8 +50,8 @@ internal sealed class ShopInvariants(ShopWorld world)
     }
 
     /// <summary>The list of members and the statistics must both show this figure.</summary>
-    private static int CountReleased(IEnumerable<Printout> printouts) =>
-        printouts.Where(printout => !printout.IsRefunded).Sum(printout => printout.Released);
+    private static int CountReleased(IEnumerable<Print> prints) =>
+        prints.Where(print => !print.IsRefunded).Sum(print => print.Released);
 
     private void CheckDecisions(Limits general)
     {
@@ -56,6 +67,8 @@ internal sealed class ShopInvariants(ShopWorld world)
             var isListedOnce = values.TryAdd(new(person, "surname"), identity.Surname);
             Invariant.Holds("printing: a person is listed once", isListedOnce, person);
             values[new(person, "number")] = identity.UnionNumber;
+            values[new(person, "group")] = member.Text("groupId");
+            values[new(person, "last day")] = member.Text("lastDay");
             values[new(person, "monthly limit")] = $"{Limits.ReadOwn(member).MonthlySheets}";
             values[new(person, "daily limit")] = $"{Limits.ReadOwn(member).DailySheets}";
         }
@@ -115,61 +128,15 @@ internal sealed class ShopInvariants(ShopWorld world)
 
     private void CheckJobs(Terminal terminal, List<JsonNode> jobs)
     {
-        var ordered = Ledger
-            .Orders.Where(order => order.Terminal == terminal && order.Job is not null)
-            .ToLookup(order => order.Job);
-        var others = jobs.FindAll(job => !ordered.Contains(job.Text("id")));
-        var badges = Ledger.Badges.Count(badge => badge.Terminal == terminal);
+        var open = Ledger.Prints.FindAll(print => print.Terminal == terminal && print.IsOpen);
         Invariant.Holds(
-            PrintsOnce,
-            others.Count <= badges,
-            $"{badges} badges were asked for, and no order is {string.Join(", ", others)}"
+            "views: a terminal's page lists the jobs that are in progress",
+            jobs.Exists(job => job.Flag("isOpen"))
+                || !open.Exists(print => print is { IsInProgress: true, Job: not null }),
+            $"{Join(open)}: {Join(jobs)}"
         );
-        foreach (var orders in ordered)
-        {
-            var job = jobs.Find(job => job.Text("id") == orders.Key);
-            var isOpen = job?.Flag("isOpen") is true;
-            Invariant.Holds(
-                "printing: an interrupted job holds its sheets for a day at most",
-                !isOpen || !orders.Any(IsAbandoned),
-                $"{orders.First()}: {job}"
-            );
-            if (!isOpen && orders.Any(order => order.IsOpen))
-            {
-                Invariant.Holds(
-                    "printing: an accepted job ends only for a reason",
-                    orders.Any(MayBeGivenUp),
-                    $"{orders.First()}: {job}"
-                );
-                Ledger.Orders = Ledger.Orders.ConvertAll(order =>
-                    orders.Contains(order) && order.IsOpen ? order with { State = "given up" } : order
-                );
-            }
-            else
-            {
-                Invariant.Holds(
-                    orders.Any(order => order.State is "cancelled")
-                        ? OneWish
-                        : "withdrawals: a job that has ended stays ended",
-                    isOpen == orders.Any(order => order.IsOpen),
-                    $"{orders.Last()}: {job}"
-                );
-            }
-        }
-
-        _facts[$"open jobs at {terminal}"] = string.Join(
-            ", ",
-            Ledger.Orders.Where(order => order.Terminal == terminal && order.IsWaiting).Select(order => order.Upload)
-        );
+        _facts[$"waiting at {terminal}"] = Join(open.Where(print => print.IsWaiting).Select(print => print.Upload));
     }
-
-    /// <summary>A job also ends with one of its files. A terminal has a day to say how one ended.</summary>
-    private bool MayBeGivenUp(Order order) =>
-        order.IsWaiting ? !world.IsLive(Ledger.Get(order.Upload)) : world.Now - order.At > TimeSpan.FromDays(1);
-
-    /// <summary>The hourly clean-up has run since the day that an absent terminal has for its report.</summary>
-    private bool IsAbandoned(Order order) =>
-        !world.GetDevice(order.Terminal).IsConnected && world.Now - order.TakenAt > TimeSpan.FromHours(26);
 
     private void CheckMember(JsonNode member, Limits general)
     {
@@ -177,29 +144,25 @@ internal sealed class ShopInvariants(ShopWorld world)
         var person = Identity.Read(member).Person;
         Invariant.Holds("withdrawals: an erased member stays erased", !world.Erased.Contains(account), $"{member}");
         var own = Limits.ReadOwn(member);
+        var ofGroup = member["groupId"] is null ? new(null, null) : Limits.Read(world.Group!);
         Invariant.Agree(
-            "views: the general limit applies to members without their own",
+            "views: a member's own limit wins over the group's, and that over the general one",
             $"{person}",
-            (
-                "the settings",
-                new Limits(own.MonthlySheets ?? general.MonthlySheets, own.DailySheets ?? general.DailySheets)
-            ),
+            ("the settings", own.Or(ofGroup).Or(general)),
             ("the list", Limits.Read(member))
         );
 
         var allowances = world.Allowances;
-        var printouts = Ledger.Printouts.FindAll(printout =>
-            printout.Account == account && allowances.IsThisMonth(printout.At)
-        );
-        var granted = Ledger
-            .Credits.Where(credit => credit.Account == account && allowances.IsThisMonth(credit.At))
-            .Sum(credit => credit.Sheets);
+        var prints = Ledger
+            .Charged.Where(print => print.Account == account && allowances.IsThisMonth(print.CountsAt))
+            .ToList();
+        var granted = allowances.CountGranted(account, allowances.IsThisMonth);
         var left = allowances.GetLeft(account);
         var held = left is null ? 0 : allowances.CountHeld(upload => upload.Account == account);
         Invariant.Agree(
             Charges,
             $"{person}: printed, released, granted, held, left",
-            ("the paper", (printouts.Sum(printout => printout.Sheets), CountReleased(printouts), granted, held, left)),
+            ("the paper", (prints.Sum(print => print.Told), CountReleased(prints), granted, held, left)),
             (
                 "the list",
                 (
@@ -227,36 +190,30 @@ internal sealed class ShopInvariants(ShopWorld world)
             ("the page", (world.Guests.Number("printed"), world.Guests.Number("held")))
         );
 
-    private string GetMemberKey(Printout printout)
+    private string GetMemberKey(Print print)
     {
-        if (Ledger.Get(printout.Upload).IsGuest)
+        if (Ledger.Get(print.Upload).IsGuest)
         {
             return $"{GuestAccount.Id}";
         }
 
-        return world.Erased.Contains(printout.Account) ? "" : printout.Account;
+        return world.Erased.Contains(print.Account) ? "" : print.Account;
     }
 
-    private async Task CheckStatisticsAsync(string by, Func<Printout, string> getKey)
+    private async Task CheckStatisticsAsync(string by, Func<Print, string> getKey)
     {
         var statistics = await world.Staff.GetJsonAsync($"/api/print/statistics?by={by}&from={world.Setup.FirstDay:O}");
         var shown = statistics
             .Items("rows")
             .Select(row => $"{row["key"]}: {row["prints"]}, {row["sheets"]}, {row["released"]}");
         var printed = Ledger
-            .Printouts.GroupBy(getKey)
-            .Select(row => $"{row.Key}: {row.Count()}, {row.Sum(printout => printout.Sheets)}, {CountReleased(row)}");
+            .Charged.GroupBy(getKey)
+            .Select(row => $"{row.Key}: {row.Count()}, {row.Sum(print => print.Told)}, {CountReleased(row)}");
         Invariant.Agree(
             Charges,
             $"prints, sheets and released sheets by {by}",
-            (
-                "the paper",
-                (
-                    string.Join(" | ", printed.Order(StringComparer.Ordinal)),
-                    Ledger.Printouts.Sum(printout => printout.Sheets)
-                )
-            ),
-            ("the statistics", (string.Join(" | ", shown.Order(StringComparer.Ordinal)), statistics.Number("sheets")))
+            ("the paper", (Join(printed), Ledger.Charged.Sum(print => print.Told))),
+            ("the statistics", (Join(shown), statistics.Number("sheets")))
         );
     }
 

@@ -7,13 +7,16 @@ namespace Actors.Printing.Tests.Simulation;
 /// <param name="Page">The path that lists its jobs.</param>
 internal sealed record OwnPrinter(string Account, string Page, string Address, bool IsRevoked = false);
 
-/// <summary>Three members, two guests, a help desk and two terminals.</summary>
+/// <summary>Three members, two guests, a help desk and three terminals.</summary>
 internal sealed class ShopWorld : World
 {
     public const int MaxSheets = 10;
     private const int FirstHour = 15;
 
     private const int StorageHours = 30;
+
+    /// <summary>Each takes five seconds or more, which is enough for a queue of several jobs.</summary>
+    private const int MaxRounds = 60;
 
     private Ledger _backup = new();
     private List<OwnPrinter> _printersOfBackup = [];
@@ -25,7 +28,9 @@ internal sealed class ShopWorld : World
         Setup = setup;
         Traffic = new(Clock);
         Allowances = new(this);
-        Kiosk = new(this) { IsDuplex = !setup.KioskIsSingleSided };
+        Withdrawals = new(this);
+        Browser = new(this, Terminal.Browser);
+        Kiosk = new(this, Terminal.Kiosk) { IsDuplex = !setup.KioskIsSingleSided };
         Windows = new(this);
         Door = new(this);
     }
@@ -36,9 +41,13 @@ internal sealed class ShopWorld : World
 
     public Allowances Allowances { get; }
 
+    public Withdrawals Withdrawals { get; }
+
     public TerminalTraffic Traffic { get; }
 
     public KioskDevice Kiosk { get; }
+
+    public KioskDevice Browser { get; }
 
     public WindowsDevice Windows { get; }
 
@@ -46,6 +55,9 @@ internal sealed class ShopWorld : World
 
     /// <summary>The members that staff saw after the last step.</summary>
     public List<JsonNode> Members { get; set; } = [];
+
+    /// <summary>The group that staff saw after the last step, or null.</summary>
+    public JsonNode? Group { get; set; }
 
     /// <summary>The state of guest printing that staff saw after the last step.</summary>
     public JsonNode Guests { get; set; } = new JsonObject();
@@ -61,13 +73,29 @@ internal sealed class ShopWorld : World
 
     public List<OwnPrinter> Printers { get; private set; } = [];
 
+    /// <summary>Whether something has happened at a silent terminal, which the API notices only on a timer.</summary>
+    public bool WaitsForTimers { get; set; }
+
     public bool AllowsGuests => Guests["settings"]!.Flag("isEnabled");
 
     /// <remarks>Limits begin anew at midnight, and files expire.</remarks>
     public override IEnumerable<DateTimeOffset> Boundaries =>
-        [At(Today.AddDays(1)), .. Ledger.Uploads.Where(IsLive).Select(upload => upload.ExpiresAt).Order().Take(2)];
+        [
+            At(Today.AddDays(1)),
+            .. Ledger.Uploads.Where(IsLive).Select(upload => upload.ExpiresAt).Order().Take(2),
+            // If the file of a begun job expired in a jump, its terminal could count as stopped or as gone.
+            .. Ledger
+                .Prints.Where(print => print is { IsOpen: true, BeganAt: not null })
+                .Select(print => Ledger.Get(print.Upload).ExpiresAt.AddMinutes(-1)),
+        ];
 
-    private Device[] Devices => [Kiosk, Windows];
+    public Device[] Devices => [Kiosk, Browser, Windows];
+
+    private bool HasJumped => Now - _settledAt > TimeSpan.FromMinutes(1);
+
+    /// <summary>No step runs at the moment of a deadline, when either outcome would be right.</summary>
+    private bool MustSkipAhead =>
+        WaitsForTimers || Withdrawals.Deadlines.Any(deadline => (deadline - Now).Duration() < Margin);
 
     public static TimeSpan GetLifetime(Upload upload) => TimeSpan.FromHours(upload.IsGuest ? 24 : StorageHours);
 
@@ -81,7 +109,7 @@ internal sealed class ShopWorld : World
             _ => null,
         };
 
-    public Device GetDevice(Terminal terminal) => terminal is Terminal.Kiosk ? Kiosk : Windows;
+    public Device GetDevice(Terminal terminal) => Devices.Single(device => device.Terminal == terminal);
 
     public bool IsLive(Upload upload) => !upload.IsDeleted && upload.ExpiresAt > Now;
 
@@ -95,6 +123,24 @@ internal sealed class ShopWorld : World
         $"/api/print/desk/files/{Desk[FindUpload(document)!.Name].Row["id"]}";
 
     public JsonNode? FindMember(Person person) => Members.Find(member => Identity.Read(member).Person == person);
+
+    /// <summary>Returns whether a person is a member whose last day has not passed.</summary>
+    public bool MayPrint(Person person) => FindMember(person) is { } member && !HasEnded(member);
+
+    public bool HasEnded(JsonNode member) => member["lastDay"].Deserialize<DateOnly?>() < Today;
+
+    /// <summary>Returns why the sender of a file may print nothing, in the words of the API, or null.</summary>
+    public string? FindRefusal(Upload upload)
+    {
+        if (upload.IsGuest)
+        {
+            return AllowsGuests ? null : "guest-printing-off";
+        }
+
+        return Members.Exists(member => member.Text("id") == upload.Account && HasEnded(member))
+            ? "membership-ended"
+            : null;
+    }
 
     public string GetMemberPath(Person person) => $"/api/print/members/by-id/{FindMember(person)!["id"]}";
 
@@ -110,7 +156,7 @@ internal sealed class ShopWorld : World
         GetOwner(document) is null ? Public.With("X-Guest-Key", $"{document}".PadRight(32, '-')) : Public;
 
     public bool HasBackedUpJobsAt(Terminal terminal) =>
-        _backup.Orders.Exists(order => order.IsOpen && order.Terminal == terminal);
+        _backup.Prints.Exists(print => print.IsOpen && print.Terminal == terminal);
 
     /// <summary>Expects a person to be listed with these values, and a member to keep the account.</summary>
     public void ExpectMember(Identity identity, Limits own)
@@ -130,50 +176,16 @@ internal sealed class ShopWorld : World
         });
     }
 
-    /// <summary>Returns when a visitor leaves: after 30 minutes, or after 10 in front of an offline terminal.</summary>
-    public DateTimeOffset GetDeparture(Order order)
-    {
-        var outageStart = new[] { order.At, Ledger.SeenAt.GetValueOrDefault(order.Terminal) }.Max();
-        var afterOutage = GetDevice(order.Terminal).IsConnected ? DateTimeOffset.MaxValue : outageStart.AddMinutes(10);
-        return new[] { order.At.AddMinutes(30), afterOutage }.Min();
-    }
-
-    /// <summary>Gives up the orders that had not begun when their visitors left.</summary>
-    public void CancelAbandonedOrders() => Ledger.Cancel(order => order.HasNotBegun && GetDeparture(order) < Now);
-
     public override async Task SettleAsync()
     {
-        // No step runs at the moment of a departure, when either outcome would be right.
-        while (Ledger.Orders.Exists(order => order.HasNotBegun && (GetDeparture(order) - Now).Duration() < Margin))
+        await SettleOnceAsync();
+
+        // The Windows terminal gets its jobs half a minute apart.
+        for (var round = 0; Windows.IsOwedAJob; round++)
         {
-            await Clock.AdvanceAsync(Margin);
+            Invariant.Holds("printing: the Windows terminal gets each job in its turn", round < MaxRounds, $"{Now:u}");
+            await SettleOnceAsync();
         }
-
-        CancelAbandonedOrders();
-        var hasJumped = Now - _settledAt > TimeSpan.FromMinutes(1);
-        await CatchUpAsync();
-        await base.SettleAsync();
-        foreach (var device in Devices)
-        {
-            await device.WaitForRenewalAsync();
-        }
-
-        // The dispatcher queues badges in a loop of its own, which the clock cannot see.
-        await Poll.UntilAsync(
-            async () => (await Get<BadgeJobStore>().ListTerminalsWithPendingAsync(Cancellation)).IsEmpty,
-            Cancellation
-        );
-
-        // To the API, a jump of the clock is a time in which the terminal answered no ping.
-        if (hasJumped)
-        {
-            await Windows.DisconnectAsync();
-        }
-
-        await OnRestartedAsync();
-        await CatchUpAsync();
-        Array.ForEach(Devices, device => device.RecordPresence());
-        _settledAt = Now;
     }
 
     public override Task<Dictionary<string, string>> CheckAsync(Step? step, Outcome outcome) =>
@@ -222,13 +234,14 @@ internal sealed class ShopWorld : World
                 IsRevoked = !_printersOfBackup.Contains(printer) || printer.IsRevoked,
             }
         );
-        Kiosk.Jobs.Clear();
-        Kiosk.Acknowledged.Clear();
-        Kiosk.Claim = null;
-        Windows.Claim = null;
-        Ledger
-            .Orders.FindAll(order => order.IsOpen && !order.IsWaiting)
-            .ForEach(order => Ledger.SetState(order.Job!, "unknown"));
+        foreach (var device in Devices)
+        {
+            device.Forget();
+            device.FallSilent();
+        }
+
+        Withdrawals.WithdrawErased();
+        WaitsForTimers = Ledger.Prints.Exists(print => print.Stage is Stage.Silent);
         ExpectWithdrawalsToStay(Members, AllowsGuests);
         Door.IsRestored = true;
     }
@@ -267,7 +280,6 @@ internal sealed class ShopWorld : World
 
         (await Staff.PutAsync("/api/print/member-limit", Limits.Of(Setup.GeneralLimit))).Required();
         await new SetGuestPrinting(GuestPolicy.Usual).RunAsync(this);
-        Guests = await Staff.GetJsonAsync("/api/print/guests");
         foreach (
             var document in (Document[])[Document.AdasLetter, Document.AdasThesis, Document.BobsForm, Document.GussMap]
         )
@@ -275,9 +287,65 @@ internal sealed class ShopWorld : World
             await new Send(document, Route.Form, Choice.Plain).RunAsync(this);
         }
 
-        await Kiosk.AddAsync();
-        await Windows.AddAsync();
+        foreach (var device in Devices)
+        {
+            await device.AddAsync();
+        }
+
         await Door.AddAsync();
+    }
+
+    private async Task SettleOnceAsync()
+    {
+        Withdrawals.ApplyStandingReasons();
+
+        // To the API, a jump of the clock may be a time in which a terminal gave no sign of life. Make it one.
+        if (HasJumped || MustSkipAhead)
+        {
+            foreach (var page in Devices.OfType<KioskDevice>().Where(page => page.IsPrinting))
+            {
+                await page.DisconnectAsync();
+            }
+        }
+
+        // A job that the Windows terminal gets in the middle of a jump would be stale when it is read.
+        if (MustSkipAhead && Windows.IsConnected)
+        {
+            await Windows.CatchUpAsync();
+            await Windows.DisconnectAsync();
+        }
+
+        while (MustSkipAhead)
+        {
+            WaitsForTimers = false;
+            await Clock.AdvanceAsync(Margin);
+            Withdrawals.ApplyStandingReasons();
+        }
+
+        var hasJumped = HasJumped;
+        await CatchUpAsync();
+        await base.SettleAsync();
+        foreach (var device in Devices)
+        {
+            await device.WaitForRenewalAsync();
+        }
+
+        // The dispatcher queues badges in a loop of its own, which the clock cannot see.
+        await Poll.UntilAsync(
+            async () => (await Get<BadgeJobStore>().ListTerminalsWithPendingAsync(Cancellation)).IsEmpty,
+            Cancellation
+        );
+
+        // It has answered no ping during the jump.
+        if (hasJumped)
+        {
+            await Windows.DisconnectAsync();
+        }
+
+        await OnRestartedAsync();
+        await CatchUpAsync();
+        Array.ForEach(Devices, device => device.RecordPresence());
+        _settledAt = Now;
     }
 
     private async Task CatchUpAsync()

@@ -2,142 +2,84 @@ using Actors.ApiKit.Simulation;
 
 namespace Actors.Printing.Tests.Simulation;
 
-/// <summary>How far the kiosk gets with a job.</summary>
+/// <summary>How far a terminal gets with a job.</summary>
 internal enum Progress
 {
     Done,
-    Taken,
-    Printing,
-    Stopped,
+
+    /// <summary>It begins the job, or a jam is cleared, and no sheet is out yet.</summary>
+    Begins,
+
+    /// <summary>A browser hands over one batch instead.</summary>
+    OneSheet,
+    EndOfFile,
+    JamsAfterOneSheet,
     NoPaper,
+    GoesOfflineAfterOneSheet,
+    DiesAfterOneSheet,
     FailsAtOnce,
     FailsAfterOneSheet,
     FailsAtLastSheet,
 }
 
-/// <summary>The kiosk works on its oldest job. It asks first whether it may print it.</summary>
-[Step(StepAttribute.Basics, "TerminalsHub.Acknowledge", "TerminalsHub.Progress", Weight = 110)]
-internal sealed record WorkOnJob(Progress Progress) : Step<ShopWorld>
+/// <summary>A terminal goes on with its job, also without a network, or begins the next one.</summary>
+[Step(StepAttribute.Basics, "TerminalsHub.Acknowledge", "TerminalsHub.Progress", Weight = 300)]
+internal sealed record WorkOnJob(Terminal Terminal, Progress Progress) : Step<ShopWorld>
 {
-    protected override bool IsPossibleIn(ShopWorld world) => world.Kiosk is { IsConnected: true, Jobs.Count: > 0 };
+    protected override bool IsPossibleIn(ShopWorld world) =>
+        world.GetDevice(Terminal) is KioskDevice { HasWork: true }
+        && (Terminal is Terminal.Kiosk || Progress is not (Progress.JamsAfterOneSheet or Progress.NoPaper));
 
     protected override async Task<Outcome> RunInAsync(ShopWorld world)
     {
-        var job = world.Kiosk.Jobs[0];
-        var id = job.Text("id");
-        if (!world.Kiosk.Acknowledged.Contains(id) && !await AcknowledgeAsync(world, job))
+        var device = (KioskDevice)world.GetDevice(Terminal);
+        if (!device.IsPrinting)
         {
-            world.Kiosk.Jobs.Remove(job);
-            return Outcome.Failed;
+            await device.BeginNextJobAsync();
         }
 
-        if (Progress is Progress.Printing or Progress.Stopped or Progress.NoPaper)
-        {
-            var state = Progress is Progress.Printing ? "printing" : "stopped";
-            await world.Kiosk.CallAsync(
-                "Progress",
-                new
-                {
-                    id,
-                    state,
-                    sheet = Progress is Progress.NoPaper ? 0 : 1,
-                }
-            );
-            world.Ledger.SetState(id, state);
-            world.Ledger.Orders = world.Ledger.Orders.ConvertAll(order =>
-                order.Job == id ? order with { LacksPaper = Progress is Progress.NoPaper } : order
-            );
-        }
-        else if (Progress is not Progress.Taken)
-        {
-            await FinishAsync(world, id);
-            world.Kiosk.Jobs.Remove(job);
-        }
+        await device.FeedAsync(
+            Progress switch
+            {
+                Progress.Done => device.SheetsLeft.OfJob,
+                Progress.EndOfFile => device.SheetsLeft.OfFile,
+                Progress.FailsAtLastSheet => device.SheetsLeft.OfJob - 1,
+                Progress.Begins or Progress.NoPaper or Progress.FailsAtOnce => 0,
+                _ => 1,
+            }
+        );
+        await (
+            Progress switch
+            {
+                Progress.Done when device.SheetsLeft.OfJob == 0 => device.ReportAsync("done"),
+                Progress.JamsAfterOneSheet => device.ReportAsync("stopped", "paper-jam"),
+                Progress.NoPaper => device.ReportAsync("stopped", "paper-out"),
+                Progress.GoesOfflineAfterOneSheet => device.UnplugAsync(losesPower: false),
+                Progress.DiesAfterOneSheet => device.UnplugAsync(losesPower: true),
+                >= Progress.FailsAtOnce => device.ReportAsync("failed", "aborted"),
+                _ => Task.CompletedTask,
+            }
+        );
 
         // After a restart, a repeated report of progress is news.
-        if (world.Kiosk.Jobs.Contains(job))
+        if (device.IsPrinting || !device.IsConnected)
         {
             world.RememberRequest(send: null);
         }
 
         return Outcome.Done;
     }
-
-    private static async Task<bool> AcknowledgeAsync(ShopWorld world, JsonNode job)
-    {
-        var id = job.Text("id");
-        var orders = world.Ledger.Orders.FindAll(order => order.Job == id);
-        var isWanted = orders.TrueForAll(order => order.IsWaiting && world.IsLive(world.Ledger.Get(order.Upload)));
-        var mayPrint = (await world.Kiosk.CallAsync("Acknowledge", id))?.GetBoolean();
-        Invariant.Holds(
-            "withdrawals: a kiosk may print a job unless it was cancelled, her wait is over or a file is gone",
-            mayPrint == isWanted,
-            $"{string.Join(", ", orders)}: {mayPrint}"
-        );
-        if (isWanted)
-        {
-            world.Kiosk.Acknowledged.Add(id);
-            orders.ForEach(order => world.Ledger.Update(order, order with { State = "taken", TakenAt = world.Now }));
-            await world.Kiosk.DownloadAsync(job);
-        }
-
-        return isWanted;
-    }
-
-    /// <remarks>The guide says that a job which staff have cancelled might still print. It is not charged.</remarks>
-    private async Task FinishAsync(ShopWorld world, string id)
-    {
-        var orders = world.Ledger.Orders.FindAll(order => order.Job == id);
-        var total = orders.Sum(order => order.Sheets);
-        var printed = Progress switch
-        {
-            Progress.Done => total,
-            Progress.FailsAtOnce => 0,
-            Progress.FailsAfterOneSheet => Math.Min(1, total - 1),
-            _ => total - 1,
-        };
-        object report =
-            Progress is Progress.Done
-                ? new { id, state = "done" }
-                : new
-                {
-                    id,
-                    state = "failed",
-                    reason = "aborted",
-                    printed,
-                };
-        await world.Kiosk.CallAsync("Progress", report);
-        foreach (var order in orders.Where(order => order.IsOpen))
-        {
-            var sheets = Math.Min(printed, order.Sheets);
-            printed -= sheets;
-            world.Ledger.Update(
-                order,
-                order with
-                {
-                    State = sheets == order.Sheets ? "done" : "failed",
-                    Printed = sheets,
-                }
-            );
-            if (sheets > 0)
-            {
-                // She wants it counted for the day on which she printed, however late the kiosk says so.
-                world.Ledger.AddPrintout(order.Upload, Terminal.Kiosk, order.TakenAt!.Value, sheets, order.Job);
-            }
-        }
-    }
 }
 
-/// <summary>A terminal loses its network.</summary>
-[Step("terminals", Weight = 15)]
-internal sealed record Unplug(Terminal Terminal) : Step<ShopWorld>
+/// <summary>A terminal loses its network, or its power.</summary>
+[Step("terminals", Weight = 20)]
+internal sealed record Unplug(Terminal Terminal, bool LosesPower) : Step<ShopWorld>
 {
     protected override bool IsPossibleIn(ShopWorld world) => world.GetDevice(Terminal).IsConnected;
 
     protected override async Task<Outcome> RunInAsync(ShopWorld world)
     {
-        world.GetDevice(Terminal).IsOn = false;
-        await world.GetDevice(Terminal).DisconnectAsync();
+        await world.GetDevice(Terminal).UnplugAsync(LosesPower);
         return Outcome.Done;
     }
 }
@@ -188,32 +130,13 @@ internal sealed record Reboot(Terminal Terminal) : Step<ShopWorld>
     }
 }
 
-/// <summary>Staff cancel the oldest open job on a terminal's page.</summary>
-[Step("cancelling", "DELETE /api/print/terminals/{terminalId}/jobs/{jobId}", Weight = 15)]
-internal sealed record CancelAtTerminal(Terminal Terminal) : Step<ShopWorld>
-{
-    protected override bool IsPossibleIn(ShopWorld world) => FindJob(world) is not null;
-
-    protected override async Task<Outcome> RunInAsync(ShopWorld world)
-    {
-        var job = FindJob(world)!;
-        world.Ledger.SetState(job, "cancelled");
-        return (await world.Staff.DeleteAsync($"/api/print/terminals/{world.GetDevice(Terminal).Id}/jobs/{job}"))
-            .Required()
-            .Outcome;
-    }
-
-    private string? FindJob(ShopWorld world) =>
-        world.Ledger.Orders.Find(order => order.Terminal == Terminal && order.IsOpen)?.Job;
-}
-
 /// <summary>Staff remove a terminal.</summary>
 [Step("terminals", "DELETE /api/print/terminals/{terminalId}", Weight = 5)]
 internal sealed record RemoveTerminal(Terminal Terminal) : Step<ShopWorld>
 {
     // The guide to backups says that cancelled jobs come back. No view would list those of a removed terminal.
     protected override bool IsPossibleIn(ShopWorld world) =>
-        !world.Kiosk.IsRemoved && !world.Windows.IsRemoved && !world.HasBackedUpJobsAt(Terminal);
+        !world.Devices.Any(device => device.IsRemoved) && !world.HasBackedUpJobsAt(Terminal);
 
     protected override async Task<Outcome> RunInAsync(ShopWorld world)
     {
@@ -224,7 +147,8 @@ internal sealed record RemoveTerminal(Terminal Terminal) : Step<ShopWorld>
             world.Door.PairedWith = null;
         }
 
-        world.Ledger.Cancel(order => order.Terminal == Terminal);
+        world.Withdrawals.WithdrawJobs(print => print.Terminal == Terminal);
+        (device as KioskDevice)?.DropJobs();
         return (await world.Staff.DeleteAsync($"/api/print/terminals/{device.Id}")).Required().Outcome;
     }
 }

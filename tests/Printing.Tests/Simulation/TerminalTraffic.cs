@@ -17,10 +17,9 @@ internal sealed class TerminalTraffic(TimeProvider time) : IOutgoingGrainCallFil
     {
         var sentAt = time.GetUtcNow();
         var argument = context.Request.GetArgumentCount() > 0 ? context.Request.GetArgument(0) : null;
-        var token = (argument as QrTokenPush)?.Token ?? (argument as PendingItemsPush)?.Token;
-        if (token is not null && _connections.TryGetValue(context.SourceId ?? default, out var receiver))
+        if (argument is Push push && _connections.TryGetValue(context.SourceId ?? default, out var receiver))
         {
-            receiver.QrToken = token.Text;
+            receiver.Record(push);
         }
 
         await context.Invoke();
@@ -51,8 +50,34 @@ internal sealed class TerminalTraffic(TimeProvider time) : IOutgoingGrainCallFil
         public DateTimeOffset RenewedAt { get; set; }
 
         /// <summary>The last QR token that the grain has pushed.</summary>
-        public string QrToken { get; set; } = "";
+        public string QrToken { get; private set; } = "";
 
         public bool HasEnded { get; set; }
+
+        /// <summary>The jobs and badges that the grain has pushed, each with the IDs of its prints.</summary>
+        public ConcurrentDictionary<string, List<string>> Jobs { get; } = new();
+
+        /// <summary>The set of jobs whose cancellation the grain has pushed.</summary>
+        public ConcurrentDictionary<string, bool> Cancelled { get; } = new();
+
+        /// <summary>The jobs that must arrive. The API drops one that is cancelled before it is on the socket.</summary>
+        public IEnumerable<string> WantedJobs => Jobs.Keys.Except(Cancelled.Keys);
+
+        public void Record(Push push)
+        {
+            var token = (push as QrTokenPush)?.Token ?? (push as PendingItemsPush)?.Token;
+            QrToken = token?.Text ?? QrToken;
+            if (push is JobCancelledPush cancelled)
+            {
+                Cancelled[$"{cancelled.Item}"] = true;
+            }
+            else if (push is PendingItemsPush pending)
+            {
+                foreach (var job in pending.Items.Where(item => item.Command is null))
+                {
+                    Jobs.TryAdd($"{job.Id}", [.. job.Files.Select(file => $"{file.Print}")]);
+                }
+            }
+        }
     }
 }
