@@ -247,8 +247,16 @@ internal sealed class PrintRecordsStep : IStep
 
     private static IEnumerable<JsonObject> ListObjects(JsonNode? array) => array?.AsArray().OfType<JsonObject>() ?? [];
 
-    private static bool Remove(JsonNode? json, params string[] names) =>
-        json is JsonObject properties && names.Count(name => properties.Remove(name)) > 0;
+    /// <summary>Removes properties, and returns whether there was an object.</summary>
+    private static bool Remove(JsonNode? json, params string[] names)
+    {
+        foreach (var name in names)
+        {
+            json?.AsObject().Remove(name);
+        }
+
+        return json is not null;
+    }
 
     private sealed record SentFile(Guid Id, long? Account, Guid Job);
 

@@ -1,4 +1,3 @@
-using Actors.Api.Printing;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Printing;

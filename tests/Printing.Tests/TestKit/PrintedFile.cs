@@ -1,5 +1,3 @@
-using Actors.Printing;
-
 namespace Actors.TestKit;
 
 /// <summary>Writes the record of a finished print, for tests of what reads such records.</summary>
