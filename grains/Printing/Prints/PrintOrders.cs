@@ -29,6 +29,10 @@ public sealed class PrintOrders(IGrainFactory grains, PrintRecords records, Prin
         }
 
         var outcome = await grain.QueueJobAsync(job);
+        if (outcome.ExceededQuota is { Refusal: null } && await WakeTerminalsOfOwnersAsync(job, cancellationToken))
+        {
+            outcome = await grain.QueueJobAsync(job);
+        }
 
         // A deletion that ran meanwhile has missed these prints.
         foreach (var file in outcome.Status is QueueStatus.Queued ? job.Files : [])
@@ -118,7 +122,23 @@ public sealed class PrintOrders(IGrainFactory grains, PrintRecords records, Prin
     /// <summary>Has the terminals with guests' jobs check them now. Each also does so before it prints one.</summary>
     public async Task CheckJobsOfGuestsAsync(CancellationToken cancellationToken)
     {
-        var terminals = await records.ListTerminalsHoldingAsync(GuestAccount.Id, cancellationToken);
+        var terminals = await records.ListTerminalsOfMemberAsync(GuestAccount.Id, cancellationToken);
         await Task.WhenAll(terminals.Select(terminal => grains.GetTerminalGrain(terminal).CheckJobsAsync()));
+    }
+
+    /// <summary>
+    /// Activates the terminals that have prints of a job's owners, and returns whether there are any. After a restart,
+    /// a terminal that has disappeared frees their sheets only then.
+    /// </summary>
+    private async Task<bool> WakeTerminalsOfOwnersAsync(QueuePrintJob job, CancellationToken cancellationToken)
+    {
+        var terminals = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var owner in job.Files.Select(file => file.Owner).OfType<long>().Distinct())
+        {
+            terminals.UnionWith(await records.ListTerminalsOfMemberAsync(owner, cancellationToken));
+        }
+
+        await Task.WhenAll(terminals.Select(terminal => grains.GetTerminalGrain(terminal).GetAsync()));
+        return terminals.Count > 0;
     }
 }

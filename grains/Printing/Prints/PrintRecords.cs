@@ -70,12 +70,13 @@ public sealed class PrintRecords(Tables tables)
             cancellationToken
         );
 
-    internal ValueTask<ImmutableArray<string>> ListTerminalsHoldingAsync(
+    /// <summary>Returns the terminals that have a print of a member, or of any guest, in their queues.</summary>
+    internal ValueTask<ImmutableArray<string>> ListTerminalsOfMemberAsync(
         long member,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<string>(
-            "SELECT DISTINCT terminal FROM print_fact WHERE member = @member AND held > 0",
+            $"SELECT DISTINCT terminal FROM print_fact fact WHERE {IsUnconfirmedSql} AND phase = 0 AND member = @member",
             new { member },
             cancellationToken
         );

@@ -101,6 +101,21 @@ public sealed class InterruptedPrintTests(SharedCluster shared)
     }
 
     [Fact]
+    public async Task Kiosk_DiedWithTheSilo_DoesNotBlockAnotherFile()
+    {
+        var job = await BeginAsync();
+        await ReportAsync(job, PrintState.Printing, sheet: 1);
+        await _world.Quota.SetLimitAsync(1 + Sheets);
+        await _world.Cluster.DeactivateAllAsync();
+        _world.Cluster.Clock.Advance(TimeSpan.FromMinutes(2));
+        var other = _world.CreateJobOfFiles(2);
+
+        var outcome = await _world.SubmitAsync(other with { Files = [other.Files[0]] }, _world.OtherTerminalId);
+
+        Assert.Equal(QueueStatus.Queued, outcome.Status);
+    }
+
+    [Fact]
     public async Task Kiosk_WasOfflineWhenItsJobWasReplaced_IsToldWhenItReturns()
     {
         var job = await BeginAsync();
