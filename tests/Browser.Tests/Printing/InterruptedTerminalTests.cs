@@ -112,6 +112,30 @@ public sealed class InterruptedTerminalTests
         Assert.Equal("10", await screen.EvaluateAsync<string>("sessionStorage.sheets"));
     }
 
+    [Fact]
+    public async Task LongPrint_BrowserIgnoresCallsThatFollowTooSoon_HandsOverEachBatchOnce()
+    {
+        await using var room = await PrintRoom.OpenAsync();
+        await using var terminal = await Phone.CreateAsync();
+        await terminal.OpenAsync("en-GB", cameras: 0);
+        var screen = terminal.Page;
+        await screen.AddInitScriptAsync(
+            """
+            addEventListener('beforeprint', () => {
+              sessionStorage.sheets = Number(sessionStorage.sheets ?? 0) + document.querySelectorAll('#paper img').length;
+            });
+            """
+        );
+        await room.OpenTerminalAsync(screen, room.Token);
+        var pin = await room.UploadAsync("thesis.pdf", pages: 25);
+
+        await room.PrintAsync(screen, pin);
+
+        await room.WaitForStateAsync(pin, "done");
+        await room.WaitForChargeAsync(printed: 25);
+        Assert.Equal("25", await screen.EvaluateAsync<string>("sessionStorage.sheets"));
+    }
+
     private static async Task<Phone> OpenTerminalAsync(PrintRoom room)
     {
         var terminal = await Phone.CreateAsync();

@@ -3,6 +3,7 @@ import type { PrintTarget, SheetSide } from './batch-printer';
 import { PrintFailure } from './print-job';
 
 const printTimeoutMs = 180_000;
+const repeatIntervalMs = 1_000;
 
 /**
  * Prints through `window.print()`. A browser started with --kiosk-printing shows no dialog. A page cannot see
@@ -12,6 +13,8 @@ export class BrowserPrinter implements PrintTarget {
   /** The number of sheets per `window.print()` call. Small batches keep few page images in memory. */
   readonly sheetsPerBatch = 10;
   readonly dotsPerInch = 200;
+  /** Whether this browser fires `beforeprint` within `window.print()`, so that an ignored call can be told. */
+  private announcesPrints = false;
 
   constructor(
     private readonly container: HTMLElement,
@@ -44,23 +47,34 @@ export class BrowserPrinter implements PrintTarget {
       await Promise.all([...this.container.querySelectorAll('img')].map((image) => image.decode()));
       document.adoptedStyleSheets = [...document.adoptedStyleSheets, rules];
       await commit();
-      await printAndWait();
+      await this.printAndWait();
     } finally {
       document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== rules);
       this.container.replaceChildren();
       for (const address of objectUrls) URL.revokeObjectURL(address);
     }
   }
+
+  /** Chromium ignores a call that follows the last one too soon, for up to 32 seconds, so it is repeated. */
+  private printAndWait(): Promise<void> {
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    const timeout = window.setTimeout(() => reject(new PrintFailure('no-answer')), printTimeoutMs);
+    let repetition = 0;
+    let hasBegun = false;
+    window.onbeforeprint = () => (hasBegun = true);
+    window.onafterprint = () => resolve();
+    const call = () => {
+      if (hasBegun) return;
+      window.print();
+      this.announcesPrints ||= hasBegun;
+      if (this.announcesPrints) repetition = window.setTimeout(call, repeatIntervalMs);
+    };
+    call();
+    return promise.finally(() => {
+      window.clearTimeout(timeout);
+      window.clearTimeout(repetition);
+    });
+  }
 }
 
 const isLandscape = ({ width, height }: SheetSide): boolean => width > height;
-
-const printAndWait = (): Promise<void> =>
-  new Promise((resolve, reject) => {
-    const timer = window.setTimeout(() => reject(new PrintFailure('no-answer')), printTimeoutMs);
-    window.onafterprint = () => {
-      window.clearTimeout(timer);
-      resolve();
-    };
-    window.print();
-  });
