@@ -82,9 +82,9 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.ClickAsync("thesis.pdf");
         await desk.ClickAsync("Refund");
         await desk.SubmitDialogAsync();
-        await Expect(thesis).ToContainTextAsync("Refunded: 3");
+        await Expect(thesis).ToContainTextAsync("Sheets refunded: 3");
         await PrintAsync(kiosk, pin);
-        await Expect(thesis).ToContainTextAsync("Prints: 2 · Sheets counted: 3 · Refunded: 3");
+        await Expect(thesis).ToContainTextAsync("Prints: 2 · Sheets counted: 3 · Sheets refunded: 3");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-print-files");
 
         await desk.ClickAsync("letter.pdf");
