@@ -56,24 +56,27 @@ export class BrowserPrinter implements PrintTarget {
   }
 
   /** Chromium ignores a call that follows the last one too soon, for up to 32 seconds, so it is repeated. */
-  private printAndWait(): Promise<void> {
-    const { promise, resolve, reject } = Promise.withResolvers<void>();
-    const timeout = window.setTimeout(() => reject(new PrintFailure('no-answer')), printTimeoutMs);
+  private async printAndWait(): Promise<void> {
+    let timeout = 0;
     let repetition = 0;
     let hasBegun = false;
-    window.onbeforeprint = () => (hasBegun = true);
-    window.onafterprint = () => resolve();
     const call = () => {
       if (hasBegun) return;
       window.print();
       this.announcesPrints ||= hasBegun;
       if (this.announcesPrints) repetition = window.setTimeout(call, repeatIntervalMs);
     };
-    call();
-    return promise.finally(() => {
+    try {
+      await new Promise<void>((resolve, reject) => {
+        timeout = window.setTimeout(() => reject(new PrintFailure('no-answer')), printTimeoutMs);
+        window.onbeforeprint = () => (hasBegun = true);
+        window.onafterprint = () => resolve();
+        call();
+      });
+    } finally {
       window.clearTimeout(timeout);
       window.clearTimeout(repetition);
-    });
+    }
   }
 }
 
