@@ -15,11 +15,13 @@ public sealed class BackupDownloadTests(BackupDownloadTests.EncryptingApi api, B
     [Fact]
     public async Task Download_AfterALaterErasure_IsARestorableBackupThatRepeatsIt()
     {
-        var backup = await MakeBackupAsync(api);
-        using var admin = api.CreateClientWithToken();
+        // Any earlier download ends the warning about the disk, so this test needs its own API.
+        await using var own = new EncryptingApi();
+        var backup = await MakeBackupAsync(own);
+        using var admin = own.CreateClientWithToken();
         await admin.WaitForStatusProblemAsync("on the same disk");
         await EraseAnAccountAsync(admin);
-        using var browser = await SignInAsync(api, ApiFactory.AdminToken);
+        using var browser = await SignInAsync(own, ApiFactory.AdminToken);
 
         var download = await browser.GetByteArrayAsync(GetDownloadPath(backup), Cancellation);
 
@@ -29,7 +31,7 @@ public sealed class BackupDownloadTests(BackupDownloadTests.EncryptingApi api, B
             passphrase: Passphrase
         );
         Assert.Equal(1, restored.Erasures!.RepeatedCount);
-        var beside = Path.Combine(api.Services.GetRequiredService<BackupFolder>().FullPath, ErasureFile.DefaultName);
+        var beside = Path.Combine(own.Services.GetRequiredService<BackupFolder>().FullPath, ErasureFile.DefaultName);
         Assert.Single(new ErasureFile(beside).Read());
         await admin.WaitForAuditRecordAsync(backup.Name);
         await admin.GetUntilAsync("/api/status", status => !(bool)status["stored"]!["backupsShareTheDisk"]!);
