@@ -10,7 +10,7 @@ public static class GrainModuleExtensions
     /// <summary>Adds the stores. Call it after registering the database.</summary>
     public static IServiceCollection AddStores(this IServiceCollection services, IReadOnlyList<IGrainModule> modules)
     {
-        services.AddPrivacyStores().AddStaffPrivacy();
+        services.AddTotals().AddPrivacyStores().AddStaffPrivacy();
         foreach (var schema in modules.GetSchemas())
         {
             services.AddSingleton(schema);

@@ -54,6 +54,9 @@ public sealed class BackupService(
     /// <summary>The passphrase of the stored secrets. A restore needs it if they are encrypted in the backup.</summary>
     public SecretsOptions Secrets { get; init; } = new();
 
+    /// <inheritdoc cref="Upgrader.TimeZone"/>
+    public string? TimeZone { get; init; }
+
     /// <summary>Shows the progress of a restore that upgrades an older backup.</summary>
     public Action<string> ReportUpgrade { get; init; } = _ => { };
 
@@ -253,6 +256,7 @@ public sealed class BackupService(
         {
             Secrets = Secrets,
             UploadFolder = uploads,
+            TimeZone = TimeZone,
             Report = ReportUpgrade,
         };
 

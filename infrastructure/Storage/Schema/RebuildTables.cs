@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Actors.Organisations;
 using Dapper;
 using Npgsql;
 
@@ -8,10 +9,35 @@ namespace Actors.Storage;
 public sealed class RebuildTables
 {
     private readonly DbConnection _connection;
+    private readonly PublicOptions _organisation;
 
     static RebuildTables() => ColumnTypes.Register();
 
-    internal RebuildTables(DbConnection connection) => _connection = connection;
+    /// <param name="configuredTimeZone">The setting <c>Public:TimeZone</c>, which overrides the console's.</param>
+    internal RebuildTables(DbConnection connection, string? configuredTimeZone = null)
+    {
+        _connection = connection;
+        var entered = new Lazy<string?>(ReadEnteredTimeZone);
+        _organisation = new PublicOptions { TimeZone = configuredTimeZone, GetEnteredTimeZone = () => entered.Value };
+        Totals = new Totals(JsonRowsSql, _organisation);
+    }
+
+    public Totals Totals { get; }
+
+    /// <summary>The organisation's time zone.</summary>
+    public TimeZoneInfo Zone => _organisation.Zone;
+
+    /// <inheritdoc cref="Tables.JsonRowsSql"/>
+    public string JsonRowsSql(string parameter, string columns) =>
+        _connection is NpgsqlConnection
+            ? PostgresTables.BuildJsonRowsSql(parameter, columns)
+            : SqliteTables.BuildJsonRowsSql(parameter, columns);
+
+    public Task ExecuteAsync(params IEnumerable<SqlStatement> statements)
+    {
+        var (sql, parameters) = SqlStatement.Join(statements);
+        return sql.Length == 0 ? Task.CompletedTask : ExecuteAsync(sql, parameters);
+    }
 
     /// <summary>Returns the rows of a query, mapped as <see cref="Tables"/> describes.</summary>
     public Task<ImmutableArray<T>> ListAsync<T>(string sql, object parameters) =>
@@ -27,7 +53,7 @@ public sealed class RebuildTables
     {
         var keyName = Tables.GetColumnNames(key);
         var names = Tables.GetColumnNames(columns).Split(", ");
-        var items = BuildJsonRowsSql($"{key}, {columns}");
+        var items = JsonRowsSql("@rows", $"{key}, {columns}");
         var assignments = string.Join(", ", names.Select(name => $"{name} = item.{name}"));
         var differs = string.Join(" OR ", names.Select(name => $"{table}.{name} IS DISTINCT FROM item.{name}"));
         return _connection.ExecuteAsync(
@@ -36,8 +62,12 @@ public sealed class RebuildTables
         );
     }
 
-    private string BuildJsonRowsSql(string columns) =>
-        _connection is NpgsqlConnection
-            ? PostgresTables.BuildJsonRowsSql("@rows", columns)
-            : SqliteTables.BuildJsonRowsSql("@rows", columns);
+    private string? ReadEnteredTimeZone()
+    {
+        var details = _connection.QuerySingleOrDefault<byte[]>(
+            "SELECT value FROM organisation_setting WHERE name = @name",
+            new { name = OrganisationStore.DetailsRow }
+        );
+        return details is null ? null : JsonSerializer.Deserialize<OrganisationDetails>(details)!.TimeZone;
+    }
 }

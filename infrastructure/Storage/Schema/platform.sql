@@ -356,6 +356,46 @@ CREATE UNIQUE INDEX webhook_delivery_id ON webhook_delivery (hook, id);
 CREATE INDEX webhook_delivery_list ON webhook_delivery (hook, at, place);
 CREATE INDEX webhook_delivery_waiting ON webhook_delivery (hook, state, at, place) WHERE state = 0;
 
+-- Totals --------------------------------------------------------------------------------------------------------------
+
+-- What happened on each day, for good. It has no personal data. See Totals. day: counted from 0001-01-01.
+-- Owner: infrastructure/Storage
+CREATE TABLE total (
+  measure   $key$   NOT NULL,
+  day       integer NOT NULL,
+  dimension $key$   NOT NULL,
+  amount    bigint  NOT NULL,
+  PRIMARY KEY (measure, day, dimension)
+);
+
+-- What each record that still exists adds to the totals, so that a correction can take it back.
+-- Owner: infrastructure/Storage
+CREATE TABLE fact (
+  source    $key$   NOT NULL,
+  measure   $key$   NOT NULL,
+  dimension $key$   NOT NULL,
+  at        bigint  NOT NULL,
+  day       integer NOT NULL,
+  amount    bigint  NOT NULL,
+  PRIMARY KEY (source, measure, dimension, at)
+);
+
+-- The last name of each dimension of the totals.
+-- Owner: infrastructure/Storage
+CREATE TABLE total_name (
+  kind      $key$ NOT NULL,
+  dimension $key$ NOT NULL,
+  name      text  NOT NULL,
+  PRIMARY KEY (kind, dimension)
+);
+
+-- The last day for which totals or the rows of a list are missing.
+-- Owner: infrastructure/Storage
+CREATE TABLE data_gap (
+  subject  $key$   NOT NULL PRIMARY KEY,
+  last_day integer NOT NULL
+);
+
 -- Privacy -------------------------------------------------------------------------------------------------------------
 
 -- Requests to erase a record. Completed rows are kept, so that a restore can apply them again.
