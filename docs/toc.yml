@@ -66,6 +66,8 @@
       href: how-to/permits.md
     - name: Permits with the API
       href: how-to/permits-api.md
+    - name: Reports
+      href: how-to/reports.md
     - name: Webhooks
       href: how-to/webhooks.md
     - name: Generate a client

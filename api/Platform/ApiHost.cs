@@ -1,6 +1,7 @@
 using Actors.Api.Https;
 using Actors.Api.Operations;
 using Actors.Api.Privacy;
+using Actors.Api.Reports;
 using Actors.Api.Samples;
 using Actors.Api.StaffConsole;
 using Actors.Api.Webhooks;
@@ -39,6 +40,7 @@ public static class ApiHost
 
         builder.Services.AddWebhooksServices();
         builder.Services.AddPrivacyServices();
+        builder.Services.AddReportServices();
         builder.Services.AddSampleData();
         builder.Services.AddApiDocs(modules);
     }
@@ -119,6 +121,7 @@ public static class ApiHost
 
         app.MapWebhooksEndpoints();
         app.MapPrivacyEndpoints();
+        app.MapPeriodReportEndpoints();
         app.MapSampleData();
         app.MapApiDocs();
     }

@@ -11,6 +11,7 @@ public sealed class AccessCatalog(params IReadOnlyList<ModuleAccess> modules)
         Scopes.ConsoleRead,
         .. modules.SelectMany(module => module.Scopes),
         Scopes.PrivacyManage,
+        Scopes.ReportsRead,
     ];
 
     /// <summary>The scopes that can be limited to certain campaigns.</summary>
@@ -19,6 +20,7 @@ public sealed class AccessCatalog(params IReadOnlyList<ModuleAccess> modules)
     public IReadOnlyList<Role> Roles { get; } =
     [
         .. modules.SelectMany(module => module.Roles),
+        new("reports", Translatable("Reads the reports, which have no personal data"), Scopes.ReportsRead),
         new("privacy", Translatable("Answers requests about personal data"), Scopes.PrivacyManage),
         new("auditor", Translatable("Reads the audit log"), Scopes.AuditRead),
         new("admin", Translatable("Administers everything"), Scopes.Admin),

@@ -8,4 +8,5 @@ public static class Scopes
     public const string AuditRead = "audit.read";
     public const string ConsoleRead = "console.read";
     public const string PrivacyManage = "privacy.manage";
+    public const string ReportsRead = "reports.read";
 }

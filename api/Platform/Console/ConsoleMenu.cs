@@ -8,6 +8,7 @@ internal sealed class ConsoleMenu(IEnumerable<MenuEntry> moduleEntries)
     private readonly MenuEntry[] _entries =
     [
         .. moduleEntries,
+        new(Translatable("Reports"), Icons.Named("chart-column"), module: null, "reports", Scopes.ReportsRead),
         new(Translatable("Team"), Icons.Named("users"), module: null, "team", Scopes.Admin),
         new(
             Translatable("Integrations"),

@@ -41,6 +41,8 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         admin                     GET    /api/privacy/retention
         admin                     PUT    /api/privacy/retention
         privacy.manage            POST   /api/privacy/search
+        reports.read              GET    /api/reports
+        reports.read              GET    /api/reports.xlsx
         admin                     GET    /api/sessions/
         admin                     DELETE /api/sessions/{id}
         admin                     DELETE /api/organisation/logo
@@ -104,6 +106,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         account                   POST   /console/account/passkeys/challenge
         account                   POST   /console/account/password
         audit.read                GET    /console/audit
+        reports.read              GET    /console/reports
         admin                     GET    /console/backups
         admin                     GET    /console/backups/{name}
         admin                     POST   /console/backups/{name}

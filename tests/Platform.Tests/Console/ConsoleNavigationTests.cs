@@ -89,6 +89,7 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
     [Theory, Slow]
     [InlineData("privacy", "Data protection")]
     [InlineData("auditor", "Audit log")]
+    [InlineData("reports", "Reports")]
     [MemberData(nameof(RoleMenus))]
     public async Task Menu_ForARole_OffersOnlyPagesThatItCanOpen(string role, string entries)
     {

@@ -8,6 +8,9 @@ public sealed record ChartBar(string Name, IReadOnlyList<double> Parts, string V
 {
     public double Height => Parts.Sum();
 
+    /// <summary>The height of a grey bar beside this one, such as that of the year before. Null for none.</summary>
+    public double? Compared { get; init; }
+
     /// <summary>The tooltip, or null for the name and the value.</summary>
     public string? Details { get; init; }
 

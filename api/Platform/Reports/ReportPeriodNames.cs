@@ -1,0 +1,22 @@
+namespace Actors.Api.Reports;
+
+/// <summary>Names the periods of reports.</summary>
+internal static class ReportPeriodNames
+{
+    /// <summary>Returns the name of a whole year or month, and the first and last day of any other period.</summary>
+    public static string Format(this ReportPeriod period, Language language)
+    {
+        var (from, to) = period;
+        if (from.DayOfYear == 1 && to.AddDays(1) == from.AddYears(1))
+        {
+            return from.Year.ToString(CultureInfo.InvariantCulture);
+        }
+
+        return from.Day == 1 && to.AddDays(1) == from.AddMonths(1)
+            ? FormatMonth(from, language)
+            : $"{language.FormatDate(from)} – {language.FormatDate(to)}";
+    }
+
+    public static string FormatMonth(DateOnly day, Language language) =>
+        language.Culture.TextInfo.ToTitleCase(day.ToString("MMMM yyyy", language.Culture));
+}
