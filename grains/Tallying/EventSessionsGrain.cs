@@ -11,6 +11,7 @@ internal sealed class EventSessionsGrain(
     [PersistentState("event-schedule-intent")] IPersistentState<ScheduleIntent> state,
     EventSessionStore sessions,
     SessionWriter writer,
+    SessionRunStore runs,
     ScheduleStore store,
     TicketStore ticketStore,
     Tickets tickets,
@@ -72,7 +73,7 @@ internal sealed class EventSessionsGrain(
             return new(ScheduleStatus.UnknownSession, []);
         }
 
-        var times = change.Times ?? new(current.Start, current.End);
+        var times = change.Times ?? GetTimes(current);
         var places = change.Places is { } limit ? limit.Count : current.Places;
         if ((SessionRules.Validate([times], places) ?? await CheckEventAsync()) is { } problem)
         {
@@ -97,6 +98,11 @@ internal sealed class EventSessionsGrain(
 
         await BeginChangeAsync(change.Site);
         var changed = current with { Start = times.From, End = times.Until, Places = places };
+        if (times != GetTimes(current))
+        {
+            await KeepPastAsync([GetTimes(current), times]);
+        }
+
         await writer.ChangeAsync(changed, CancellationToken.None, change.NotifiesNotChosen);
         await PublishAsync();
         await GrainFactory.GetSignUpGrain(Slug).RefreshAsync();
@@ -144,6 +150,7 @@ internal sealed class EventSessionsGrain(
         var chosenIds = chosen.ConvertAll(session => session.Id);
         Guid? callOffId = held.Count > 1 ? held[0].Id : null;
         await BeginChangeAsync(site);
+        await KeepPastAsync(held.Select(GetTimes));
         await writer.CallOffAsync(chosenIds, text, CancellationToken.None, callOffId, notifiesNotChosen);
         await PublishAsync();
         var saved = await sessions.FindManyAsync(Slug, chosenIds.Cast<Guid?>(), CancellationToken.None);
@@ -201,7 +208,7 @@ internal sealed class EventSessionsGrain(
         var times = dates.Select(date => date.Times).ToList();
         var existing = await sessions.ListByTimesAsync(Slug, times, CancellationToken.None);
         var added = dates
-            .ExceptBy(existing.Select(session => new TimeWindow(session.Start, session.End)), date => date.Times)
+            .ExceptBy(existing.Select(GetTimes), date => date.Times)
             .Select(date => SessionRules.CreateSession(date, series))
             .ToList();
         if (await sessions.CountAsync(Slug, CancellationToken.None) + added.Count > EventSession.MaxPerCampaign)
@@ -210,6 +217,7 @@ internal sealed class EventSessionsGrain(
         }
 
         await BeginChangeAsync();
+        await KeepPastAsync(added.Select(GetTimes));
         if (series is null)
         {
             await sessions.AddAsync(Slug, added, CancellationToken.None);
@@ -232,6 +240,12 @@ internal sealed class EventSessionsGrain(
 
         return new(ScheduleStatus.Saved, saved, added.Count);
     }
+
+    private static TimeWindow GetTimes(EventSession session) => new(session.Start, session.End);
+
+    /// <summary>Keeps the visits that were made in some periods with their sessions, whatever changes next.</summary>
+    private Task KeepPastAsync(IEnumerable<TimeWindow> periods) =>
+        runs.KeepPastAsync(Slug, periods, time.GetUtcNow(), CancellationToken.None);
 
     /// <summary>Returns why the event's sessions cannot be changed, or null.</summary>
     private async Task<ScheduleStatus?> CheckEventAsync()
@@ -259,6 +273,8 @@ internal sealed class EventSessionsGrain(
             return ScheduleStatus.Ended;
         }
 
+        var running = await sessions.ListDueAsync(Slug, now, CancellationToken.None);
+        await KeepPastAsync(running.Select(GetTimes));
         await BeginChangeAsync(site, new EventCallOff(now, text));
         await PublishAsync();
         return ScheduleStatus.Saved;

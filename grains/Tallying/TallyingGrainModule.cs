@@ -132,6 +132,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<AttestationReader>()
             .AddSingleton<SessionAttendanceStore>()
             .AddSingleton<SessionPlaceStore>()
+            .AddSingleton<SessionRunStore>()
             .AddSingleton<RollStore>()
             .AddSingleton<ConflictStore>()
             .AddSingleton<AttendanceBacklog>()

@@ -40,6 +40,10 @@ namespace Actors.Tallying;
 /// Whether the scan arrived after its reader's link had ended, and after the end that it would itself have given the
 /// link. The log stores this flag only so that the scan does not move the end, and does not return it.
 /// </param>
+/// <param name="SessionId">
+/// For a passage, the session that the ticket was valid for at that time. It is an empty GUID if the event had sessions
+/// and the ticket had none, and otherwise null. Set by the certificate grain.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan")]
 public sealed record Scan(
     Guid EventId,
@@ -61,7 +65,8 @@ public sealed record Scan(
     ScanAnswer[]? Override = null,
     EntryTerms? Terms = null,
     bool IsOverAllowance = false,
-    bool IsLate = false
+    bool IsLate = false,
+    Guid? SessionId = null
 )
 {
     public string ZoneId => Zone ?? Tallying.Zone.MainId;
@@ -77,6 +82,17 @@ public sealed record Scan(
             TallyEventType.Exit => Answer is not (ScanAnswer.Unknown or ScanAnswer.Foreign),
             _ => false,
         };
+
+    /// <summary>Returns the <see cref="SessionId"/> of a passage with a ticket as it was at that time.</summary>
+    public Guid? GetSessionId(EventDetails details, TicketTerms ticket)
+    {
+        if (ticket.SessionId is null)
+        {
+            return details.HasSessions ? Guid.Empty : null;
+        }
+
+        return ticket.ValidityStart <= Time && Time < ticket.ValidityEnd ? ticket.SessionId : null;
+    }
 
     public bool Overrides(ScanAnswer refusal) => Override is not null && Array.IndexOf(Override, refusal) >= 0;
 

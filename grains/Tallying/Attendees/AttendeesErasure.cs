@@ -13,6 +13,7 @@ internal static class AttendeesErasure
         new("tally_attendee", "certificate", isKeyUnique: true),
         new("tally_entry", "event_id", isKeyUnique: true),
         new("tally_open_conflict", "certificate"),
+        new("tally_session_run", "session_id"),
         new("tally_tick", "holder_id", isKeyUnique: true),
     ];
 

@@ -326,6 +326,16 @@ CREATE INDEX tally_session_follow_up ON tally_session (campaign, follow_up_at) W
 CREATE INDEX tally_session_series ON tally_session (campaign, series_id) WHERE series_id IS NOT NULL;
 CREATE INDEX tally_session_call_off ON tally_session (call_off_id) WHERE call_off_id IS NOT NULL;
 
+-- Which session was running at the past times that a later change of the sessions touched. See SessionRunStore.
+-- Owner: grains/Tallying/Attendees
+CREATE TABLE tally_session_run (
+  campaign   $key$  NOT NULL,
+  session_id $uuid$ NOT NULL,
+  starts_at  bigint NOT NULL,
+  ends_at    bigint NOT NULL,
+  PRIMARY KEY (campaign, ends_at)
+);
+
 -- The rules from which sessions were added. A row is deleted with the last of its sessions.
 -- rule: the RepeatRule as JSON. places: those of a new session, or NULL for no limit.
 -- last_original: the local time in ISO 8601 that the rule gave its last date. An extension begins after it.
@@ -649,6 +659,7 @@ CREATE TABLE tally_speed_warning (
 -- state: JSON. The certificate's check-in state after this row.
 -- counts, conflicts: JSON. What this row adds to its zone's counts, and the conflicts that it opens and closes.
 -- is_late: TRUE if the scan arrived too late to move the end of its reader's link, or else NULL.
+-- session_id: see Scan.SessionId.
 -- Owner: grains/Tallying/Events
 CREATE TABLE tally_event (
   campaign      $key$    NOT NULL,
@@ -679,6 +690,7 @@ CREATE TABLE tally_event (
   counts        text,
   conflicts     text,
   is_late       boolean,
+  session_id    $uuid$,
   -- There is no index on id alone. PostgreSQL would scan all of it for a reader or a campaign without rows.
   PRIMARY KEY (campaign, id),
   UNIQUE (certificate, number)
@@ -756,22 +768,26 @@ CREATE TABLE tally_tick (
 CREATE INDEX tally_tick_campaign ON tally_tick (campaign, day);
 
 -- The admitted entries that were not undone. A row has a time instead of a day, so that changing the event's time zone
--- or the end of a zone's day needs no new indexing. The last five columns repeat the attendee's, to avoid a join.
+-- or the end of a zone's day needs no new indexing. The columns from ticket_type to blocked repeat the attendee's, to
+-- avoid a join. session_id: see Scan.SessionId. is_irregular: see IrregularEntry.
 -- Owner: grains/Tallying/Attendees
 CREATE TABLE tally_entry (
-  event_id    $uuid$  NOT NULL PRIMARY KEY,
-  campaign    $key$   NOT NULL,
-  certificate $uuid$  NOT NULL,
-  zone        $key$   NOT NULL,
-  time        bigint  NOT NULL,
-  gate        text,
-  ticket_type $key$,
-  valid_from  bigint  NOT NULL,
-  valid_until bigint  NOT NULL,
-  revoked     boolean NOT NULL,
-  blocked     boolean NOT NULL DEFAULT FALSE
+  event_id     $uuid$  NOT NULL PRIMARY KEY,
+  campaign     $key$   NOT NULL,
+  certificate  $uuid$  NOT NULL,
+  zone         $key$   NOT NULL,
+  time         bigint  NOT NULL,
+  gate         text,
+  ticket_type  $key$,
+  valid_from   bigint  NOT NULL,
+  valid_until  bigint  NOT NULL,
+  revoked      boolean NOT NULL,
+  blocked      boolean NOT NULL DEFAULT FALSE,
+  session_id   $uuid$,
+  is_irregular boolean NOT NULL DEFAULT FALSE
 );
 
+CREATE INDEX tally_entry_irregular ON tally_entry (campaign, time) WHERE is_irregular;
 CREATE INDEX tally_entry_attendee ON tally_entry (certificate, time, event_id, zone);
 CREATE INDEX tally_entry_zone ON tally_entry (
   campaign, zone, time, ticket_type, valid_from, valid_until, revoked, blocked, certificate);

@@ -74,6 +74,11 @@ internal sealed class SampleScans(IStorageHarness storage)
         var state = stored.State;
         var change = new AdmissionChange(state);
         var decision = new ScanDecision(ScanEffect.ConflictResolved);
+        if (scan.IsPassage && !AttendeeHistory.IsCopy(scan) && stored.Content is { } content)
+        {
+            scan = scan with { SessionId = scan.GetSessionId(Rules.Event, content.GetTermsAt(scan.Time)) };
+        }
+
         switch (scan.Type)
         {
             case TallyEventType.Seen:

@@ -18,21 +18,43 @@ public sealed class AttendanceRulesTests
         ["clock change"] = CreateSession("27 22:00", "28 08:00"),
     };
 
+    /// <param name="then">The session that the ticket was valid for at the entry, or null.</param>
     [Theory]
-    [InlineData(true, "10 slot 1")]
-    [InlineData(false, "10 slot 2")]
-    public void GetDateOfEntry_EarlierThatDay_KeepsItsSessionOnlyForAWalkIn(bool isWalkIn, string expected)
+    [InlineData("slot 1", "slot 2", "10 09:45", "10 slot 1")]
+    [InlineData("slot 1", "slot 2", "10 10:20", "10 slot 1")]
+    [InlineData("slot 1", "week 2", "10 10:40", "10 slot 1")]
+    [InlineData("slot 1", null, "10 10:40", "10 slot 1")]
+    [InlineData(null, "slot 2", "10 09:45", "10 slot 2")]
+    [InlineData("slot 2", "slot 1", "10 10:20", "10 slot 1")] // The doors of the wrong slot were open already.
+    [InlineData("week 2", "week 2", "01 18:00", "1")] // Its session was postponed after the entry.
+    public void GetDate_AfterAMove_KeepsOnlyAVisitWithinItsSession(
+        string? then,
+        string? now,
+        string time,
+        string expected
+    )
     {
-        var session = s_sessions["slot 2"];
-        var ticket = new RegisterTicket
-        {
-            HolderId = Guid.NewGuid(),
-            SessionId = session.Id,
-            Validity = session.GetValidity(),
-            IsWalkIn = isWalkIn,
-        };
+        var date = CreateRules().GetDate(At(time), FindId(now), FindId(then));
 
-        Assert.Equal(expected, Describe(CreateRules().GetDateOfEntry(ticket, At("10 09:45"))));
+        Assert.Equal(expected, Describe(date));
+
+        static Guid? FindId(string? name) => name is null ? null : s_sessions[name].Id;
+    }
+
+    [Fact]
+    public void ListEntryWindows_AtEveryMinute_AgreesWithTheRegisterAndTheCurrentSession()
+    {
+        var rules = CreateRules();
+        var windows = s_sessions
+            .Values.SelectMany(rules.ListEntryWindows, (session, window) => (session, window))
+            .ToList();
+
+        for (var time = At("08 00:00"); time < At("22 00:00"); time = time.AddMinutes(1))
+        {
+            var counted = rules.GetDate(time, ticketSessionId: null).Session;
+            Assert.Equal(counted, windows.SingleOrDefault(pair => pair.window.Contains(time)).session);
+            Assert.Equal(counted, SessionRules.FindCurrent(s_sessions.Values, time) ?? counted);
+        }
     }
 
     [Theory]
@@ -54,13 +76,13 @@ public sealed class AttendanceRulesTests
     [InlineData(null, "08 20:14", "8 week 2")]
     [InlineData(null, "08 23:00", "8 week 2")]
     [InlineData(null, "08 23:01", "8")]
-    [InlineData(null, "10 10:15", "10 slot 1")] // Both starts are equally near.
-    [InlineData(null, "10 10:16", "10 slot 2")]
+    [InlineData(null, "10 10:29", "10 slot 1")] // The next start is nearer, but this slot runs.
+    [InlineData(null, "10 10:30", "10 slot 2")]
     [InlineData(null, "15 18:00", "15")]
     [InlineData(null, "20 10:30", "20 workshop")]
-    [InlineData(null, "20 11:30", "19 camp")] // The workshop's start is nearer, but it no longer admits.
+    [InlineData(null, "20 11:30", "19 camp")] // The workshop's start is nearer, but it is over.
     [InlineData(null, "12 01:00", "11")]
-    public void GetDate_OfAnEntry_IsItsOwnSessionOrElseTheNearestOrElseItsDay(
+    public void GetDate_OfAnEntry_IsItsOwnSessionOrElseTheRunningOrNearestOrElseItsDay(
         string? ticket,
         string time,
         string expected

@@ -216,11 +216,16 @@ internal sealed class AttendanceInvariants(FairWorld world)
                 var own = entries.FindAll(entry => entry.Chain == ticket.Chain);
                 var doorsOpen = World.Zone.ToLocalTime(ticket.Page.Time("validityStart")!.Value);
                 var midnight = World.Zone.ToInstant(doorsOpen.Date);
+                var attendees = await world
+                    .Get<AttendanceStore>()
+                    .FindAsync(FairWorld.Slug, [Guid.Parse(ticket.Id)], World.Cancellation);
+                var hasMoved = attendees[0]
+                    .Rows.Any(row => row.Scan.SessionId is { } id && $"{id}" != ticket.SessionId);
                 Invariant.Holds(
                     "attendance: a session's list counts its own entries, and none of an earlier day",
                     came.Exists(line => line.Text("id") == ticket.Id)
                         ? own.Exists(entry => entry.At >= midnight)
-                        : !own.Exists(entry => ticket.Covers(entry.At)),
+                        : hasMoved || !own.Exists(entry => ticket.Covers(entry.At)),
                     $"{ticket} entered at {string.Join(", ", own.Select(entry => entry.At))}"
                 );
             }

@@ -179,10 +179,11 @@ internal sealed class Doors(FairWorld world)
             ("the list", tickets.Count(ticket => ticket.Line["firstEntry"] is not null)),
             ("the figures", attendance.Number("came"))
         );
+        var unused = tickets.Where(ticket => ticket.IsUsable && ticket.Line["firstEntry"] is null);
         Invariant.Agree(
             Figures,
             "not arrived",
-            ("the list", tickets.Count(ticket => ticket.IsUsable && ticket.Line["firstEntry"] is null)),
+            ("the list", await CountExpectedAsync(unused)),
             ("the figures", attendance.Number("notArrived"))
         );
         CheckMissing(roll);
@@ -293,6 +294,21 @@ internal sealed class Doors(FairWorld world)
                     != FairWorld.FormatLocal(world.Now.AddHours(-4), "d")
             )
             ?.Times.Until;
+
+    /// <summary>Leaves out the tickets that no session expects.</summary>
+    private async Task<int> CountExpectedAsync(IEnumerable<TicketView> tickets)
+    {
+        var always = new TimeWindow(DateTimeOffset.UnixEpoch, DateTimeOffset.MaxValue);
+        var sessions = await world
+            .Get<EventSessionStore>()
+            .ListAsync(FairWorld.Slug, always, EventSession.MaxPerCampaign, CancellationToken.None);
+        var found = await world
+            .Get<AttendanceStore>()
+            .FindAsync(FairWorld.Slug, tickets.Select(ticket => Guid.Parse(ticket.Id)), CancellationToken.None);
+        return found
+            .Select(attendee => Expectation.Of(attendee.Certificate))
+            .Count(ticket => sessions.IsEmpty || ticket.SessionId is not null || sessions.Any(ticket.Covers));
+    }
 
     private void CheckMissing(List<JsonNode> roll)
     {

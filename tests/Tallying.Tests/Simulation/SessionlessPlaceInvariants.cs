@@ -2,7 +2,7 @@ using Actors.ApiKit.Simulation;
 
 namespace Actors.Tallying.Tests.Simulation;
 
-/// <summary>Checks the places that tickets without a session take, ticket by ticket (ADR 186).</summary>
+/// <summary>Checks the places that tickets take outside a session of their own, ticket by ticket.</summary>
 internal static class SessionlessPlaceInvariants
 {
     public static async Task CheckAsync(FairWorld world)
@@ -18,26 +18,31 @@ internal static class SessionlessPlaceInvariants
         var sessions = await world
             .Get<EventSessionStore>()
             .ListAsync(FairWorld.Slug, always, EventSession.MaxPerCampaign, CancellationToken.None);
-        var dates = new AttendanceRules(rules, sessions);
+        var dates = await world
+            .Get<RegisterReader>()
+            .LoadRulesAsync(FairWorld.Slug, rules, Register.AllDays, CancellationToken.None);
         var taken = new List<Guid>();
-        var current = world.Views.Tickets.GroupBy(ticket => ticket.Chain).Select(chain => chain.Last());
-        foreach (var ticket in current.Where(ticket => ticket.SessionId.Length == 0))
+        var current = world.Views.Tickets.GroupBy(ticket => ticket.Chain).Select(chain => Guid.Parse(chain.Last().Id));
+        foreach (
+            var attendee in await world
+                .Get<AttendanceStore>()
+                .FindAsync(FairWorld.Slug, current, CancellationToken.None)
+        )
         {
-            var stored = await world
-                .Get<TicketStore>()
-                .FindAsync(FairWorld.Slug, Guid.Parse(ticket.Id), CancellationToken.None);
-            var held = sessions.Where(session => Expectation.Of(stored!).HoldsPlaceAt(session, rules));
-            var entered = world
-                .Doors.Passages.Where(passage => passage.Chain == ticket.Chain && !passage.IsExit)
-                .Select(passage => dates.GetDate(passage.At, ticketSessionId: null).Session)
-                .OfType<EventSession>();
-            taken.AddRange(held.Union(entered).Select(session => session.Id));
+            var ticket = attendee.Certificate;
+            var held = sessions.Where(session => Expectation.Of(ticket).HoldsPlaceAt(session, rules));
+            var entered = attendee
+                .History.GetEntries(ticket.Id)
+                .Select(entry => dates.GetDate(entry.Scan.Time, ticket.SessionId, entry.SessionId).Session)
+                .OfType<EventSession>()
+                .Where(session => !session.IsCalledOff);
+            taken.AddRange(held.Union(entered).Select(session => session.Id).Where(id => id != ticket.SessionId));
         }
 
         foreach (var session in world.Views.Sessions)
         {
             Invariant.Agree(
-                "check-in: a ticket without a session takes one place where it holds one or has entered",
+                "check-in: a ticket takes one place in each other session where it holds one or has entered",
                 $"{session}",
                 ("the session", session.WithoutSession),
                 ("the tickets", taken.Count(id => $"{id}" == session.Id))

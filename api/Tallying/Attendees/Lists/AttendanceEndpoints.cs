@@ -164,6 +164,7 @@ internal static class AttendanceEndpoints
         TimeProvider time,
         AttendanceExportService people,
         TicketStore tickets,
+        RegisterReader registers,
         string slug,
         string? language,
         HttpResponse response,
@@ -173,7 +174,7 @@ internal static class AttendanceEndpoints
         var file = await people.ExportAttendanceAsync(caller, slug, new(), ParseLanguage(language), cancellationToken);
         response.RegisterForDispose(file);
         return Results.Stream(
-            output => file.WriteStaysCsvAsync(output, tickets, slug, time.GetUtcNow(), cancellationToken),
+            output => file.WriteStaysCsvAsync(output, tickets, registers, slug, time.GetUtcNow(), cancellationToken),
             "text/csv; charset=utf-8",
             $"{slug}-stays.csv"
         );

@@ -133,13 +133,14 @@ internal sealed class AttendanceFile(
     public Task WriteStaysCsvAsync(
         Stream output,
         TicketStore tickets,
+        RegisterReader registers,
         string slug,
         DateTimeOffset now,
         CancellationToken cancellationToken
     )
     {
         var ids = attendees.Read(cancellationToken).Select(line => line.Uuid);
-        var rows = new StayTable(store, tickets, rules, attendees.Sessions, language, now).ReadAsync(
+        var rows = new StayTable(store, tickets, rules, registers, language, now).ReadAsync(
             slug,
             ids,
             cancellationToken

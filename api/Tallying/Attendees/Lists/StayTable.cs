@@ -7,7 +7,7 @@ internal sealed class StayTable(
     AttendanceStore store,
     TicketStore tickets,
     EntryRules rules,
-    IReadOnlyDictionary<Guid, EventSession> sessions,
+    RegisterReader registers,
     Language language,
     DateTimeOffset now
 )
@@ -36,6 +36,7 @@ internal sealed class StayTable(
             .. SelectSessionColumns(language.L("Session")),
             language.Translate(AttendanceHeaders.Status),
         ];
+        var dates = await registers.LoadRulesAsync(slug, rules, Register.AllDays, cancellationToken);
         foreach (var ids in attendees.Chunk(AttendeesPerRead))
         {
             var found = await store.FindAsync(slug, ids, cancellationToken);
@@ -50,7 +51,12 @@ internal sealed class StayTable(
                 foreach (var stay in stays)
                 {
                     var holder = stay.ShownCertificate is { } shown ? FindHolder(certificates, shown) : ticket;
-                    yield return CreateRow(attendee, holder, stay);
+                    var date = dates.GetDate(
+                        stay.Entry ?? stay.Exit!.Value,
+                        (holder ?? ticket).SessionId,
+                        stay.SessionId
+                    );
+                    yield return CreateRow(attendee, holder, stay, date.Session);
                 }
             }
         }
@@ -63,7 +69,7 @@ internal sealed class StayTable(
         return certificates.LastOrDefault(certificate => certificate.HolderId == holderId);
     }
 
-    private object?[] CreateRow(Attendee attendee, CertificateInfo? holder, AttendeeStay stay) =>
+    private object?[] CreateRow(Attendee attendee, CertificateInfo? holder, AttendeeStay stay, EventSession? session) =>
         [
             holder?.ReadHolder() is { HasName: true } person ? person.Name.Full : null,
             holder?.Email,
@@ -74,7 +80,7 @@ internal sealed class StayTable(
             stay.Exit is { } exit ? _timeZone.ToLocalTime(exit) : null,
             stay.Exit - stay.Entry is { } time ? $"{(int)time.TotalHours}:{time.Minutes:00}:{time.Seconds:00}" : null,
             attendee.Certificate.Id,
-            .. SelectSessionColumns(FormatSession(attendee.Certificate)),
+            .. SelectSessionColumns(session is null ? null : SessionTexts.FormatCell(session, _timeZone)),
             GetStatus(stay),
         ];
 
@@ -85,9 +91,4 @@ internal sealed class StayTable(
             : AttendanceLabels.GetStatusLabel(stay.Presence, language);
 
     private string?[] SelectSessionColumns(string? column) => rules.Event.HasSessions ? [column] : [];
-
-    private string? FormatSession(CertificateInfo ticket) =>
-        ticket.SessionId is { } id && sessions.TryGetValue(id, out var session)
-            ? SessionTexts.FormatCell(session, _timeZone)
-            : null;
 }

@@ -12,6 +12,9 @@ public sealed record AttendeeStay(string Zone, DateTimeOffset? Entry, DateTimeOf
     /// </summary>
     public Guid? ShownCertificate { get; init; }
 
+    /// <summary>The <see cref="Scan.SessionId"/> of the stay's first scan.</summary>
+    public Guid? SessionId { get; init; }
+
     /// <summary>Pairs an attendee's scans, in order of time. The end of a stay is not an exit.</summary>
     public static IEnumerable<AttendeeStay> List(Attendee attendee, DateTimeOffset now) =>
         attendee
@@ -29,7 +32,13 @@ public sealed record AttendeeStay(string Zone, DateTimeOffset? Entry, DateTimeOf
         {
             if (scan.Type == TallyEventType.Seen)
             {
-                stays.Add(new(scan.ZoneId, scan.Time, Exit: null) { ShownCertificate = FindShown(scan) });
+                stays.Add(
+                    new(scan.ZoneId, scan.Time, Exit: null)
+                    {
+                        ShownCertificate = FindShown(scan),
+                        SessionId = scan.SessionId,
+                    }
+                );
             }
             else if (previous is { Type: TallyEventType.Seen } && IsExitOf(previous, scan))
             {
@@ -37,7 +46,13 @@ public sealed record AttendeeStay(string Zone, DateTimeOffset? Entry, DateTimeOf
             }
             else
             {
-                stays.Add(new(scan.ZoneId, Entry: null, scan.Time) { ShownCertificate = FindShown(scan) });
+                stays.Add(
+                    new(scan.ZoneId, Entry: null, scan.Time)
+                    {
+                        ShownCertificate = FindShown(scan),
+                        SessionId = scan.SessionId,
+                    }
+                );
             }
 
             previous = scan;

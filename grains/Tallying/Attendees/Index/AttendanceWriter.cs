@@ -14,7 +14,8 @@ internal sealed class AttendanceWriter(Tables tables)
         "certificate uuid, name text, email text, reference text, name_key text, search_key text, "
         + $"surname_key text, session_id uuid, inside_until bigint, {TicketColumns}";
     private const string EntryColumns =
-        $"event_id uuid, certificate uuid, zone text, time bigint, gate text, {TicketColumns}";
+        $"event_id uuid, certificate uuid, zone text, time bigint, gate text, {TicketColumns}, "
+        + "session_id uuid, is_irregular boolean";
     private const string StayColumns = "certificate uuid, zone text, inside_until bigint";
     private const string ConflictColumns =
         "event_id uuid, certificate uuid, zone text, reason int, first_reader_name text, first_time bigint";
@@ -241,6 +242,8 @@ internal sealed class AttendanceWriter(Tables tables)
             entry.Zone,
             Time = ColumnTypes.ToTicks(entry.Scan.Time),
             entry.Gate,
+            entry.SessionId,
+            IsIrregular = IrregularEntry.IsIrregular(entry.SessionId, certificate.SessionId),
             TicketType = certificate.Type,
             ValidFrom = GetValidFrom(certificate),
             ValidUntil = GetValidUntil(certificate),

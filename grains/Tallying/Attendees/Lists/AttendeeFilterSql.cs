@@ -11,7 +11,11 @@ internal sealed class AttendeeFilterSql
     public const string IsValid = "(NOT a.revoked AND NOT a.blocked)";
 
     /// <summary><see cref="IsExpected"/> without a zone or day, which does not depend on the rules.</summary>
-    public const string IsExpectedAtEvent = $"({IsValid} OR a.first_entry IS NOT NULL)";
+    public static readonly string IsExpectedAtEvent = $"""
+        (a.first_entry IS NOT NULL OR ({IsValid} AND (
+          NOT EXISTS (SELECT 1 FROM tally_session s WHERE s.campaign = @campaign)
+          OR NOT {ExpectationSql.CoversNone("a.certificate")})))
+        """;
 
     /// <summary>Selects a campaign's certificates without reading those of sessions before <c>@since</c>.</summary>
     /// <remarks>The outer query must not name the campaign, or SQLite reads all of its attendees.</remarks>
@@ -60,7 +64,7 @@ internal sealed class AttendeeFilterSql
             _hasLeftGroup = GroupSql.CreateHasLeftCondition(tables, filter.Rules, Parameters);
         }
 
-        _entryCondition = CreateEntryCondition();
+        _entryCondition = CreateEntryCondition(tables);
         _isEntitled = CreateEntitlementCondition(tables, "whole", filter.GetPeriod);
         IsAwaited = HasZoneOrDay ? $"({IsValid} AND {_isEntitled})" : IsValid;
         _isOverdue = $"({IsValid} AND {CreateEntitlementCondition(tables, "elapsed", filter.GetElapsedPeriod)})";
@@ -70,13 +74,14 @@ internal sealed class AttendeeFilterSql
             : "1 = 1";
         if (filter.Rules.Event.HasSessions)
         {
+            SessionId = "a.session_id";
             var selected = "s.campaign = @campaign";
             var mayEnter = _isEntitled;
             if (sessions is not null)
             {
                 Parameters["sessions"] = ColumnTypes.ToJson(sessions.Sessions.Select(due => new { wanted = due.Id }));
-                var ids = $"SELECT wanted FROM {tables.JsonRowsSql("@sessions", "wanted uuid")}";
-                var isOwn = filter.Day is null ? "1 = 1" : $"a.session_id IN ({ids})";
+                var ids = SelectIds(tables, "@sessions");
+                var isOwn = $"a.session_id IN ({ids})";
                 selected = $"s.id IN ({ids})";
                 mayEnter = CreateEntitlementCondition(tables, "held", _ => sessions.Span);
                 IsAwaited = BySession(
@@ -85,7 +90,12 @@ internal sealed class AttendeeFilterSql
                 );
                 _isEntitled = $"({_isEntitled} AND (a.session_id IS NULL OR {isOwn}))";
                 _isOverdue = $"{_isOverdue} AND {isOwn}";
-                _isCandidate = sessions.HasTicketsWithoutSession ? CreateCandidateCondition(ids) : _isCandidate;
+                _isCandidate = sessions.HasOtherTickets ? CreateCandidateCondition(tables, ids) : _isCandidate;
+                SessionId = CreateShownSession(isOwn);
+            }
+            else
+            {
+                IsAwaited = BySession(IsAwaited, $"{IsAwaited} AND NOT {ExpectationSql.CoversNone("a.certificate")}");
             }
 
             Parameters["endedValidity"] = ColumnTypes.ToTicks(filter.EndedValidity);
@@ -98,8 +108,8 @@ internal sealed class AttendeeFilterSql
         if (filter.SessionId is { } sessionId)
         {
             Parameters["sessionId"] = sessionId;
-            _isSelected += sessions is { HasTicketsWithoutSession: true }
-                ? $" AND {BySession("a.session_id = @sessionId", IsExpected)}"
+            _isSelected += sessions is { HasOtherTickets: true }
+                ? $" AND (a.session_id = @sessionId OR {IsExpected})"
                 : " AND a.session_id = @sessionId";
         }
     }
@@ -135,8 +145,9 @@ internal sealed class AttendeeFilterSql
 
     public string FirstEntry => NarrowsEntries ? SelectFromFirstEntry("time") : "a.first_entry";
 
-    /// <summary>The lists' covering indexes lack this column, so it is read only if it can have a value.</summary>
-    public string SessionId => _filter.Rules.Event.HasSessions ? "a.session_id" : "NULL";
+    /// <summary>The ticket's session or, if it has left the filter's day or session, that of its visit.</summary>
+    /// <remarks>The lists' covering indexes lack the column, so it is read only if it can have a value.</remarks>
+    public string SessionId { get; } = "NULL";
 
     public string Gate => NarrowsEntries ? SelectFromFirstEntry("gate") : "a.gate";
 
@@ -207,7 +218,7 @@ internal sealed class AttendeeFilterSql
                 $"NOT a.revoked AND {Presence} = '{_filter.Status}'",
             (AttendeeStatuses.Revoked, false) => "a.revoked",
             (AttendeeStatuses.Revoked, true) => $"a.revoked AND {HasEntered}",
-            (AttendeeStatuses.Expected, false) => $"{Status} = '{AttendeeStatuses.Expected}'",
+            (AttendeeStatuses.Expected, false) => $"{Status} = '{AttendeeStatuses.Expected}' AND {IsAwaited}",
             (AttendeeStatuses.Expected, true) => $"{IsValid} AND {IsAwaited} AND NOT {HasEntered}",
             (AttendeeStatuses.NoShow, _) => IsNoShow,
             _ => throw new InvalidOperationException($"The status filter {_filter.Status} does not exist."),
@@ -222,6 +233,21 @@ internal sealed class AttendeeFilterSql
 
     private static string BySession(string withSession, string withoutSession) =>
         $"(CASE WHEN a.session_id IS NULL THEN {withoutSession} ELSE {withSession} END)";
+
+    private static string SelectIds(Tables tables, string parameter) =>
+        $"SELECT wanted FROM {tables.JsonRowsSql(parameter, "wanted uuid")}";
+
+    private string CreateShownSession(string isOwn)
+    {
+        if (_filter.SessionId is not null)
+        {
+            return BySession("@sessionId", "NULL");
+        }
+
+        Parameters["noSession"] = Guid.Empty;
+        var visited = $"nullif({SelectFromFirstEntry("session_id")}, @noSession)";
+        return $"CASE WHEN {isOwn} THEN a.session_id ELSE coalesce({visited}, a.session_id) END";
+    }
 
     /// <summary>Returns the condition that the last passage is an entry whose stay ends after a time.</summary>
     private string HasStayEndingAfter(string time)
@@ -240,7 +266,7 @@ internal sealed class AttendeeFilterSql
             condition += $" AND NOT {_hasLeftGroup}";
         }
 
-        return _filter.Day is null && _sessions is not { HasTicketsWithoutSession: true }
+        return _filter.Day is null && _sessions is not { HasOtherTickets: true }
             ? $"({condition})"
             : $"({condition} AND {HasEntered})";
     }
@@ -249,11 +275,11 @@ internal sealed class AttendeeFilterSql
 
     /// <summary>
     /// Creates the condition by which the database finds the attendees of some sessions. It skips the tickets of other
-    /// sessions, unless they were let in that day.
+    /// sessions, unless they came that day or for that session.
     /// </summary>
-    private string CreateCandidateCondition(string sessionIds)
+    private string CreateCandidateCondition(Tables tables, string sessionIds)
     {
-        var entered = "";
+        var entered = $"UNION ALL {SelectIds(tables, "@irregularTickets")}";
         if (_filter.Day is not null)
         {
             var periods = _filter.Zones.Select(GetEntryPeriod).ToList();
@@ -284,7 +310,7 @@ internal sealed class AttendeeFilterSql
         $"(SELECT e.{column} {FromEntries} ORDER BY e.time, e.event_id LIMIT 1)";
 
     /// <summary>Creates one alternative for each zone, because each zone has its own end of the day.</summary>
-    private string CreateEntryCondition()
+    private string CreateEntryCondition(Tables tables)
     {
         var alternatives = new List<string>();
         foreach (var (index, zone) in _filter.Zones.Index())
@@ -297,21 +323,44 @@ internal sealed class AttendeeFilterSql
         }
 
         var condition = string.Join(" OR ", alternatives);
+        var isOwn = "a.session_id = @sessionId";
         if (_sessions is { Sessions: [var session] } && _filter.Day is null)
         {
-            Parameters["ownFrom"] = ColumnTypes.ToTicks(AttendanceRules.GetEarliestEntry(_filter.Rules, session));
-            condition = $"({condition}) AND (a.session_id IS NULL OR e.time >= @ownFrom)";
+            var own = AttendanceRules.GetOwnPeriod(_filter.Rules, session);
+            Parameters["ownFrom"] = ColumnTypes.ToTicks(own.From);
+            Parameters["ownUntil"] = ColumnTypes.ToTicks(own.Until);
+            isOwn += " AND e.time >= @ownFrom AND e.time < @ownUntil";
         }
 
-        if (_sessions?.SessionEntries is { } others)
+        if (_sessions?.OtherEntries is { } others)
         {
-            Parameters["othersFrom"] = ColumnTypes.ToTicks(others.From);
-            Parameters["othersUntil"] = ColumnTypes.ToTicks(others.Until);
-            condition =
-                $"({condition}) AND (a.session_id IS NOT NULL OR (e.time >= @othersFrom AND e.time < @othersUntil))";
+            return $"({condition}) AND {CreateSessionEntryCondition(tables, others, isOwn)}";
         }
 
-        return condition;
+        return _sessions is not null && _filter.SessionId is not null ? $"({condition}) AND {isOwn}" : condition;
+    }
+
+    /// <summary>Creates the condition that an entry of any ticket counts for the filter's session.</summary>
+    private string CreateSessionEntryCondition(Tables tables, SessionEntries others, string isOwn)
+    {
+        Parameters["irregularEntries"] = ColumnTypes.ToJson(
+            others.Irregular.Select(entry => new { wanted = entry.EventId })
+        );
+        Parameters["irregularTickets"] = ColumnTypes.ToJson(
+            others.Irregular.Select(entry => new { wanted = entry.Certificate })
+        );
+        List<string> windows = ["1 = 0"];
+        foreach (var (index, window) in others.Windows.Index())
+        {
+            Parameters[$"othersFrom{index}"] = ColumnTypes.ToTicks(window.From);
+            Parameters[$"othersUntil{index}"] = ColumnTypes.ToTicks(window.Until);
+            windows.Add($"(e.time >= @othersFrom{index} AND e.time < @othersUntil{index})");
+        }
+
+        return $"""
+            CASE WHEN e.is_irregular THEN e.event_id IN ({SelectIds(tables, "@irregularEntries")})
+              WHEN a.session_id IS NULL THEN {string.Join(" OR ", windows)} ELSE {isOwn} END
+            """;
     }
 
     /// <param name="name">The prefix of the condition's parameters.</param>
@@ -319,7 +368,7 @@ internal sealed class AttendeeFilterSql
     {
         var limited = _filter
             .Zones.Where(zone =>
-                (_filter.Day is not null || _sessions?.SessionEntries is not null)
+                (_filter.Day is not null || _sessions?.OtherEntries is not null)
                 && AllowanceSql.IsLimited(_filter.Rules, zone)
             )
             .ToList();
@@ -339,7 +388,7 @@ internal sealed class AttendeeFilterSql
     private string CreateEntriesLeftCondition(string name, Zone zone)
     {
         Parameters[$"{name}Zone"] = zone.Id;
-        Parameters[$"{name}From"] = ColumnTypes.ToTicks(_sessions?.SessionEntries?.From ?? GetEntryPeriod(zone).From);
+        Parameters[$"{name}From"] = ColumnTypes.ToTicks(_sessions?.OtherEntries?.From ?? GetEntryPeriod(zone).From);
         return $"""
             (a.first_entry IS NULL OR a.first_entry >= @{name}From OR (
               SELECT count(*) FROM tally_entry used

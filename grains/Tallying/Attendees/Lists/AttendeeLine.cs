@@ -17,7 +17,10 @@ namespace Actors.Tallying.Attendees;
 /// <param name="WalkInReaderName">For a walk-in, the name of the reader that added it. Otherwise null.</param>
 /// <param name="Erased">Whether the attendee's personal data has been erased.</param>
 /// <param name="Revoked">Whether the certificate is revoked. Its attendee can still be inside.</param>
-/// <param name="SessionId">The session that the ticket is for, or null.</param>
+/// <param name="SessionId">
+/// The session that the ticket is for, or null. In the list of a day or a session that the ticket has moved on from, it
+/// is the session of that visit.
+/// </param>
 /// <param name="Presence">
 /// <c>present</c>, <c>not-checked-out</c> (the stay ended less than 24 hours ago without an exit),
 /// <c>no-exit-recorded</c> (it ended earlier, or staff cleared it) or <c>checked-out</c>. Null before the first entry.

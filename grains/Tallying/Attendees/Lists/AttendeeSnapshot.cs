@@ -45,7 +45,7 @@ public sealed class AttendeeSnapshot : IDisposable
     public bool HasWalkIns => _lines.Any(line => line.WalkInReaderName is not null);
 
     /// <summary>The sessions of the attendees' tickets.</summary>
-    public IReadOnlyDictionary<Guid, EventSession> Sessions { get; }
+    private IReadOnlyDictionary<Guid, EventSession> Sessions { get; }
 
     public bool HasBookings => _bookings.Count > 0;
 

@@ -1,8 +1,8 @@
 namespace Actors.Tallying.Attendees;
 
 /// <summary>The sessions that a filter's day or session stands for, and the entries that count for them.</summary>
-/// <param name="HasTicketsWithoutSession">If false, a session's list can be read from the index of its tickets.</param>
-internal sealed record SessionSelection(IReadOnlyList<EventSession> Sessions, bool HasTicketsWithoutSession)
+/// <param name="HasOtherTickets">If false, a session's list can be read from the index of its own tickets.</param>
+internal sealed record SessionSelection(IReadOnlyList<EventSession> Sessions, bool HasOtherTickets)
 {
     /// <summary>A longer session belongs to each of its days. A shorter one belongs to the day of its start.</summary>
     private static readonly TimeSpan s_longestNight = TimeSpan.FromDays(1);
@@ -15,8 +15,8 @@ internal sealed record SessionSelection(IReadOnlyList<EventSession> Sessions, bo
     /// <summary>When a day's entries end, if one of its sessions goes on into the next day.</summary>
     public DateTimeOffset? DayUntil { get; init; }
 
-    /// <summary>When the entries of tickets without a session count for the filter's session, or null.</summary>
-    public TimeWindow? SessionEntries { get; init; }
+    /// <summary>The entries of other tickets that count for the filter's session, or null.</summary>
+    public SessionEntries? OtherEntries { get; init; }
 
     /// <summary>From the first start to the last end. It is empty without sessions.</summary>
     public TimeWindow Span => GetSpan(Sessions);
@@ -48,8 +48,12 @@ internal sealed record SessionSelection(IReadOnlyList<EventSession> Sessions, bo
         var store = new EventSessionStore(tables);
         var chosen = await store.FindAsync(campaign, filter.SessionId, cancellationToken);
         List<EventSession> only = chosen is null ? [] : [chosen];
+        var irregular = chosen is null
+            ? []
+            : await IrregularEntry.ListAsync(tables, campaign, GetSpan(only), cancellationToken);
         var hasOthers =
             filter.SessionId is null
+            || !irregular.IsEmpty
             || await tables.FindAsync<bool>(
                 $"SELECT EXISTS ({AttendeeFilterSql.SelectTicketsWithoutSession})",
                 new { campaign },
@@ -57,23 +61,30 @@ internal sealed record SessionSelection(IReadOnlyList<EventSession> Sessions, bo
             );
         if (filter.Day is null && (chosen is null || !hasOthers))
         {
-            return new(only, HasTicketsWithoutSession: false);
+            return new(only, HasOtherTickets: false);
         }
 
         var period = filter.Day is null ? GetSpan(only) : filter.GetPeriod(filter.Rules.Zones[0]);
-        var around = filter.Day is null ? Widen(period, s_neighbourReach) : GetSurroundings(period);
+        var around = GetSurroundings(period);
         var nearby = known is null
             ? await store.ListAsync(campaign, around, EventSession.MaxPerCampaign, cancellationToken)
             : [.. known.Where(session => session.Start < around.Until && around.From < session.End)];
-        var rules = new AttendanceRules(filter.Rules, nearby);
+        var runs = await new SessionRunStore(tables).ListAsync(campaign, around, cancellationToken);
+        var rules = new AttendanceRules(filter.Rules, nearby, runs);
         var selection = filter.Day is null ? new(only, hasOthers) : SelectDay(rules, period, filter);
         return filter.SessionId is null
             ? selection
             : selection with
             {
                 Sessions = [.. selection.Sessions.Intersect(only)],
-                HasTicketsWithoutSession = hasOthers && chosen is not null,
-                SessionEntries = chosen is null ? null : rules.GetEntryWindow(chosen),
+                HasOtherTickets = hasOthers && chosen is not null,
+                OtherEntries = chosen is null
+                    ? null
+                    : new(
+                        [.. rules.ListEntryWindows(chosen)],
+                        [.. irregular.Where(entry => entry.FindSession(rules) == chosen.Id)],
+                        rules.GetEntrySpan(chosen).From
+                    ),
             };
     }
 
@@ -90,11 +101,11 @@ internal sealed record SessionSelection(IReadOnlyList<EventSession> Sessions, bo
         );
         var sessions = overlapping.Except(earlier).Concat(continued).ToList();
         var nights = sessions.Where(session => session.End > day.Until && !IsLong(session));
-        return new(sessions, HasTicketsWithoutSession: true)
+        return new(sessions, HasOtherTickets: true)
         {
-            DayFrom = continued.Min(session => (DateTimeOffset?)rules.GetEntryWindow(session).From)
-                ?? earlier.Max(session => (DateTimeOffset?)rules.GetEntryWindow(session).Until),
-            DayUntil = nights.Max(session => (DateTimeOffset?)rules.GetEntryWindow(session).Until),
+            DayFrom = continued.Min(session => (DateTimeOffset?)rules.GetEntrySpan(session).From)
+                ?? earlier.Max(session => (DateTimeOffset?)rules.GetEntrySpan(session).Until),
+            DayUntil = nights.Max(session => (DateTimeOffset?)rules.GetEntrySpan(session).Until),
         };
     }
 
@@ -102,3 +113,12 @@ internal sealed record SessionSelection(IReadOnlyList<EventSession> Sessions, bo
 
     private static bool IsLong(EventSession session) => session.End - session.Start > s_longestNight;
 }
+
+/// <summary>The entries that count for a session, other than the regular ones of its own tickets.</summary>
+/// <param name="Windows">When the entries of tickets without a session count.</param>
+/// <param name="From">The time before which such an entry counts for an earlier date.</param>
+internal sealed record SessionEntries(
+    IReadOnlyList<TimeWindow> Windows,
+    IReadOnlyList<IrregularEntry> Irregular,
+    DateTimeOffset From
+);

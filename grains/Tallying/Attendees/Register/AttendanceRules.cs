@@ -13,15 +13,14 @@ public sealed class AttendanceRules
     private readonly EventHours _hours;
     private readonly Dictionary<Guid, AttendanceDate> _datesBySession;
     private readonly Dictionary<long, DateOnly> _daysByMinute = [];
-
-    /// <summary>The sessions that are not called off, by their start.</summary>
-    private readonly AttendanceDate[] _held;
-
-    private readonly TimeSpan _longestSession;
+    private readonly Dictionary<Guid, TimeWindow> _ownPeriods = [];
+    private readonly SessionTimeline _timeline;
+    private ILookup<Guid?, TimeWindow>? _entryWindows;
 
     /// <param name="sessions">At least the sessions within two days of the times that will be looked up.</param>
+    /// <param name="runs">What <see cref="SessionRunStore"/> has for those times.</param>
     /// <remarks>An instance remembers its results, so it must not be shared between threads.</remarks>
-    public AttendanceRules(EntryRules rules, IEnumerable<EventSession> sessions)
+    public AttendanceRules(EntryRules rules, IEnumerable<EventSession> sessions, IEnumerable<SessionRun>? runs = null)
     {
         _rules = rules;
         _hours = new(rules);
@@ -29,14 +28,14 @@ public sealed class AttendanceRules
             session => session.Id,
             session => new AttendanceDate(EventDays.GetDate(session.Start, rules.Event), session)
         );
-        _held = [.. AttendanceDate.Sort(_datesBySession.Values.Where(date => !date.Session!.IsCalledOff))];
-        _longestSession = _held.Select(date => date.Session!.End - date.Session.Start).DefaultIfEmpty().Max();
+        _timeline = new(_datesBySession.Values.Select(date => date.Session!), runs ?? []);
+        HeldSessions = [.. AttendanceDate.Sort(_datesBySession.Values.Where(date => !date.Session!.IsCalledOff))];
     }
 
     public EntryRules EntryRules => _rules;
 
     /// <summary>The sessions that are not called off, in order.</summary>
-    public IReadOnlyList<AttendanceDate> HeldSessions => _held;
+    public IReadOnlyList<AttendanceDate> HeldSessions { get; }
 
     /// <summary>Groups tickets into people. Each has at most one ticket for a session, which they may have held twice.</summary>
     /// <remarks>
@@ -84,70 +83,53 @@ public sealed class AttendanceRules
     }
 
     /// <summary>
-    /// Returns the time from which a ticket's entry counts for its own session. An earlier one was made before the
-    /// session was postponed, or the ticket was moved to it.
+    /// Returns when an entry can count for a session as its own: on its day, or while its tickets are valid. Any other
+    /// was made before the session was moved to another day, or with a ticket for the wrong day.
     /// </summary>
-    public static DateTimeOffset GetEarliestEntry(EntryRules rules, EventSession session)
+    public static TimeWindow GetOwnPeriod(EntryRules rules, EventSession session)
     {
         var main = rules.Zones[0];
         var day = ZoneDays.GetPeriod(rules, main, ZoneDays.GetDay(rules, main, session.Start));
-        var doorsOpen = session.GetValidity().From;
-        return day.From < doorsOpen ? day.From : doorsOpen;
+        var validity = session.GetValidity();
+        return new(new[] { day.From, validity.From }.Min(), new[] { day.Until, validity.Until }.Max());
     }
 
     /// <summary>Returns the date that an entry counts for.</summary>
-    /// <param name="ticketSessionId">The session of the ticket, or null if it is for all dates.</param>
-    public AttendanceDate GetDate(DateTimeOffset entry, Guid? ticketSessionId)
+    /// <remarks>A visit that fell within its session keeps it. Any other moves with the ticket.</remarks>
+    /// <param name="ticketSessionId">The session that the ticket has now, or null if it is for all dates.</param>
+    /// <param name="entrySessionId">See <see cref="Scan.SessionId"/>.</param>
+    public AttendanceDate GetDate(DateTimeOffset entry, Guid? ticketSessionId, Guid? entrySessionId = null)
     {
-        if (
-            FindSession(ticketSessionId) is { Session: { } session } own
-            && (session.GetValidity().Contains(entry) || GetDay(entry) == GetDay(session.Start))
-        )
+        var own = FindOwn(ticketSessionId, entry);
+        var hadNoSession = entrySessionId == Guid.Empty || (entrySessionId is null && own is null);
+        var visitedId = hadNoSession ? _timeline.FindRunning(entry) : entrySessionId;
+        if (visitedId is null)
         {
-            return own;
+            return own ?? FindSession(_timeline.FindNearest(entry)) ?? new(GetDay(entry));
         }
 
-        return FindNearestAdmitting(entry) ?? FindNearby(entry) ?? new(GetDay(entry));
+        // A wrong booking can admit a person during the right session, because doors open early.
+        var visited = FindOwn(visitedId, entry);
+        var isCorrected = IsRunning(own) && !IsRunning(visited);
+        return (isCorrected ? own : visited ?? own) ?? new(GetDay(entry));
+
+        bool IsRunning(AttendanceDate? date) =>
+            date?.Session is { } session && session.Start <= entry && entry < session.End;
     }
 
-    /// <summary>Returns the period in which the entry of a ticket without a session counts for a session.</summary>
-    /// <remarks>For queries. It is exact unless one session lies within another.</remarks>
-    public TimeWindow GetEntryWindow(EventSession session)
+    /// <summary>Returns the periods in which the entry of a ticket without a session counts for one, in order.</summary>
+    public IEnumerable<TimeWindow> ListEntryWindows(EventSession session)
     {
-        var step = TimeSpan.FromSeconds(1);
-        var from = FindLastCounting(session.Start - MaxEntryDistance - step);
-        return session.IsCalledOff
-            ? new(session.Start, session.Start)
-            : new(from, FindLastCounting(session.End + MaxEntryDistance + step) + step);
-
-        // Bisects between the start, which counts for the session, and a time that is too far away.
-        DateTimeOffset FindLastCounting(DateTimeOffset outside)
-        {
-            var inside = session.Start;
-            while ((outside - inside).Duration() > step)
-            {
-                var middle = inside.AddSeconds((long)(outside - inside).TotalSeconds / 2);
-                if (GetDate(middle, ticketSessionId: null).Session?.Id == session.Id)
-                {
-                    inside = middle;
-                }
-                else
-                {
-                    outside = middle;
-                }
-            }
-
-            return inside;
-        }
+        _entryWindows ??= SplitBySession().ToLookup(part => part.SessionId, part => part.Window);
+        return _entryWindows[session.Id];
     }
 
-    /// <summary>Like <see cref="GetDate(DateTimeOffset, Guid?)"/>, but a walk-in's earlier visits keep their sessions.</summary>
-    public AttendanceDate GetDateOfEntry(RegisterTicket ticket, DateTimeOffset entry)
+    /// <summary>Returns the period from the first to the last of <see cref="ListEntryWindows"/>.</summary>
+    /// <remarks>If other sessions take all entries, it is the session's own times.</remarks>
+    public TimeWindow GetEntrySpan(EventSession session)
     {
-        var isEarlierVisit = ticket.IsWalkIn && entry < ticket.Validity.From;
-        return isEarlierVisit && FindNearestAdmitting(entry) is { } earlier
-            ? earlier
-            : GetDate(entry, ticket.SessionId);
+        var windows = ListEntryWindows(session).DefaultIfEmpty(new(session.Start, session.End)).ToList();
+        return new(windows.Min(window => window.From), windows.Max(window => window.Until));
     }
 
     /// <summary>Returns the date that a tick counts for. It stays on its day if its session leaves that day.</summary>
@@ -176,64 +158,43 @@ public sealed class AttendanceRules
         return day;
     }
 
-    /// <summary>Of two sessions that are equally near, it returns the earlier one.</summary>
-    private AttendanceDate? FindNearestAdmitting(DateTimeOffset time)
-    {
-        var earliestStart = time - _longestSession - TimeSpan.FromMinutes(EventSession.MinMarginMinutes);
-        var latestStart = time.AddMinutes(EventSession.MaxMarginMinutes);
-        AttendanceDate? nearest = null;
-        var nearestDistance = TimeSpan.MaxValue;
-        for (var index = CountStartingBy(latestStart) - 1; index >= 0; index--)
-        {
-            var session = _held[index].Session!;
-            if (session.Start < earliestStart || time - session.Start > nearestDistance)
-            {
-                break;
-            }
+    /// <summary>Returns a session if a time is in its <see cref="GetOwnPeriod"/>, or else null.</summary>
+    private AttendanceDate? FindOwn(Guid? id, DateTimeOffset time) =>
+        FindSession(id) is { Session: { } session } date && GetCachedOwnPeriod(session).Contains(time) ? date : null;
 
-            var distance = (time - session.Start).Duration();
-            if (distance <= nearestDistance && session.GetValidity().Contains(time))
-            {
-                nearest = _held[index];
-                nearestDistance = distance;
-            }
+    private TimeWindow GetCachedOwnPeriod(EventSession session)
+    {
+        if (!_ownPeriods.TryGetValue(session.Id, out var period))
+        {
+            period = GetOwnPeriod(_rules, session);
+            _ownPeriods[session.Id] = period;
         }
 
-        return nearest;
+        return period;
     }
 
-    /// <summary>Returns the session whose start or end is nearest to a time at which none admits.</summary>
-    private AttendanceDate? FindNearby(DateTimeOffset time)
+    /// <summary>Returns the longest periods in which the entries of tickets without a session count alike.</summary>
+    private List<(Guid? SessionId, TimeWindow Window)> SplitBySession()
     {
-        var first = CountStartingBy(time - MaxEntryDistance - _longestSession - TimeSpan.FromTicks(1));
-        var candidates = new ArraySegment<AttendanceDate>(
-            _held,
-            first,
-            CountStartingBy(time + MaxEntryDistance) - first
-        );
-        return candidates.Where(date => GetDistance(date) <= MaxEntryDistance).MinBy(GetDistance);
-
-        TimeSpan GetDistance(AttendanceDate date) =>
-            date.Session!.Start > time ? date.Session.Start - time : time - date.Session.End;
-    }
-
-    private int CountStartingBy(DateTimeOffset time)
-    {
-        var low = 0;
-        var high = _held.Length;
-        while (low < high)
+        var cuts = _timeline
+            .Runs.Select(run => FindSession(run.SessionId)?.Session)
+            .OfType<EventSession>()
+            .Select(GetCachedOwnPeriod)
+            .SelectMany(period => new[] { period.From, period.Until });
+        List<(Guid? SessionId, TimeWindow Window)> parts = [];
+        foreach (var window in _timeline.Split(cuts))
         {
-            var middle = (low + high) / 2;
-            if (_held[middle].Session!.Start <= time)
+            var id = GetDate(window.From, ticketSessionId: null).Session?.Id;
+            if (parts is [.., var last] && last.SessionId == id)
             {
-                low = middle + 1;
+                parts[^1] = (id, last.Window with { Until = window.Until });
             }
             else
             {
-                high = middle;
+                parts.Add((id, window));
             }
         }
 
-        return low;
+        return parts;
     }
 }

@@ -5,7 +5,8 @@ public sealed class RegisterReader(
     RegisterStore store,
     RegisterTickStore ticks,
     AttendanceStore attendance,
-    EventSessionStore sessions
+    EventSessionStore sessions,
+    SessionRunStore runs
 )
 {
     /// <summary>Covers any time zone and any end of the day.</summary>
@@ -67,7 +68,11 @@ public sealed class RegisterReader(
         if (days.Count > 0)
         {
             var dates = await LoadRulesAsync(campaign, rules, new(days.Min(), days.Max()), cancellationToken);
-            entries.ForEach(entry => entry.Ticket.AddEntry(dates.GetDateOfEntry(entry.Ticket, entry.Time)));
+            foreach (var entry in entries)
+            {
+                entry.Ticket.AddEntry(dates.GetDate(entry.Time, entry.Ticket.SessionId, entry.SessionId));
+            }
+
             foreach (var tick in ticked)
             {
                 tickets.Find(tick.HolderId)!.AddTick(dates.GetDate(tick));
@@ -89,7 +94,11 @@ public sealed class RegisterReader(
     )
     {
         var window = Widen(period, before: 2 * MarginDays, after: (2 * MarginDays) + EventSession.MaxDays);
-        return new(rules, await sessions.ListAsync(campaign, window, EventSession.MaxPerCampaign, cancellationToken));
+        return new(
+            rules,
+            await sessions.ListAsync(campaign, window, EventSession.MaxPerCampaign, cancellationToken),
+            await runs.ListAsync(campaign, window, cancellationToken)
+        );
     }
 
     private static TimeWindow Widen(DayRange period, int before, int after) =>
@@ -141,7 +150,7 @@ public sealed class RegisterReader(
                     }
                     else if (ticket is not null)
                     {
-                        AddEntry(ticket, entry.Time);
+                        AddEntry(ticket, entry.Time, entry.SessionId);
                     }
                 }
             }
@@ -150,7 +159,7 @@ public sealed class RegisterReader(
         var logged = await ReadHistoriesAsync(campaign, tickets, transferred, cancellationToken);
         foreach (var entry in logged.Where(entry => zoneId is null || entry.Zone == zoneId))
         {
-            AddEntry(entry.Ticket, entry.Time);
+            AddEntry(entry.Ticket, entry.Time, entry.SessionId);
         }
 
         var ticked = zoneId is null or Zone.MainId ? await ticks.ListAsync(campaign, period, cancellationToken) : [];
@@ -162,9 +171,9 @@ public sealed class RegisterReader(
 
         return new(dates, period, tickets.All.Where(ticket => includesAbsent || ticket.Marks.Count > 0));
 
-        void AddEntry(RegisterTicket ticket, DateTimeOffset time)
+        void AddEntry(RegisterTicket ticket, DateTimeOffset time, Guid? sessionId)
         {
-            var date = dates.GetDateOfEntry(ticket, time);
+            var date = dates.GetDate(time, ticket.SessionId, sessionId);
             if (period.Contains(date.Day))
             {
                 ticket.AddEntry(date);
@@ -195,7 +204,7 @@ public sealed class RegisterReader(
             {
                 if (tickets.Find(certificate) is { } ticket)
                 {
-                    entries.Add(new(ticket, entry.Zone, entry.Scan.Time));
+                    entries.Add(new(ticket, entry.Zone, entry.Scan.Time, entry.SessionId));
                 }
             }
         }
@@ -213,7 +222,7 @@ public sealed class RegisterReader(
             .Select(entry => (hasOneHolder ? current.Id : history.GetScannedCertificate(entry.Scan.EventId), entry));
     }
 
-    private sealed record HolderEntry(RegisterTicket Ticket, string Zone, DateTimeOffset Time);
+    private sealed record HolderEntry(RegisterTicket Ticket, string Zone, DateTimeOffset Time, Guid? SessionId);
 
     /// <summary>One <see cref="RegisterTicket"/> for each holder, found by any of their certificates.</summary>
     private sealed class TicketSet(RegisterStore store, string campaign)

@@ -158,7 +158,7 @@ public sealed class RegisterStore(Tables tables)
             );
             var end = last + 1 ?? until;
             yield return await tables.ListAsync<IndexedEntry>(
-                $"SELECT certificate, time FROM tally_entry {Range} ORDER BY time",
+                $"SELECT certificate, time, session_id FROM tally_entry {Range} ORDER BY time",
                 CreateParameters(end),
                 cancellationToken
             );
@@ -281,4 +281,5 @@ public sealed class RegisterStore(Tables tables)
 }
 
 /// <param name="Certificate">The ticket's current certificate, even if a former holder made the entry.</param>
-internal sealed record IndexedEntry(Guid Certificate, DateTimeOffset Time);
+/// <param name="SessionId">See <see cref="Scan.SessionId"/>.</param>
+internal sealed record IndexedEntry(Guid Certificate, DateTimeOffset Time, Guid? SessionId);

@@ -1,14 +1,15 @@
 namespace Actors.Tallying.Attendees;
 
-/// <summary>The places of one session that tickets of one type take although they have no session.</summary>
+/// <summary>The places of one session that tickets of one type take although it is not theirs.</summary>
 /// <param name="Awaited">Those of them that are held for people who have not come.</param>
 internal sealed record PlacesWithoutSession(Guid SessionId, string? Type, int Taken, int Awaited);
 
-/// <summary>Counts the places that tickets without a session hold, or fill once they have entered (ADR 186).</summary>
+/// <summary>Counts the places that other tickets than a session's own hold there, or fill by entering.</summary>
 /// <remarks>Read a session's total from <see cref="ISignUpGrain"/>, which adds its own tickets and sign-ups.</remarks>
 public sealed class SessionPlaceStore(
     Tables tables,
     EventSessionStore sessionStore,
+    SessionRunStore runs,
     AttendanceIndex index,
     TimeProvider time
 )
@@ -42,26 +43,28 @@ public sealed class SessionPlaceStore(
               AND c.certificate NOT IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
               AND NOT EXISTS (SELECT 1 FROM tally_event e
                 WHERE e.certificate = c.certificate AND e.passage = {PassageSql.Entry} AND e.time >= @earliest
-                  AND {PassageSql.IsNotUndone("e")})
+                  AND coalesce(e.session_id, @Id) = @Id AND {PassageSql.IsNotUndone("e")})
             """,
             new
             {
                 session.Id,
                 ids = ColumnTypes.ToJson(atDoor.Select(wanted => new { wanted })),
-                earliest = ColumnTypes.ToTicks(AttendanceRules.GetEarliestEntry(rules, session)),
+                earliest = ColumnTypes.ToTicks(AttendanceRules.GetOwnPeriod(rules, session).From),
                 staff = Guid.Empty,
             },
             cancellationToken
         );
-        var others = await CountAsync(campaign, rules, [session], cancellationToken);
+        var others = await CountAsync(campaign, rules, [session], hasTicketsWithoutSession: true, cancellationToken);
         return own + others.Sum(places => places.Awaited);
     }
 
     /// <summary>Returns parts, which add up to the numbers of each session and type.</summary>
+    /// <param name="hasTicketsWithoutSession">False saves work, if <see cref="HasTicketsWithoutSessionSql"/> is.</param>
     internal async Task<List<PlacesWithoutSession>> CountAsync(
         string campaign,
         EntryRules rules,
         IEnumerable<EventSession> sessions,
+        bool hasTicketsWithoutSession,
         CancellationToken cancellationToken
     )
     {
@@ -72,7 +75,9 @@ public sealed class SessionPlaceStore(
             return parts;
         }
 
-        var holders = await GroupHoldersAsync(campaign, GetSpan(held.Values), cancellationToken);
+        var holders = hasTicketsWithoutSession
+            ? await GroupHoldersAsync(campaign, GetSpan(held.Values), cancellationToken)
+            : [];
         foreach (var type in holders.GroupBy(group => group.TicketType))
         {
             foreach (var session in held.Values.Where(session => Expectation.AdmitsType(rules, type.Key, session)))
@@ -84,7 +89,9 @@ public sealed class SessionPlaceStore(
 
         var latestStart = time.GetUtcNow() + AttendanceRules.MaxEntryDistance;
         var begun = held.Values.Where(session => session.Start <= latestStart).ToList();
-        foreach (var group in await GroupEntrantsAsync(campaign, rules, begun, cancellationToken))
+        foreach (
+            var group in await GroupEntrantsAsync(campaign, rules, begun, hasTicketsWithoutSession, cancellationToken)
+        )
         {
             var session = held[group.SessionId!.Value];
             parts.Add(
@@ -140,15 +147,15 @@ public sealed class SessionPlaceStore(
             cancellationToken
         );
 
-    /// <summary>Reads the tickets without a session that have entered for each of some sessions.</summary>
+    /// <summary>Reads the tickets that have entered for each of some sessions, other than its own.</summary>
     private async Task<ImmutableArray<TicketGroup>> GroupEntrantsAsync(
         string campaign,
         EntryRules rules,
         List<EventSession> sessions,
+        bool hasTicketsWithoutSession,
         CancellationToken cancellationToken
     )
     {
-        const string Columns = "id uuid, starts_at bigint, ends_at bigint, entries_from bigint, entries_until bigint";
         if (sessions.Count == 0)
         {
             return [];
@@ -156,41 +163,65 @@ public sealed class SessionPlaceStore(
 
         // Behind a large backlog, the latest entries are left out. Sign-up must not stop for them.
         await index.TryCatchUpAsync(campaign, cancellationToken);
-        var span = GetSpan(sessions);
-        var reach = 2 * AttendanceRules.MaxEntryDistance;
-        var around = new TimeWindow(span.From - reach, span.Until + reach);
-        var neighbours = await sessionStore.ListAsync(campaign, around, EventSession.MaxPerCampaign, cancellationToken);
-        var dates = new AttendanceRules(rules, neighbours);
+        var irregular = await IrregularEntry.ListAsync(tables, campaign, GetSpan(sessions), cancellationToken);
+        if (irregular.IsEmpty && !hasTicketsWithoutSession)
+        {
+            return [];
+        }
+
+        var around = SessionSelection.GetSurroundings(GetSpan(sessions));
+        var dates = new AttendanceRules(
+            rules,
+            await sessionStore.ListAsync(campaign, around, EventSession.MaxPerCampaign, cancellationToken),
+            await runs.ListAsync(campaign, around, cancellationToken)
+        );
         var windows =
-            from session in sessions
-            let entries = dates.GetEntryWindow(session)
+            from session in hasTicketsWithoutSession ? sessions : []
+            from window in dates.ListEntryWindows(session)
             select new
             {
                 session.Id,
-                StartsAt = ColumnTypes.ToTicks(session.Start),
-                EndsAt = ColumnTypes.ToTicks(session.End),
-                EntriesFrom = ColumnTypes.ToTicks(entries.From),
-                EntriesUntil = ColumnTypes.ToTicks(entries.Until),
+                EntriesFrom = ColumnTypes.ToTicks(window.From),
+                EntriesUntil = ColumnTypes.ToTicks(window.Until),
             };
+        var visits =
+            from entry in irregular
+            join session in sessions on entry.FindSession(dates) equals session.Id
+            where session.Id != entry.TicketSessionId
+            select new { session.Id, entry.Certificate };
         return await tables.ListAsync<TicketGroup>(
-            GroupSql(
-                $"""
-                SELECT item.id AS session_id, c.ticket_type, c.scope, {TicketSql.TicketId("c")} AS ticket,
-                  {s_periodSql}, item.starts_at, item.ends_at
-                FROM {tables.JsonRowsSql("@windows", Columns)} CROSS JOIN tally_entry e CROSS JOIN tally_certificate c
-                WHERE e.campaign = @campaign AND e.zone IN {tables.JsonValuesSql("@zones")}
-                  AND e.time >= item.entries_from AND e.time < item.entries_until
-                  AND c.certificate = e.certificate AND c.session_id IS NULL
-                """
-            ),
+            GroupSql(SelectEntrantsSql()),
             new
             {
                 campaign,
                 windows = ColumnTypes.ToJson(windows),
+                visits = ColumnTypes.ToJson(visits),
                 zones = ColumnTypes.ToJson(rules.Zones.Select(zone => zone.Id)),
             },
             cancellationToken
         );
+    }
+
+    /// <remarks>A ticket for another session holds no place in this one, like a ticket for any session.</remarks>
+    private string SelectEntrantsSql()
+    {
+        const string WindowColumns = "id uuid, entries_from bigint, entries_until bigint";
+        var columns = $"""
+            s.id AS session_id, c.ticket_type, {TicketSql.TicketId(
+                "c"
+            )} AS ticket, {s_periodSql}, s.starts_at, s.ends_at,
+            CASE WHEN c.session_id IS NULL THEN c.scope ELSE {(int)SessionScope.Any} END AS scope
+            """;
+        return $"""
+            SELECT {columns} FROM {tables.JsonRowsSql("@windows", WindowColumns)}
+              CROSS JOIN tally_session s CROSS JOIN tally_entry e CROSS JOIN tally_certificate c
+            WHERE s.id = item.id AND e.campaign = @campaign AND e.zone IN {tables.JsonValuesSql("@zones")}
+              AND e.time >= item.entries_from AND e.time < item.entries_until AND NOT e.is_irregular
+              AND c.certificate = e.certificate AND c.session_id IS NULL
+            UNION ALL SELECT {columns} FROM {tables.JsonRowsSql("@visits", "id uuid, certificate uuid")}
+              CROSS JOIN tally_session s CROSS JOIN tally_certificate c
+            WHERE s.id = item.id AND c.certificate = item.certificate
+            """;
     }
 
     /// <param name="SessionId">The session that the tickets have entered for, or null.</param>

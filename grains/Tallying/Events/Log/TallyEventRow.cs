@@ -55,6 +55,8 @@ internal record TallyEventRow
 
     public required string? Conflicts { get; init; }
 
+    public required Guid? SessionId { get; init; }
+
     public Scan ToScan() =>
         new(
             EventId,
@@ -74,7 +76,8 @@ internal record TallyEventRow
             Zone,
             Answer,
             ColumnTypes.FromJsonOrNull<ScanAnswer[]>(Waived),
-            ColumnTypes.FromJsonOrNull<EntryTerms>(Terms)
+            ColumnTypes.FromJsonOrNull<EntryTerms>(Terms),
+            SessionId: SessionId
         );
 
     public TallyRow ToTallyRow() =>

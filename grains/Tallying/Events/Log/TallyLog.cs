@@ -12,7 +12,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         "certificate uuid, number int, event_id uuid, campaign text, type int, related_event uuid, reader uuid, "
         + "reader_name text, gate text, offline boolean, reader_time bigint, clock_offset bigint, not_before bigint, "
         + "received_at bigint, time bigint, effect int, first text, displaced text, "
-        + "zone text, answer int, terms text, waived text, state text, counts text, conflicts text";
+        + "zone text, answer int, terms text, waived text, state text, counts text, conflicts text, "
+        + "session_id uuid";
 
     public const string ColumnDefinitions = RowColumnDefinitions + ", passage int, is_late boolean";
 
@@ -229,6 +230,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             state,
             Json(row.Counts),
             Json(row.Conflicts),
+            scan.SessionId,
             isIndexedPassage ? (int)scan.Type : null,
             scan.IsLate ? true : null,
         ];

@@ -15,6 +15,17 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
               AND {ExpectationSql.Covers("c", "tally_session.starts_at", "tally_session.ends_at")}))
         """;
 
+    /// <summary>The condition that a person came with a ticket that has moved on, or that has no session.</summary>
+    private static readonly string s_wasVisitedSql = $"""
+        (EXISTS (SELECT 1 FROM tally_entry e
+            WHERE e.campaign = @campaign AND e.is_irregular AND e.session_id = tally_session.id
+              AND e.time >= tally_session.starts_at - {TimeSpan.TicksPerDay}
+              AND e.time < tally_session.ends_at + {TimeSpan.TicksPerDay})
+          OR EXISTS (SELECT 1 FROM tally_entry e
+            WHERE e.campaign = @campaign AND e.zone = '{Zone.MainId}' AND e.session_id = @none
+              AND e.time >= tally_session.starts_at AND e.time < tally_session.ends_at))
+        """;
+
     /// <summary>A booked sign-up is where its tickets are, and a ticket for every session uses each that is held.</summary>
     /// <remarks>A call-off is announced from its session's row, so that row stays until the emails have left.</remarks>
     private static readonly string s_isUnusedSql = $"""
@@ -25,7 +36,7 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
         AND (is_called_off OR NOT EXISTS (SELECT 1 FROM tally_certificate c
           WHERE c.campaign = @campaign AND {ExpectationSql.IsForEverySession("c")}
             AND {ExpectationSql.Covers("c", "tally_session.starts_at", "tally_session.ends_at")}))
-        AND NOT {s_expectsUnchosenSql}
+        AND NOT {s_expectsUnchosenSql} AND NOT {s_wasVisitedSql}
         AND (NOT is_called_off OR (coalesce(follow_up_at, 1) <> {SessionWriter.FirstPass}
           AND coalesce(call_off_id, id) NOT IN (
             SELECT coalesce(named.call_off_id, named.id)
@@ -34,7 +45,7 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
               WHERE m.message = l.id AND m.state IN ({(int)OutboxState.Requested}, {(int)OutboxState.Queued})))))
         """;
 
-    /// <summary>Counts the sessions that start in a period and have neither a ticket nor a sign-up.</summary>
+    /// <summary>Counts the sessions that start in a period and have no ticket, sign-up or visit.</summary>
     public ValueTask<int> CountUnusedAsync(string campaign, TimeWindow period, CancellationToken cancellationToken) =>
         tables.FindAsync<int>(
             $"SELECT count(*) FROM tally_session WHERE {s_isUnusedSql}",
@@ -44,6 +55,7 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
                 period.From,
                 period.Until,
                 now = time.GetUtcNow(),
+                none = Guid.Empty,
             },
             cancellationToken
         );
@@ -64,6 +76,7 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
                 period.From,
                 period.Until,
                 now = time.GetUtcNow(),
+                none = Guid.Empty,
                 id,
             }
         );
@@ -125,7 +138,7 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
         );
     }
 
-    /// <summary>Returns the tickets whose stay a session's new times can change: its own, and those for all dates.</summary>
+    /// <summary>Returns the tickets whose stay a session's new times can change, including any for all dates.</summary>
     internal async Task<ImmutableArray<Guid>> ListEnteredTicketsAsync(
         string campaign,
         EventSession session,
@@ -145,8 +158,8 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions, Ses
             $"""
             SELECT DISTINCT e.certificate FROM tally_event e
             WHERE e.campaign = @campaign AND e.id > @since AND e.passage = {PassageSql.Entry}
-              AND EXISTS (SELECT 1 FROM tally_certificate c
-                WHERE c.certificate = e.certificate AND coalesce(c.session_id, @Id) = @Id)
+              AND (e.session_id = @Id OR EXISTS (SELECT 1 FROM tally_certificate c
+                WHERE c.certificate = e.certificate AND coalesce(c.session_id, @Id) = @Id))
             """,
             new
             {

@@ -46,7 +46,7 @@ public sealed class TicketUsageStore(Tables tables)
         var sql = await AttendeeFilterSql.CreateAsync(tables, campaign, filter, cancellationToken);
         var list = new ListSql("a.certificate", "tally_attendee a", "a.certificate")
         {
-            Where = filter.SessionId is null ? sql.Where : $"{sql.Where} AND a.session_id IS NOT NULL",
+            Where = filter.SessionId is null ? sql.Where : $"{sql.Where} AND a.session_id = @sessionId",
             NameSearchSql = "a.search_key",
         };
         return await tables.SearchAsync<Guid>(list, search, sql.Parameters, cancellationToken);

@@ -30,6 +30,17 @@ public static class ExpectationSql
               AND NOT coalesce({row}.withdrawn_at = {Until(row)} AND {row}.withdrawn_at < {end}, FALSE))
             """;
 
+    /// <summary>Returns the condition that a certificate has no session, and covers none of its event's.</summary>
+    /// <remarks>It looks only at the session that ends first after the ticket's start, which an index finds.</remarks>
+    /// <param name="certificate">An expression for the certificate's UUID.</param>
+    public static string CoversNone(string certificate) =>
+        $"""
+            EXISTS (SELECT 1 FROM tally_certificate due WHERE due.certificate = {certificate} AND due.session_id IS NULL
+              AND (due.scope = {(int)SessionScope.Any} OR NOT coalesce((SELECT s.starts_at FROM tally_session s
+                WHERE s.campaign = due.campaign AND s.ends_at > {From("due")} AND NOT s.is_called_off
+                ORDER BY s.ends_at LIMIT 1) < {Until("due")}, FALSE)))
+            """;
+
     /// <summary>Returns the condition that a certificate covers one of the sessions <c>s</c> that a condition selects.</summary>
     /// <param name="certificate">An expression for the certificate's UUID.</param>
     public static string CoversAny(string certificate, string sessionCondition) =>

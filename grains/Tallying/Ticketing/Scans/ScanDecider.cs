@@ -50,6 +50,16 @@ internal sealed class ScanDecider(
             passages.RemoveFromIndexAsync(undone).Ignore();
         }
 
+        // The scan's path does not read the session, which may have been made longer before a late upload.
+        if (
+            row is { Counts: not null, Scan.Type: TallyEventType.Seen }
+            && certificate is not null
+            && StayAmender.FindUnfollowedSession(certificate, row.Scan) is not null
+        )
+        {
+            grains.GetCertificateGrain(certificate.Id).UpdateStaysAsync(certificate.Campaign).Ignore();
+        }
+
         // A reader's undo matters even if it changes nothing here, because its target may have been moved already.
         var concernsReplacement =
             row.Scan.Type == TallyEventType.Undo

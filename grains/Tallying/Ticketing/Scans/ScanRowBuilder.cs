@@ -50,6 +50,12 @@ internal sealed class ScanRowBuilder(
             reported == ScanAnswer.Ask
                 ? await DecideAsync(history, certificate, scan)
                 : Accept(history, certificate, scan, reported);
+        if (scan.IsPassage && !AttendeeHistory.IsCopy(scan))
+        {
+            var sessionId = scan.GetSessionId(history.GetCurrent().Event, certificate.GetTermsAt(scan.Time));
+            scan = sessionId is null ? scan : scan with { SessionId = sessionId };
+        }
+
         if (scan.Answer == ScanAnswer.Admitted)
         {
             scan = await stays.UpdateEndAsync(history.GetCurrent(), certificate, scan);

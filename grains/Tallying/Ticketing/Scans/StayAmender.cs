@@ -30,6 +30,18 @@ internal sealed class StayAmender(EventSessionStore sessions, ITallyLog tallyLog
         return StayRules.FollowSessions(rules.GetZone(entry.ZoneId), ticket.GetCurrentTerms(), running, entry);
     }
 
+    /// <summary>Returns the session of an entry if the ticket's validity no longer follows its times.</summary>
+    /// <remarks>The ticket has then moved to another session, or can no longer be changed.</remarks>
+    public static Guid? FindUnfollowedSession(CertificateInfo ticket, Scan entry)
+    {
+        if (entry.SessionId is { } id && id != Guid.Empty && id != ticket.SessionId)
+        {
+            return id;
+        }
+
+        return ticket.Revoked || ticket.Erased ? ticket.SessionId : null;
+    }
+
     /// <summary>Returns the row that corrects the end of a zone's last stay, or null if that end is right.</summary>
     public async Task<TallyRow?> BuildUpdateAsync(
         StoredCertificate stored,
@@ -48,7 +60,15 @@ internal sealed class StayAmender(EventSessionStore sessions, ITallyLog tallyLog
         }
 
         // Start from the entry's own terms, so that correcting a mistyped end of a session takes the extension back.
-        var updated = await UpdateEndAsync(rules, stored.Content!, original.Scan);
+        var ticket = stored.Content!;
+        var updated = await UpdateEndAsync(rules, ticket, original.Scan);
+        if (FindUnfollowedSession(ticket, updated) is { } id)
+        {
+            var session = await sessions.FindAsync(ticket.Campaign, id, CancellationToken.None);
+            var terms = SessionTickets.ApplyTo(ticket with { SessionId = id }, session).GetCurrentTerms();
+            updated = session is null ? updated : StayRules.FollowSessions(rules.GetZone(zone), terms, [], updated);
+        }
+
         return updated.Terms!.Until is null || updated.Terms.Until == last.Until
             ? null
             : await BuildRowAsync(stored, updated, now);

@@ -16,6 +16,7 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("tally_lost_ticket", NotPlanted, "Name and address of a ticket, only after a restore"),
             new("tally_series", NotPersonal, "The rules of series of sessions"),
             new("tally_session", NotPersonal, "The times and places of sessions"),
+            new("tally_session_run", NotPersonal, "When a session was running before it was changed"),
             new("tally_dismissed_finding", NotPersonal, "The codes and hashes of accepted readiness findings"),
             new("tally_sign_up_page", NotPersonal, "The settings of sign-up"),
             new("tally_event", Blanked, "Scans, with the names of scanners and gates"),

@@ -365,6 +365,6 @@ internal sealed class TallyingFacts : ModuleFacts
             tally_event tally_import tally_import_batch tally_import_journal tally_letter tally_lost_ticket
             tally_mailbox_quota tally_message tally_open_conflict tally_outbox tally_reader tally_reader_list
             tally_recovery tally_shop tally_shop_problem tally_shop_scan tally_shop_ticket
-            tally_speed_warning tally_stay tally_walk_in tally_dismissed_finding tally_series
+            tally_speed_warning tally_stay tally_walk_in tally_dismissed_finding tally_series tally_session_run
             """;
 }

@@ -22,7 +22,7 @@ internal static class SessionImportRules
 
     private static readonly ImportProblem s_used = new(
         "moved_after_use",
-        Translatable("This ticket has already been used. Its check-ins still count in the new session.")
+        Translatable("This ticket has already been used. A visit to its former session still counts for that session.")
     );
 
     private static readonly ImportProblem s_over = new("session_over", Translatable("This session is over."));

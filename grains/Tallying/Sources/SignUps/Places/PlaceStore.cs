@@ -45,9 +45,13 @@ internal sealed class PlaceStore(
             page.HasSessions ? found.Keys.Cast<Guid?>() : [null],
             cancellationToken
         );
-        var withoutSession = page.HasTicketsWithoutSession
-            ? await ticketsWithoutSession.CountAsync(campaign, rules, found.Values, cancellationToken)
-            : [];
+        var withoutSession = await ticketsWithoutSession.CountAsync(
+            campaign,
+            rules,
+            found.Values,
+            page.HasTicketsWithoutSession,
+            cancellationToken
+        );
         var candidates = scope
             .Candidates.Select(claims.Find)
             .OfType<PlaceClaim>()
