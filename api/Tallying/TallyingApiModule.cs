@@ -1,4 +1,5 @@
 using Actors.Api.Pdf;
+using Actors.Api.Reports;
 using Actors.Api.Samples;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Tallying;
@@ -84,6 +85,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<RegisterLimiter>();
         services.AddSingleton<RegisterService>();
         services.AddSingleton<VisitService>();
+        services.AddSingleton<IModuleReport, TallyingReport>();
         services.AddSingleton<ScheduleService>();
         services.AddSingleton<AttendanceExportService>();
         services.AddSingleton<RollService>();

@@ -151,12 +151,12 @@ internal sealed partial class EntryRulesGrain(
         }
     }
 
-    /// <summary>Updates the copy of the dates and the place from which lists of campaigns are read.</summary>
+    /// <summary>Updates the copy of the dates, the place and the end of the day, which lists and totals read.</summary>
     private async Task CopyDetailsAsync(EntryRulesChange change)
     {
-        if (change.Event is not null || change.Sessions is not null || change.CallOff)
+        if (change.Event is not null || change.Sessions is not null || change.Zones is not null || change.CallOff)
         {
-            await campaigns.PutDetailsAsync(Slug, _saved.GetCurrent().Event, _saved.Revision, CancellationToken.None);
+            await campaigns.PutDetailsAsync(Slug, _saved.GetCurrent(), _saved.Revision, CancellationToken.None);
         }
     }
 

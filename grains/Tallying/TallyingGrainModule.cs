@@ -9,7 +9,13 @@ public sealed class TallyingGrainModule : IGrainModule
     public ModuleSchema Schema { get; } =
         new("tallying", typeof(TallyingGrainModule).Assembly)
         {
-            Rebuilds = [AttendeeNameRebuild.Rebuild, TicketMailRebuilds.Names, TicketMailRebuilds.SentTimes],
+            Rebuilds =
+            [
+                AttendeeNameRebuild.Rebuild,
+                TicketMailRebuilds.Names,
+                TicketMailRebuilds.SentTimes,
+                VisitTotalsRebuild.Rebuild,
+            ],
             Withdrawals = TallyingRestoreKinds.Withdrawals,
             Losses = TallyingRestoreKinds.Losses,
         };
@@ -126,6 +132,13 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<CampaignOverviewStore>()
             .AddSingleton<AttendanceStore>()
             .AddSingleton<VisitStore>()
+            .AddSingleton<ArrivalStore>()
+            .AddSingleton<VisitorCounter>()
+            .AddSingleton<VisitorCountStore>()
+            .AddSingleton<VisitorReader>()
+            .AddSingleton<DateFigureStore>()
+            .AddSingleton<BreakdownCompleter>()
+            .AddSingleton<AttendancePreserver>()
             .AddSingleton<RegisterStore>()
             .AddSingleton<RegisterTickStore>()
             .AddSingleton<RegisterReader>()

@@ -12,4 +12,7 @@ public interface IModuleReport
     IReadOnlyList<ReportFigure> Figures { get; }
 
     IReadOnlyList<ReportBreakdown> Breakdowns => [];
+
+    /// <summary>Brings the totals up to date, if the module counts them in the background.</summary>
+    Task CatchUpAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 }

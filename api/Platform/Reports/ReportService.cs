@@ -29,6 +29,7 @@ internal sealed class ReportService(
         List<ModuleFigures> parts = [];
         foreach (var module in modules)
         {
+            await module.CatchUpAsync(cancellationToken);
             var sums = await PeriodSums.ReadAsync(totals, module, period, cancellationToken);
             if (organisation.Current.IsEnabled(module.Product) || !sums.IsEmpty)
             {

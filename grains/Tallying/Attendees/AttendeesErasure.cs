@@ -15,6 +15,10 @@ internal static class AttendeesErasure
         new("tally_open_conflict", "certificate"),
         new("tally_session_run", "session_id"),
         new("tally_tick", "holder_id", isKeyUnique: true),
+        new("tally_arrival", "ticket_id", isKeyUnique: true),
+        new("tally_arrival_total", "day"),
+        new("tally_visitor_count", "first_day"),
+        new("tally_date_figure", "day"),
     ];
 
     /// <summary>Replaces the personal fields of one attendee with the name that an erased ticket shows.</summary>
@@ -75,11 +79,11 @@ internal static class AttendeesErasure
             new { ids = tables.SelectIds(eventIds) }
         );
 
-    /// <summary>Deletes the ticks of some holders that were made before a time.</summary>
-    public static SqlStatement DeleteTicks(Tables tables, IEnumerable<Guid> holderIds, DateTimeOffset before) =>
+    /// <summary>Deletes a campaign's ticks that were made before a time.</summary>
+    public static SqlStatement DeleteTicks(string campaign, DateTimeOffset before) =>
         new(
-            "DELETE FROM tally_tick WHERE holder_id IN @ids AND ticked_at < @before",
-            new { ids = tables.SelectIds(holderIds), before = ColumnTypes.ToTicks(before) }
+            "DELETE FROM tally_tick WHERE campaign = @campaign AND ticked_at < @before",
+            new { campaign, before = ColumnTypes.ToTicks(before) }
         );
 
     public static SqlStatement DeleteStays(Tables tables, IEnumerable<Guid> certificates) =>

@@ -15,11 +15,13 @@ CREATE TABLE tally_campaign_list (
 
 -- A copy of each campaign's dates, place and time zone, so that lists need not activate a grain for each campaign.
 -- revision: the revision of the entry rules that the row was copied from. details: the EventDetails as JSON.
+-- day_ends: the local time at which a day ends in the main zone.
 -- Owner: grains/Tallying/Events
 CREATE TABLE tally_campaign_details (
   campaign $key$  NOT NULL PRIMARY KEY,
   revision bigint NOT NULL,
-  details  text   NOT NULL
+  details  text   NOT NULL,
+  day_ends text   NOT NULL DEFAULT '00:00:00'
 );
 
 -- Campaigns that were archived, anonymised or deleted, or that retention is about to anonymise. The row of a deleted
@@ -823,6 +825,69 @@ CREATE TABLE tally_attendee_cursor (
   campaign $key$  NOT NULL PRIMARY KEY,
   change   bigint NOT NULL,
   place    bigint NOT NULL
+);
+
+-- Visits --------------------------------------------------------------------------------------------------------------
+
+-- The check-ins and ticks that the totals count, with what was true when each was first counted. See ArrivalLedger.
+-- The key has no event ID, because a replacement copies a ticket's scans under new IDs.
+-- zone, time: those of the check-ins. A tick has an empty zone, and its day number as the time.
+-- day: the number of days since 1 January of the year 1. certificate: one of those of the holder who came.
+-- ticket_type: an empty string for none. amount: the number of check-ins, or 1 for a tick.
+-- former: the amount that the totals have. It is NULL except within the transaction that changes the amount.
+-- Owner: grains/Tallying/Attendees
+CREATE TABLE tally_arrival (
+  ticket_id   $uuid$  NOT NULL,
+  zone        $key$   NOT NULL,
+  time        bigint  NOT NULL,
+  campaign    $key$   NOT NULL,
+  day         integer NOT NULL,
+  certificate $uuid$  NOT NULL,
+  ticket_type $key$   NOT NULL,
+  amount      integer NOT NULL,
+  former      integer,
+  PRIMARY KEY (ticket_id, zone, time)
+);
+
+CREATE INDEX tally_arrival_ticket ON tally_arrival (campaign, day, ticket_id);
+CREATE INDEX tally_arrival_changed ON tally_arrival (former) WHERE former IS NOT NULL;
+
+-- The sums of tally_arrival, which outlive its rows. The total is added minus removed. Neither ever falls, so they
+-- also tell how much has changed since a row of tally_visitor_count was stored.
+-- Owner: grains/Tallying/Attendees
+CREATE TABLE tally_arrival_total (
+  campaign    $key$   NOT NULL,
+  day         integer NOT NULL,
+  zone        $key$   NOT NULL,
+  ticket_type $key$   NOT NULL,
+  added       bigint  NOT NULL,
+  removed     bigint  NOT NULL,
+  PRIMARY KEY (campaign, day, zone, ticket_type)
+);
+
+-- The distinct visitors of each finished day, month and year, and of the whole of an anonymised event.
+-- added, removed: the period's sums in tally_arrival_total at the time. counts: the VisitorCounts as JSON.
+-- Owner: grains/Tallying/Attendees
+CREATE TABLE tally_visitor_count (
+  campaign  $key$   NOT NULL,
+  first_day integer NOT NULL,
+  last_day  integer NOT NULL,
+  added     bigint  NOT NULL,
+  removed   bigint  NOT NULL,
+  counts    text    NOT NULL,
+  PRIMARY KEY (campaign, first_day, last_day)
+);
+
+-- The figures that a date of the register had before retention deleted scans or ticks of that date or a later one.
+-- session_id: the session, or the nil UUID for the day itself.
+-- Owner: grains/Tallying/Attendees
+CREATE TABLE tally_date_figure (
+  campaign   $key$   NOT NULL,
+  day        integer NOT NULL,
+  session_id $uuid$  NOT NULL,
+  expected   integer NOT NULL,
+  arrived    integer NOT NULL,
+  PRIMARY KEY (campaign, day, session_id)
 );
 
 -- The counter that orders the changes of tally_certificate.

@@ -161,6 +161,26 @@ public sealed class Totals
             }
         );
 
+    /// <summary>Takes back <see cref="MarkIncomplete"/>, when its subject no longer exists.</summary>
+    public static SqlStatement RemoveGap(string subject) =>
+        new("DELETE FROM data_gap WHERE subject = @subject", new { subject });
+
+    /// <summary>Takes a dimension out of a measure, with its name, as when staff delete a mistaken event.</summary>
+    /// <remarks>It is for measures that are kept with <c>Add</c>.</remarks>
+    public static SqlStatement RemoveDimension(string measure, string kind, string dimension) =>
+        new(
+            """
+            DELETE FROM total WHERE measure = @measure AND dimension = @dimension;
+            DELETE FROM total_name WHERE kind = @kind AND dimension = @dimension
+            """,
+            new
+            {
+                measure,
+                kind,
+                dimension,
+            }
+        );
+
     /// <remarks>The order keeps two transactions from locking the same totals in opposite orders.</remarks>
     private static string BuildAddSql(string changes) =>
         $"""

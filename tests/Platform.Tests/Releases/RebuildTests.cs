@@ -42,4 +42,37 @@ public sealed class RebuildTests
                 $"SELECT count(*) FROM (SELECT * FROM written EXCEPT SELECT * FROM {table})"
             );
     }
+
+    [Fact]
+    public async Task VisitTotals_AfterAnUpgrade_HaveEveryEntryAndMarkOnlyARealLoss()
+    {
+        const string Counted = "SELECT sum(amount) FROM total WHERE measure = 'tallying.check-ins'";
+        const string Gaps = "SELECT count(*) FROM data_gap WHERE subject = 'events'";
+        var fixture = new Fixture("2.3", Fixture.Embedded);
+        using var folder = new TemporaryFolder();
+        fixture.UnpackFolder(folder.Path);
+        var modules = SiloModules.All.GetSchemas();
+        var upgrader = new Upgrader(modules, fixture.Clock) { Secrets = fixture.Secrets };
+        SqliteDatabase.Open(folder.Path, modules, exclusive: false, upgrader).Dispose();
+        await using var connection = SqliteDatabase.ConnectToBoth(folder.Path);
+        var entries = await connection.ExecuteScalarAsync<int>(
+            "SELECT count(*) FROM tally_entry WHERE campaign NOT LIKE 'sample-%'"
+        );
+        Assert.NotEqual(0, entries);
+        Assert.Equal(entries, await connection.ExecuteScalarAsync<int>(Counted));
+        Assert.Equal(0, await connection.ExecuteScalarAsync<int>(Gaps));
+
+        await connection.ExecuteAsync(
+            """
+            DELETE FROM tally_event WHERE passage = 1 AND number < (
+              SELECT max(number) FROM tally_event later WHERE later.certificate = tally_event.certificate);
+            DELETE FROM tally_entry WHERE event_id NOT IN (SELECT event_id FROM tally_event)
+            """
+        );
+        var rebuild = modules.SelectMany(module => module.Rebuilds).Single(rebuild => rebuild.Name == "visit-totals");
+        await rebuild.RunAsync(new RebuildTables(connection));
+
+        Assert.Equal(entries, await connection.ExecuteScalarAsync<int>(Counted));
+        Assert.Equal(1, await connection.ExecuteScalarAsync<int>(Gaps));
+    }
 }

@@ -17,6 +17,10 @@ internal sealed class SampleScans(IStorageHarness storage)
     /// </summary>
     public DateTimeOffset Time => _start.AddSeconds(_count);
 
+    /// <summary>Returns what retention asks for the rules of a campaign.</summary>
+    public static Func<string, Task<EntryRulesHistory>> GetRules(EntryRules? rules = null, int highestLimit = 1) =>
+        _ => Task.FromResult(new EntryRulesHistory(1, [rules ?? EntryRules.CreateDefault("UTC")], highestLimit));
+
     public Task<TallyRow> EnterAsync(Guid certificate, DateTimeOffset? at = null, string zone = Zone.MainId) =>
         AppendAsync(
             certificate,

@@ -129,17 +129,21 @@ internal sealed class StorageFaults : GrainStateFaults
         }
     }
 
-    private sealed class LogRetentionSpy(Tables tables, TimeProvider time, StorageFaults faults)
-        : LogRetentionStore(tables, time)
+    private sealed class LogRetentionSpy(
+        Tables tables,
+        AttendancePreserver preserver,
+        TimeProvider time,
+        StorageFaults faults
+    ) : LogRetentionStore(tables, preserver, time)
     {
         public override Task<long> DeleteBeforeAsync(
             DateTimeOffset before,
-            Func<string, Task<int>> getHighestLimit,
+            Func<string, Task<EntryRulesHistory>> getRules,
             CancellationToken cancellationToken
         )
         {
             faults.LogDeletionCutoffs.Enqueue(before);
-            return base.DeleteBeforeAsync(before, getHighestLimit, cancellationToken);
+            return base.DeleteBeforeAsync(before, getRules, cancellationToken);
         }
     }
 

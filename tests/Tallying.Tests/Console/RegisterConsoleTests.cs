@@ -28,6 +28,44 @@ public sealed class RegisterConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Report_OfACourse_OutlivesItsAnonymisationButNotItsDeletion()
+    {
+        const string Slug = "register-report";
+        await CreateCourseAsync(Slug, weeks: 2);
+        await using (var page = await host.OpenPageAsync($"/console/campaigns/{Slug}/register"))
+        {
+            await page.WaitUntilAsync(() => page.GetTexts(Attended) is ["0", "0"]);
+            await page.TickRowAsync(AdaInWeek2);
+            await page.TickRowAsync("Ada Byron, Monday 6 January 2025, 18:00–20:00");
+            await page.WaitUntilAsync(() => page.GetTexts(Attended) is ["2", "0"]);
+        }
+
+        await host.PutAsync($"/api/campaigns/{Slug}", new { name = "Pottery course" });
+        var before = await ReadReportAsync();
+        Assert.Contains("Pottery course", before, StringComparison.Ordinal);
+
+        await EraseAsync(CampaignErasure.Anonymisation);
+        var total = (await host.GetAsync($"/api/campaigns/{Slug}/visits"))["total"]!;
+        Assert.Equal(1, (int)total["visitors"]!);
+        Assert.Equal(before, await ReadReportAsync());
+
+        await EraseAsync(CampaignErasure.Deletion);
+        var after = await ReadReportAsync();
+        Assert.DoesNotContain("Pottery course", after, StringComparison.Ordinal);
+        Assert.DoesNotContain(Slug, after, StringComparison.Ordinal);
+
+        async Task<string> ReadReportAsync() =>
+            (await host.GetAsync("/api/reports?from=2025-01-01&to=2025-12-31")).ToJsonString();
+
+        Task EraseAsync(CampaignErasure erasure) =>
+            Poll.UntilAsync(
+                () =>
+                    host.Factory.Services.GetRequiredService<CampaignEraser>().EraseAsync(Slug, erasure, Cancellation),
+                Cancellation
+            );
+    }
+
+    [Fact]
     public async Task Tick_OfAPastDate_CountsEverywhereButAtTheDoorUntilItIsUnticked()
     {
         var tickets = await CreateCourseAsync("register-tick", weeks: 2);

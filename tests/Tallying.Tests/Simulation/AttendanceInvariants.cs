@@ -45,10 +45,22 @@ internal sealed class AttendanceInvariants(FairWorld world)
         var visitors = register.People.Where(person => person.Marks.Any()).ToList();
         Invariant.Agree(
             Figures,
-            "visitors",
-            ("the register", visitors.Count),
-            ("the report", visits.Number("visitors"))
+            "check-ins",
+            ("the register", visitors.SelectMany(person => person.Marks).Sum(mark => mark.Entries)),
+            ("the report", visits.Number("entries"))
         );
+
+        // The visitors of a day that is over are stored, so they no longer follow a change of name.
+        if (DateOnly.Parse(visits.Text("to"), CultureInfo.InvariantCulture) >= register.Rules.GetDay(world.Now))
+        {
+            Invariant.Agree(
+                Figures,
+                "visitors",
+                ("the register", visitors.Count),
+                ("the report", visits.Number("visitors"))
+            );
+        }
+
         CheckPeople(register);
 
         var entries = world.Doors.Passages.FindAll(passage => !passage.IsExit);

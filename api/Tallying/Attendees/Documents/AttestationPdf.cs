@@ -57,10 +57,13 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
             new Block(ticket.Venue, soft, MaxHeight: 34, Gap: 0)
         );
         var issuedOn = EventDateTexts.FormatDays(language, attestation.IssuedOn, attestation.IssuedOn);
+        var source = attestation.HasTicks
+            ? language.L("Issued on {date}, from the organiser’s attendance register.", issuedOn)
+            : language.L("Issued on {date}, from the check-ins recorded at the entrance.", issuedOn);
         sheet.DrawFooter(
-            attestation.HasTicks
-                ? language.L("Issued on {date}, from the organiser’s attendance register.", issuedOn)
-                : language.L("Issued on {date}, from the check-ins recorded at the entrance.", issuedOn)
+            attestation.CompleteFrom is { } completeFrom
+                ? $"{source} {Attestation.ExplainDeletedDates(language, completeFrom)}"
+                : source
         );
 
         return document.Save();

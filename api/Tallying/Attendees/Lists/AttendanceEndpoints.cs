@@ -9,7 +9,8 @@ internal static class AttendanceEndpoints
         "`type` is the ID of a ticket type. `zone` (an ID) and `day` (such as `2026-06-12`) select the attendees who "
         + "are entitled to enter there and then, and those who did. Statuses and first entries then refer to that zone "
         + "and day. A day is in the campaign's time zone, and ends at the zone's `dayEnds`. "
-        + "`sessionId` selects the tickets for one session.";
+        + "`sessionId` selects the tickets for one session. Before the day that `attendance` gives as "
+        + "`completeFrom`, a day or session leaves out the attendees whose check-in may have been deleted.";
 
     private const string ExportStatusDescription =
         "`status` is `came` (the default), `no-show`, `all`, or another status of the attendee list. ";
@@ -125,12 +126,17 @@ internal static class AttendanceEndpoints
     {
         var filters = new AttendeeQuery(Status: null, zone, day, type) { SessionId = sessionId };
         var totals = await people.GetAttendanceAsync(caller, slug, filters, cancellationToken);
-        return totals with { Breakdown = await people.GetBreakdownAsync(caller, slug, filters, cancellationToken) };
+        return totals with
+        {
+            Breakdown = await people.GetBreakdownAsync(caller, slug, filters, cancellationToken),
+            CompleteFrom = await people.FindCompleteFromAsync(caller, slug, cancellationToken),
+        };
     }
 
     private static async Task<IResult> ExportCsvAsync(
         Caller caller,
         AttendanceExportService people,
+        AttendanceService attendance,
         string slug,
         string? language,
         string? status,
@@ -152,10 +158,11 @@ internal static class AttendanceEndpoints
             cancellationToken
         );
         response.RegisterForDispose(file);
+        var completeFrom = await attendance.FindCompleteFromAsync(caller, slug, cancellationToken);
         return Results.Stream(
             output => file.WriteCsvAsync(output, cancellationToken),
             "text/csv; charset=utf-8",
-            $"{slug}-attendance.csv"
+            GetFileName($"{slug}-attendance", "csv", GetGapOf(filters, completeFrom))
         );
     }
 
@@ -163,6 +170,7 @@ internal static class AttendanceEndpoints
         Caller caller,
         TimeProvider time,
         AttendanceExportService people,
+        AttendanceService attendance,
         TicketStore tickets,
         RegisterReader registers,
         string slug,
@@ -173,16 +181,18 @@ internal static class AttendanceEndpoints
     {
         var file = await people.ExportAttendanceAsync(caller, slug, new(), ParseLanguage(language), cancellationToken);
         response.RegisterForDispose(file);
+        var completeFrom = await attendance.FindCompleteFromAsync(caller, slug, cancellationToken);
         return Results.Stream(
             output => file.WriteStaysCsvAsync(output, tickets, registers, slug, time.GetUtcNow(), cancellationToken),
             "text/csv; charset=utf-8",
-            $"{slug}-stays.csv"
+            GetFileName($"{slug}-stays", "csv", completeFrom)
         );
     }
 
     private static async Task<IResult> ExportWorkbookAsync(
         Caller caller,
         AttendanceExportService people,
+        AttendanceService attendance,
         string slug,
         string? language,
         string? status,
@@ -204,10 +214,11 @@ internal static class AttendanceEndpoints
             cancellationToken
         );
         response.RegisterForDispose(file);
+        var completeFrom = await attendance.FindCompleteFromAsync(caller, slug, cancellationToken);
         return Results.Stream(
             output => file.WriteWorkbookAsync(output, cancellationToken),
             Workbook.ContentType,
-            $"{slug}-attendance.xlsx"
+            GetFileName($"{slug}-attendance", "xlsx", GetGapOf(filters, completeFrom))
         );
     }
 
@@ -230,6 +241,18 @@ internal static class AttendanceEndpoints
         [AsParameters] PageQuery query,
         CancellationToken cancellationToken
     ) => (await people.ListMetadataNamesAsync(caller, slug, cancellationToken)).Page(query);
+
+    /// <summary>Returns null for a list that lacks nothing, as that of all days, which has only first entries.</summary>
+    private static DateOnly? GetGapOf(AttendeeQuery filters, DateOnly? completeFrom) =>
+        filters.SessionId is not null || AttendeeQuery.ParseDay(filters.Day, "day") < completeFrom
+            ? completeFrom
+            : null;
+
+    /// <summary>Says in a file's name from when it is complete, because programs would read a note as a row.</summary>
+    public static string GetFileName(string name, string extension, DateOnly? completeFrom) =>
+        completeFrom is { } day
+            ? $"{name}-complete-from-{AttendeeQuery.FormatDay(day)}.{extension}"
+            : $"{name}.{extension}";
 
     public static Language ParseLanguage(string? tag)
     {

@@ -4,6 +4,8 @@ namespace Actors.Api.Tallying.Attendees;
 internal sealed class AttendanceService(
     AttendanceStore store,
     CampaignOverviewStore overviews,
+    ArrivalStore arrivals,
+    BreakdownCompleter breakdowns,
     AttendeeListReader lists,
     PollCache cache,
     CampaignActions actions
@@ -76,9 +78,22 @@ internal sealed class AttendanceService(
             slug,
             filters,
             getLifetime: null,
-            (filter, cancel) => store.GetBreakdownAsync(slug, filter, cancel),
+            async (filter, cancel) =>
+                await breakdowns.CompleteAsync(
+                    slug,
+                    filter,
+                    await store.GetBreakdownAsync(slug, filter, cancel),
+                    cancel
+                ),
             cancellationToken
         );
+
+    /// <inheritdoc cref="ArrivalStore.FindRowsCompleteFromAsync"/>
+    public async Task<DateOnly?> FindCompleteFromAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read);
+        return await arrivals.FindRowsCompleteFromAsync(slug, cancellationToken);
+    }
 
     /// <summary>Returns the latest scans, newest first. It works even while the attendee list is behind.</summary>
     public async Task<IReadOnlyList<LatestScan>> ListLatestScansAsync(

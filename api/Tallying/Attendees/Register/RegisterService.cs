@@ -5,6 +5,7 @@ namespace Actors.Api.Tallying.Attendees;
 internal sealed class RegisterService(
     RegisterReader registers,
     RegisterTickStore ticks,
+    ArrivalStore arrivals,
     RegisterLimiter limiter,
     AttendeeListReader lists,
     EntryRulesLookup rules,
@@ -85,6 +86,7 @@ internal sealed class RegisterService(
                 return false;
             }
 
+            await ThrowIfDeletedAsync(slug, day);
             await ticks.AddAsync(
                 slug,
                 new(person.ChooseTicket(date).HolderId, day, sessionId),
@@ -99,17 +101,27 @@ internal sealed class RegisterService(
     public Task<bool> UntickAsync(Caller caller, string slug, Guid certificate, DateOnly day, Guid? sessionId) =>
         RunAsync(caller, TallyAudit.UntickDate, slug, certificate, day, async (person, dates) =>
         {
+            await ThrowIfDeletedAsync(slug, day);
             var date = dates.GetDate(new RegisterTick(person.Main.HolderId, day, sessionId));
             var stored = await ticks.ListAsync(
                 person.Tickets.Select(ticket => ticket.HolderId),
                 CancellationToken.None
             );
             var matching = stored.Where(tick => dates.GetDate(tick) == date).ToList();
-            await ticks.RemoveAsync(matching, CancellationToken.None);
+            await ticks.RemoveAsync(slug, matching, CancellationToken.None);
             return matching.Count > 0;
         });
 
     private static ProblemException Refuse(LocalizableText reason) => new(Problem.Invalid, reason);
+
+    /// <remarks>The person may already count for such a day, by a check-in that has been deleted.</remarks>
+    private async Task ThrowIfDeletedAsync(string slug, DateOnly day)
+    {
+        if (day < await arrivals.FindRowsCompleteFromAsync(slug, CancellationToken.None))
+        {
+            throw Refuse(Translatable("This date has passed its retention period, so it can no longer be changed."));
+        }
+    }
 
     private Task<bool> RunAsync(
         Caller caller,

@@ -14,8 +14,15 @@ internal static class RegisterTexts
             RegisterStatus.CheckedIn => language.P("one attendee in the register", "Checked in"),
             RegisterStatus.Ticked => language.L("Ticked by staff"),
             RegisterStatus.NotArrived when hasBegun => language.P("one attendee in the register", "Not arrived"),
+            RegisterStatus.Unknown => language.L("No longer on record"),
             _ => "",
         };
+
+    public static string ExplainDeletedScans(Language language, DateOnly completeFrom) =>
+        language.L(
+            "Who came is fully on record from {date}. Earlier check-ins and ticks have passed their retention period, and most have been deleted.",
+            language.FormatDate(completeFrom)
+        );
 
     public static string ExplainUnidentified(Language language, long count) =>
         language.N(

@@ -5,6 +5,7 @@ namespace Actors.Api.Tallying.Attendees;
 /// <param name="Columns">The page's dates, and the number of all dates.</param>
 /// <param name="Visitors">The number of people who attended at least one date.</param>
 /// <param name="Unidentified">The number of rows that stand for a ticket, because it identifies no person.</param>
+/// <param name="CompleteFrom">See <see cref="Register.CompleteFrom"/>.</param>
 public sealed record RegisterView(
     EventDetails Details,
     ListPage<RegisterRow> Rows,
@@ -13,7 +14,8 @@ public sealed record RegisterView(
     int DateOffset,
     int People,
     int Visitors,
-    int Unidentified
+    int Unidentified,
+    DateOnly? CompleteFrom
 )
 {
     internal static RegisterView Create(Register register, RegisterQuery query, DateTimeOffset now)
@@ -44,7 +46,8 @@ public sealed record RegisterView(
             dateOffset,
             register.People.Count,
             Visitors: register.People.Count(person => person.Marks.Any()),
-            Unidentified: register.People.Count(person => person.IsUnidentified)
+            Unidentified: register.People.Count(person => person.IsUnidentified),
+            register.CompleteFrom
         );
 
         RegisterRow CreateRow(RegisterPerson person) =>

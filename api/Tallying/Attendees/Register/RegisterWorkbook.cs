@@ -108,6 +108,11 @@ internal sealed class RegisterWorkbook(Register register, DateTimeOffset now, La
 
     private IEnumerable<string> ListNotes()
     {
+        if (register.CompleteFrom is { } completeFrom)
+        {
+            yield return RegisterTexts.ExplainDeletedScans(language, completeFrom);
+        }
+
         if (IsTooLarge)
         {
             yield return language.L("There are too many dates to list. Choose a shorter period to see each of them.");

@@ -48,7 +48,8 @@ internal static class VisitEndpoints
 
         // Excel needs the byte order mark to recognise UTF-8.
         byte[] content = [.. Encoding.UTF8.Preamble, .. Encoding.UTF8.GetBytes(csv)];
-        return Results.File(content, "text/csv; charset=utf-8", $"{slug}-visits-by-{report.GroupBy}.csv");
+        var name = AttendanceEndpoints.GetFileName($"{slug}-visits-by-{report.GroupBy}", "csv", report.CompleteFrom);
+        return Results.File(content, "text/csv; charset=utf-8", name);
     }
 
     private static string FormatCsv(VisitReport report, Language language)

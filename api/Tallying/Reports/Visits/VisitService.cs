@@ -1,7 +1,12 @@
 namespace Actors.Api.Tallying.Reports;
 
-/// <summary>Reports a campaign's distinct visitors and check-ins by day or month, from its register.</summary>
-internal sealed class VisitService(RegisterReader registers, RegisterLimiter limiter, AttendeeListReader lists)
+/// <summary>Reports a campaign's distinct visitors and check-ins by day or month, from its totals.</summary>
+internal sealed class VisitService(
+    ArrivalStore arrivals,
+    VisitorReader visitors,
+    RegisterLimiter limiter,
+    AttendeeListReader lists
+)
 {
     private const int MaxTypes = 100;
 
@@ -15,98 +20,46 @@ internal sealed class VisitService(RegisterReader registers, RegisterLimiter lim
         var filter = await lists.CreateFilterAsync(caller, slug, new AttendeeQuery(Zone: query.Zone, Type: query.Type));
         var limits = query.ParseLimits();
         await lists.CatchUpAsync(caller, slug, cancellationToken);
-        return await limiter.RunAsync(
-            async () =>
-            {
-                var register = await registers.ReadArrivalsAsync(
-                    slug,
-                    filter.Rules,
-                    limits,
-                    filter.ZoneId,
-                    cancellationToken
-                );
-                return CreateReport(register, query, filter);
-            },
-            cancellationToken
-        );
-    }
-
-    private static VisitReport CreateReport(Register register, VisitQuery query, AttendeeFilter filter)
-    {
-        var days = register.Dates.Where(date => register.CountArrived(date) > 0).Select(date => date.Day).ToList();
-        var today = register.Rules.GetDay(filter.Now);
-        var range = query.ParseRange(days.Count > 0 ? new(days[0], days[^1]) : new(today, today));
+        var all = await arrivals.ListTotalsAsync(slug, cancellationToken);
+        var ofZone = all.Where(total => !total.IsEmpty && limits.Contains(total.Day))
+            .Where(total => filter.ZoneId is null || total.Zone == filter.ZoneId)
+            .ToList();
+        var today = new AttendanceRules(filter.Rules, []).GetDay(filter.Now);
+        var range = query.ParseRange(ofZone.Count > 0 ? new(ofZone[0].Day, ofZone[^1].Day) : new(today, today));
         var groupBy = query.ParseGroupBy(range);
         var periods = (groupBy == VisitQuery.Month ? range.SplitIntoMonths() : range.SplitIntoDays()).ToList();
-        var periodsByDay = periods
-            .SelectMany(period => period.SplitIntoDays(), (period, day) => (day.From, period))
-            .ToDictionary();
+        var counts = await limiter.RunAsync(
+            () => visitors.ReadAsync(slug, all, [range, .. periods], cancellationToken),
+            cancellationToken
+        );
 
-        var total = new VisitCounter();
-        var byPeriod = periods.ToDictionary(period => period, _ => new VisitCounter());
-        var byType = new Dictionary<string, VisitCounter>(StringComparer.Ordinal);
-        var unidentified = new VisitCounter();
-        foreach (var person in register.People)
-        {
-            foreach (var ticket in person.Tickets.Where(ticket => filter.Type is null || ticket.Type == filter.Type))
-            {
-                foreach (var mark in ticket.Marks.Where(mark => range.Contains(mark.Date.Day)))
-                {
-                    total.Add(person, mark);
-                    byPeriod[periodsByDay[mark.Date.Day]].Add(person, mark);
-                    GetTypeCounter(ticket.Type ?? "").Add(person, mark);
-                    if (person.IsUnidentified)
-                    {
-                        unidentified.Add(person, mark);
-                    }
-                }
-            }
-        }
-
-        var types = byType
-            .Select(pair => new TicketTypeVisits(
-                pair.Key is "" ? null : pair.Key,
-                pair.Value.Visitors,
-                pair.Value.Entries
+        var selected = ofZone.FindAll(total =>
+            range.Contains(total.Day) && (filter.Type is null || total.Type == filter.Type)
+        );
+        var types = selected
+            .GroupBy(total => total.Type, StringComparer.Ordinal)
+            .Select(type => new TicketTypeVisits(
+                type.Key is "" ? null : type.Key,
+                counts[range]?.Get(filter.ZoneId, type.Key).Visitors,
+                type.Sum(total => total.CheckIns)
             ))
-            .OrderByDescending(visits => visits.Visitors)
+            .OrderByDescending(visits => visits.Visitors ?? visits.Entries)
             .ThenBy(visits => visits.Type, StringComparer.Ordinal);
         return new(
             groupBy,
-            total.ToVisits(range),
-            periods.ConvertAll(period => byPeriod[period].ToVisits(period)),
+            Describe(range),
+            periods.ConvertAll(Describe),
             [.. types.Take(MaxTypes)],
-            unidentified.Visitors
+            counts[range]?.Get(filter.ZoneId, filter.Type).Unidentified ?? 0,
+            await arrivals.FindTotalsCompleteFromAsync(slug, cancellationToken)
         );
 
-        VisitCounter GetTypeCounter(string type)
-        {
-            if (!byType.TryGetValue(type, out var counter))
-            {
-                counter = new();
-                byType[type] = counter;
-            }
-
-            return counter;
-        }
-    }
-
-    /// <summary>Counts each person once. All marks of one person must be added before those of the next.</summary>
-    private sealed class VisitCounter
-    {
-        private RegisterPerson? _last;
-
-        public long Visitors { get; private set; }
-
-        public long Entries { get; private set; }
-
-        public void Add(RegisterPerson person, AttendanceMark mark)
-        {
-            Visitors += person == _last ? 0 : 1;
-            Entries += mark.Entries;
-            _last = person;
-        }
-
-        public PeriodVisits ToVisits(DayRange days) => new(days.From, days.To, Visitors, Entries);
+        PeriodVisits Describe(DayRange days) =>
+            new(
+                days.From,
+                days.To,
+                counts[days]?.Get(filter.ZoneId, filter.Type).Visitors,
+                selected.Where(total => days.Contains(total.Day)).Sum(total => total.CheckIns)
+            );
     }
 }

@@ -10,6 +10,9 @@ public sealed record Attestation(
     bool HasTicks = false
 )
 {
+    /// <summary>The day before which retention may have deleted some of the person's dates, or null.</summary>
+    public DateOnly? CompleteFrom { get; init; }
+
     public IReadOnlyList<DateOnly> Days => [.. Dates.Select(date => date.Day).Distinct()];
 
     /// <summary>Returns the only session's or the event's hours, or for a course the number of dates.</summary>
@@ -38,6 +41,12 @@ public sealed record Attestation(
             : EventDateTexts.FormatPeriod(language, period, rules.Event);
         return language.L("Time of the event: {hours}", hours);
     }
+
+    public static string ExplainDeletedDates(Language language, DateOnly completeFrom) =>
+        language.L(
+            "Attendance before {date} is no longer fully on record.",
+            EventDateTexts.FormatDays(language, completeFrom, completeFrom)
+        );
 
     /// <summary>Returns the days, with consecutive ones as a range, such as "16–17 March 2027".</summary>
     public IReadOnlyList<string> FormatDays(Language language) =>

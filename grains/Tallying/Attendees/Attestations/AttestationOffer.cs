@@ -11,4 +11,7 @@ public sealed record AttestationOffer(
 )
 {
     public static AttestationOffer None { get; } = new();
+
+    /// <inheritdoc cref="Attestation.CompleteFrom"/>
+    public DateOnly? CompleteFrom { get; init; }
 }

@@ -6,6 +6,7 @@ public sealed class AttestationReader(
     AttendeeRecordStore records,
     RegisterReader registers,
     EventSessionStore sessions,
+    ArrivalStore arrivals,
     TimeProvider time
 )
 {
@@ -54,6 +55,7 @@ public sealed class AttestationReader(
             return AttestationOffer.None;
         }
 
+        var completeFrom = await arrivals.FindRowsCompleteFromAsync(campaign, cancellationToken);
         var dates = AttestationRules.GetDates(rules, person.GetCountedDates(rules.Event), now, session);
         if (dates.IsEmpty)
         {
@@ -61,12 +63,18 @@ public sealed class AttestationReader(
                 Obstacle: person.GetCountedDates(rules.Event).Any()
                     ? AttestationObstacle.DayNotOver
                     : AttestationObstacle.NotCheckedIn
-            );
+            )
+            {
+                CompleteFrom = completeFrom,
+            };
         }
 
         if (dates.Length < settings.CertificateMinDates)
         {
-            return new(Attestation: null, AttestationObstacle.TooFewDates, dates.Length, settings.CertificateMinDates);
+            return new(Attestation: null, AttestationObstacle.TooFewDates, dates.Length, settings.CertificateMinDates)
+            {
+                CompleteFrom = completeFrom,
+            };
         }
 
         if (latest.ToCertificate().ReadHolder().Name.Full is not { Length: > 0 } name)
@@ -76,6 +84,7 @@ public sealed class AttestationReader(
         }
 
         var checkedIn = person.Marks.Where(mark => mark.Entries > 0).Select(mark => mark.Date);
-        return new(new(name, dates, EventDays.GetDate(now, rules.Event), HasTicks: dates.Except(checkedIn).Any()));
+        var hasTicks = dates.Except(checkedIn).Any();
+        return new(new(name, dates, EventDays.GetDate(now, rules.Event), hasTicks) { CompleteFrom = completeFrom });
     }
 }

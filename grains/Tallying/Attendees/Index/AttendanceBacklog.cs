@@ -15,7 +15,7 @@ public sealed class AttendanceBacklog(Tables tables)
         """;
 
     /// <summary>Returns the campaigns whose lists of attendees and conflicts are not up to date.</summary>
-    internal ValueTask<ImmutableArray<string>> ListOutdatedCampaignsAsync(CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<string>> ListOutdatedCampaignsAsync(CancellationToken cancellationToken) =>
         tables.ListAsync<string>(
             $"""
             {WithCampaignsSql}

@@ -12,6 +12,7 @@ namespace Actors.Tallying.Attendees;
 /// </remarks>
 public sealed class AttendanceIndex(
     Tables tables,
+    Totals totals,
     AttendanceStore store,
     AttendanceBacklog backlog,
     BulkWriteSize writeSize,
@@ -34,7 +35,7 @@ public sealed class AttendanceIndex(
     private const int MetadataLengthPerScan = 2_000;
 
     private readonly AttendeeChangeReader _reader = new(tables, store, skipped);
-    private readonly AttendanceWriter _writer = new(tables);
+    private readonly AttendanceWriter _writer = new(tables, totals);
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _campaignLocks = new(StringComparer.Ordinal);
 
     /// <summary>The cursor of each campaign with a large backlog, when a query last looked at it.</summary>

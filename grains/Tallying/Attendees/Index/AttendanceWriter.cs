@@ -1,9 +1,10 @@
 namespace Actors.Tallying.Attendees;
 
 /// <summary>
-/// Writes the tables <c>tally_attendee</c>, <c>tally_entry</c>, <c>tally_stay</c> and <c>tally_open_conflict</c>.
+/// Writes the tables <c>tally_attendee</c>, <c>tally_entry</c>, <c>tally_stay</c> and <c>tally_open_conflict</c>,
+/// and has the <see cref="ArrivalLedger"/> count the entries.
 /// </summary>
-internal sealed class AttendanceWriter(Tables tables)
+internal sealed class AttendanceWriter(Tables tables, Totals totals)
 {
     private const string CursorUnchanged = "campaign = @campaign AND change = @change AND place = @place";
     private const string IsCurrent = $"EXISTS (SELECT 1 FROM tally_attendee_cursor WHERE {CursorUnchanged})";
@@ -34,15 +35,13 @@ internal sealed class AttendanceWriter(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var advanced = await tables.WriteAsync<int>(
+        var lists = new SqlStatement(
             string.Join('\n', GetStatements(changes, from)),
             new
             {
                 campaign,
                 change = from.Change,
                 place = from.Position,
-                nextChange = to.Change,
-                nextPlace = to.Position,
                 ids = ToIdsJson(changes.Select(GetCertificateId)),
                 rebuilt = ToIdsJson(changes.Where(change => change.IsRebuild).Select(GetCertificateId)),
                 successors = ToIdsJson(
@@ -62,9 +61,21 @@ internal sealed class AttendanceWriter(Tables tables)
                 conflicts = ColumnTypes.ToJson(
                     changes.SelectMany(change => change.OpenConflicts.Values, ToConflictRow)
                 ),
-            },
-            cancellationToken
+            }
         );
+        var counts = await ArrivalLedger.CountChangesAsync(tables, totals, campaign, changes, cancellationToken);
+        var advance = new SqlStatement(
+            $"UPDATE tally_attendee_cursor SET change = @nextChange, place = @nextPlace WHERE {CursorUnchanged} RETURNING 1",
+            new
+            {
+                campaign,
+                change = from.Change,
+                place = from.Position,
+                nextChange = to.Change,
+                nextPlace = to.Position,
+            }
+        );
+        var advanced = await tables.WriteAsync<int>([lists, .. counts, advance], cancellationToken);
         return !advanced.IsEmpty;
     }
 
@@ -116,11 +127,6 @@ internal sealed class AttendanceWriter(Tables tables)
         {
             yield return BuildUpdateScannedSql();
         }
-
-        yield return $"""
-            UPDATE tally_attendee_cursor SET change = @nextChange, place = @nextPlace
-            WHERE {CursorUnchanged} RETURNING 1
-            """;
     }
 
     private string BuildDeleteOutdatedSql()

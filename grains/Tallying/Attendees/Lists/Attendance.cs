@@ -20,4 +20,10 @@ public sealed record Attendance(
 {
     /// <summary>The number of expected attendees who have not checked in, including those of later days.</summary>
     public long NotArrived => People - Came;
+
+    /// <summary>
+    /// The day from which no check-in has been deleted, or null if none has. The lists and counts of an earlier day or
+    /// session leave out the attendees who may have come, but whose check-in is gone.
+    /// </summary>
+    public DateOnly? CompleteFrom { get; init; }
 }

@@ -105,6 +105,13 @@ internal sealed class AttendeeFilterSql
             );
         }
 
+        if (CreateIsOnRecordCondition(campaign) is { } isOnRecord)
+        {
+            IsAwaited = $"({IsAwaited} AND {isOnRecord})";
+            _isEntitled = $"({_isEntitled} AND {isOnRecord})";
+            _isOverdue = $"({_isOverdue} AND {isOnRecord})";
+        }
+
         if (filter.SessionId is { } sessionId)
         {
             Parameters["sessionId"] = sessionId;
@@ -269,6 +276,33 @@ internal sealed class AttendeeFilterSql
         return _filter.Day is null && _sessions is not { HasOtherTickets: true }
             ? $"({condition})"
             : $"({condition} AND {HasEntered})";
+    }
+
+    /// <summary>
+    /// Creates the condition that retention cannot have deleted the attendee's entry on the day or at the session.
+    /// Returns null if the filter has neither.
+    /// </summary>
+    /// <remarks>Retention keeps a ticket's first entry, so one that has none is known to have been absent.</remarks>
+    private string? CreateIsOnRecordCondition(string campaign)
+    {
+        var day = _filter.Day;
+        if (day is null && _sessions is { Sessions: [var session] })
+        {
+            day = EventDays.GetDate(session.Start, _filter.Rules.Event);
+        }
+
+        if (day is null)
+        {
+            return null;
+        }
+
+        Parameters["rowsGap"] = TallyTotals.GetRowsGap(campaign);
+        Parameters["dayNumber"] = day.Value.DayNumber;
+        var hasOneDate = _filter.Rules.Event.HasSessions ? "OR a.session_id IS NOT NULL" : "";
+        return $"""
+            (NOT EXISTS (SELECT 1 FROM data_gap WHERE subject = @rowsGap AND last_day >= @dayNumber)
+              OR a.first_entry IS NULL {hasOneDate})
+            """;
     }
 
     private string GetTypeCondition(string row) => _filter.Type is null ? "" : $"AND {row}.ticket_type = @type";

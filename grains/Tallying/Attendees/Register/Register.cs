@@ -5,10 +5,17 @@ namespace Actors.Tallying.Attendees;
 public sealed class Register
 {
     private readonly Dictionary<AttendanceDate, int> _arrivals;
+    private readonly Dictionary<AttendanceDate, DateFigures> _keptFigures;
     private readonly Dictionary<(AttendanceDate Date, string? Type), List<TimeWindow>> _entitlements = [];
 
     /// <param name="tickets">Tickets with their marks in the period. Those of other periods are left out.</param>
-    public Register(AttendanceRules rules, DayRange period, IEnumerable<RegisterTicket> tickets)
+    /// <param name="gap">What retention has deleted of the period, or null.</param>
+    public Register(
+        AttendanceRules rules,
+        DayRange period,
+        IEnumerable<RegisterTicket> tickets,
+        RegisterGap? gap = null
+    )
     {
         Rules = rules;
         Period = period;
@@ -16,7 +23,9 @@ public sealed class Register
         var listed = tickets.Where(ticket => ticket.Marks.Count > 0 || IsValidIn(ticket, window));
         People = [.. AttendanceRules.GroupByPerson(listed).Select(group => new RegisterPerson(group))];
         _arrivals = People.SelectMany(person => person.Dates).CountBy(date => date).ToDictionary();
-        Dates = [.. AttendanceDate.Sort(ListPlannedDates().Union(_arrivals.Keys))];
+        CompleteFrom = gap?.CompleteFrom;
+        _keptFigures = gap?.GetFiguresByDate(rules) ?? [];
+        Dates = [.. AttendanceDate.Sort(ListPlannedDates().Union(_arrivals.Keys).Union(_keptFigures.Keys))];
     }
 
     /// <summary>The period of a register for which none was chosen.</summary>
@@ -32,16 +41,26 @@ public sealed class Register
     /// <summary>The period's sessions or days, and any other date that was attended, in order.</summary>
     public IReadOnlyList<AttendanceDate> Dates { get; }
 
+    /// <summary>The first day of which no check-in or tick has been deleted, or null if the period has lost none.</summary>
+    public DateOnly? CompleteFrom { get; }
+
     private EntryRules EntryRules => Rules.EntryRules;
 
     public static IEnumerable<RegisterPerson> SortBySurname(IEnumerable<RegisterPerson> people) =>
         people.OrderBy(person => person.Main.SortKey, StringComparer.Ordinal).ThenBy(person => person.Main.HolderId);
 
-    public int CountArrived(AttendanceDate date) => _arrivals.GetValueOrDefault(date);
+    public int CountArrived(AttendanceDate date) =>
+        _keptFigures.GetValueOrDefault(date)?.Arrived ?? _arrivals.GetValueOrDefault(date);
 
     /// <summary>Counts the people who have a valid ticket for a date, or attended it.</summary>
     public int CountExpected(AttendanceDate date) =>
-        People.Count(person => GetStatus(person, date) is not RegisterStatus.NotExpected);
+        _keptFigures.GetValueOrDefault(date)?.Expected
+        ?? People.Count(person => GetStatus(person, date) is not RegisterStatus.NotExpected);
+
+    /// <summary>Returns false if rows of a date were deleted without its figures being kept.</summary>
+    public bool HasFigures(AttendanceDate date) => IsComplete(date) || _keptFigures.ContainsKey(date);
+
+    public bool IsComplete(AttendanceDate date) => !(date.Day < CompleteFrom);
 
     public RegisterStatus GetStatus(RegisterPerson person, AttendanceDate date)
     {
@@ -72,7 +91,12 @@ public sealed class Register
             return RegisterStatus.Ticked;
         }
 
-        return isExpected ? RegisterStatus.NotArrived : RegisterStatus.NotExpected;
+        if (!isExpected)
+        {
+            return RegisterStatus.NotExpected;
+        }
+
+        return IsComplete(date) ? RegisterStatus.NotArrived : RegisterStatus.Unknown;
     }
 
     private TimeWindow GetWindow(DayRange days) =>

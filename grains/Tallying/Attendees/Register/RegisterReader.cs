@@ -6,31 +6,14 @@ public sealed class RegisterReader(
     RegisterTickStore ticks,
     AttendanceStore attendance,
     EventSessionStore sessions,
-    SessionRunStore runs
+    SessionRunStore runs,
+    DateFigureStore figures
 )
 {
     /// <summary>Covers any time zone and any end of the day.</summary>
     private const int MarginDays = 2;
 
     private const int HistoriesPerRead = 200;
-
-    /// <summary>Returns the register of a period, as far as <see cref="AttendanceIndex"/> has caught up.</summary>
-    public Task<Register> ReadAsync(
-        string campaign,
-        EntryRules rules,
-        DayRange period,
-        CancellationToken cancellationToken
-    ) => ReadAsync(campaign, rules, period, zoneId: null, includesAbsent: true, cancellationToken);
-
-    /// <summary>Returns the register of a period with only the people who attended.</summary>
-    /// <param name="zoneId">The zone whose entries count, or null for all. Ticks count for the main zone.</param>
-    public Task<Register> ReadArrivalsAsync(
-        string campaign,
-        EntryRules rules,
-        DayRange period,
-        string? zoneId,
-        CancellationToken cancellationToken
-    ) => ReadAsync(campaign, rules, period, zoneId, includesAbsent: false, cancellationToken);
 
     /// <summary>Returns a certificate's person with all their dates, or null if it is unknown.</summary>
     /// <remarks>It reads the scan log, so it does not wait for the index.</remarks>
@@ -107,24 +90,20 @@ public sealed class RegisterReader(
             new(period.To.AddDays(1 + after), TimeOnly.MinValue, TimeSpan.Zero)
         );
 
-    private async Task<Register> ReadAsync(
+    /// <summary>Returns the register of a period, as far as <see cref="AttendanceIndex"/> has caught up.</summary>
+    public async Task<Register> ReadAsync(
         string campaign,
         EntryRules rules,
         DayRange period,
-        string? zoneId,
-        bool includesAbsent,
         CancellationToken cancellationToken
     )
     {
         var dates = await LoadRulesAsync(campaign, rules, period, cancellationToken);
         var tickets = new TicketSet(store, campaign);
         var window = Widen(period, MarginDays, MarginDays);
-        if (includesAbsent)
+        await foreach (var ticket in store.ReadValidAsync(campaign, window, cancellationToken))
         {
-            await foreach (var ticket in store.ReadValidAsync(campaign, window, cancellationToken))
-            {
-                tickets.Add(ticket);
-            }
+            tickets.Add(ticket);
         }
 
         // A session that starts in the period can last beyond it.
@@ -134,7 +113,7 @@ public sealed class RegisterReader(
             .Append(window.Until)
             .Max();
         var transferred = new HashSet<RegisterTicket>();
-        foreach (var zone in zoneId is null ? await store.ListZonesAsync(campaign, cancellationToken) : [zoneId])
+        foreach (var zone in await store.ListZonesAsync(campaign, cancellationToken))
         {
             await foreach (
                 var batch in store.ReadEntriesAsync(campaign, zone, new(window.From, lastEnd), cancellationToken)
@@ -157,19 +136,19 @@ public sealed class RegisterReader(
         }
 
         var logged = await ReadHistoriesAsync(campaign, tickets, transferred, cancellationToken);
-        foreach (var entry in logged.Where(entry => zoneId is null || entry.Zone == zoneId))
+        foreach (var entry in logged)
         {
             AddEntry(entry.Ticket, entry.Time, entry.SessionId);
         }
 
-        var ticked = zoneId is null or Zone.MainId ? await ticks.ListAsync(campaign, period, cancellationToken) : [];
+        var ticked = await ticks.ListAsync(campaign, period, cancellationToken);
         await tickets.LoadAsync(ticked.Select(tick => tick.HolderId), cancellationToken);
         foreach (var tick in ticked)
         {
             tickets.Find(tick.HolderId)?.AddTick(dates.GetDate(tick));
         }
 
-        return new(dates, period, tickets.All.Where(ticket => includesAbsent || ticket.Marks.Count > 0));
+        return new(dates, period, tickets.All, await figures.FindGapAsync(campaign, period, cancellationToken));
 
         void AddEntry(RegisterTicket ticket, DateTimeOffset time, Guid? sessionId)
         {
@@ -204,7 +183,7 @@ public sealed class RegisterReader(
             {
                 if (tickets.Find(certificate) is { } ticket)
                 {
-                    entries.Add(new(ticket, entry.Zone, entry.Scan.Time, entry.SessionId));
+                    entries.Add(new(ticket, entry.Scan.Time, entry.SessionId));
                 }
             }
         }
@@ -222,7 +201,7 @@ public sealed class RegisterReader(
             .Select(entry => (hasOneHolder ? current.Id : history.GetScannedCertificate(entry.Scan.EventId), entry));
     }
 
-    private sealed record HolderEntry(RegisterTicket Ticket, string Zone, DateTimeOffset Time, Guid? SessionId);
+    private sealed record HolderEntry(RegisterTicket Ticket, DateTimeOffset Time, Guid? SessionId);
 
     /// <summary>One <see cref="RegisterTicket"/> for each holder, found by any of their certificates.</summary>
     private sealed class TicketSet(RegisterStore store, string campaign)

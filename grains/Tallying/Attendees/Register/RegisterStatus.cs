@@ -13,4 +13,7 @@ public enum RegisterStatus
 
     /// <summary>There is no check-in, but staff say that the person attended.</summary>
     Ticked,
+
+    /// <summary>The person was expected, and retention may have deleted a check-in or tick of the date.</summary>
+    Unknown,
 }

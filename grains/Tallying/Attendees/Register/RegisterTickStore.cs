@@ -12,36 +12,55 @@ public sealed class RegisterTickStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            $"""
-            INSERT INTO tally_tick (holder_id, day, session_id, campaign, ticked_at)
-            SELECT @HolderId, @day, @sessionId, @campaign, @now
-            WHERE NOT {CampaignLifecycleStore.IsDeletedSql("@campaign")}
-            ON CONFLICT DO NOTHING
-            """,
+            [
+                tables.Lock(AdvisoryLock.TallyLists),
+                new(
+                    $"""
+                    INSERT INTO tally_tick (holder_id, day, session_id, campaign, ticked_at)
+                    SELECT @HolderId, @day, @sessionId, @campaign, @now
+                    WHERE NOT {CampaignLifecycleStore.IsDeletedSql("@campaign")}
+                    ON CONFLICT DO NOTHING
+                    """,
+                    new
+                    {
+                        tick.HolderId,
+                        day = tick.Day.DayNumber,
+                        sessionId = tick.SessionId ?? Guid.Empty,
+                        campaign,
+                        now = ColumnTypes.ToTicks(now),
+                    }
+                ),
+                .. ArrivalLedger.CountTicks(campaign, new(tick.Day, tick.Day)),
+            ],
+            cancellationToken
+        );
+
+    public async Task RemoveAsync(
+        string campaign,
+        IReadOnlyCollection<RegisterTick> ticks,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ticks.Count == 0)
+        {
+            return;
+        }
+
+        var deletions = ticks.Select(tick => new SqlStatement(
+            "DELETE FROM tally_tick WHERE holder_id = @HolderId AND day = @day AND session_id = @sessionId",
             new
             {
                 tick.HolderId,
                 day = tick.Day.DayNumber,
                 sessionId = tick.SessionId ?? Guid.Empty,
-                campaign,
-                now = ColumnTypes.ToTicks(now),
-            },
-            cancellationToken
-        );
-
-    public async Task RemoveAsync(IEnumerable<RegisterTick> ticks, CancellationToken cancellationToken) =>
+            }
+        ));
+        var days = new DayRange(ticks.Min(tick => tick.Day), ticks.Max(tick => tick.Day));
         await tables.WriteAsync(
-            ticks.Select(tick => new SqlStatement(
-                "DELETE FROM tally_tick WHERE holder_id = @HolderId AND day = @day AND session_id = @sessionId",
-                new
-                {
-                    tick.HolderId,
-                    day = tick.Day.DayNumber,
-                    sessionId = tick.SessionId ?? Guid.Empty,
-                }
-            )),
+            [tables.Lock(AdvisoryLock.TallyLists), .. deletions, .. ArrivalLedger.CountTicks(campaign, days)],
             cancellationToken
         );
+    }
 
     /// <summary>Returns the ticks of some holders, oldest date first.</summary>
     public ValueTask<ImmutableArray<RegisterTick>> ListAsync(

@@ -64,9 +64,15 @@ public sealed class SessionAttendanceStore(Tables tables, EventSessionStore sess
         var register = await registers.ReadAsync(campaign, rules, new(days.Min(), days.Max()), cancellationToken);
         return page.Select(session =>
             register.Rules.FindSession(session.Id) is { } date
-                ? Create(session, register.CountExpected(date), register.CountArrived(date), now)
+                ? Create(register, date, now)
                 : Create(session, expected: 0, came: 0, now)
         );
+    }
+
+    private static SessionAttendance Create(Register register, AttendanceDate date, DateTimeOffset now)
+    {
+        var figures = Create(date.Session!, register.CountExpected(date), register.CountArrived(date), now);
+        return register.HasFigures(date) ? figures : figures with { NoShows = null };
     }
 
     private static SessionAttendance Create(EventSession session, long expected, long came, DateTimeOffset now)

@@ -59,7 +59,7 @@ public sealed class CampaignStore(Tables tables)
             return;
         }
 
-        await tables.WriteAsync(
+        var put = new SqlStatement(
             """
             INSERT INTO tally_campaign_list (slug, version, name, capacity, created_at)
             VALUES (@slug, @version, @name, @capacity, @createdAt)
@@ -74,9 +74,9 @@ public sealed class CampaignStore(Tables tables)
                 name = campaign.Name,
                 capacity = campaign.Capacity,
                 createdAt = ColumnTypes.ToTicks(campaign.Keys[0].CreatedAt),
-            },
-            cancellationToken
+            }
         );
+        await tables.WriteAsync([put, TallyTotals.NameCampaign(slug, campaign.Name)], cancellationToken);
     }
 
     internal async Task DeleteCampaignAsync(string slug, CancellationToken cancellationToken) =>
@@ -85,23 +85,28 @@ public sealed class CampaignStore(Tables tables)
     /// <summary>Stores a copy of a campaign's details, unless the copy has this revision or a newer one.</summary>
     internal async Task PutDetailsAsync(
         string campaign,
-        EventDetails details,
+        EntryRules rules,
         long revision,
         CancellationToken cancellationToken
-    ) =>
-        await tables.WriteAsync(
+    ) => await tables.WriteAsync([PutDetails(campaign, rules, revision)], cancellationToken);
+
+    /// <summary>Returns the statement of <see cref="PutDetailsAsync"/>.</summary>
+    internal static SqlStatement PutDetails(string campaign, EntryRules rules, long revision) =>
+        new(
             """
-            INSERT INTO tally_campaign_details (campaign, revision, details) VALUES (@campaign, @revision, @details)
-            ON CONFLICT (campaign) DO UPDATE SET revision = excluded.revision, details = excluded.details
+            INSERT INTO tally_campaign_details (campaign, revision, details, day_ends)
+            VALUES (@campaign, @revision, @details, @dayEnds)
+            ON CONFLICT (campaign) DO UPDATE
+            SET revision = excluded.revision, details = excluded.details, day_ends = excluded.day_ends
             WHERE tally_campaign_details.revision < excluded.revision
             """,
             new
             {
                 campaign,
                 revision,
-                details = EventDetailsColumn.Format(details),
-            },
-            cancellationToken
+                details = EventDetailsColumn.Format(rules.Event),
+                dayEnds = rules.Zones[0].DayEnds.ToString("HH:mm:ss", CultureInfo.InvariantCulture),
+            }
         );
 
     internal async Task DeleteDetailsAsync(string campaign, CancellationToken cancellationToken) =>

@@ -11,6 +11,7 @@ internal sealed class CampaignEraser(
     CampaignErasureStore store,
     CampaignStore campaigns,
     AttendanceIndex index,
+    AttendancePreserver preserver,
     DataGenerations generations,
     TimeProvider time
 )
@@ -29,6 +30,10 @@ internal sealed class CampaignEraser(
         if (run.IsDeletion)
         {
             await store.StopIndexingAsync(campaign, cancellationToken);
+        }
+        else if (!await preserver.TryPrepareAnonymisationAsync(campaign, cancellationToken))
+        {
+            return false;
         }
 
         // The log comes before the certificates, because the attendee list copies a changed certificate's scans.

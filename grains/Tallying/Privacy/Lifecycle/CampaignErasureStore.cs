@@ -153,10 +153,17 @@ internal sealed class CampaignErasureStore(Tables tables, ImportMemory importMem
         return rows[^1].Change;
     }
 
-    /// <summary>Makes the attendee list discard the batches that it is working on. It starts no new ones.</summary>
+    /// <summary>
+    /// Makes the attendee list discard the batches that it is working on, and takes the campaign out of the totals. The
+    /// list starts no new batches.
+    /// </summary>
     public async Task StopIndexingAsync(string campaign, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            [tables.Lock(AdvisoryLock.TallyLists), AttendeesErasure.DeleteCursor(campaign)],
+            [
+                tables.Lock(AdvisoryLock.TallyLists),
+                AttendeesErasure.DeleteCursor(campaign),
+                .. TallyTotals.RemoveCampaign(campaign),
+            ],
             cancellationToken
         );
 

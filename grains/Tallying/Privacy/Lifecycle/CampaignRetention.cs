@@ -14,6 +14,7 @@ internal sealed class CampaignRetention(
     CampaignLifecycleStore lifecycles,
     CampaignRetentionStore store,
     CertificateEraser certificates,
+    AttendancePreserver preserver,
     AnonymisationMailer mailer,
     RetentionPeriods periods,
     TimeProvider time
@@ -176,6 +177,18 @@ internal sealed class CampaignRetention(
         await foreach (var page in store.ReadTicketsAsync(campaign, cutoff, cancellationToken))
         {
             var due = page.Where(ticket => isEligible(ticket) && ticket.GetPeriodStart(rules) < cutoff).ToList();
+            var ofSessions = due.Where(ticket => ticket.SessionId is not null)
+                .Select(ticket => ticket.Certificate)
+                .ToList();
+            if (
+                ofSessions.Count > 0
+                && !await preserver.TryPrepareAnonymisationAsync(campaign, ofSessions, cancellationToken)
+            )
+            {
+                // The next run continues.
+                break;
+            }
+
             await calls.RunAsync(due, AnonymiseAsync, cancellationToken);
         }
 

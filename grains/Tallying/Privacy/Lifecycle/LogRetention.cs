@@ -3,11 +3,12 @@ using Actors.Privacy;
 namespace Actors.Tallying.Privacy;
 
 /// <summary>
-/// Applies <see cref="TallyingRetention"/> every hour. Deleting scans preserves check-in states and campaign counts.
+/// Applies <see cref="TallyingRetention"/> every hour. Deleting scans preserves check-in states, counts and totals.
 /// </summary>
 internal sealed partial class LogRetention(
     LogRetentionStore scans,
     EntryRulesCache rules,
+    AttendancePreserver preserver,
     CampaignRetention campaigns,
     SignUpRetention signUps,
     LostTicketStore lostTickets,
@@ -24,6 +25,7 @@ internal sealed partial class LogRetention(
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.RunStepsAsync(
             [
+                () => preserver.StoreVisitorsAsync(cancellationToken),
                 () => erasureRepeater.RepeatAsync(cancellationToken),
                 () => campaigns.ApplyAsync(cancellationToken),
                 () => signUps.ApplyAsync(cancellationToken),
@@ -46,7 +48,7 @@ internal sealed partial class LogRetention(
         var period = await periods.GetScanLogPeriodAsync(cancellationToken);
         var deleted = await scans.DeleteBeforeAsync(
             Time.GetUtcNow() - period,
-            async campaign => (await rules.GetAsync(campaign)).HighestLimit,
+            campaign => rules.GetAsync(campaign).AsTask(),
             cancellationToken
         );
         if (deleted > 0)

@@ -130,15 +130,7 @@ internal static class TallyingRestoreKinds
         {
             IsInferred = true,
         },
-        RestoreKind.FromSql(
-            "unticked-dates",
-            Translatable("dates unticked in a register"),
-            s_ticks,
-            """
-            DELETE FROM tally_tick
-            WHERE (holder_id, day, session_id) NOT IN (SELECT holder_id, day, session_id FROM replaced.tally_tick)
-            """
-        ) with
+        new("unticked-dates", Translatable("dates unticked in a register"), [s_ticks], KeepUntickedDatesAsync)
         {
             IsInferred = true,
         },
@@ -200,15 +192,24 @@ internal static class TallyingRestoreKinds
             var rules = EntryRulesEditor.Apply(history.GetCurrent(), new EntryRulesChange(CallOff: true));
             var next = EntryRulesEditor.AddVersion(history, rules, comparison.Now);
             await comparison.WriteStateAsync(Rules, pair.Key, next);
-            count += await comparison.ExecuteAsync(
-                "REPLACE INTO tally_campaign_details (campaign, revision, details) VALUES (@Id, @Revision, @details)",
-                new
-                {
-                    pair.Id,
-                    next.Revision,
-                    details = EventDetailsColumn.Format(rules.Event),
-                }
-            );
+            await comparison.ExecuteAsync([CampaignStore.PutDetails(pair.Id, rules, next.Revision)]);
+            count++;
+        }
+
+        return count;
+    }
+
+    private static async Task<int> KeepUntickedDatesAsync(RestoreComparison comparison)
+    {
+        const string IsUnticked =
+            "(holder_id, day, session_id) NOT IN (SELECT holder_id, day, session_id FROM replaced.tally_tick)";
+        var campaigns = await comparison.ListAsync<string>(
+            $"SELECT DISTINCT campaign FROM tally_tick WHERE {IsUnticked}"
+        );
+        var count = await comparison.ExecuteAsync($"DELETE FROM tally_tick WHERE {IsUnticked}");
+        foreach (var campaign in campaigns)
+        {
+            await comparison.ExecuteAsync(ArrivalLedger.CountTicks(campaign, Register.AllDays));
         }
 
         return count;

@@ -366,5 +366,6 @@ internal sealed class TallyingFacts : ModuleFacts
             tally_mailbox_quota tally_message tally_open_conflict tally_outbox tally_reader tally_reader_list
             tally_recovery tally_shop tally_shop_problem tally_shop_scan tally_shop_ticket
             tally_speed_warning tally_stay tally_walk_in tally_dismissed_finding tally_series tally_session_run
+            tally_arrival tally_arrival_total tally_date_figure tally_visitor_count
             """;
 }

@@ -149,8 +149,6 @@ public abstract partial class AttendanceConformance<THarness>
         await UpdateIndexAsync(Index);
         var range = new DayRange(Friday, Friday.AddMonths(2));
 
-        var all = await Registers.ReadArrivalsAsync("expo", Scans.Rules, Register.AllDays, zoneId: null, Cancellation);
-        Assert.Equal(range, new(all.Dates[0].Day, all.Dates[^1].Day));
         var undone = new DayRange(Friday.AddMonths(3), Friday.AddMonths(3));
         Assert.True(await visits.HasEntriesAsync("expo", Everybody.Rules, range, Cancellation));
         Assert.False(await visits.HasEntriesAsync("expo", Everybody.Rules, undone, Cancellation));
@@ -160,11 +158,13 @@ public abstract partial class AttendanceConformance<THarness>
 
         async Task<(long Visitors, long Entries)> CountAsync(AttendeeFilter filter, DayRange days)
         {
-            var register = await Registers.ReadArrivalsAsync("expo", filter.Rules, days, filter.ZoneId, Cancellation);
-            var people = register
-                .People.Where(person => filter.Type is null || person.Main.Type == filter.Type)
-                .ToList();
-            return (people.Count, people.SelectMany(person => person.Marks).Sum(mark => mark.Entries));
+            var totals = await Arrivals.ListTotalsAsync("expo", Cancellation);
+            var counts = await Visitors.ReadAsync("expo", totals, [days], Cancellation);
+            var selected = totals.Where(total => days.Contains(total.Day) && (filter.Type ?? total.Type) == total.Type);
+            return (
+                counts[days]!.Get(filter.ZoneId, filter.Type).Visitors,
+                selected.Where(total => (filter.ZoneId ?? total.Zone) == total.Zone).Sum(total => total.CheckIns)
+            );
         }
     }
 

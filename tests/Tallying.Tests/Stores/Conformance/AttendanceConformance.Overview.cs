@@ -85,10 +85,20 @@ public abstract partial class AttendanceConformance<THarness>
         Assert.Null(Assert.Single(await Overviews.ListSchedulesAsync("UTC", Cancellation)).LastScanAt);
 
         var details = new EventDetails("Europe/Paris", new DateOnly(2027, 3, 16), Venue: "Halle");
-        await Storage.GetService<CampaignStore>().PutDetailsAsync("expo", details, revision: 2, Cancellation);
         await Storage
             .GetService<CampaignStore>()
-            .PutDetailsAsync("expo", details with { Venue = "Old" }, revision: 1, Cancellation);
+            .PutDetailsAsync("expo", Scans.Rules with { Event = details }, revision: 2, Cancellation);
+        await Storage
+            .GetService<CampaignStore>()
+            .PutDetailsAsync(
+                "expo",
+                Scans.Rules with
+                {
+                    Event = details with { Venue = "Old" },
+                },
+                revision: 1,
+                Cancellation
+            );
         await Scans.EnterAsync((await SaveCertificatesAsync(1))[0]);
         var schedule = Assert.Single(await Overviews.ListSchedulesAsync("UTC", Cancellation));
         Assert.Equal(details, schedule.Details);

@@ -69,7 +69,7 @@ public abstract partial class AttendanceConformance<THarness>
         Assert.Equal(tick, Assert.Single(await Ticks.ListAsync([ticket], Cancellation)));
         Assert.Equal(1, (await usage.ReadAsync("expo", [ticket], Cancellation))[ticket].Passages);
 
-        await Ticks.RemoveAsync([tick], Cancellation);
+        await Ticks.RemoveAsync("expo", [tick], Cancellation);
         Assert.Equal(0, (await usage.ReadAsync("expo", [ticket], Cancellation))[ticket].Passages);
     }
 
@@ -105,7 +105,7 @@ public abstract partial class AttendanceConformance<THarness>
         register
             .People.Select(person =>
                 $"{person.Main.Name} "
-                + string.Concat(register.Dates.Select(date => ".-CT"[(int)register.GetStatus(person, date)]))
+                + string.Concat(register.Dates.Select(date => ".-CT?"[(int)register.GetStatus(person, date)]))
             )
             .Order(StringComparer.Ordinal);
 

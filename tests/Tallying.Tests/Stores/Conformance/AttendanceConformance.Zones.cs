@@ -201,6 +201,7 @@ public abstract partial class AttendanceConformance<THarness>
             [new(Zone.MainId, DayEnds: new(4, 0), CheckOut: true), new("lounge", Types: ["vip"])],
             [new("friday", Windows: [new(AtParis(Friday, 8), AtParis(Friday, 20))]), new("vip")]
         );
+        await Storage.GetService<CampaignStore>().PutDetailsAsync("expo", Scans.Rules, revision: 0, Cancellation);
         var ada = await SaveAsync("Ada");
         var vera = await SaveAsync("Vera", "vip");
         await SaveAsync("Dan", "friday");

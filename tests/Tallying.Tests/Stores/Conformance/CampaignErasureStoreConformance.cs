@@ -163,7 +163,7 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         {
             Storage.Clock.Advance(TimeSpan.FromDays(1));
             var store = Storage.GetService<LogRetentionStore>();
-            return store.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), _ => Task.FromResult(1), Cancellation);
+            return store.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), SampleScans.GetRules(), Cancellation);
         }
 
         Task<long[]> CountRowsAsync(string campaign)
@@ -215,7 +215,7 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
 
         var deleted = await Storage
             .GetService<LogRetentionStore>()
-            .DeleteBeforeAsync(now, _ => Task.FromResult(1), Cancellation);
+            .DeleteBeforeAsync(now, SampleScans.GetRules(), Cancellation);
 
         // The first and the last entry are still needed.
         Assert.Equal(1, deleted);

@@ -199,7 +199,7 @@ public abstract class PassageStoreConformance<THarness> : StorageConformance<THa
     private Task<long> DeleteBeforeNowAsync() =>
         Storage
             .GetService<LogRetentionStore>()
-            .DeleteBeforeAsync(Now, _ => Task.FromResult(RandomScans.HighestLimit), Cancellation);
+            .DeleteBeforeAsync(Now, SampleScans.GetRules(highestLimit: RandomScans.HighestLimit), Cancellation);
 
     private Scan CreateScan(TallyEventType type, int seconds)
     {

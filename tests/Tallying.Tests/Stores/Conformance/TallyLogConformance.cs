@@ -388,7 +388,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
             1 + 4 + 3 + 3,
             await Storage
                 .GetService<LogRetentionStore>()
-                .DeleteBeforeAsync(Storage.Clock.GetUtcNow(), _ => Task.FromResult(1), Cancellation)
+                .DeleteBeforeAsync(Storage.Clock.GetUtcNow(), SampleScans.GetRules(), Cancellation)
         );
 
         Storage.Restart();
@@ -401,7 +401,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
             0,
             await Storage
                 .GetService<LogRetentionStore>()
-                .DeleteBeforeAsync(Storage.Clock.GetUtcNow(), _ => Task.FromResult(1), Cancellation)
+                .DeleteBeforeAsync(Storage.Clock.GetUtcNow(), SampleScans.GetRules(), Cancellation)
         );
     }
 }

@@ -118,7 +118,9 @@ public abstract partial class OutboxConformance<THarness>
         );
 
     private Task SaveDetailsAsync(EventDetails details, int revision) =>
-        Storage.GetService<CampaignStore>().PutDetailsAsync("expo", details, revision, Cancellation);
+        Storage
+            .GetService<CampaignStore>()
+            .PutDetailsAsync("expo", EntryRules.CreateDefault("UTC") with { Event = details }, revision, Cancellation);
 
     private Task RequestRemindersAsync(DateTimeOffset now)
     {
