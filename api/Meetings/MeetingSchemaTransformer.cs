@@ -17,12 +17,6 @@ internal sealed class MeetingSchemaTransformer : IOpenApiSchemaTransformer
             schema.Type = property.IsSetNullable ? JsonSchemaType.String | JsonSchemaType.Null : JsonSchemaType.String;
         }
 
-        if (context.JsonTypeInfo.Type == typeof(RescheduleRequest))
-        {
-            // Validation reports a missing start, because its message can show an example.
-            schema.Required = new HashSet<string>(["start"], StringComparer.Ordinal);
-        }
-
         return Task.CompletedTask;
     }
 }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Actors.Api.Reports;
 using Actors.Api.Samples;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Meetings;
@@ -25,6 +26,7 @@ public sealed class MeetingsApiModule : IApiModule
     {
         services.AddValidation();
         services.AddSingleton<IModuleSample, MeetingsSample>();
+        services.AddSingleton<IModuleReport, MeetingsReport>();
         services.AddSingleton<IStartPageCard, MeetingsStartPageCard>();
         services.ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer(new MeetingSchemaTransformer()));
         services

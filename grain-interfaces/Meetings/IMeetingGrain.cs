@@ -18,7 +18,7 @@ public interface IMeetingGrain : IWatchedGrain
 
     /// <summary>
     /// Moves the meeting and emails an updated invitation to each invitee. Only used single-use links get new URLs.
-    /// A request that changes nothing sends nothing.
+    /// A request that changes nothing sends nothing. A date that is over stays on record as an earlier occurrence.
     /// </summary>
     [Alias("reschedule"), Idempotent]
     Task<RescheduleStatus> RescheduleAsync(RescheduleMeeting command);

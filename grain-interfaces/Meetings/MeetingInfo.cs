@@ -49,6 +49,10 @@ public sealed record MeetingInfo(
     string? CancellationReason = null
 )
 {
+    /// <summary>The dates that were over when the meeting was moved, oldest first.</summary>
+    [Id(0)]
+    public ImmutableArray<EarlierDate> EarlierDates { get; init; } = [];
+
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>
     public string GetUrl(string baseUrl) => Content.GetUrl(baseUrl, Id);
 

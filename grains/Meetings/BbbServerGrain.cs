@@ -64,6 +64,7 @@ internal sealed partial class BbbServerGrain(
             {
                 Placed = _conferenceCreationTimes.Count,
                 ReachableSince = _reachability.GetSince(time.GetUtcNow()),
+                AnsweredSince = _reachability.GetAnsweredSince(time.GetUtcNow()),
             }
         );
     }
@@ -124,6 +125,8 @@ internal sealed partial class BbbServerGrain(
 
     public Task ExpectConferenceAsync(Guid meeting)
     {
+        // Someone is about to join, and a short stay could fall between two polls of an idle server.
+        _fastPollingUntil = time.GetUtcNow() + s_fastPollingDuration;
         Finder.Expect(meeting);
         return Task.CompletedTask;
     }

@@ -109,9 +109,10 @@ internal sealed partial class MeetingGrain(
             return RescheduleStatus.ConferenceNotEnded;
         }
 
+        var current = move.ChangesStart ? await reconciler.PrepareMoveAsync(Id, _saved, move.Start) : _saved;
         await CommitAsync(
             move.ChangesAnything
-                ? MeetingRules.Reschedule(_saved, move, watch.Presence, Zone, time.GetUtcNow())
+                ? MeetingRules.Reschedule(current, move, watch.Presence, Zone, time.GetUtcNow())
                 : _saved
         );
         return RescheduleStatus.Done;
@@ -748,7 +749,10 @@ internal sealed partial class MeetingGrain(
             watch.OutageStart,
             _saved.Meeting is null ? null : new OutcomeRules(_saved, Zone).Find(time.GetUtcNow()),
             meeting.CancellationReason
-        );
+        )
+        {
+            EarlierDates = [.. _saved.Occurrences.Select(earlier => new EarlierDate(earlier.Start, earlier.Outcome))],
+        };
 
     [LoggerMessage(
         Level = LogLevel.Information,

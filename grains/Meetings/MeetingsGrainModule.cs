@@ -14,6 +14,7 @@ public sealed class MeetingsGrainModule : IGrainModule
         {
             Withdrawals = MeetingsRestoreKinds.Withdrawals,
             Losses = MeetingsRestoreKinds.Losses,
+            Rebuilds = [MeetingTotalsRebuild.Rebuild],
         };
 
     ProductModule IGrainModule.Product => Product;
@@ -84,6 +85,8 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddSingleton(new SecretGrainState(MeetingState.Name, typeof(MeetingState)))
             .AddSingleton<MeetingList>()
             .AddSingleton<AppointmentStore>()
+            .AddSingleton<OccurrenceStore>()
+            .AddSingleton<MeetingTotals>()
             .AddSingleton<InvitationLog>()
             .AddSingleton<IMailFailureRecorder>(provider => provider.GetRequiredService<InvitationLog>())
             .AddSingleton<MeetingRecordIndex>()

@@ -57,7 +57,9 @@ internal sealed record RecordedAttendee(
 /// <param name="Name">The name on the link, or null if it has none.</param>
 /// <param name="LinkId">The person's personal link, or null. All people who use a shared link count as one.</param>
 /// <param name="Until">When the person was last seen waiting. It can be up to a minute early.</param>
-/// <param name="CouldNotConnect">Whether BigBlueButton failed the join or was down.</param>
+/// <param name="CouldNotConnect">
+/// Whether BigBlueButton failed the join, never listed the person, or was down when she left.
+/// </param>
 internal sealed record RecordedWait(
     string? Name,
     string? LinkId,

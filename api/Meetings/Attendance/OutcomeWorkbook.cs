@@ -8,6 +8,7 @@ namespace Actors.Api.Meetings;
 /// <summary>Writes the meetings of a period that are over: a sheet of totals, and one with a row for each.</summary>
 internal sealed class OutcomeWorkbook(
     IReadOnlyList<Appointment> meetings,
+    OutcomeCounts counts,
     MeetingFilter filter,
     Language language,
     TimeZoneInfo zone
@@ -51,20 +52,26 @@ internal sealed class OutcomeWorkbook(
         yield return [styles.Title(language.P("period", "From")), styles.Day(filter.From)];
         yield return [styles.Title(language.P("period", "To")), styles.Day(filter.To)];
         yield return [styles.Title(language.L("Time zone")), styles.Text(zone.Id)];
+        foreach (var note in OutcomeNotes.List(counts, language))
+        {
+            yield return [styles.Text(note)];
+        }
+
+        if (meetings.Any(row => SampleIds.IsSample(row.Meeting.Slug)))
+        {
+            yield return [styles.Text(language.L("The totals leave out sample meetings."))];
+        }
+
         yield return [];
         yield return [styles.Title(language.P("meeting", "Outcome")), styles.Title(language.L("Meetings"))];
 
-        // With a filter, a zero for the other outcomes would be false.
-        foreach (var outcome in filter.Outcome is { } only ? [only] : Enum.GetValues<MeetingOutcome>())
+        MeetingOutcome[] outcomes = filter.Outcome is { } only ? [only] : Enum.GetValues<MeetingOutcome>();
+        foreach (var outcome in outcomes)
         {
-            yield return
-            [
-                styles.Text(language.TranslatePlain(outcome.GetLabel())),
-                new(meetings.Count(row => row.Meeting.Outcome == outcome)),
-            ];
+            yield return [styles.Text(language.TranslatePlain(outcome.GetLabel())), new(counts.ByOutcome[outcome])];
         }
 
-        yield return [styles.Title(language.L("Total")), new(meetings.Count)];
+        yield return [styles.Title(language.L("Total")), new(outcomes.Sum(outcome => counts.ByOutcome[outcome]))];
     }
 
     private IEnumerable<Cell[]> ListMeetings(Styles styles)

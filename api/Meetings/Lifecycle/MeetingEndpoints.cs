@@ -11,7 +11,8 @@ internal static class MeetingEndpoints
     private const string OutcomeFilterDescription =
         "`outcome` is `held`, `couldNotConnect`, `cancelled`, `missedEachOther`, `hostDidNotCome`, `guestDidNotCome`, "
         + "`noOneCame` or `unknown`. `from` and `to` are the first and the last day of the start, in the "
-        + "organisation's time zone. A meeting without a start counts by its creation.";
+        + "organisation's time zone. A meeting without a start counts by its creation. With one of these filters, a "
+        + "meeting that was moved after it was over also has a row for that date, with an `occurrence`.";
 
     public static void MapMeetings(this IEndpointRouteBuilder app)
     {
@@ -95,9 +96,10 @@ internal static class MeetingEndpoints
         meeting.MapRecordings();
     }
 
-    private static Task<ListPage<ListedMeeting>> ListAsync(
+    private static async Task<MeetingListResponse> ListAsync(
         Caller caller,
         MeetingStaffService staff,
+        MeetingTotals totals,
         [AsParameters] ListQuery query,
         bool? running,
         bool? upcoming,
@@ -108,7 +110,8 @@ internal static class MeetingEndpoints
     )
     {
         var filter = CreateFilter(outcome, from, to) with { Running = running ?? false, Upcoming = upcoming ?? false };
-        return staff.ListAsync(caller, query, filter, cancellationToken);
+        var page = await staff.ListAsync(caller, query, filter, cancellationToken);
+        return new(page.Items, page.Total, await totals.FindListCompleteFromAsync(cancellationToken));
     }
 
     private static async Task<IResult> ExportAsync(
@@ -125,6 +128,7 @@ internal static class MeetingEndpoints
         var filter = CreateFilter(outcome, from, to);
         var book = new OutcomeWorkbook(
             await staff.ExportOutcomesAsync(caller, filter, http.RequestAborted),
+            await staff.CountOutcomesAsync(caller, filter, http.RequestAborted),
             filter,
             Languages.Find(language, "console") ?? organisation.Current.DefaultLanguage,
             http.GetTimeZone()

@@ -92,6 +92,12 @@ internal sealed class MeetingService(
             {
                 ProblemException.ThrowIfInvalid(request);
                 var meeting = await GetAsync(reference);
+                var planned = MeetingPlan.Parse(meeting.Content.Metadata, TimeZoneInfo.Utc).Start;
+                if ((request.Start ?? planned ?? meeting.Content.NotBefore) is null)
+                {
+                    throw ProblemException.ForField("start", RescheduleRequest.MissingStart);
+                }
+
                 var status = await grains.GetMeetingGrain(meeting.Id).RescheduleAsync(request.ToCommand());
                 return status switch
                 {

@@ -12,6 +12,7 @@ internal sealed class MeetingStaffService(
     BbbServerProvider servers,
     MeetingList list,
     AppointmentStore appointments,
+    MeetingTotals totals,
     InvitationLog invitations,
     SampleSetStore samples,
     PublicOptions organisation,
@@ -54,7 +55,14 @@ internal sealed class MeetingStaffService(
             filter.ToOutcomeFilter(zone),
             cancellationToken
         );
-        return page.Select(meeting => meeting with { Participants = participants.GetValueOrDefault(meeting.Id) });
+        return page.Select(meeting =>
+            meeting.Occurrence is null
+                ? meeting with
+                {
+                    Participants = participants.GetValueOrDefault(meeting.Id),
+                }
+                : meeting
+        );
     }
 
     /// <summary>Returns a page of meetings with their hosts, guests and clashes.</summary>
@@ -68,7 +76,18 @@ internal sealed class MeetingStaffService(
         var page = await ListAsync(caller, query, filter, cancellationToken);
         var described = await appointments.DescribeAsync(page.Items, cancellationToken);
         var clashing = await FindClashingAsync(described, cancellationToken);
-        return new([.. described.Select(row => row with { HasClash = clashing.Contains(row.Meeting.Id) })], page.Total);
+        return new([.. described.Select(row => row with { HasClash = clashing.Contains(row.Meeting) })], page.Total);
+    }
+
+    /// <summary>Returns the totals of the filter's period, which include the meetings that have been deleted.</summary>
+    public Task<OutcomeCounts> CountOutcomesAsync(
+        Caller caller,
+        MeetingFilter filter,
+        CancellationToken cancellationToken
+    )
+    {
+        actions.Authorize(caller, MeetingScopes.Manage);
+        return totals.CountAsync(filter.From, filter.To, cancellationToken);
     }
 
     /// <summary>Returns all meetings of a period that are over, earliest first.</summary>
@@ -100,7 +119,10 @@ internal sealed class MeetingStaffService(
             if (page.Items.Count < AppointmentStore.MaxResults)
             {
                 // A meeting that ends during the export moves the later ones by a row.
-                return await WithoutSamplesAsync([.. rows.DistinctBy(row => row.Meeting.Number)], cancellationToken);
+                return await WithoutSamplesAsync(
+                    [.. rows.DistinctBy(row => (row.Meeting.Number, row.Meeting.Occurrence))],
+                    cancellationToken
+                );
             }
         }
     }
@@ -197,7 +219,7 @@ internal sealed class MeetingStaffService(
         );
     }
 
-    /// <summary>Samples count in a report only while there is no real meeting (ADR 97).</summary>
+    /// <summary>Samples have rows in a report only while there is no real meeting.</summary>
     private async Task<List<Appointment>> WithoutSamplesAsync(
         List<Appointment> rows,
         CancellationToken cancellationToken
@@ -223,7 +245,7 @@ internal sealed class MeetingStaffService(
         return await appointments.DescribeAsync(page.Items, cancellationToken);
     }
 
-    private async Task<HashSet<Guid>> FindClashingAsync(
+    private async Task<HashSet<ListedMeeting>> FindClashingAsync(
         IEnumerable<Appointment> rows,
         CancellationToken cancellationToken
     )
@@ -236,6 +258,6 @@ internal sealed class MeetingStaffService(
 
         var keys = ahead.SelectMany(row => row.PersonalHosts).Select(host => host.Key);
         var others = await appointments.ListOpenAsync(keys, new(start, end), cancellationToken);
-        return [.. ahead.Where(row => others.Any(row.ClashesWith)).Select(row => row.Meeting.Id)];
+        return [.. ahead.Where(row => others.Any(row.ClashesWith)).Select(row => row.Meeting)];
     }
 }

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Actors.Api.Meetings;
 
 /// <summary>The request body for moving a meeting.</summary>
-/// <param name="Start">The new start.</param>
+/// <param name="Start">The new start. It is required, unless the request has only a new subject.</param>
 /// <param name="Duration">The new duration in minutes. If omitted, it stays as it is.</param>
 /// <param name="Place">The new place, or an empty string to remove it. If omitted, it stays as it is.</param>
 /// <param name="NotBefore">When the links start to work. If omitted, it shifts along with the start.</param>
@@ -39,12 +39,15 @@ public sealed record RescheduleRequest(
 {
     public const int MaxBytes = 16 << 10;
 
+    internal static LocalizableText MissingStart =>
+        Translatable("start must be the new date and time, such as 2027-07-01T10:00:00+02:00.");
+
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        if (Start is not { Year: <= MeetingPlan.MaxYear })
+        var correctsOnlySubject = Name is not null && this == new RescheduleRequest(Name: Name);
+        if (!correctsOnlySubject && Start is not { Year: <= MeetingPlan.MaxYear })
         {
-            yield return Translatable("start must be the new date and time, such as 2027-07-01T10:00:00+02:00.")
-                .ToValidationResult(nameof(Start));
+            yield return MissingStart.ToValidationResult(nameof(Start));
         }
 
         foreach (var error in MeetingValues.ValidateName(Name).Concat(MeetingValues.ValidateItemsToPrepare(Prepare)))
@@ -55,7 +58,7 @@ public sealed record RescheduleRequest(
 
     public RescheduleMeeting ToCommand() =>
         new(
-            Start!.Value,
+            Start,
             Duration,
             Place?.Trim(),
             NotBefore,

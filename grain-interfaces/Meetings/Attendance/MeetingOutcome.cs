@@ -2,19 +2,21 @@ namespace Actors.Meetings;
 
 /// <summary>What became of a meeting that is over. The first value that fits applies.</summary>
 /// <remarks>
-/// Absence is claimed only if Actors and BigBlueButton were reachable throughout, and a guest's absence only if the
+/// Absence is claimed only if Actors was reachable throughout, and a guest's absence only if the
 /// guest had a personal link.
 /// </remarks>
 [GenerateSerializer, Alias("actors.meetings.outcome")]
 public enum MeetingOutcome
 {
-    /// <summary>A host and a guest were both let in, at overlapping times where those are known.</summary>
+    /// <summary>BigBlueButton listed a host and a guest together.</summary>
     Held = 0,
 
-    /// <summary>A join failed because of BigBlueButton, or it was down while someone waited.</summary>
+    /// <summary>
+    /// A join failed or was never listed, or someone gave up waiting during an outage of BigBlueButton.
+    /// </summary>
     CouldNotConnect = 1,
 
-    /// <summary>Staff or a program called the meeting off, or every guest declined.</summary>
+    /// <summary>Staff or a program called the meeting off, or every guest declined and stayed away.</summary>
     Cancelled = 2,
 
     /// <summary>A host and a guest both came, but were never in the conference together.</summary>
@@ -29,6 +31,6 @@ public enum MeetingOutcome
     /// <summary>Neither a host nor a guest waited or joined.</summary>
     NoOneCame = 6,
 
-    /// <summary>Actors did not observe enough to say, or the observations have been deleted.</summary>
+    /// <summary>Actors did not observe enough to say, or a participant has been erased.</summary>
     Unknown = 7,
 }

@@ -12,8 +12,9 @@ namespace Actors.Meetings;
 /// <param name="Placed">The number of conferences that Actors created on the server in the last 15 minutes.</param>
 /// <param name="AskedAt">The time of the last successful poll, or null if no poll has succeeded.</param>
 /// <param name="ReachableSince">
-/// Since when both this server and an API process have been seen working without a break, or null if one is not.
+/// Since when Actors has been polling this server and serving links without a break, or null if it is not.
 /// </param>
+/// <param name="AnsweredSince">Since when the server has answered every poll, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.server-status")]
 public sealed record BbbServerStatus(
     bool Answers,
@@ -24,5 +25,6 @@ public sealed record BbbServerStatus(
     int Participants,
     int Placed,
     DateTimeOffset? AskedAt,
-    DateTimeOffset? ReachableSince = null
+    DateTimeOffset? ReachableSince = null,
+    DateTimeOffset? AnsweredSince = null
 );

@@ -48,7 +48,7 @@ internal sealed class ConferenceFinder(
             _hasSeenList = true;
             _absent.Clear();
             Unanswered = new HashSet<Guid>();
-            return listed;
+            return await WithoutLeaversAsync(listed);
         }
 
         // Shuffle, so that lookups that time out do not keep the same meetings waiting in every poll.
@@ -63,7 +63,45 @@ internal sealed class ConferenceFinder(
 
         _absent.UnionWith(answers.Where(answer => answer.Value is null).Select(answer => answer.Key));
         Unanswered = wanted.Except(answers.Keys).ToHashSet();
-        return [.. answers.Values.OfType<BbbConferenceInfo>()];
+        return [.. answers.Values.OfType<BbbConferenceInfo>().Select(RecountModerators)];
+    }
+
+    /// <summary>BigBlueButton 2.7 still counts a moderator who has left.</summary>
+    private static BbbConferenceInfo RecountModerators(BbbConferenceInfo conference) =>
+        conference.Attendees.Length == conference.Participants
+            ? conference with
+            {
+                Moderators = conference.Attendees.Count(attendee => attendee.IsModerator),
+            }
+            : conference;
+
+    /// <summary>Removes the people who have left from the conferences of a list.</summary>
+    /// <remarks>
+    /// <c>getMeetings</c> names a person for 60 to 75 seconds after she has left (<c>usersTimeout</c>), but no longer
+    /// has her in <c>participantCount</c>. Only <c>getMeetingInfo</c> says who is still there.
+    /// </remarks>
+    private async Task<ImmutableArray<BbbConferenceInfo>> WithoutLeaversAsync(ImmutableArray<BbbConferenceInfo> listed)
+    {
+        var inDoubt = listed
+            .Where(conference => conference.Participants > 0 && conference.Attendees.Length > conference.Participants)
+            .Select(FindMeetingId)
+            .OfType<Guid>()
+            .Distinct();
+        var answers = await LookUpAsync([.. inDoubt.Shuffle()]);
+        return [.. listed.Select(Correct).Select(RecountModerators)];
+
+        BbbConferenceInfo Correct(BbbConferenceInfo conference)
+        {
+            if (conference.Participants == 0)
+            {
+                return conference with { Attendees = [] };
+            }
+
+            return FindMeetingId(conference) is { } id ? answers.GetValueOrDefault(id) ?? conference : conference;
+        }
+
+        static Guid? FindMeetingId(BbbConferenceInfo conference) =>
+            Guid.TryParseExact(conference.Id, "D", out var id) ? id : null;
     }
 
     /// <summary>Returns the conference or null for each meeting about which the server answered in time.</summary>

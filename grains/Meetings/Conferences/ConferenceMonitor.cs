@@ -70,6 +70,17 @@ internal sealed class ConferenceMonitor(
         return AttendanceLog.Update(state.GetAttendance(), present, presence.At, MaxObservationGap);
     }
 
+    /// <summary>
+    /// Returns the state with what is known of the joins that were never listed, or the same instance.
+    /// </summary>
+    public async Task<MeetingState> CheckJoinsAsync(MeetingState state)
+    {
+        var now = time.GetUtcNow();
+        return JoinChecks.FindDueTime(state) <= now && await TryGetStatusAsync(state.GetMeeting().Server) is { } server
+            ? JoinChecks.Check(state, server.AnsweredSince, options.Value.PollInterval, now)
+            : state;
+    }
+
     /// <summary>Returns null if the server's grain does not respond.</summary>
     public async Task<BbbServerStatus?> TryGetStatusAsync(string server)
     {

@@ -81,22 +81,16 @@ internal sealed class ConferenceWatch(
         }
     }
 
-    /// <summary>Notes what a person is doing now. Waiting during an outage is also a failure to connect.</summary>
+    /// <summary>Notes what a person is doing now.</summary>
     public void AddSighting(StoredLink? link, MeetingRole role, VisitKind kind)
     {
         var now = time.GetUtcNow();
-        var sighting = new Visit(link?.Number ?? MeetingRecord.NoLink, role, kind, now, now);
-        List<Visit> added = [sighting];
-        if (kind is VisitKind.Waited && OutageStart is not null)
-        {
-            added.Add(sighting with { Kind = VisitKind.FailedJoin });
-        }
+        var seen = kind is VisitKind.Waited && OutageStart is not null ? VisitKind.WaitedInOutage : kind;
+        var sighting = new Visit(link?.Number ?? MeetingRecord.NoLink, role, seen, now, now);
 
         // Keep only each person's latest, so that the list stays short while the grain is too busy to store it.
-        _sightings.RemoveAll(known =>
-            known.IsBySamePerson(sighting) && added.Exists(visit => visit.Kind == known.Kind)
-        );
-        _sightings.AddRange(added);
+        _sightings.RemoveAll(known => known.IsBySamePerson(sighting) && known.Kind == seen);
+        _sightings.Add(sighting);
     }
 
     /// <summary>Returns the state with the latest poll and sightings, or the same instance if nothing is new.</summary>
@@ -115,7 +109,8 @@ internal sealed class ConferenceWatch(
             : await monitor.ObserveAttendanceAsync(meetingId, state, presence);
         var seen = meeting with { LastTimeRunning = LastSeenRunning ?? meeting.LastTimeRunning };
         var isKnown = seen == meeting && evidence == state.Evidence && attendance.SequenceEqual(state.GetAttendance());
-        return isKnown ? state : state with { Meeting = seen, Attendance = [.. attendance], Evidence = evidence };
+        var next = isKnown ? state : state with { Meeting = seen, Attendance = [.. attendance], Evidence = evidence };
+        return await monitor.CheckJoinsAsync(next);
     }
 
     /// <summary>Returns the stored attendance, without claiming presence during a gap in the polls.</summary>
@@ -170,6 +165,7 @@ internal sealed class ConferenceWatch(
             presence is { Moderators: > 0 }
             && presence.Participants > presence.Moderators
             && !(presence.At > rules.Hours.LatestCall)
+            && !(presence.At < evidence.Since)
         )
         {
             evidence = evidence with { LastMet = presence.At };

@@ -31,7 +31,10 @@ public sealed record Appointment(
     /// <summary>Whether the latest invitation or cancellation of a host has failed.</summary>
     public bool HasFailedHostMail { get; init; }
 
-    public string HostNames => string.Join(", ", Hosts.Select(host => host.Name));
+    /// <summary>For a date from which the meeting was moved, the hosts that it had then. Otherwise null.</summary>
+    public string? FormerHostNames { get; init; }
+
+    public string HostNames => FormerHostNames ?? string.Join(", ", Hosts.Select(host => host.Name));
 
     public IEnumerable<MeetingHost> PersonalHosts => Hosts.Where(host => host.HasPersonalLink);
 

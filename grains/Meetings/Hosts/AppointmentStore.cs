@@ -71,6 +71,7 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
         var hosts = hostRows.ToLookup(row => Guid.Parse(row.Meeting), row => row.ToHost());
         var appointments =
             from meeting in meetings
+            where meeting.Occurrence is null
             join row in details on meeting.Number equals row.Number
             select new Appointment(meeting, row.Ends, [.. hosts[meeting.Id]], row.GuestNames ?? "", row.GuestLinks)
             {
@@ -79,7 +80,8 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
                 HasFailedGuestMail = row.HasFailedGuestMail,
                 HasFailedHostMail = row.HasFailedHostMail,
             };
-        return [.. appointments];
+        var described = appointments.Concat(await DescribeEarlierAsync(meetings, cancellationToken));
+        return [.. meetings.Join(described, meeting => meeting, row => row.Meeting, (_, row) => row)];
     }
 
     /// <summary>Returns the earliest <see cref="MaxResults"/> open meetings that overlap a period.</summary>
@@ -130,7 +132,7 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Replaces the end, the people and the outcome of a meeting that is already in the list.</summary>
-    internal async Task SaveAsync(Guid id, AppointmentDetails details, CancellationToken cancellationToken)
+    internal SqlStatement Save(Guid id, AppointmentDetails details)
     {
         var rows = details.Hosts.Select(host => new
         {
@@ -141,7 +143,7 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
             host.StandsInFor,
         });
         var columns = Tables.GetColumnNames(HostColumns);
-        await tables.WriteAsync(
+        return new(
             $"""
             UPDATE meeting SET ends = @ends, guest_names = @guestNames, guest_links = @guestLinks, outcome = @outcome,
                 waited_from = @waitedFrom, waited_until = @waitedUntil, declined_guests = @declinedGuests
@@ -161,8 +163,7 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
                 waitedFrom = ColumnTypes.ToTicks(details.GuestWait?.From),
                 waitedUntil = ColumnTypes.ToTicks(details.GuestWait?.Until),
                 rows = ColumnTypes.ToJson(rows),
-            },
-            cancellationToken
+            }
         );
     }
 
@@ -181,6 +182,45 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
             (MeetingList.MeetingRow row) => row.ToMeeting(),
             cancellationToken
         );
+
+    private async Task<IEnumerable<Appointment>> DescribeEarlierAsync(
+        IReadOnlyList<ListedMeeting> meetings,
+        CancellationToken cancellationToken
+    )
+    {
+        var earlier = meetings.Where(meeting => meeting.Occurrence is not null).ToList();
+        if (earlier.Count == 0)
+        {
+            return [];
+        }
+
+        var rows = await tables.ListAsync<EarlierRow>(
+            $"""
+            SELECT meeting, number, ends, guest_names, host_names, waited_from, waited_until FROM meeting_occurrence
+            WHERE meeting IN {tables.JsonValuesSql("@ids")} AND outcome IS NOT NULL
+            """,
+            new { ids = ColumnTypes.ToJson(earlier.Select(meeting => meeting.Id).Distinct()) },
+            cancellationToken
+        );
+        return from meeting in earlier
+            join row in rows
+                on (meeting.Id, meeting.Occurrence.GetValueOrDefault()) equals (Guid.Parse(row.Meeting), row.Number)
+            select new Appointment(meeting, row.Ends, Hosts: [], row.GuestNames, GuestLinks: 0)
+            {
+                FormerHostNames = row.HostNames,
+                GuestWait = row is { WaitedFrom: { } first, WaitedUntil: { } last } ? new(first, last) : null,
+            };
+    }
+
+    private sealed record EarlierRow(
+        string Meeting,
+        int Number,
+        DateTimeOffset Ends,
+        string GuestNames,
+        string HostNames,
+        DateTimeOffset? WaitedFrom,
+        DateTimeOffset? WaitedUntil
+    );
 
     private sealed record DetailsRow(
         long Number,

@@ -15,7 +15,9 @@ internal sealed class MeetingMove
         _previousDuration = TimeSpan.FromMinutes(plan.DurationMinutes ?? MeetingPlan.DefaultDurationMinutes);
 
         // The metadata holds whole seconds. With a fraction, every repeated request would shift the other times again.
-        Start = DateTimeOffset.FromUnixTimeSeconds(command.Start.ToUnixTimeSeconds());
+        Start = command.Start is { } requested
+            ? DateTimeOffset.FromUnixTimeSeconds(requested.ToUnixTimeSeconds())
+            : _previousStart ?? throw new ArgumentException("The meeting has no start to keep.", nameof(command));
         End = Start.AddMinutes(command.DurationMinutes ?? plan.DurationMinutes ?? MeetingPlan.DefaultDurationMinutes);
 
         // If the opening time serves as the start, keep it so. A start in the metadata would override the different
@@ -27,7 +29,11 @@ internal sealed class MeetingMove
             Name = command.Name ?? current.Name,
             WaitsForAgent = command.WaitsForAgent ?? current.WaitsForAgent,
             CreateParameters = ChangesRecording ? ToggleRecording(current) : current.CreateParameters,
-            Metadata = UpdateMetadata(current.Metadata, startsWhenItOpens ? null : Start, command),
+            Metadata = UpdateMetadata(
+                current.Metadata,
+                startsWhenItOpens || command.Start is null ? null : Start,
+                command
+            ),
             NotBefore = command.NotBefore ?? Shift(current.NotBefore, _previousStart),
             NotAfter = command.NotAfter ?? ShiftClosingTime(current.NotAfter, _previousStart),
         };
@@ -40,11 +46,12 @@ internal sealed class MeetingMove
             || next.Venue != plan.Venue
             || Content.Name != current.Name
             || !next.ItemsToPrepare.SequenceEqual(plan.ItemsToPrepare, StringComparer.Ordinal);
-        ChangesAnything =
-            ChangesInvitation
+        ChangesTimes =
+            ChangesStart
+            || next.DurationMinutes != plan.DurationMinutes
             || Content.NotBefore != current.NotBefore
-            || Content.NotAfter != current.NotAfter
-            || Content.WaitsForAgent != current.WaitsForAgent;
+            || Content.NotAfter != current.NotAfter;
+        ChangesAnything = ChangesInvitation || ChangesTimes || Content.WaitsForAgent != current.WaitsForAgent;
     }
 
     /// <summary>The meeting's new definition.</summary>
@@ -59,6 +66,8 @@ internal sealed class MeetingMove
     /// <summary>Whether anything changes that invitations show.</summary>
     public bool ChangesInvitation { get; }
 
+    public bool ChangesTimes { get; }
+
     public bool ChangesRecording { get; }
 
     public bool ChangesAnything { get; }
@@ -68,11 +77,12 @@ internal sealed class MeetingMove
     public bool OpensTooLate => Content.NotBefore >= End;
 
     /// <summary>Returns why the meeting cannot be moved, or null. A request that changes nothing is accepted.</summary>
+    /// <remarks>The texts of a past meeting can be corrected.</remarks>
     public RescheduleStatus? FindObstacle(DateTimeOffset now) =>
         this switch
         {
             { ChangesAnything: false } => null,
-            _ when End <= now => RescheduleStatus.InThePast,
+            _ when End <= now => ChangesTimes || ChangesRecording ? RescheduleStatus.InThePast : null,
             { ClosesTooEarly: true } => RescheduleStatus.ClosesTooEarly,
             { OpensTooLate: true } => RescheduleStatus.OpensTooLate,
             _ => null,
@@ -89,7 +99,7 @@ internal sealed class MeetingMove
         };
     }
 
-    /// <summary>Returns the moved link, with a pending email if its invitation changes and it is unexpired.</summary>
+    /// <summary>Returns the moved link, with a pending email if its invitation changes and is still of use.</summary>
     public StoredLink Apply(StoredLink link, DateTimeOffset now)
     {
         if (link.Revoked is not null)
@@ -99,7 +109,7 @@ internal sealed class MeetingMove
 
         var content = Apply(link.Content);
         var moved = ChangesStart ? link.Move(content) : link.Extend(content.NotAfter);
-        return ChangesInvitation && !moved.HasExpired(now) ? moved.AnnounceChange(now) : moved;
+        return ChangesInvitation && End > now && !moved.HasExpired(now) ? moved.AnnounceChange(now) : moved;
     }
 
     private static ImmutableArray<MeetingParameter> ToggleRecording(MeetingDefinition meeting) =>

@@ -35,6 +35,10 @@ internal sealed class MeetingReconciler(
         return await declines.ReconcileAsync(meetingId, state);
     }
 
+    /// <inheritdoc cref="OutcomeAnnouncer.PrepareMoveAsync"/>
+    public Task<MeetingState> PrepareMoveAsync(Guid meetingId, MeetingState state, DateTimeOffset start) =>
+        outcomes.PrepareMoveAsync(meetingId, state, start);
+
     /// <summary>Returns when to reconcile again, or null if nothing is stored.</summary>
     public DateTimeOffset? GetNextDueTime(MeetingState state)
     {
@@ -55,8 +59,20 @@ internal sealed class MeetingReconciler(
         return dueTimes.Min();
     }
 
-    /// <summary>Returns whether an observation has to be reconciled, which is only so if it settles the outcome.</summary>
-    public bool HasNews(MeetingState state) => state.Meeting is not null && outcomes.FindNews(state) is not null;
+    /// <summary>
+    /// Returns whether an observation has to be reconciled, which is only so if it can change the outcome.
+    /// </summary>
+    public bool HasNews(MeetingState state)
+    {
+        if (state.Meeting is null)
+        {
+            return false;
+        }
+
+        // A late join needs the reminder, because no poll reports that the person never got in.
+        var hasLateJoin = state.Evidence.Announced is not null && JoinChecks.FindDueTime(state) is not null;
+        return hasLateJoin || outcomes.FindNews(state) is not null;
+    }
 
     /// <summary>Makes the new attendees findable. Call it before storing an observation.</summary>
     public Task IndexArrivalsAsync(Guid meetingId, MeetingState before, MeetingState after) =>

@@ -4,12 +4,17 @@ namespace Actors.Meetings;
 /// <param name="Visits">In the order of their start. Limited by <see cref="MaxVisits"/>.</param>
 /// <param name="LastMet">When a poll last saw a host and a guest in the conference together, or null.</param>
 /// <param name="WasReachable">
-/// Whether Actors and BigBlueButton were reachable from the start to the end. Null until the end.
+/// Whether Actors was reachable from the start to the end, and BigBlueButton at some time. Null until the end.
 /// </param>
 /// <param name="IsIncomplete">Whether observations that mattered were erased, have expired or did not fit.</param>
-/// <param name="Announced">The outcome that the latest webhook event gave, or null.</param>
+/// <param name="Announced">The outcome that the totals and the latest webhook event have, or null.</param>
 /// <param name="Announcements">How many such events there were for the current hours.</param>
 /// <param name="Unreached">The numbers of the links whose latest email did not leave in time. Null until the end.</param>
+/// <param name="Server">The BigBlueButton server that the meeting had at its end, or null until then.</param>
+/// <param name="IsFinal">Whether <paramref name="Announced"/> stands, whatever the observations would give now.</param>
+/// <param name="Since">
+/// When the previous occurrence was moved, or null. What was seen until then belongs to that one.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.evidence")]
 internal sealed record MeetingEvidence(
     ImmutableArray<Visit> Visits,
@@ -18,7 +23,10 @@ internal sealed record MeetingEvidence(
     bool IsIncomplete = false,
     MeetingOutcome? Announced = null,
     int Announcements = 0,
-    ImmutableArray<int>? Unreached = null
+    ImmutableArray<int>? Unreached = null,
+    string? Server = null,
+    bool IsFinal = false,
+    DateTimeOffset? Since = null
 )
 {
     public const int MaxVisits = 1_000;
@@ -45,32 +53,13 @@ internal sealed record MeetingEvidence(
             return wasSent ? Add(sighting with { Kind = VisitKind.FailedJoin }) : this;
         }
 
-        // BigBlueButton can refuse a person whom Actors has just sent to it, and who therefore was not let in.
-        var visits =
-            sighting.Kind is VisitKind.FailedJoin
-                ? Visits.RemoveAll(visit =>
-                    visit.Kind is VisitKind.Joined
-                    && visit.IsBySamePerson(sighting)
-                    && sighting.From - visit.From <= s_resolution
-                )
-                : Visits;
-
-        var latest = visits.LastOrDefault(visit => visit.Kind == sighting.Kind && visit.IsBySamePerson(sighting));
-        if (latest is null || sighting.From - latest.Until > MaxPause)
+        if (sighting.Kind is VisitKind.WaitedInOutage)
         {
-            visits = visits.Add(sighting);
-        }
-        else if (sighting.Until - latest.Until >= s_resolution)
-        {
-            visits = visits.Replace(latest, latest with { Until = sighting.Until });
+            var waiting = Extend(Visits, sighting with { Kind = VisitKind.Waited });
+            return waiting.Extend(waiting.Visits, sighting);
         }
 
-        if (visits.Length > MaxVisits)
-        {
-            return this with { Visits = visits.RemoveAt(0), IsIncomplete = true };
-        }
-
-        return visits == Visits ? this : this with { Visits = visits };
+        return Extend(Visits.RemoveAll(visit => IsRefutedBy(visit, sighting)), sighting);
     }
 
     public bool IsUnreached(StoredLink link) => Unreached?.Contains(link.Number) is true;
@@ -89,7 +78,8 @@ internal sealed record MeetingEvidence(
         return new(
             Visits,
             keepsStart || LastMet >= to.Opening ? LastMet : null,
-            IsIncomplete: keepsStart && IsIncomplete
+            IsIncomplete: keepsStart && IsIncomplete,
+            Since: Since
         );
     }
 
@@ -100,7 +90,8 @@ internal sealed record MeetingEvidence(
         var links = state.Links.ToDictionary(link => link.Number, link => link.Content);
         var waits =
             from visit in Visits
-            where visit.Kind is not VisitKind.Joined
+            where
+                visit.Kind is not VisitKind.Joined || (visit.WasWatched is true && JoinChecks.IsUnlisted(visit, state))
             let link = links.GetValueOrDefault(visit.Link)
             let isHost = visit.Role is MeetingRole.Agent
             let sharedName = isHost ? content.AgentFullName : content.UserFullName
@@ -111,16 +102,59 @@ internal sealed record MeetingEvidence(
                 isHost,
                 visit.From,
                 visit.Until,
-                CouldNotConnect: visit.Kind is VisitKind.FailedJoin
+                CouldNotConnect: visit.Kind is not VisitKind.Waited
             );
         return [.. waits];
+    }
+
+    private static bool IsRefutedBy(Visit visit, Visit sighting) =>
+        visit.IsBySamePerson(sighting)
+        && (visit.Kind, sighting.Kind) switch
+        {
+            // BigBlueButton can refuse a person whom Actors has just sent to it, and who therefore was not let in.
+            (VisitKind.Joined, VisitKind.FailedJoin) => sighting.From - visit.From <= s_resolution,
+
+            // The person is still there after the outage, so it has prevented nothing.
+            (VisitKind.WaitedInOutage, VisitKind.Waited or VisitKind.Joined) => sighting.From - visit.Until <= MaxPause,
+            _ => false,
+        };
+
+    /// <summary>Lengthens the person's latest visit of the sighting's kind, or begins another.</summary>
+    private MeetingEvidence Extend(ImmutableArray<Visit> visits, Visit sighting)
+    {
+        var latest = visits.LastOrDefault(visit => visit.Kind == sighting.Kind && visit.IsBySamePerson(sighting));
+        if (latest is null || sighting.From - latest.Until > MaxPause || latest.Until < Since)
+        {
+            visits = visits.Add(sighting);
+        }
+        else if (sighting.Until - latest.Until >= s_resolution)
+        {
+            visits = visits.Replace(latest, latest with { Until = sighting.Until, WasWatched = null });
+        }
+
+        if (visits.Length > MaxVisits)
+        {
+            return this with { Visits = visits.RemoveAt(0), IsIncomplete = true };
+        }
+
+        return visits == Visits ? this : this with { Visits = visits };
     }
 }
 
 /// <summary>What a person did, or tried, in one unbroken period.</summary>
 /// <param name="Link">The number of the personal link, or <see cref="MeetingRecord.NoLink"/> for a shared one.</param>
+/// <param name="WasWatched">
+/// For a join that was not listed in time, whether the polls would have shown the person. See <see cref="JoinChecks"/>.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.visit")]
-internal sealed record Visit(int Link, MeetingRole Role, VisitKind Kind, DateTimeOffset From, DateTimeOffset Until)
+internal sealed record Visit(
+    int Link,
+    MeetingRole Role,
+    VisitKind Kind,
+    DateTimeOffset From,
+    DateTimeOffset Until,
+    bool? WasWatched = null
+)
 {
     /// <summary>All people who share a link count as one person, which bounds what an open link can store.</summary>
     public bool IsBySamePerson(Visit other) => Link == other.Link && Role == other.Role;
@@ -132,12 +166,17 @@ internal enum VisitKind
     /// <summary>The lobby page was open, or the link turned the person away for lack of a host.</summary>
     Waited = 0,
 
-    /// <summary>Actors sent the person to the conference.</summary>
+    /// <summary>Actors sent the person to the conference. She came, but may not have got in.</summary>
     Joined = 1,
 
-    /// <summary>A join failed because of BigBlueButton, or it was down while the person waited.</summary>
+    /// <summary>A join failed because of BigBlueButton.</summary>
     FailedJoin = 2,
 
     /// <summary>The browser says that BigBlueButton refused it. It is stored as a failed join, if it can be true.</summary>
     ReportedRefusal = 3,
+
+    /// <summary>
+    /// BigBlueButton was down while the person waited. It is removed if she stays until that is over.
+    /// </summary>
+    WaitedInOutage = 4,
 }

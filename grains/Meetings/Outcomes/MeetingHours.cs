@@ -9,7 +9,7 @@ internal sealed record MeetingHours(DateTimeOffset Start, DateTimeOffset? End)
     private static readonly TimeSpan s_openingLead = TimeSpan.FromMinutes(10);
 
     /// <summary>How long before the start and after the end a visit is still recorded.</summary>
-    private static readonly TimeSpan s_margin = TimeSpan.FromHours(1);
+    public static readonly TimeSpan Margin = TimeSpan.FromHours(1);
 
     /// <summary>A call further from the meeting's hours than this is a trial, or another use of the same links.</summary>
     private static readonly TimeSpan s_sameDay = TimeSpan.FromHours(12);
@@ -17,7 +17,7 @@ internal sealed record MeetingHours(DateTimeOffset Start, DateTimeOffset? End)
     public DateTimeOffset Opening => Start - s_openingLead;
 
     /// <summary>The last moment at which a late visit is recorded, or null if the meeting has no end.</summary>
-    public DateTimeOffset? LastVisit => End + s_margin;
+    public DateTimeOffset? LastVisit => End + Margin;
 
     public static MeetingHours Of(StoredMeeting meeting, TimeZoneInfo zone)
     {
@@ -36,5 +36,5 @@ internal sealed record MeetingHours(DateTimeOffset Start, DateTimeOffset? End)
 
     public DateTimeOffset? LatestCall => End + s_sameDay;
 
-    public bool IsNear(DateTimeOffset time) => time >= Start - s_margin && !(time > LastVisit);
+    public bool IsNear(DateTimeOffset time) => time >= Start - Margin && !(time > LastVisit);
 }

@@ -20,13 +20,22 @@ internal sealed class OutcomeAnnouncer(
     /// <summary>Once the meeting has ended, adds whether it could be observed throughout, and who was not told of it.</summary>
     public async Task<MeetingState> CompleteEvidenceAsync(Guid meetingId, MeetingState state)
     {
+        state = await monitor.CheckJoinsAsync(state);
         var rules = GetRules(state);
         var meeting = state.GetMeeting();
+
+        // Nothing more can be observed. Without this, another time zone would shift its hours away from its visits.
+        var now = time.GetUtcNow();
+        var isSettled = rules.Hours.LatestCall < now && rules.FindCounted(now) == state.Evidence.Announced;
+        if (isSettled && state.Evidence is { IsFinal: false, Announced: not null })
+        {
+            return state with { Evidence = state.Evidence with { IsFinal = true } };
+        }
 
         // If the server's grain does not answer, the reminder asks again.
         if (
             state.Evidence.WasReachable is null
-            && rules.Hours.End <= time.GetUtcNow()
+            && rules.Hours.End <= now
             && await monitor.TryGetStatusAsync(meeting.Server) is { } server
         )
         {
@@ -34,7 +43,8 @@ internal sealed class OutcomeAnnouncer(
             var mails = await invitations.ListAsync(meetingId, CancellationToken.None);
             var evidence = state.Evidence with
             {
-                WasReachable = server.ReachableSince <= from,
+                WasReachable = server.ReachableSince <= from && !(server.SilentSince <= from),
+                Server = meeting.Server,
                 Unreached = EmailRules.ListUnreached(state.Links, mails, rules.Hours),
             };
             return state with { Evidence = evidence };
@@ -43,42 +53,63 @@ internal sealed class OutcomeAnnouncer(
         return state;
     }
 
-    /// <summary>Returns the outcome if webhooks have yet to get it, and otherwise null.</summary>
-    /// <remarks>An erasure and the end of a retention period are no news about the meeting.</remarks>
-    public MeetingOutcome? FindNews(MeetingState state)
+    /// <summary>
+    /// Returns the state to move to a new start. If the current date is over, it becomes an earlier occurrence.
+    /// </summary>
+    public async Task<MeetingState> PrepareMoveAsync(Guid meetingId, MeetingState state, DateTimeOffset start)
     {
-        if (state.Evidence is { IsIncomplete: true, Announced: not null })
+        var now = time.GetUtcNow();
+        if (!GetRules(state).IsEndedByMove(start, now))
         {
-            return null;
+            return state;
         }
 
-        var outcome = GetRules(state).Find(time.GetUtcNow());
+        var closed = state with { Meeting = state.GetMeeting() with { Closed = now } };
+        return Occurrence.Append(state, await CompleteEvidenceAsync(meetingId, closed), organisation.Value.Zone, now);
+    }
+
+    /// <summary>Returns the outcome if webhooks have yet to get it, and otherwise null.</summary>
+    public MeetingOutcome? FindNews(MeetingState state)
+    {
+        var outcome = GetRules(state).FindCounted(time.GetUtcNow());
         return outcome == state.Evidence.Announced ? null : outcome;
     }
 
-    /// <summary>Queues the event for a new outcome, and marks that in the state.</summary>
+    /// <summary>Queues the events for new outcomes, and marks that in the state.</summary>
     public async Task<MeetingState> AnnounceAsync(Guid meetingId, MeetingState state)
     {
+        var meeting = state.GetMeeting();
+        var prefix = $"{meetingId} {meeting.Created.UtcTicks}";
+        foreach (var earlier in state.Occurrences.FindAll(occurrence => !occurrence.IsAnnounced))
+        {
+            await QueueAsync(
+                meeting,
+                $"{prefix} occurrence {earlier.Number}",
+                earlier.Name,
+                earlier.Start,
+                earlier.Counted
+            );
+            state = state with
+            {
+                Occurrences = state.Occurrences.ConvertAll(known =>
+                    known.Number == earlier.Number ? known with { IsAnnounced = true } : known
+                ),
+            };
+        }
+
         if (FindNews(state) is not { } outcome)
         {
             return state;
         }
 
-        var meeting = state.GetMeeting();
-        var content = meeting.Content;
-        var payload = new MeetingOutcomePayload(
-            content.Slug,
-            content.IdempotentId,
-            content.Name,
-            meeting.GetStartTime(organisation.Value.Zone),
-            outcome.GetCode()
-        );
         var number = state.Evidence.Announcements + 1;
-        var key = $"{meetingId} {meeting.Created.UtcTicks} {meeting.Revision} {number} {outcome}";
-        await MeetingWebhooks.QueueAsync(
-            tables,
+        var start = meeting.GetStartTime(organisation.Value.Zone);
+        await QueueAsync(
             meeting,
-            WebhookEvent.Create(EventType, key, time.GetUtcNow(), payload)
+            $"{prefix} {meeting.Revision} {number} {outcome}",
+            meeting.Content.Name,
+            start,
+            outcome
         );
         return state with { Evidence = state.Evidence with { Announced = outcome, Announcements = number } };
     }
@@ -86,13 +117,26 @@ internal sealed class OutcomeAnnouncer(
     /// <summary>Returns when to look for the outcome again, or null if there is none to wait for.</summary>
     public DateTimeOffset? GetNextDueTime(MeetingState state)
     {
-        if (state.Evidence.Announced is not null || GetRules(state).Hours.End is not { } end)
-        {
-            return null;
-        }
-
+        var due = state.Evidence.Announced is null ? GetRules(state).Hours.End : JoinChecks.FindDueTime(state);
         var now = time.GetUtcNow();
-        return end > now ? end : now + ReminderExtensions.RetryInterval;
+        return due <= now ? now + ReminderExtensions.RetryInterval : due;
+    }
+
+    private Task QueueAsync(
+        StoredMeeting meeting,
+        string key,
+        string name,
+        DateTimeOffset? start,
+        MeetingOutcome outcome
+    )
+    {
+        var content = meeting.Content;
+        var payload = new MeetingOutcomePayload(content.Slug, content.IdempotentId, name, start, outcome.GetCode());
+        return MeetingWebhooks.QueueAsync(
+            tables,
+            meeting,
+            WebhookEvent.Create(EventType, key, time.GetUtcNow(), payload)
+        );
     }
 
     private OutcomeRules GetRules(MeetingState state) => new(state, organisation.Value.Zone);

@@ -5,6 +5,9 @@ public static class OutcomeNames
 {
     public static string GetCode(this MeetingOutcome outcome) => JsonNamingPolicy.CamelCase.ConvertName($"{outcome}");
 
+    public static string GetKebabName(this MeetingOutcome outcome) =>
+        JsonNamingPolicy.KebabCaseLower.ConvertName($"{outcome}");
+
     public static LocalizableText GetLabel(this MeetingOutcome outcome) =>
         outcome switch
         {

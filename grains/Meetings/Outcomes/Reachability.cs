@@ -1,6 +1,8 @@
 namespace Actors.Meetings;
 
-/// <summary>Tracks since when people could reach both Actors and one BigBlueButton server without a break.</summary>
+/// <summary>
+/// Tracks since when Actors has been able to see people come, and get in, on one BigBlueButton server.
+/// </summary>
 /// <remarks>It is kept in memory on purpose: a restart is a break, and so is a restore.</remarks>
 internal sealed class Reachability(DateTimeOffset start)
 {
@@ -8,12 +10,18 @@ internal sealed class Reachability(DateTimeOffset start)
     private static readonly TimeSpan s_maxSilence = TimeSpan.FromSeconds(90);
 
     private DateTimeOffset? _since;
+    private DateTimeOffset? _answeredSince;
     private DateTimeOffset _apiSeenAt = start;
-    private DateTimeOffset _serverSeenAt = start;
+    private DateTimeOffset _polledAt = start;
 
-    /// <summary>Returns the start of the unbroken period that includes this moment, or null.</summary>
+    /// <summary>Returns since when Actors has been running without a break, or null.</summary>
+    /// <remarks>A failed poll is no break. Every link leads through Actors, which still sees who comes.</remarks>
     public DateTimeOffset? GetSince(DateTimeOffset now) =>
-        now - _apiSeenAt <= s_maxSilence && now - _serverSeenAt <= s_maxSilence ? _since : null;
+        now - _apiSeenAt <= s_maxSilence && now - _polledAt <= s_maxSilence ? _since : null;
+
+    /// <summary>Returns since when the server has answered every poll, or null.</summary>
+    public DateTimeOffset? GetAnsweredSince(DateTimeOffset now) =>
+        now - _polledAt <= s_maxSilence ? _answeredSince : null;
 
     public void RecordApiProcess(DateTimeOffset now)
     {
@@ -23,7 +31,8 @@ internal sealed class Reachability(DateTimeOffset start)
 
     public void RecordPoll(DateTimeOffset now, bool hasSucceeded)
     {
-        _since = hasSucceeded ? GetSince(now) ?? now : null;
-        _serverSeenAt = now;
+        _since = GetSince(now) ?? now;
+        _answeredSince = hasSucceeded ? GetAnsweredSince(now) ?? now : null;
+        _polledAt = now;
     }
 }

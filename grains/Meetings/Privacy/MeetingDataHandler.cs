@@ -68,6 +68,10 @@ internal sealed class MeetingDataHandler(
             .ToList();
         PersonalDataSection[] waitSections =
             sharedWaits.Count == 0 ? [] : [ParticipantDataHandler.DescribeWaits(sharedWaits)];
+        PersonalDataSection[] dateSections =
+            isModerator || meeting.EarlierDates.IsEmpty
+                ? []
+                : [new("earlierDates", Translatable("Earlier dates"), [.. meeting.EarlierDates.Select(DescribeDate)])];
         var fields = isModerator ? DescribeForModerator(meeting) : DescribeForGuest(meeting);
         return
         [
@@ -78,6 +82,7 @@ internal sealed class MeetingDataHandler(
                 [.. parameters.Select(DescribeParameter)]
             ),
             .. waitSections,
+            .. dateSections,
             .. await ExportRecordingsAsync(meeting, cancellationToken),
         ];
     }
@@ -158,6 +163,12 @@ internal sealed class MeetingDataHandler(
             new("createdAt", Translatable("Created"), meeting.Created),
             new("lastRunningAt", Translatable("Last used"), meeting.LastTimeRunning),
             new("closedAt", Translatable("Closed on"), meeting.Closed),
+        ];
+
+    private static PersonalDataField[] DescribeDate(EarlierDate date) =>
+        [
+            new("start", Translatable("Start"), date.Start),
+            new("outcome", TranslatableIn("meeting", "Outcome"), date.Outcome.GetCode(), date.Outcome.GetLabel()),
         ];
 
     private static PersonalDataField[] DescribeParameter(MeetingParameter parameter) =>

@@ -10,6 +10,9 @@ internal sealed class MeetingEraser(
     RecordingRemover recordings,
     PushReminders pushReminders,
     WaitingInvitations waiting,
+    OutcomeAnnouncer outcomes,
+    MeetingIndexer indexer,
+    RestoreGate gate,
     IOptions<PublicOptions> organisation,
     TimeProvider time
 )
@@ -20,6 +23,12 @@ internal sealed class MeetingEraser(
     /// <summary>Returns the state of the erased meeting.</summary>
     public async Task<MeetingState> EraseMeetingAsync(Guid meetingId, MeetingState state)
     {
+        // A restore closes a meeting that was erased after the backup, which must not count as a cancellation.
+        if (gate.IsOpen)
+        {
+            await CountAsync(meetingId, state);
+        }
+
         var now = time.GetUtcNow();
         await pushReminders.DeleteAsync(meetingId, state.Links);
         await recordings.QueueDeletionAsync(meetingId, state.GetMeeting(), now + s_maxBbbClockSkew, isErasure: true);
@@ -73,17 +82,26 @@ internal sealed class MeetingEraser(
 
         if (await expiry.HasExpiredAsync(meeting))
         {
+            await CountAsync(meetingId, state);
             await recordings.QueueDeletionAsync(meetingId, meeting, time.GetUtcNow(), isErasure: false);
             return null;
         }
 
+        state = await expiry.WithoutExpiredOccurrencesAsync(state);
         if (await expiry.FindRecordingCutoffAsync(state) is { } cutoff)
         {
             await recordings.QueueDeletionAsync(meetingId, meeting, cutoff, isErasure: false);
             var rest = MeetingRules.ExpireRecordingsAndAttendance(state, cutoff);
-            return new OutcomeRules(state, organisation.Value.Zone).KeepOutcome(rest, time.GetUtcNow());
+            return new OutcomeRules(state, organisation.Value.Zone).KeepOutcomeAfterExpiry(rest, time.GetUtcNow());
         }
 
         return state;
+    }
+
+    /// <summary>The meeting may have ended since it was last reconciled, as when Actors was switched off.</summary>
+    private async Task CountAsync(Guid meetingId, MeetingState state)
+    {
+        var completed = await outcomes.CompleteEvidenceAsync(meetingId, state);
+        await indexer.UpdateOccurrencesAsync(meetingId, completed);
     }
 }

@@ -30,6 +30,19 @@ internal sealed class MeetingExpiry(RetentionPeriods retention, IOptions<PublicO
         return lastUsed <= cutoff && lastUsed <= unusedCutoff;
     }
 
+    /// <summary>Returns the state without the earlier occurrences that have expired, or the same instance.</summary>
+    public async Task<MeetingState> WithoutExpiredOccurrencesAsync(MeetingState state)
+    {
+        if (state.Occurrences.Count == 0)
+        {
+            return state;
+        }
+
+        var cutoff = await retention.GetCutoffAsync(MeetingRetention.Meetings, CancellationToken.None);
+        var kept = state.Occurrences.SkipWhile(occurrence => occurrence.End <= cutoff).ToList();
+        return kept.Count == state.Occurrences.Count ? state : state with { Occurrences = kept };
+    }
+
     /// <summary>Returns whether the meeting was erased so recently that its GUID must not be used again.</summary>
     public async Task<bool> KeepsErasureTimeAsync(MeetingState state) =>
         state.ErasedAt > await retention.GetCutoffAsync(MeetingRetention.Meetings, CancellationToken.None);

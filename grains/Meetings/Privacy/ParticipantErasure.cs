@@ -44,6 +44,7 @@ internal sealed record ParticipantErasure(Guid RecordId, StoredLink? Link, bool 
             Meeting = wasOnlyGuest ? state.GetMeeting() with { CancellationReason = null } : state.Meeting,
             Links = links,
             Evidence = state.Evidence.Without(visit => visit.Link == Link.Number),
+            Occurrences = state.Occurrences.ConvertAll(occurrence => occurrence.Without(Link)),
             ErasedLinks = [.. hashes.TakeLast(maxLinks)],
         };
     }

@@ -32,6 +32,28 @@ CREATE INDEX meeting_starts ON meeting (starts);
 CREATE INDEX meeting_ends ON meeting (ends);
 CREATE INDEX meeting_backfill ON meeting (number) WHERE guest_names IS NULL;
 
+-- Each date of a meeting that is over. number: counts the meeting's dates from 1.
+-- counted_outcome: the MeetingOutcome in the totals, which an erasure does not change. NULL for a sample.
+-- outcome and the columns after it: as in the table meeting, for a date from which the meeting was moved. NULL otherwise.
+CREATE TABLE meeting_occurrence (
+  meeting         $key$   NOT NULL,
+  number          integer NOT NULL,
+  starts          bigint  NOT NULL,
+  server          text    NOT NULL,
+  counted_outcome integer,
+  outcome         integer,
+  name            text,
+  search_key      $key$,
+  ends            bigint,
+  guest_names     text,
+  host_names      text,
+  waited_from     bigint,
+  waited_until    bigint,
+  PRIMARY KEY (meeting, number)
+);
+
+CREATE INDEX meeting_occurrence_earlier ON meeting_occurrence (starts) WHERE outcome IS NOT NULL;
+
 -- Who meets whom. The grain state can be encrypted, so AppointmentBackfill fills this in after a restore.
 -- link: the number of the host's personal link, or 0 for the name on the shared link. created: when that link was made.
 -- host_key: the ID of a staff account, or a key of an outside host's name.

@@ -11,6 +11,9 @@ namespace Actors.Meetings;
 /// <param name="Cancelled">Whether the meeting was closed by cancelling it.</param>
 /// <param name="Participants">The current number of participants.</param>
 /// <param name="Outcome">What became of the meeting, or null while it is not over.</param>
+/// <param name="Occurrence">
+/// Null for the meeting's current date. A date that was over when the meeting was moved has a number, from 1.
+/// </param>
 public sealed record ListedMeeting(
     long Number,
     Guid Id,
@@ -21,5 +24,6 @@ public sealed record ListedMeeting(
     DateTimeOffset? Closed,
     bool Cancelled,
     int Participants = 0,
-    MeetingOutcome? Outcome = null
+    MeetingOutcome? Outcome = null,
+    int? Occurrence = null
 );

@@ -2,8 +2,10 @@ namespace Actors.Meetings;
 
 /// <summary>Keeps the tables through which a meeting is found in step with its grain's state.</summary>
 internal sealed class MeetingIndexer(
+    Tables tables,
     MeetingList list,
     AppointmentStore appointments,
+    OccurrenceStore occurrences,
     InvitationLog invitations,
     HostAccounts hosts,
     MeetingRecordIndex records,
@@ -19,6 +21,10 @@ internal sealed class MeetingIndexer(
         await list.SaveAsync(meetingId, state.GetMeeting(), organisation.Value.Zone, CancellationToken.None);
         await UpdateAppointmentAsync(meetingId, state);
     }
+
+    /// <summary>Writes only the meeting's dates that are over, and their totals.</summary>
+    public async Task UpdateOccurrencesAsync(Guid meetingId, MeetingState state) =>
+        await tables.WriteAsync(await PrepareOccurrencesAsync(meetingId, state), CancellationToken.None);
 
     /// <summary>Adds the new attendees who have no personal link, and therefore no record yet.</summary>
     public async Task AddAttendeesAsync(Guid meetingId, IEnumerable<AttendanceEntry> arrivals)
@@ -36,6 +42,7 @@ internal sealed class MeetingIndexer(
     public async Task RemoveRowsAsync(Guid meetingId)
     {
         await events.RemoveAsync(meetingId, CancellationToken.None);
+        await occurrences.RemoveAsync(meetingId, before: int.MaxValue, CancellationToken.None);
         await list.RemoveAsync(meetingId, CancellationToken.None);
 
         // An interrupted erasure finds the meeting through the index, so its rows are removed last.
@@ -63,8 +70,41 @@ internal sealed class MeetingIndexer(
             outcomes.Find(time.GetUtcNow()),
             outcomes.FindGuestWait()
         );
-        await appointments.SaveAsync(meetingId, details, CancellationToken.None);
+        var statements = await PrepareOccurrencesAsync(meetingId, state);
+        await tables.WriteAsync(statements.Prepend(appointments.Save(meetingId, details)), CancellationToken.None);
         await invitations.SaveAsync(meetingId, state.Links, listed: links, CancellationToken.None);
+    }
+
+    /// <summary>Removes the occurrences that have expired, and returns the statements that store the others.</summary>
+    private async Task<IEnumerable<SqlStatement>> PrepareOccurrencesAsync(Guid meetingId, MeetingState state)
+    {
+        var expired = state.LastOccurrence - state.Occurrences.Count;
+        if (expired > 0)
+        {
+            await occurrences.RemoveAsync(meetingId, before: expired + 1, CancellationToken.None);
+        }
+
+        var meeting = state.GetMeeting();
+        var rules = new OutcomeRules(state, organisation.Value.Zone);
+        List<OccurrenceDetails> all = [];
+        foreach (var earlier in state.Occurrences)
+        {
+            var links = state.Links.FindAll(link => earlier.Links.Contains(link.Number));
+            var details = new EarlierDetails(
+                earlier.Name,
+                MeetingList.GetSearchKey(earlier.Name, meeting.Content.IdempotentId),
+                earlier.End,
+                ParticipantNames.ListGuests(meeting.Content, links),
+                string.Join(", ", (await hosts.ListAsync(meeting, links)).Select(host => host.Name)),
+                rules.FindGuestWait(earlier)
+            );
+            all.Add(new(earlier.Number, earlier.Start, earlier.Server, earlier.Outcome, earlier.Counted, details));
+        }
+
+        var now = time.GetUtcNow();
+        var server = state.Evidence.Server ?? meeting.Server;
+        all.Add(new(state.LastOccurrence + 1, rules.Hours.Start, server, rules.Find(now), rules.FindCounted(now)));
+        return occurrences.Save(meetingId, meeting.IsSample ? all.ConvertAll(one => one with { Counted = null }) : all);
     }
 
     private Task UpdateRecordsAsync(Guid meetingId, MeetingState state)

@@ -3,9 +3,24 @@ namespace Actors.Meetings;
 /// <summary>The searchable table of all meetings. Each meeting's grain keeps its own row up to date.</summary>
 public sealed class MeetingList(Tables tables)
 {
-    internal const string Columns = "number, id, slug, name, created, starts, closed, cancelled, outcome";
+    internal const string Columns = $"{OwnColumns}, 0 AS occurrence";
+
+    private const string OwnColumns = "number, id, slug, name, created, starts, closed, cancelled, outcome";
+
+    /// <summary>The meetings, and a further row for each date that was over when its meeting was moved.</summary>
+    private const string WithEarlierDatesSql = $"""
+        (SELECT {Columns}, search_key FROM meeting
+        UNION ALL
+        SELECT m.number, m.id, m.slug, earlier.name, m.created, earlier.starts, NULL, FALSE, earlier.outcome,
+          earlier.number, earlier.search_key
+        FROM meeting_occurrence earlier JOIN meeting m ON m.id = earlier.meeting
+        WHERE earlier.outcome IS NOT NULL) AS meeting
+        """;
 
     private string UuidSql => tables.IsPostgres ? "CAST(meeting.id AS uuid)" : "unhex(meeting.id, '-')";
+
+    internal static string GetSearchKey(string name, string idempotentId) =>
+        $"{NameKey.From(name)} {NameKey.From(idempotentId)}";
 
     /// <summary>Inserts a meeting. In an existing row, only the name, the start and the closing are updated.</summary>
     internal async Task SaveAsync(
@@ -21,7 +36,7 @@ public sealed class MeetingList(Tables tables)
             id = $"{id:D}",
             content.Slug,
             content.Name,
-            searchKey = $"{NameKey.From(content.Name)} {NameKey.From(content.IdempotentId)}",
+            searchKey = GetSearchKey(content.Name, content.IdempotentId),
             meeting.Created,
             starts = ColumnTypes.ToTicks(MeetingPlan.Parse(content.Metadata, zone).Start ?? content.NotBefore),
             closed = ColumnTypes.ToTicks(meeting.Closed),
@@ -140,6 +155,7 @@ public sealed class MeetingList(Tables tables)
     ) => ListAsync(query, only, from, hostKeys: null, OutcomeFilter.None, cancellationToken);
 
     /// <summary>Returns a page of the meetings of some hosts, or of all meetings for null.</summary>
+    /// <param name="outcomes">A list that only this narrows also has the dates from which meetings were moved.</param>
     public Task<ListPage<ListedMeeting>> ListAsync(
         ListQuery query,
         IEnumerable<Guid>? only,
@@ -153,7 +169,13 @@ public sealed class MeetingList(Tables tables)
             EXISTS (SELECT 1 FROM {AppointmentStore.CurrentHostsSql}
                     AND host.meeting = meeting.id AND host.host_key IN {tables.JsonValuesSql("@hostKeys")})
             """;
-        var list = new ListSql(Columns, "meeting", from is null ? "created DESC, number DESC" : "starts, number")
+        var order = from is null ? "created DESC, number DESC" : "starts, number";
+        var hasEarlierDates = outcomes != OutcomeFilter.None && only is null && from is null && hostKeys is null;
+        var list = new ListSql(
+            hasEarlierDates ? $"{OwnColumns}, occurrence" : Columns,
+            hasEarlierDates ? WithEarlierDatesSql : "meeting",
+            hasEarlierDates ? $"{order}, starts DESC, occurrence" : order
+        )
         {
             Where =
                 (only is null ? "true" : $"id IN {tables.JsonValuesSql("@only")}")
@@ -214,7 +236,8 @@ public sealed class MeetingList(Tables tables)
         DateTimeOffset? Starts,
         DateTimeOffset? Closed,
         bool Cancelled,
-        int? Outcome
+        int? Outcome,
+        int Occurrence
     )
     {
         public ListedMeeting ToMeeting() =>
@@ -227,7 +250,8 @@ public sealed class MeetingList(Tables tables)
                 Starts,
                 Closed,
                 Cancelled,
-                Outcome: (MeetingOutcome?)Outcome
+                Outcome: (MeetingOutcome?)Outcome,
+                Occurrence: Occurrence == 0 ? null : Occurrence
             );
     }
 }

@@ -48,6 +48,16 @@ internal sealed record MeetingState
     [Id(9)]
     public int HostLinkRenewals { get; init; }
 
+    /// <summary>
+    /// The dates that were over when it was moved, oldest first. Limited by <see cref="Occurrence.MaxCount"/>.
+    /// </summary>
+    [Id(10)]
+    public List<Occurrence> Occurrences { get; init; } = [];
+
+    /// <summary>The number of the latest earlier occurrence, or 0. The current date has the next number.</summary>
+    [Id(11)]
+    public int LastOccurrence { get; init; }
+
     /// <summary>Returns the meeting, for rules that apply only to one that exists.</summary>
     public StoredMeeting GetMeeting() => Meeting ?? throw new InvalidOperationException("The meeting does not exist.");
 

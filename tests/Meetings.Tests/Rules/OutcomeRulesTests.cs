@@ -12,8 +12,26 @@ public sealed class OutcomeRulesTests
         {
             { "guest attended 0 20, host attended 5 20, both met 20 20", MeetingOutcome.Held },
             { "guest failed 0 2, guest attended 5 20, host attended 5 20, both met 20 20", MeetingOutcome.Held },
-            { "guest joined 0 0, host joined 5 5", MeetingOutcome.Held },
-            { "host attended 0 20, guest joined 5 5", MeetingOutcome.Held },
+            { "guest joined 0 0, host joined 5 5", MeetingOutcome.CouldNotConnect },
+            { "host attended 0 20, guest joined 5 5", MeetingOutcome.CouldNotConnect },
+            { "guest attended 0 20, host joined 5 5", MeetingOutcome.CouldNotConnect },
+            { "guest attended 0 5, host attended 10 20, guest joined 15 15", MeetingOutcome.CouldNotConnect },
+            { "host attended 0 20, guest joined 5 5, polls failed-until 6 6", MeetingOutcome.Unknown },
+            { "host attended 0 20, guest joined 5 5, polls failed-until 4 4", MeetingOutcome.CouldNotConnect },
+            { "host attended 0 5, guest joined 5 5, staff closed 5 5", MeetingOutcome.Unknown },
+            { "guest joined 0 0", MeetingOutcome.HostDidNotCome },
+            { "guest joined 0 0, guest attended 0 5, host attended 15 20", MeetingOutcome.MissedEachOther },
+            { "guest waited 0 5, guest saw-outage 5 6, guest waited 7 30", MeetingOutcome.HostDidNotCome },
+            { "guest waited 0 5, guest saw-outage 5 6", MeetingOutcome.CouldNotConnect },
+            { "guest saw-outage 5 6, guest waited 15 30", MeetingOutcome.HostDidNotCome },
+            { "guest saw-outage 5 6, guest waited 45 46", MeetingOutcome.CouldNotConnect },
+            { "guest waited 0 40, guest saw-outage 40 45", MeetingOutcome.HostDidNotCome },
+            { "host saw-outage 0 1, host waited 2 30", MeetingOutcome.GuestDidNotCome },
+            { "guest declined -60 -60, guest waited 0 30", MeetingOutcome.HostDidNotCome },
+            { "guest declined -60 -60, visitor waited 0 30", MeetingOutcome.HostDidNotCome },
+            { "guest declined -60 -60, guest waited 0 5, host attended 10 20", MeetingOutcome.MissedEachOther },
+            { "guest waited -8 -6, guest declined -5 -5", MeetingOutcome.Cancelled },
+            { "guest waited 0 30, staff cancelled 60 60", MeetingOutcome.HostDidNotCome },
             { "guest waited 0 40, host attended 40 60, guest attended 41 60, both met 60 60", MeetingOutcome.Held },
             { "host attended -120 -90, guest attended -120 -90, both met -90 -90", MeetingOutcome.Held },
             { "guest waited 0 10, guest failed 5 10", MeetingOutcome.CouldNotConnect },
@@ -25,9 +43,9 @@ public sealed class OutcomeRulesTests
             { "guest waited 0 20, staff cancelled 25 25", MeetingOutcome.Cancelled },
             { "guest declined -60 -60, host attended 0 10", MeetingOutcome.Cancelled },
             { "guest waited 0 10, host attended 15 20", MeetingOutcome.MissedEachOther },
-            { "guest joined 0 0, host attended 15 20", MeetingOutcome.MissedEachOther },
+            { "guest joined 0 0, host attended 15 20", MeetingOutcome.CouldNotConnect },
             { "guest attended 0 25, host attended 10 15", MeetingOutcome.MissedEachOther },
-            { "host attended 0 10, guest joined 35 35, actors restarted 5 5", MeetingOutcome.MissedEachOther },
+            { "host attended 0 10, guest attended 35 36, actors restarted 5 5", MeetingOutcome.MissedEachOther },
             { "guest waited -5 50", MeetingOutcome.HostDidNotCome },
             { "guest attended 0 20, host attended -40 -35", MeetingOutcome.HostDidNotCome },
             { "both met -1440 -1440, guest waited 0 30", MeetingOutcome.HostDidNotCome },
@@ -77,6 +95,45 @@ public sealed class OutcomeRulesTests
             var kept = new OutcomeRules(state, TimeZoneInfo.Utc).KeepOutcome(rest, s_evening);
             Assert.Contains(Find(kept, s_evening), (MeetingOutcome?[])[expected, MeetingOutcome.Unknown]);
         }
+    }
+
+    [Theory]
+    [MemberData(nameof(Cases))]
+    public void FindCounted_AfterAnyDeletion_IsStillTheOutcome(string observed, MeetingOutcome expected)
+    {
+        var observedState = Build(observed);
+        var state = observedState with { Evidence = observedState.Evidence with { Announced = expected } };
+        var rules = new OutcomeRules(state, TimeZoneInfo.Utc);
+
+        var erased = rules.KeepOutcome(Erase(state, 1), s_evening);
+        var expired = rules.KeepOutcomeAfterExpiry(
+            MeetingRules.ExpireRecordingsAndAttendance(state, s_evening),
+            s_evening
+        );
+
+        Assert.Equal(expected, new OutcomeRules(erased, TimeZoneInfo.Utc).FindCounted(s_evening));
+        Assert.Equal(expected, Find(expired, s_evening));
+    }
+
+    [Theory]
+    [InlineData("", 31, 40, true)]
+    [InlineData("", 20, 1440, false)]
+    [InlineData("guest waited 0 20", 20, 1440, true)]
+    [InlineData("guest waited 0 10", 10, 60, false)]
+    [InlineData("guest waited 0 35", 35, 40, false)]
+    [InlineData("guest waited -8 -5", -5, 1440, false)]
+    [InlineData("both met -5 -5", -4, 1440, true)]
+    [InlineData("both met -1440 -1440", -60, 1440, false)]
+    public void IsEndedByMove_AtSomeMinute_IsTrueIfTheDateHasHappened(
+        string observed,
+        int now,
+        int start,
+        bool expected
+    )
+    {
+        var rules = new OutcomeRules(Build(observed), TimeZoneInfo.Utc);
+
+        Assert.Equal(expected, rules.IsEndedByMove(s_start.AddMinutes(start), s_start.AddMinutes(now)));
     }
 
     [Fact]
@@ -161,8 +218,12 @@ public sealed class OutcomeRulesTests
             state = state with { Links = [.. state.Links, added], LastLink = added.Number };
         }
 
-        return observed.Split(", ", StringSplitOptions.RemoveEmptyEntries).Aggregate(state, Apply);
+        var seen = observed.Split(", ", StringSplitOptions.RemoveEmptyEntries).Aggregate(state, Apply);
+        return CheckJoins(seen, answeredSince: created);
     }
+
+    private static MeetingState CheckJoins(MeetingState state, DateTimeOffset answeredSince) =>
+        JoinChecks.Check(state, answeredSince, TimeSpan.FromSeconds(3), s_evening);
 
     private static MeetingState Apply(MeetingState state, string observation)
     {
@@ -187,6 +248,8 @@ public sealed class OutcomeRulesTests
             "waited" => Visit(VisitKind.Waited),
             "joined" => Visit(VisitKind.Joined),
             "failed" => Visit(VisitKind.FailedJoin),
+            "saw-outage" => Visit(VisitKind.WaitedInOutage),
+            "failed-until" => CheckJoins(state, answeredSince: until),
             "claims-refusal" => Visit(VisitKind.ReportedRefusal),
             "attended" => state with { Attendance = [.. state.GetAttendance(), entry] },
             "met" => state with { Evidence = evidence with { LastMet = until } },

@@ -8,15 +8,15 @@ public sealed class ReachabilityTests
     /// A letter for each 30 seconds: all is well (o), the poll fails (f), no API process calls (a), or nothing runs (-).
     /// </param>
     [Theory]
-    [InlineData("oooooo", 0)]
-    [InlineData("ooaooo", 0)]
-    [InlineData("oofooo", 3)]
-    [InlineData("oo----oo", 6)]
-    [InlineData("ooaaaaoo", 6)]
-    [InlineData("ooooof", null)]
-    [InlineData("ooaaaa", null)]
-    [InlineData("oo----", null)]
-    public void GetSince_AfterTheseTicks_IsTheEndOfTheLastBreak(string ticks, int? expected)
+    [InlineData("oooooo", 0, 0)]
+    [InlineData("ooaooo", 0, 0)]
+    [InlineData("oofooo", 0, 3)]
+    [InlineData("oo----oo", 6, 6)]
+    [InlineData("ooaaaaoo", 6, 0)]
+    [InlineData("ooooof", 0, null)]
+    [InlineData("ooaaaa", null, 0)]
+    [InlineData("oo----", null, null)]
+    public void GetSince_AfterTheseTicks_IsTheEndOfTheLastBreak(string ticks, int? expected, int? answered)
     {
         var reachability = new Reachability(s_start);
         foreach (var (index, tick) in ticks.Index().Where(tick => tick.Item is not '-'))
@@ -30,6 +30,7 @@ public sealed class ReachabilityTests
         }
 
         Assert.Equal(expected is { } start ? At(start) : null, reachability.GetSince(At(ticks.Length - 1)));
+        Assert.Equal(answered is { } first ? At(first) : null, reachability.GetAnsweredSince(At(ticks.Length - 1)));
     }
 
     private static DateTimeOffset At(int tick) => s_start.AddSeconds(30 * tick);

@@ -34,6 +34,9 @@ internal sealed record Booking(Topic Topic, string Id, DateTimeOffset FirstStart
     /// <summary>When an organiser last edited it.</summary>
     public DateTimeOffset? EditedAt { get; set; }
 
+    /// <summary>Whether its texts were changed after its end, so that a waiting email keeps the former ones.</summary>
+    public bool IsCorrected { get; set; }
+
     public int Minutes { get; set; } = FirstMinutes;
 
     public string Place { get; set; } = "";

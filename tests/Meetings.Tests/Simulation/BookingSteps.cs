@@ -177,7 +177,7 @@ internal sealed record Move(Topic Topic, Edit Edit, bool ViaPasserelle) : Meetin
         // Recording can change only if the conference is known to be empty.
         var isAllowed =
             booking.IsOpen
-            && next.End > world.Now
+            && (next.End > world.Now || Edit is Edit.OtherSubject or Edit.OtherPlace)
             && !(Edit is Edit.OtherRecording && world.Servers.IsRunning(booking));
         var isInDoubt = Edit is Edit.OtherRecording && world.IsPartnerFailing;
         var outcome = isInDoubt ? reply.Outcome : CentreWorld.Require(reply, isAllowed);
@@ -194,6 +194,14 @@ internal sealed record Move(Topic Topic, Edit Edit, bool ViaPasserelle) : Meetin
             Moves = booking.Moves + (isMoved ? 1 : 0),
             MayBeHeld = booking.MayBeHeld && !isMoved,
         };
+        if (next.End <= world.Now)
+        {
+            // The correction of a past meeting sends no email.
+            world.Bookings[Topic].IsCorrected = true;
+            return outcome;
+        }
+
+        world.Bookings[Topic].IsCorrected = false;
         world.Announced.Add(Topic);
         foreach (var link in world.GetActiveLinks(Topic))
         {

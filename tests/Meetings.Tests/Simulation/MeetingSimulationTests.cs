@@ -49,6 +49,7 @@ public sealed class MeetingSimulationTests : SimulationTests
     [InlineData(nameof(Story.BothCome))]
     [InlineData(nameof(Story.BothComeDespiteARestart))]
     [InlineData(nameof(Story.GuestWaitsDuringAnOutage))]
+    [InlineData(nameof(Story.GuestGivesUpDuringAnOutage))]
     [InlineData(nameof(Story.GuestLeavesBeforeTheHostComes))]
     [InlineData(nameof(Story.GuestWaitsAlone))]
     [InlineData(nameof(Story.GuestWaitsAloneDuringARestart))]

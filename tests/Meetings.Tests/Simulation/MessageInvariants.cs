@@ -123,13 +123,13 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
     private void CheckInvitation(Email email, HeldLink link, Booking booking, bool wereDelayed)
     {
         var entry = email.CalendarEntries[0];
+        var hasTexts = Says(email, $"“{booking.Subject}”") && Says(email, booking.Place);
         var isTrue =
             link.IsActive
             && (entry.Start, entry.End, entry.Url) == (booking.Start, booking.End, link.Url)
             && email.Links.Contains(link.Url, StringComparer.Ordinal)
-            && Says(email, $"“{booking.Subject}”")
+            && (hasTexts || (wereDelayed && booking.IsCorrected))
             && Says(email, $"at {FormatClock(booking.Start)}")
-            && Says(email, booking.Place)
             && Says(email, "may record") == booking.AllowsRecording;
         Invariant.Holds(IsTrue, isTrue, $"{link} for {booking.Subject} at {booking.Start:u}: {email}");
         Invariant.Holds(

@@ -8,6 +8,7 @@ internal enum Story
     BothCome,
     BothComeDespiteARestart,
     GuestWaitsDuringAnOutage,
+    GuestGivesUpDuringAnOutage,
     GuestLeavesBeforeTheHostComes,
     GuestWaitsAlone,
     GuestWaitsAloneDuringARestart,
@@ -27,11 +28,11 @@ internal sealed record KeepAppointment(Topic Topic, Story Story) : MeetingStep(T
         Story switch
         {
             Story.BothCome or Story.BothComeDespiteARestart => MeetingOutcome.Held,
-            Story.GuestWaitsDuringAnOutage => MeetingOutcome.CouldNotConnect,
+            Story.GuestGivesUpDuringAnOutage => MeetingOutcome.CouldNotConnect,
             Story.GuestLeavesBeforeTheHostComes => MeetingOutcome.MissedEachOther,
-            Story.GuestWaitsAlone => MeetingOutcome.HostDidNotCome,
+            Story.GuestWaitsAlone or Story.GuestWaitsDuringAnOutage => MeetingOutcome.HostDidNotCome,
             Story.HostWaitsAlone => MeetingOutcome.GuestDidNotCome,
-            Story.NoOneComes => MeetingOutcome.NoOneCame,
+            Story.NoOneComes or Story.NoOneComesDuringAnOutage => MeetingOutcome.NoOneCame,
             _ => MeetingOutcome.Unknown,
         };
 
@@ -58,7 +59,12 @@ internal sealed record KeepAppointment(Topic Topic, Story Story) : MeetingStep(T
         var page = world
             .NewVisitor()
             .With("X-Meeting-Link", HeldLink.GetKey(world.GetActiveLinks(Topic, Person.Ada).Last().Url));
-        var lastWait = Story is Story.GuestLeavesBeforeTheHostComes ? 5 : 35;
+        var lastWait = Story switch
+        {
+            Story.GuestLeavesBeforeTheHostComes => 5,
+            Story.GuestGivesUpDuringAnOutage => 12,
+            _ => 35,
+        };
         await world.PassTimeAsync(booking.Start.AddMinutes(-3));
         for (var minute = -2; minute <= (GuestWaits ? 39 : 32); minute++)
         {
@@ -77,7 +83,8 @@ internal sealed record KeepAppointment(Topic Topic, Story Story) : MeetingStep(T
         }
 
         var meeting = await world.Staff.GetJsonAsync(booking.GetPath());
-        var mayBeUninformed = world.Mail.IsDown && (Story is Story.HostWaitsAlone or Story.NoOneComes);
+        var mayBeUninformed =
+            world.Mail.IsDown && (Expected is MeetingOutcome.GuestDidNotCome or MeetingOutcome.NoOneCame);
         Invariant.Agree(
             "outcomes: staff read what became of the appointment",
             $"{Story}",
@@ -97,11 +104,18 @@ internal sealed record KeepAppointment(Topic Topic, Story Story) : MeetingStep(T
             ],
             (Story.BothCome or Story.BothComeDespiteARestart, 6) => [new Join(Topic, Person.Ada)],
             (Story.BothComeDespiteARestart or Story.GuestWaitsAloneDuringARestart, 4) => [new Restart()],
-            (Story.GuestWaitsDuringAnOutage or Story.NoOneComesDuringAnOutage, 10) =>
-            [
-                new BreakServers(Outage.Unreachable),
-            ],
-            (Story.GuestWaitsDuringAnOutage or Story.NoOneComesDuringAnOutage, 14) => [new RepairServers()],
+            (
+                Story.GuestWaitsDuringAnOutage
+                    or Story.GuestGivesUpDuringAnOutage
+                    or Story.NoOneComesDuringAnOutage,
+                10
+            ) => [new BreakServers(Outage.Unreachable)],
+            (
+                Story.GuestWaitsDuringAnOutage
+                    or Story.GuestGivesUpDuringAnOutage
+                    or Story.NoOneComesDuringAnOutage,
+                14
+            ) => [new RepairServers()],
             (Story.GuestLeavesBeforeTheHostComes, 12) => [new Join(Topic, Person.Hugo)],
             (_, 20) => [new HangUp(Topic)],
             _ => [],

@@ -118,10 +118,9 @@ public sealed class SampleDataTests
         await SampleLinks.AddAsync(admin);
         await clock.SettleAsync();
 
-        Assert.Equal(
-            ["Held 4", "Missed each other 1", "Host did not come 1", "Guest did not come 1", "Total 7"],
-            await ListOutcomesAsync()
-        );
+        Assert.Empty(await ListOutcomesAsync());
+        var held = await admin.GetFromJsonAsync<JsonNode>("/api/meetings?outcome=held", Cancellation);
+        Assert.Equal(4, (int)held!["total"]!);
         Assert.All((await GetOverviewAsync())["months"]!.AsArray(), month =>
             Assert.NotEqual(0, (int)month!["submitted"]!)
         );

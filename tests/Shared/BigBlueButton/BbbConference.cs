@@ -22,6 +22,12 @@ public sealed record BbbConference(
     /// <summary>The participants who have joined.</summary>
     public ConcurrentQueue<(string Name, string Role)> Participants { get; private set; } = new();
 
+    /// <summary>
+    /// The participants who have just left. As in BigBlueButton 2.7, <c>getMeetings</c> still has them in its attendees
+    /// and its moderator count, and <c>getMeetingInfo</c> only in that count.
+    /// </summary>
+    public ConcurrentQueue<(string Name, string Role)> Leavers { get; } = new();
+
     /// <summary>The <c>userID</c> of each person who has ever joined, by name.</summary>
     public ConcurrentDictionary<string, string> UserIds { get; } = new(StringComparer.Ordinal);
 

@@ -457,14 +457,22 @@ public sealed class BbbDouble : IAsyncDisposable
                 new XElement("messageKey", "noMeetings"),
                 new XElement("message", "no meetings were found on this server")
             )
-            : CreateSuccessXml(new XElement("meetings", _conferences.Values.Select(ToMeetingXml)));
+            : CreateSuccessXml(
+                new XElement(
+                    "meetings",
+                    _conferences.Values.Select(conference => ToMeetingXml(conference, conference.Leavers))
+                )
+            );
 
     private XElement HandleGetMeetingInfo(IQueryCollection query) =>
         _conferences.TryGetValue(query["meetingID"].ToString(), out var conference)
-            ? CreateSuccessXml(ToMeetingXml(conference).Elements())
+            ? CreateSuccessXml(ToMeetingXml(conference, listedLeavers: []).Elements())
             : CreateErrorXml("notFound", "We could not find a meeting with that meeting ID");
 
-    private static XElement ToMeetingXml(BbbConference conference) =>
+    private static XElement ToMeetingXml(
+        BbbConference conference,
+        IEnumerable<(string Name, string Role)> listedLeavers
+    ) =>
         new(
             "meeting",
             new XElement("meetingName", conference.Name),
@@ -488,15 +496,20 @@ public sealed class BbbDouble : IAsyncDisposable
             new XElement("voiceParticipantCount", "0"),
             new XElement("videoCount", "0"),
             new XElement("maxUsers", "20"),
-            new XElement("moderatorCount", conference.ModeratorCount),
+            new XElement(
+                "moderatorCount",
+                conference.ModeratorCount + conference.Leavers.Count(person => person.Role is "MODERATOR")
+            ),
             new XElement(
                 "attendees",
-                conference.Participants.Select(person => new XElement(
-                    "attendee",
-                    new XElement("userID", conference.UserIds.GetValueOrDefault(person.Name)),
-                    new XElement("fullName", person.Name),
-                    new XElement("role", person.Role)
-                ))
+                conference
+                    .Participants.Concat(listedLeavers)
+                    .Select(person => new XElement(
+                        "attendee",
+                        new XElement("userID", conference.UserIds.GetValueOrDefault(person.Name)),
+                        new XElement("fullName", person.Name),
+                        new XElement("role", person.Role)
+                    ))
             ),
             new XElement("metadata"),
             new XElement("isBreakout", "false")

@@ -128,11 +128,8 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         var host = new MeetingHost(1, account.Id, "Mrs A.", now, StandsInFor: "staff:1");
 
         MeetingHost[] hosts = [host, new(2, "staff:deleted", "Bo", now)];
-        await store.SaveAsync(
-            id,
-            new(period.Until, hosts, "Zoé", 2, 1, MeetingOutcome.HostDidNotCome, period),
-            Cancellation
-        );
+        var details = new AppointmentDetails(period.Until, hosts, "Zoé", 2, 1, MeetingOutcome.HostDidNotCome, period);
+        await Storage.GetService<Tables>().WriteAsync([store.Save(id, details)], Cancellation);
 
         Assert.Empty(await store.ListMissingAsync(long.MaxValue, Cancellation));
         var found = Assert.Single(await store.ListOpenAsync([account.Id], period, Cancellation));
@@ -161,6 +158,56 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         await accounts.TryDeactivateAsync(account.Id, allowLastAdmin: true, Cancellation);
 
         Assert.True(Assert.Single(await store.ListOpenAsync(hostKeys: null, period, Cancellation)).NeedsHost(now));
+    }
+
+    [Fact]
+    public async Task EarlierOccurrence_IsListedForItsDay_AndCountedOnceEvenAfterItsRemoval()
+    {
+        var list = Storage.GetService<MeetingList>();
+        var store = Storage.GetService<OccurrenceStore>();
+        var totals = Storage.GetService<MeetingTotals>();
+        var id = Guid.NewGuid();
+        var now = Storage.Clock.GetUtcNow();
+        var hours = new TimeWindow(now.AddDays(-7), now.AddDays(-7).AddHours(1));
+        var content = new MeetingDefinition("visio", "form-7", "Follow-up", [], [], [], null, null, "{}", now, null);
+        await list.SaveAsync(id, new(content, "", now, now, "visio", [], [], null), TimeZoneInfo.Utc, Cancellation);
+        var earlier = new EarlierDetails(
+            "Rent",
+            MeetingList.GetSearchKey("Rent", "form-7"),
+            hours.Until,
+            "Zoé",
+            "Anna",
+            hours
+        );
+        OccurrenceDetails[] occurrences =
+        [
+            new(1, hours.From, "visio", MeetingOutcome.HostDidNotCome, MeetingOutcome.HostDidNotCome, earlier),
+            new(2, now, "visio", Outcome: null, Counted: null),
+        ];
+
+        await Storage.GetService<Tables>().WriteAsync(store.Save(id, occurrences), Cancellation);
+        await Storage.GetService<Tables>().WriteAsync(store.Save(id, occurrences), Cancellation);
+
+        var filter = new OutcomeFilter(IsOver: true, MeetingOutcome.HostDidNotCome, hours.From, hours.Until);
+        var page = await list.ListAsync(
+            new("rent", "start", Limit: 1),
+            only: null,
+            from: null,
+            hostKeys: null,
+            filter,
+            Cancellation
+        );
+        var row = Assert.Single(await Storage.GetService<AppointmentStore>().DescribeAsync(page.Items, Cancellation));
+        Assert.Equal(("Rent", "Zoé", "Anna", hours), (row.Meeting.Name, row.GuestNames, row.HostNames, row.GuestWait));
+        Assert.Equal(1, row.Meeting.Occurrence);
+        Assert.Null(await totals.FindListCompleteFromAsync(Cancellation));
+
+        await store.RemoveAsync(id, before: 2, Cancellation);
+
+        var counts = await totals.CountAsync(from: null, to: null, Cancellation);
+        Assert.Equal(1, counts.ByOutcome[MeetingOutcome.HostDidNotCome]);
+        Assert.Equal(Storage.GetService<Totals>().GetDay(hours.From).AddDays(1), counts.ListCompleteFrom);
+        Assert.Empty((await list.ListAsync(new(), only: null, from: null, hostKeys: null, filter, Cancellation)).Items);
     }
 
     [Fact]

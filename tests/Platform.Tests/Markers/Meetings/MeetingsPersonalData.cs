@@ -21,6 +21,7 @@ internal sealed class MeetingsPersonalData : ModulePersonalData
             ),
             new("meeting_host", Deleted, "A host's name and staff account ID"),
             new("meeting_invitation", Pseudonymous, "The number of a link, and whether its latest email failed"),
+            new("meeting_occurrence", Deleted, "The outcome of each date, and the subject and names of an earlier one"),
             new("meeting_record", Deleted, "Search words, email address and user ID"),
             new("meeting_recording_deletion", Pseudonymous, "The GUID of a meeting whose recordings are being deleted"),
             new("webhook_conference", Deleted, "The name of a running meeting"),

@@ -122,5 +122,6 @@ internal sealed class MeetingsFacts : ModuleFacts
     public override string StorageWithoutWithdrawals =>
         """
             meeting meeting_host state:hand-over meeting_record meeting_recording_deletion webhook_conference
+            meeting_occurrence
             """;
 }
