@@ -15,9 +15,12 @@ internal sealed class MeetingMove
         _previousDuration = TimeSpan.FromMinutes(plan.DurationMinutes ?? MeetingPlan.DefaultDurationMinutes);
 
         // The metadata holds whole seconds. With a fraction, every repeated request would shift the other times again.
-        Start = command.Start is { } requested
-            ? DateTimeOffset.FromUnixTimeSeconds(requested.ToUnixTimeSeconds())
-            : _previousStart ?? throw new ArgumentException("The meeting has no start to keep.", nameof(command));
+        var seconds = (command.Start ?? _previousStart)?.ToUnixTimeSeconds()
+            ?? throw new ArgumentException("The meeting has no start to keep.", nameof(command));
+        Start =
+            _previousStart is { } previous && previous.ToUnixTimeSeconds() == seconds
+                ? previous
+                : DateTimeOffset.FromUnixTimeSeconds(seconds);
         End = Start.AddMinutes(command.DurationMinutes ?? plan.DurationMinutes ?? MeetingPlan.DefaultDurationMinutes);
 
         // If the opening time serves as the start, keep it so. A start in the metadata would override the different
@@ -31,7 +34,7 @@ internal sealed class MeetingMove
             CreateParameters = ChangesRecording ? ToggleRecording(current) : current.CreateParameters,
             Metadata = UpdateMetadata(
                 current.Metadata,
-                startsWhenItOpens || command.Start is null ? null : Start,
+                startsWhenItOpens || Start == plan.Start ? null : Start,
                 command
             ),
             NotBefore = command.NotBefore ?? Shift(current.NotBefore, _previousStart),

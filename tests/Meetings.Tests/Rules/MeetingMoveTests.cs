@@ -25,6 +25,18 @@ public sealed class MeetingMoveTests
         Assert.False(move.ChangesAnything);
     }
 
+    [Theory]
+    [InlineData(null, null)]
+    [InlineData(45, RescheduleStatus.InThePast)]
+    public void FindObstacle_PastMeetingWithItsOwnStart_AllowsOnlyOtherTexts(int? minutes, RescheduleStatus? expected)
+    {
+        var command = new RescheduleMeeting(s_start.AddMilliseconds(523), minutes, Name: "Housing");
+
+        var move = Move("""{"start":"2026-11-23T10:00:00.523Z"}""", command);
+
+        Assert.Equal(expected, move.FindObstacle(s_nextDay));
+    }
+
     [Fact]
     public void Move_WithoutAPlannedStart_ShiftsTheOpeningTimeAndKeepsADistantEnd()
     {
