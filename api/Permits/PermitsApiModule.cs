@@ -1,3 +1,4 @@
+using Actors.Api.Reports;
 using Actors.Api.Samples;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Permits;
@@ -19,6 +20,7 @@ public sealed class PermitsApiModule : IApiModule
     {
         services.AddValidation();
         services.AddSingleton<IModuleSample, PermitsSample>();
+        services.AddSingleton<IModuleReport, PermitsReport>();
         services.AddSingleton<PermitService>();
         services.AddSingleton<PermitRegisterService>();
         services.AddSingleton<PermitImportService>();

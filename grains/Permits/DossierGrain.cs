@@ -41,9 +41,10 @@ internal sealed partial class DossierGrain(
         var status = SaveDossierStatus.Unchanged;
         await StoreAsync(async old =>
         {
+            var next = DossierTimeline.Continue(old?.Record, record, time.GetUtcNow());
             status = old is null
                 ? await persistence.GetCreateStatusAsync(Key, record)
-                : DossierUpdateRules.GetStatus(old, record);
+                : DossierUpdateRules.GetStatus(old, next);
             if (status is not SaveDossierStatus.Saved)
             {
                 return old;
@@ -61,11 +62,11 @@ internal sealed partial class DossierGrain(
 
             // Retention periods run from this time, so a new origin alone must not restart them.
             var savedAt =
-                old is not null && DossierUpdateRules.DiffersOnlyInOrigin(old.Record, record)
+                old is not null && DossierUpdateRules.DiffersOnlyInOrigin(old.Record, next)
                     ? old.SavedAt
                     : time.GetUtcNow();
             var alerts = old is null ? [] : AlertLifecycle.ResumeAfterMessage(old.Alerts, old.Record, record);
-            return ApplyAlertRules(StoredDossier.From(old, record, savedAt) with { Alerts = alerts });
+            return ApplyAlertRules(StoredDossier.From(old, next, savedAt) with { Alerts = alerts });
         });
         instruments.ReceivedDossierCounter.Increment(status.ToString());
         if (status is SaveDossierStatus.Saved)
@@ -290,6 +291,8 @@ internal sealed partial class DossierGrain(
 
     public Task ExpireAsync(long version) => RemoveAsync(DossierRemovalKind.Expired, version);
 
+    public Task AbandonAsync(long version) => RemoveAsync(DossierRemovalKind.Abandoned, version);
+
     public Task<DossierInfo?> GetAsync() =>
         Task.FromResult(
             _dossier is { } stored
@@ -418,7 +421,9 @@ internal sealed partial class DossierGrain(
         return reading?.GetCurrentUntil(stored.Record.Number ?? 0) ?? stored.SavedAt;
     }
 
-    /// <summary>Passes a decision on to the entered permit with the same number and birth date, if there is one.</summary>
+    /// <summary>
+    /// Passes a decision on to the entered permit with the same number and birth date, if there is one.
+    /// </summary>
     /// <remarks>It comes before the write, because a version that is read again is no new decision.</remarks>
     private async Task UpdateEnteredCopyAsync(Dossier record)
     {

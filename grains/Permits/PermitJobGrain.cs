@@ -108,7 +108,8 @@ internal sealed partial class PermitJobGrain(
         }
 
         var run = new ScheduleRun(Guid.NewGuid(), JobName, now, Ended: null, Done: 0, Error: null);
-        await StoreAsync(PlanNextRun(now) with { Run = run.Id, Started = now });
+        var due = state.State.Due ?? (DueTime < now ? DueTime : now);
+        await StoreAsync(PlanNextRun(now) with { Run = run.Id, Started = now, Due = due });
 
         // Store the run before returning its ID, so that the caller can read its status at once.
         await runs.WriteAsync(run, CancellationToken.None);
@@ -130,7 +131,9 @@ internal sealed partial class PermitJobGrain(
     {
         try
         {
-            var (ended, isSkipped) = await ExecuteJobAsync(run, cancellationToken);
+            var due = ScheduleTimes.ListDueTimes(Cron, state.State.Due ?? run.Started, run.Started, calendar.Zone);
+            var times = new JobTimes(run.Started, due, state.State.LastSuccess, state.State.LastDue);
+            var (ended, isSkipped) = await ExecuteJobAsync(run, times, cancellationToken);
             if (cancellationToken.IsCancellationRequested)
             {
                 // The grain is deactivating. Leave the run unfinished, so that the next activation restarts it.
@@ -138,7 +141,7 @@ internal sealed partial class PermitJobGrain(
             }
 
             await runs.WriteAsync(ended, cancellationToken);
-            await StoreAsync(GetStateAfterRun(ended, isSkipped));
+            await StoreAsync(GetStateAfterRun(ended, due[^1], isSkipped));
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
@@ -153,12 +156,13 @@ internal sealed partial class PermitJobGrain(
 
     private async Task<(ScheduleRun Ended, bool IsSkipped)> ExecuteJobAsync(
         ScheduleRun run,
+        JobTimes times,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            var result = await jobs.RunAsync(JobName, state.State.LastSuccess, run.Started, cancellationToken);
+            var result = await jobs.RunAsync(JobName, times, cancellationToken);
             var note = result.Note is { } code ? CodedText.Encode(code) : null;
             return (run with { Ended = time.GetUtcNow(), Done = result.Done, Note = note }, result.IsSkipped);
         }
@@ -185,12 +189,13 @@ internal sealed partial class PermitJobGrain(
     /// Returns the schedule's state after a run. A failed run is retried with exponential backoff, because the next
     /// scheduled run may be a month away.
     /// </summary>
-    private ScheduleState GetStateAfterRun(ScheduleRun run, bool isSkipped)
+    private ScheduleState GetStateAfterRun(ScheduleRun run, DateTimeOffset due, bool isSkipped)
     {
         var ended = state.State with { Run = null, Started = null };
         if (run.Error is null)
         {
-            return ended with { LastSuccess = isSkipped ? ended.LastSuccess : run.Started, Failures = 0 };
+            var done = ended with { Due = null, Failures = 0 };
+            return isSkipped ? done : done with { LastSuccess = run.Started, LastDue = due };
         }
 
         var retry = time.GetUtcNow() + (s_firstRetryDelay * (1 << Math.Min(ended.Failures, MaxBackoffDoublings)));

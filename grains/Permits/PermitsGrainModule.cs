@@ -12,7 +12,7 @@ public sealed class PermitsGrainModule : IGrainModule
     public ModuleSchema Schema { get; } =
         new("permits", typeof(PermitsGrainModule).Assembly)
         {
-            Rebuilds = [DossierSearchRebuild.Rebuild, PermitListRebuild.Rebuild],
+            Rebuilds = [DossierSearchRebuild.Rebuild, PermitListRebuild.Rebuild, PermitTotalsRebuild.Rebuild],
             Withdrawals = PermitsRestoreKinds.Withdrawals,
             Losses = PermitsRestoreKinds.Losses,
         };

@@ -180,7 +180,7 @@ internal static class DossierEndpoints
         }
     }
 
-    private static Task<ListPage<DossierSummary>> ListAsync(
+    private static async Task<DossierPage> ListAsync(
         HttpContext http,
         Caller caller,
         DossierSearchService dossiers,
@@ -209,7 +209,14 @@ internal static class DossierEndpoints
             ),
         };
         var search = new DossierSearch(group, selection, from, to, on, toCorrect is true);
-        return dossiers.SearchDossiersAsync(caller, search, query, http.GetStaffLanguage(), cancellationToken);
+        var page = await dossiers.SearchDossiersAsync(
+            caller,
+            search,
+            query,
+            http.GetStaffLanguage(),
+            cancellationToken
+        );
+        return new(page.Items, page.Total, await dossiers.FindCompleteFromAsync(caller, cancellationToken));
     }
 
     private static async Task<DossierResponse> GetAsync(

@@ -4,6 +4,7 @@ namespace Actors.Api.Permits;
 internal sealed class DossierSearchService(
     DossierSearchStore store,
     DossierStore dossiers,
+    FigureStore figures,
     DossierLinkProvider linkProvider,
     WorkCalendar calendar,
     StaffActions actions,
@@ -29,6 +30,13 @@ internal sealed class DossierSearchService(
         var page = await store.SearchAsync(bounded, query, calendar, time.GetUtcNow(), cancellationToken);
         var links = await linkProvider.GetAsync(cancellationToken);
         return page.Select(dossier => DossierSummary.From(dossier, links, language));
+    }
+
+    /// <inheritdoc cref="FigureStore.FindListsCompleteFromAsync"/>
+    public Task<DateOnly?> FindCompleteFromAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        actions.Authorize(caller, PermitScopes.Read);
+        return figures.FindListsCompleteFromAsync(cancellationToken);
     }
 
     /// <summary>Returns the departments that have dossiers, except that of the dossiers without one.</summary>

@@ -4,8 +4,12 @@ namespace Actors.Api.Permits;
 /// <param name="Id">The dossier's key in its source, such as <c>123-456789</c>.</param>
 /// <param name="Url">The dossier's URL in démarche numérique.</param>
 /// <param name="ApplicantName">The applicant's name, or null if the dossier has none.</param>
-/// <param name="SubmittedAt">When the dossier was submitted or else received, or null if that is unknown.</param>
-/// <param name="DecidedAt">When the dossier was accepted, refused or dismissed, or null.</param>
+/// <param name="SubmittedAt">
+/// When the dossier was first submitted. It is an estimate if the source does not say.
+/// </param>
+/// <param name="DecidedAt">
+/// When the dossier was accepted, refused or dismissed, or null. It can be an estimate too.
+/// </param>
 /// <param name="Faults">What must be corrected in the source, in the language of the request.</param>
 internal sealed record DossierSummary(
     string Id,
@@ -25,11 +29,8 @@ internal sealed record DossierSummary(
             GetApplicantName(dossier),
             dossier.Group,
             dossier.State,
-            dossier.InitiatedAt ?? dossier.ReceivedAt,
-            // A dossier that is under review again can still have the time of its former decision.
-            dossier.State >= DossierState.Closed
-                ? dossier.ProcessedAt
-                : null,
+            dossier.GetSubmittedAt(),
+            dossier.GetDecidedAt(),
             DossierFaultTexts.Translate(DossierCorrections.List(dossier), language)
         );
 

@@ -71,9 +71,13 @@ internal sealed class WardenService(
             );
         }
 
-        await figures.CountCheckAsync(today, cancellationToken);
         var confirm = await confirmations.CreateLookupAsync(cancellationToken);
         var permits = shown.ConvertAll(Describe);
+        if (permits.Count == 0 || permits.Exists(permit => !permit.IsSample))
+        {
+            await figures.CountCheckAsync(today, cancellationToken);
+        }
+
         foreach (var permit in permits)
         {
             await access.RecordReadAsync(

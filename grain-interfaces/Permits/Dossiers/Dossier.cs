@@ -43,9 +43,25 @@ public sealed record Dossier
     [Id(6)]
     public DateTimeOffset? CreatedAt { get; init; }
 
-    /// <summary>When the applicant submitted the dossier, or null.</summary>
+    /// <summary>When the dossier was submitted or last sent back to the applicant, or null.</summary>
     [Id(7)]
     public DateTimeOffset? InitiatedAt { get; init; }
+
+    /// <summary>When the dossier was first submitted, or null if that is <see cref="InitiatedAt"/>.</summary>
+    [Id(80)]
+    public DateTimeOffset? FirstInitiatedAt { get; init; }
+
+    /// <summary>The time at which the figures count a submission that the source does not date, or null.</summary>
+    [Id(81)]
+    public DateTimeOffset? EstimatedInitiatedAt { get; init; }
+
+    /// <summary>The time at which the figures count a decision that the source does not date, or null.</summary>
+    [Id(82)]
+    public DateTimeOffset? EstimatedProcessedAt { get; init; }
+
+    /// <summary>The decisions that were taken back, oldest first. Only the latest 20 are kept.</summary>
+    [Id(83)]
+    public ImmutableArray<DossierReopening> Reopenings { get; init; } = [];
 
     /// <summary>When an instructor started to review the dossier, or null.</summary>
     [Id(8)]
@@ -132,7 +148,9 @@ public sealed record Dossier
     [Id(24)]
     public bool AllowsLongPermit { get; init; }
 
-    /// <summary>Whether alerts are not emailed, because it is no work permit and staff have not asked for that.</summary>
+    /// <summary>
+    /// Whether alerts are not emailed, because it is no work permit and staff have not asked for that.
+    /// </summary>
     [Id(60)]
     public bool SkipsAlertMails { get; init; }
 

@@ -80,6 +80,13 @@ public interface IDossierGrain : IGrainWithStringKey
     [Alias("expire"), Idempotent]
     Task ExpireAsync(long version);
 
+    /// <summary>
+    /// Deletes a dossier that its applicant has given up. Unlike a mistake, it stays in past figures.
+    /// </summary>
+    /// <param name="version">The version that was given up. If the dossier has changed since, it is kept.</param>
+    [Alias("abandon"), Idempotent]
+    Task AbandonAsync(long version);
+
     /// <summary>Deletes the dossier as <see cref="DeleteAsync"/> does, unless it has changed.</summary>
     /// <param name="version">The only version that may be deleted.</param>
     /// <returns>True if this call deleted the dossier.</returns>
@@ -136,7 +143,9 @@ public interface IDossierGrain : IGrainWithStringKey
     /// Ends the sheets and links of a permit that has no source, by giving it a new check code. Its birth date no longer
     /// passes the public check.
     /// </summary>
-    /// <param name="checkCode">The code to replace, or null for none. If the permit has another, nothing changes.</param>
+    /// <param name="checkCode">
+    /// The code to replace, or null for none. If the permit has another, nothing changes.
+    /// </param>
     [Alias("replace-sheet"), Idempotent]
     Task ReplaceSheetAsync(string? checkCode);
 

@@ -84,8 +84,9 @@ internal static class AlertLifecycle
         };
 
     /// <summary>Returns whether the dossier was decided recently enough for an alert email to be sent.</summary>
+    /// <remarks>A decision without a time can be of any age.</remarks>
     public static bool IsWithinMailWindow(DateTimeOffset? processedAt, DateTimeOffset now) =>
-        processedAt is not { } decided || now - decided <= s_mailWindow;
+        now - processedAt <= s_mailWindow;
 
     /// <summary>Returns the alert after staff have handled, commented on or snoozed it.</summary>
     public static PermitAlert ApplyChange(PermitAlert alert, ChangeAlert change, DateTimeOffset now)

@@ -32,13 +32,13 @@ public static class DossierFaultTexts
                 value
             ),
             (DossierFault.InitiatedAtMissing, _) => Translatable(
-                "metadata.initiated_at is missing: the waiting time is not monitored"
+                "metadata.initiated_at is missing: the waiting time is not monitored, and the figures estimate the day of submission"
             ),
             (DossierFault.ReceivedAtMissing, _) => Translatable(
                 "metadata.received_at is missing: the review time is not monitored"
             ),
             (DossierFault.ProcessedAtMissing, _) => Translatable(
-                "metadata.processed_at is missing: the dossier is not in any monthly report"
+                "metadata.processed_at is missing: the figures estimate the day of the decision, and the applicant gets no email"
             ),
             (DossierFault.BirthDateMissing, var labels) => Translatable(
                 "“{field}” is missing: the permit cannot be checked",

@@ -8,7 +8,6 @@ namespace Actors.Permits;
 internal sealed class DossierPersistence(
     DossierStore dossiers,
     PermitStore permits,
-    FigureStore figures,
     ErasureStore erasures,
     WorkCalendar calendar,
     OrganisationProvider organisation,
@@ -71,41 +70,6 @@ internal sealed class DossierPersistence(
     }
 
     /// <summary>Deletes a dossier unless its version has changed.</summary>
-    public async Task DeleteAsync(string key, StoredDossier old, DossierRemovalKind kind)
-    {
-        DateOnly? month = old.Record.ProcessedAt is { } decided ? calendar.GetFirstDayOfMonth(decided) : null;
-        var removal = new DossierRemoval(kind, time.GetUtcNow(), month)
-        {
-            Totals = kind is DossierRemovalKind.Deleted ? [] : await ListRemainsAsync(old.Record),
-        };
-        await dossiers.DeleteAsync(key, old.Version, CancellationToken.None, removal);
-    }
-
-    private async Task<List<FigureTotal>> ListRemainsAsync(Dossier record)
-    {
-        if (!ManualPermits.IsKey(record.Key))
-        {
-            var times = new DossierTimes(
-                record.Group.Id,
-                record.State,
-                record.InitiatedAt ?? record.ReceivedAt,
-                record.ProcessedAt
-            );
-            return FigureRules.ListRemains(times, calendar.GetLocalDate(time.GetUtcNow()), calendar);
-        }
-
-        var renewals = await figures.ListRenewalsAsync(DateTimeOffset.UnixEpoch, record.Key, CancellationToken.None);
-        return
-        [
-            .. renewals
-                .CountBy(calendar.GetFirstDayOfMonth)
-                .Select(month => new FigureTotal(
-                    Measure.Renewed,
-                    ManualPermits.Group.Id,
-                    month.Key.DayNumber,
-                    Bucket: 0,
-                    month.Value
-                )),
-        ];
-    }
+    public async Task DeleteAsync(string key, StoredDossier old, DossierRemovalKind kind) =>
+        await dossiers.DeleteAsync(key, old.Version, CancellationToken.None, new(kind, time.GetUtcNow()));
 }

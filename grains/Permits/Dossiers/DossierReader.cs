@@ -72,6 +72,8 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
             IsIntroduction = isIntroduction,
             CreatedAt = metadata["created_at"].GetTime(Zone),
             InitiatedAt = metadata["initiated_at"].GetTime(Zone),
+            FirstInitiatedAt = metadata["first_initiated_at"].GetTime(Zone),
+            Reopenings = ReadReopenings(metadata["reopenings"]),
             ReceivedAt = metadata["received_at"].GetTime(Zone),
             ProcessedAt = metadata["processed_at"].GetTime(Zone),
             UpdatedAt = metadata["updated_at"].GetTime(Zone),
@@ -191,6 +193,23 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
         }
             .Where(check => check.IsMissing)
             .Select(check => check.Fault);
+
+    private ImmutableArray<DossierReopening> ReadReopenings(LenientJsonValue list)
+    {
+        var reopenings = new List<DossierReopening>();
+        foreach (var item in list.GetItems().TakeLast(DossierTimeline.MaxReopenings))
+        {
+            if (
+                item["processed_at"].GetTime(Zone) is { } decidedAt
+                && item["reopened_at"].GetTime(Zone) is { } reopenedAt
+            )
+            {
+                reopenings.Add(new(decidedAt, reopenedAt));
+            }
+        }
+
+        return [.. reopenings];
+    }
 
     /// <summary>
     /// Parses the messages between the applicant and instructors, merging consecutive messages from the same side.

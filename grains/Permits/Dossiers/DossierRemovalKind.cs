@@ -3,7 +3,7 @@ namespace Actors.Permits;
 /// <summary>Why a dossier is removed.</summary>
 internal enum DossierRemovalKind
 {
-    /// <summary>The source or an API client deleted it. It can return, so it no longer counts in the reports.</summary>
+    /// <summary>The source or an API client deleted it. It is taken for a mistake, and leaves the totals.</summary>
     Deleted,
 
     /// <summary>It was erased on request.</summary>
@@ -11,4 +11,9 @@ internal enum DossierRemovalKind
 
     /// <summary>Its retention period has ended.</summary>
     Expired,
+
+    /// <summary>
+    /// Its applicant deleted it at the source before a decision. It can return, and counts until then.
+    /// </summary>
+    Abandoned,
 }

@@ -8,8 +8,18 @@ public sealed class DossierSearchStore(Tables tables, WithheldRecords withheld)
 {
     private const string SubmissionSql = "coalesce(initiated_at, received_at)";
 
-    /// <summary>The first column of the index. It has no NULL, which the two databases would sort differently.</summary>
+    /// <summary>
+    /// The first column of the index. It has no NULL, which the two databases would sort differently.
+    /// </summary>
     private const string SubmissionOrderSql = "coalesce(initiated_at, received_at, 0)";
+
+    /// <summary>
+    /// A dossier that was reopened later was not pending while its first decision stood. A sample has no facts.
+    /// </summary>
+    private const string WasInBacklogSql = $"""
+        coalesce((SELECT sum(f.amount) FROM fact f WHERE f.source = '{FigureRules.SourcePrefix}' || permit_case.key
+          AND f.measure = '{PermitMeasures.Backlog}' AND f.day <= @pendingOn), 1) > 0
+        """;
 
     private static readonly string s_isDecidedSql = $"state >= {(int)DossierState.Closed} AND processed_at IS NOT NULL";
     private static readonly string s_isPendingSql = $"""
@@ -47,6 +57,7 @@ public sealed class DossierSearchStore(Tables tables, WithheldRecords withheld)
             from = search.From is { } from ? calendar.GetStartOfDay(from) : now,
             until = search.To is { } to ? calendar.GetStartOfDay(to.AddDays(1)) : now,
             pendingAt = search.On is { } on ? calendar.GetStartOfDay(on.AddDays(1)) : now,
+            pendingOn = search.On?.DayNumber ?? 0,
         };
 
         query = TypedPermitNumber.RemoveLabel(query);
@@ -97,6 +108,7 @@ public sealed class DossierSearchStore(Tables tables, WithheldRecords withheld)
             search.Show switch
             {
                 DossierSelection.Submitted => $"{SubmissionSql} IS NOT NULL",
+                DossierSelection.Pending when search.On is not null => $"{s_isPendingSql} AND {WasInBacklogSql}",
                 DossierSelection.Pending => s_isPendingSql,
                 DossierSelection.Decided => s_isDecidedSql,
                 DossierSelection.Accepted => IsDecidedAs(DossierState.Closed),

@@ -8,7 +8,7 @@ namespace Actors.Permits;
 /// Stores dossiers with their alerts and permits. Only the dossier's grain writes them. Lists and reports read them
 /// directly.
 /// </summary>
-public sealed class DossierStore(Tables tables)
+public sealed class DossierStore(Tables tables, Totals totals)
 {
     private const int KeyPageSize = 5_000;
     private const string Columns =
@@ -42,6 +42,8 @@ public sealed class DossierStore(Tables tables)
         "code smallint, group_id text, opened_at bigint, closed boolean, mail smallint, handled boolean, "
         + "snoozed_until bigint, waiting_since bigint, instructors text, record bytea";
     private static readonly string s_alertColumns = Tables.GetColumnNames(AlertColumnDefinitions);
+
+    private readonly DossierFacts _facts = new(totals);
 
     internal async ValueTask<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken)
     {
@@ -83,6 +85,7 @@ public sealed class DossierStore(Tables tables)
             Transfers = first.Transfers,
             ReplacedSheets = first.ReplacedSheets,
             TransferredAt = document.TransferredAt,
+            RenewedAt = [.. document.RenewedAt ?? []],
             FormerBirthDates = [.. document.FormerBirthDates ?? []],
         };
     }
@@ -126,8 +129,8 @@ public sealed class DossierStore(Tables tables)
         var replaceTerms = $"""
             DELETE FROM permit_earlier_term
               WHERE key = @key AND starts NOT IN (SELECT item.starts FROM {termRows}) AND {WasWrittenSql};
-            INSERT INTO permit_earlier_term (key, starts, ends, renewed_at)
-              SELECT @key, item.starts, item.ends, @SavedAt FROM {termRows} WHERE {WasWrittenSql}
+            INSERT INTO permit_earlier_term (key, starts, ends)
+              SELECT @key, item.starts, item.ends FROM {termRows} WHERE {WasWrittenSql}
               ON CONFLICT (key, starts) DO UPDATE SET ends = excluded.ends;
             """;
         var etag = Random.Shared.NextInt64();
@@ -159,9 +162,9 @@ public sealed class DossierStore(Tables tables)
                 group = record.Group.Id,
                 label = Truncate(record.Group.Label),
                 record.State,
-                record.InitiatedAt,
+                InitiatedAt = record.GetSubmittedAt(),
                 record.ReceivedAt,
-                record.ProcessedAt,
+                ProcessedAt = record.ProcessedAt ?? record.EstimatedProcessedAt,
                 record.Origin,
                 starts = record.Starts?.DayNumber,
                 ends = record.Ends?.DayNumber,
@@ -178,6 +181,7 @@ public sealed class DossierStore(Tables tables)
                             : [.. changed.RevokedCertificates],
                         FormerBirthDates = changed.FormerBirthDates.IsEmpty ? null : [.. changed.FormerBirthDates],
                         TransferredAt = changed.TransferredAt,
+                        RenewedAt = changed.RenewedAt.IsEmpty ? null : [.. changed.RenewedAt],
                         IsWithdrawnByDossier = changed.IsWithdrawnByDossier,
                     }
                 ),
@@ -200,7 +204,13 @@ public sealed class DossierStore(Tables tables)
         var wasWritten = new SqlStatement($"SELECT 1 WHERE {WasWrittenSql}", new { key = record.Key, etag });
         var rows = await tables.WriteAndSignalAsync<int>(
             [PermitScheduler.SignalName, WebhookOutbox.SignalName],
-            [write, WebhookOutbox.Queue(tables, events, onlyIf: wasWritten), wasWritten],
+            [
+                write,
+                _facts.Write(changed, onlyIf: wasWritten),
+                DossierFacts.NameDepartment(record),
+                WebhookOutbox.Queue(tables, events, onlyIf: wasWritten),
+                wasWritten,
+            ],
             cancellationToken
         );
         return rows.Any();
@@ -210,10 +220,7 @@ public sealed class DossierStore(Tables tables)
     /// Deletes a dossier, its alerts and its permit. Returns false if the stored version is not
     /// <paramref name="version"/>.
     /// </summary>
-    /// <param name="removal">
-    /// An erased or expired dossier leaves anonymous totals for the figures. An expired one also leaves a hash of its
-    /// key.
-    /// </param>
+    /// <param name="removal">Null for a mistake. An expired dossier leaves a hash of its key.</param>
     internal async ValueTask<bool> DeleteAsync(
         string key,
         long version,
@@ -223,21 +230,12 @@ public sealed class DossierStore(Tables tables)
     {
         // Write the dependent rows first, while the dossier row still exists for the version check.
         const string VersionMatches = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND version = @version)";
-        var addCount = $"""
-            INSERT INTO permit_removed_count (month, group_id, state, is_long, nationality, group_label, amount)
-              SELECT @month, group_id, state, {ReportStore.IsLongPermitSql}, coalesce(nationality, ''), group_label, 1
-              FROM permit_case WHERE key = @key AND version = @version AND state >= {(int)DossierState.Closed}
-              ON CONFLICT (month, group_id, state, is_long, nationality)
-                DO UPDATE SET amount = permit_removed_count.amount + 1;
-            """;
         const string AddTombstone = $"""
             INSERT INTO permit_expired (fingerprint, expired_at) SELECT @fingerprint, @at WHERE {VersionMatches}
               ON CONFLICT (fingerprint) DO UPDATE SET expired_at = excluded.expired_at;
             """;
-        var isCounted = removal is { Kind: not DossierRemovalKind.Deleted, ReportMonth: not null };
         var delete = new SqlStatement(
             $"""
-            {(isCounted ? addCount : "")}
             {(removal?.Kind is DossierRemovalKind.Expired ? AddTombstone : "")}
             {(ManualPermits.IsKey(key) ? PermitReminderSql.Drop($"r.key = @key AND {VersionMatches}") : "")}
             DELETE FROM permit_reminder WHERE key = @key AND {VersionMatches};
@@ -252,15 +250,15 @@ public sealed class DossierStore(Tables tables)
             {
                 key,
                 version,
-                month = removal?.ReportMonth?.DayNumber,
                 fingerprint = GetFingerprint(key),
                 at = ColumnTypes.ToTicks(removal?.At),
             }
         );
         var isUnchanged = new SqlStatement($"SELECT 1 WHERE {VersionMatches}", new { key, version });
+        var counts = await ListRemainsAsync(key, removal, isUnchanged, cancellationToken);
         var rows = await tables.WriteAndSignalAsync<int>(
             [PermitScheduler.SignalName],
-            [FigureStore.Add(tables, removal?.Totals ?? [], onlyIf: isUnchanged), delete],
+            [.. counts, delete],
             cancellationToken
         );
         return rows.Any();
@@ -378,6 +376,18 @@ public sealed class DossierStore(Tables tables)
                 after = after ?? "",
                 limit,
             },
+            cancellationToken
+        );
+
+    /// <summary>Returns the keys of a source's dossiers that were submitted before a time.</summary>
+    internal ValueTask<ImmutableArray<string>> ListKeysSubmittedBeforeAsync(
+        string origin,
+        DateTimeOffset before,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<string>(
+            "SELECT key FROM permit_case WHERE origin = @origin AND initiated_at < @before",
+            new { origin, before },
             cancellationToken
         );
 
@@ -502,6 +512,36 @@ public sealed class DossierStore(Tables tables)
 
     private static string? Truncate(string? text) => text is null ? null : ColumnText.Truncate(text);
 
+    /// <summary>Returns the statements that take a dossier out of the totals, or leave it there for good.</summary>
+    private async Task<SqlStatement[]> ListRemainsAsync(
+        string key,
+        DossierRemoval? removal,
+        SqlStatement onlyIf,
+        CancellationToken cancellationToken
+    )
+    {
+        var source = FigureRules.SourcePrefix + key;
+        if (
+            removal is not { Kind: not DossierRemovalKind.Deleted }
+            || await ReadAsync(key, cancellationToken) is not { } old
+        )
+        {
+            return [totals.Set(source, [], onlyIf)];
+        }
+
+        // The stored day counts, because the time zone may have changed since the decision.
+        var day = await tables.FindAsync<int?>(
+            $"""
+            SELECT day FROM fact WHERE source = @source AND measure IN (
+              '{PermitMeasures.Accepted}', '{PermitMeasures.Refused}',
+              '{PermitMeasures.Dismissed}', '{PermitMeasures.Issued}')
+            """,
+            new { source },
+            cancellationToken
+        );
+        return _facts.Remove(old, removal, day is { } number ? DateOnly.FromDayNumber(number) : null, onlyIf);
+    }
+
     /// <summary>The JSON stored in <c>permit_case.record</c>.</summary>
     internal sealed record Document(
         Dossier Case,
@@ -519,6 +559,8 @@ public sealed class DossierStore(Tables tables)
         public DateOnly[]? FormerBirthDates { get; init; }
 
         public DateTimeOffset? TransferredAt { get; init; }
+
+        public DateTimeOffset[]? RenewedAt { get; init; }
 
         public bool IsWithdrawnByDossier { get; init; }
     }

@@ -50,6 +50,11 @@ internal sealed record StoredDossier(
     /// <summary>The dates in the links of former holders and on lost sheets. They never pass the check.</summary>
     public ImmutableArray<DateOnly> FormerBirthDates { get; init; } = [];
 
+    /// <summary>
+    /// When each of the last terms was added, in the order of the terms. The first term is no renewal.
+    /// </summary>
+    public ImmutableArray<DateTimeOffset> RenewedAt { get; init; } = [];
+
     /// <summary>Returns the dossier with new data. It keeps the alerts and the withdrawal of the old one.</summary>
     public static StoredDossier From(StoredDossier? old, Dossier record, DateTimeOffset savedAt)
     {
@@ -59,6 +64,7 @@ internal sealed record StoredDossier(
         {
             Record = record,
             SavedAt = savedAt,
+            RenewedAt = old is null ? [.. record.EarlierTerms.Select(_ => savedAt)] : old.DateRenewals(record, savedAt),
             NextLook = null,
             Certificate = stored.Certificate is { } certificate ? certificate with { IsStale = true } : null,
             Permit =
@@ -70,6 +76,9 @@ internal sealed record StoredDossier(
                     : null,
         };
     }
+
+    /// <summary>Returns the times of the renewals that still have a term. A restore can take terms away.</summary>
+    public IEnumerable<DateTimeOffset> ListRenewals() => RenewedAt.Take(Record.EarlierTerms.Length);
 
     /// <summary>Returns the basis for a new holder's values: without the former holder's codes and alerts.</summary>
     public StoredDossier EndHolder(DateTimeOffset now) =>
@@ -194,6 +203,25 @@ internal sealed record StoredDossier(
                     Replaced = entry with { Details = details.Without(id) },
                 }
                 : step;
+    }
+
+    /// <summary>
+    /// A further term is a renewal, and a removed one takes its renewal back. A corrected term is neither.
+    /// </summary>
+    private ImmutableArray<DateTimeOffset> DateRenewals(Dossier next, DateTimeOffset now)
+    {
+        var times = ListRenewals().ToList();
+        var added = next.EarlierTerms.Length - Record.EarlierTerms.Length;
+        if (added >= 0)
+        {
+            return [.. times, .. Enumerable.Repeat(now, added)];
+        }
+
+        var terms = Record.ListTerms();
+        var undated = terms.Length - times.Count;
+        var removed = terms.Except(next.ListTerms()).TakeLast(-added).Select(term => terms.IndexOf(term) - undated);
+        var kept = times.Index().ExceptBy(removed, time => time.Index).Select(time => time.Item);
+        return [.. kept.TakeLast(next.EarlierTerms.Length)];
     }
 
     private ImmutableArray<DateOnly> RetireBirthDate() =>

@@ -14,8 +14,8 @@ public sealed class FigureObserver(
     TimeProvider time
 )
 {
-    /// <summary>Recorded under the empty ID, in place of a number that would mislead.</summary>
-    private const long Unknown = -1;
+    /// <summary>A dimension whose level is 1 while the others are known. It tells an observed zero from none.</summary>
+    private const string Observed = "*";
 
     private DateOnly Today => calendar.GetLocalDate(time.GetUtcNow());
 
@@ -26,82 +26,96 @@ public sealed class FigureObserver(
         {
             // Without news from the source, dossiers that have been decided there look stalled here.
             var isStale = await gaps.FindAsync(cancellationToken) is not null;
-            var open = isStale
-                ? new Dictionary<string, long> { [""] = Unknown }
-                : await CountAsync(Measure.OpenAlerts, cancellationToken);
-            await RecordAsync(Measure.OpenAlerts, open, cancellationToken);
+            await RecordAsync(PermitMeasures.OpenAlerts, isKnown: !isStale, cancellationToken);
         }
 
         if (await register.HasOwnPermitAsync(cancellationToken))
         {
-            await RecordAsync(
-                Measure.Expiring,
-                await CountAsync(Measure.Expiring, cancellationToken),
-                cancellationToken
-            );
+            await RecordAsync(PermitMeasures.Expiring, isKnown: true, cancellationToken);
         }
     }
 
-    /// <summary>Returns each department's value at the end of a day, or now. Null if it was not observed.</summary>
-    internal async Task<IReadOnlyDictionary<string, long>?> ReadAsync(
-        Measure measure,
-        DateOnly day,
-        CancellationToken cancellationToken
-    )
-    {
-        if (day >= Today)
-        {
-            return await CountAsync(measure, cancellationToken);
-        }
-
-        var observed = await figures.ReadObservedAsync(measure, day, cancellationToken);
-        return observed.GetValueOrDefault("", Unknown) is Unknown ? null : observed;
-    }
-
-    /// <summary>Samples do not begin the record. The first question spares a scan of all dossiers.</summary>
-    private async Task<bool> HasHadRealDossierAsync(CancellationToken cancellationToken) =>
-        (await figures.ReadObservedAsync(Measure.OpenAlerts, Today, cancellationToken)).Count > 0
-        || await figures.FindLastChangeAsync(cancellationToken) is not null;
-
-    private async Task RecordAsync(
-        Measure measure,
-        IReadOnlyDictionary<string, long> counts,
+    /// <summary>
+    /// Returns each department's value at the end of some days, or now. A day without one is left out.
+    /// </summary>
+    internal async Task<Dictionary<DateOnly, IReadOnlyDictionary<string, long>>> ReadAsync(
+        string measure,
+        IReadOnlyList<DateOnly> days,
         CancellationToken cancellationToken
     )
     {
         var today = Today;
-        var recorded = await figures.ReadObservedAsync(measure, today, cancellationToken);
-
-        // The empty ID always gets a row, which tells an observed zero from no observation.
-        var changes = counts
-            .Keys.Union(recorded.Keys)
-            .Union([""])
-            .Select(group => new FigureTotal(
-                measure,
-                group,
-                today.DayNumber,
-                Bucket: 0,
-                counts.GetValueOrDefault(group)
-            ))
-            .Where(total => !recorded.TryGetValue(total.GroupId, out var amount) || amount != total.Amount)
-            .ToList();
-        if (changes.Count > 0)
+        var values = new Dictionary<DateOnly, IReadOnlyDictionary<string, long>>();
+        foreach (var (day, levels) in await figures.ReadLevelsAsync(measure, days, cancellationToken))
         {
-            await figures.ObserveAsync(changes, cancellationToken);
+            if (day >= today)
+            {
+                values[day] = await CountAsync(measure, cancellationToken);
+            }
+            else if (levels.Exists(level => level.Dimension is Observed))
+            {
+                values[day] = ToAmounts(levels.Where(level => level.Dimension is not Observed));
+            }
         }
+
+        return values;
     }
 
-    private async Task<IReadOnlyDictionary<string, long>> CountAsync(
-        Measure measure,
+    /// <summary>Returns each department's value now.</summary>
+    internal async Task<IReadOnlyDictionary<string, long>> CountAsync(
+        string measure,
         CancellationToken cancellationToken
     )
     {
-        if (measure is Measure.OpenAlerts)
+        if (measure is PermitMeasures.OpenAlerts)
         {
             return await alerts.CountOpenAsync(cancellationToken);
         }
 
         var expiring = await register.SearchAsync(PermitFilter.Expiring, Today, new(Limit: 1), cancellationToken);
         return new Dictionary<string, long> { [""] = expiring.Total };
+    }
+
+    private static Dictionary<string, long> ToAmounts(IEnumerable<PeriodTotal> levels) =>
+        levels.ToDictionary(level => level.Dimension, level => level.Amount, StringComparer.Ordinal);
+
+    /// <summary>Samples do not begin the record. The first question spares a scan of all dossiers.</summary>
+    private async Task<bool> HasHadRealDossierAsync(CancellationToken cancellationToken) =>
+        (await ReadRecordedAsync(PermitMeasures.OpenAlerts, Today, cancellationToken)).Count > 0
+        || await figures.FindLastChangeAsync(cancellationToken) is not null;
+
+    private async Task<Dictionary<string, long>> ReadRecordedAsync(
+        string measure,
+        DateOnly day,
+        CancellationToken cancellationToken
+    ) => ToAmounts((await figures.ReadLevelsAsync(measure, [day], cancellationToken))[day]);
+
+    /// <remarks>If two leaders add the same change, the next call takes one back.</remarks>
+    private async Task RecordAsync(string measure, bool isKnown, CancellationToken cancellationToken)
+    {
+        var today = Today;
+        var levels = new Dictionary<string, long>(StringComparer.Ordinal);
+        if (isKnown)
+        {
+            var counts = await CountAsync(measure, cancellationToken);
+            levels = counts.Where(count => !SampleIds.IsSample(count.Key)).ToDictionary(StringComparer.Ordinal);
+            levels[Observed] = 1;
+        }
+
+        var recorded = await ReadRecordedAsync(measure, today, cancellationToken);
+        var changes = levels
+            .Keys.Union(recorded.Keys, StringComparer.Ordinal)
+            .Select(group => new DayTotal(
+                measure,
+                today,
+                group,
+                levels.GetValueOrDefault(group) - recorded.GetValueOrDefault(group)
+            ))
+            .Where(change => change.Amount != 0)
+            .ToList();
+        if (changes.Count > 0)
+        {
+            await figures.AddAsync(changes, cancellationToken);
+        }
     }
 }

@@ -1,7 +1,7 @@
 namespace Actors.Permits;
 
-/// <summary>Reads what the figures count, and stores the totals that cannot be computed again.</summary>
-public sealed class FigureStore(Tables tables)
+/// <summary>Reads this module's totals, and adds those that are not the facts of a record.</summary>
+public sealed class FigureStore(Tables tables, Totals totals, TotalReader reader)
 {
     /// <summary>
     /// Leaves out the permits that staff have entered. <c>key LIKE '%-%'</c> says the same, but would make SQLite use
@@ -9,72 +9,141 @@ public sealed class FigureStore(Tables tables)
     /// </summary>
     private const string IsDossierSql = "key <> replace(key, '-', '')";
 
-    private const string Columns = "measure, group_id, day, bucket, amount";
-    private const string ColumnDefinitions =
-        "measure smallint, group_id text, day integer, bucket integer, amount bigint";
-    private const string OnConflictSql = "ON CONFLICT (measure, group_id, day, bucket) DO UPDATE SET amount =";
-    private const string AddSql = $"{OnConflictSql} permit_total.amount + excluded.amount";
+    private static readonly string[] s_summedMeasures =
+    [
+        PermitMeasures.Submitted,
+        PermitMeasures.Accepted,
+        PermitMeasures.Refused,
+        PermitMeasures.Dismissed,
+        PermitMeasures.Delay,
+        PermitMeasures.Estimated,
+        PermitMeasures.DecisionOnly,
+        PermitMeasures.Issued,
+        PermitMeasures.Renewed,
+        PermitMeasures.Checked,
+    ];
 
     /// <summary>Counts a check that is not logged in <c>permit_lookup</c>.</summary>
     public async Task CountCheckAsync(DateOnly day, CancellationToken cancellationToken) =>
-        await tables.WriteAsync([CountCheck(day, onlyIf: new("SELECT 1"))], cancellationToken);
+        await tables.WriteAsync([totals.Add([CreateCheck(day)])], cancellationToken);
 
-    /// <param name="onlyIf">A query that must find a row.</param>
-    internal static SqlStatement CountCheck(DateOnly day, SqlStatement onlyIf) =>
-        new(
-            $"INSERT INTO permit_total ({Columns}) SELECT {(int)Measure.Checked}, '', @day, 0, 1 WHERE EXISTS @onlyIf {AddSql}",
-            new { day = day.DayNumber, onlyIf }
-        );
+    /// <summary>
+    /// Returns the first day from which no erased or expired dossier is missing from a list, or null.
+    /// </summary>
+    public Task<DateOnly?> FindListsCompleteFromAsync(CancellationToken cancellationToken) =>
+        reader.FindCompleteFromAsync(PermitMeasures.DossierGap, cancellationToken);
 
-    /// <summary>Adds to the totals. No two of them may have the same row.</summary>
-    /// <param name="onlyIf">A query that must find a row.</param>
-    internal static SqlStatement Add(Tables tables, IReadOnlyList<FigureTotal> totals, SqlStatement onlyIf) =>
-        totals.Count == 0 ? SqlStatement.None : Upsert(tables, totals, onlyIf, AddSql);
-
-    /// <summary>Stores observations, each in place of an earlier one of its day.</summary>
-    internal async Task ObserveAsync(IReadOnlyList<FigureTotal> totals, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            [Upsert(tables, totals, onlyIf: new("SELECT 1"), $"{OnConflictSql} excluded.amount")],
-            cancellationToken
-        );
-
-    /// <summary>Returns the last observation of each department up to a day. It is empty before the first.</summary>
-    internal async Task<Dictionary<string, long>> ReadObservedAsync(
-        Measure measure,
-        DateOnly day,
+    /// <summary>Returns the figures about the dossiers of all departments, for periods that have begun.</summary>
+    public async Task<IReadOnlyList<Figures>> SumDossiersAsync(
+        IReadOnlyList<ReportPeriod> periods,
         CancellationToken cancellationToken
     )
     {
-        var rows = await tables.ListAsync<FigureTotal>(
-            $"""
-            SELECT {Columns} FROM (
-              SELECT measure, group_id, max(day) AS day FROM permit_total
-              WHERE measure = @measure AND day <= @day GROUP BY measure, group_id) AS latest
-            JOIN permit_total USING (measure, group_id, day)
-            """,
-            new { measure, day = day.DayNumber },
-            cancellationToken
+        var counts = await CountAsync(periods, sampleGroups: [], cancellationToken);
+        return counts.ConvertAll(count =>
+            count.Sum([.. count.Totals.Select(item => item.Key)], includesRegister: false)
         );
-        return rows.ToDictionary(row => row.GroupId, row => row.Amount);
     }
 
-    /// <summary>Returns the dossiers that can count in a period that starts at <paramref name="since"/> or later.</summary>
-    /// <param name="group">A department's ID, or null for all departments.</param>
-    internal ValueTask<ImmutableArray<DossierTimes>> ListDossiersAsync(
-        DateTimeOffset since,
-        string? group,
+    internal static DayTotal CreateCheck(DateOnly day) =>
+        new(PermitMeasures.Checked, day, ManualPermits.Group.Id, Amount: 1);
+
+    /// <summary>Returns the totals of each period, without the observed levels.</summary>
+    /// <param name="sampleGroups">
+    /// The sample departments to add. They are in no total, so their dossiers are counted.
+    /// </param>
+    internal async Task<List<PeriodCount>> CountAsync(
+        IReadOnlyList<ReportPeriod> periods,
+        IEnumerable<string> sampleGroups,
         CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync<DossierTimes>(
-            $"""
-            SELECT group_id, state, coalesce(initiated_at, received_at) AS submitted_at, processed_at FROM permit_case
-            WHERE {IsDossierSql} {(group is null ? "" : "AND group_id = @group")} AND (
-              state < {(int)
-                DossierState.Closed} OR processed_at >= @since OR coalesce(initiated_at, received_at) >= @since)
-            """,
-            new { since, group },
+    )
+    {
+        var sums = await reader.SumAsync(s_summedMeasures, periods, cancellationToken);
+        var backlogs = await ReadLevelsAsync(
+            PermitMeasures.Backlog,
+            periods.Select(period => period.To),
             cancellationToken
         );
+        var samples = await ListSampleFactsAsync(sampleGroups, cancellationToken);
+        var countedFrom = await reader.FindCompleteFromAsync(PermitMeasures.RegisterGap, cancellationToken);
+        return
+        [
+            .. periods.Select(period => new PeriodCount(
+                period,
+                sums[period].Concat(backlogs[period.To]).Concat(SelectCounted(samples, period, totals.GetDay))
+            )
+            {
+                HasUncountedDays = period.From < countedFrom,
+            }),
+        ];
+    }
+
+    /// <summary>Returns the facts that count in a period, as the totals would have them.</summary>
+    internal static IEnumerable<PeriodTotal> SelectCounted(
+        IEnumerable<Fact> facts,
+        ReportPeriod period,
+        Func<DateTimeOffset, DateOnly> getDay
+    ) =>
+        from fact in facts
+        let day = getDay(fact.At)
+        where day <= period.To && (day >= period.From || fact.Measure is PermitMeasures.Backlog)
+        select new PeriodTotal(fact.Measure, fact.Dimension, fact.Amount);
+
+    /// <summary>Returns a level at the end of each of some days, by dimension. Zeros are left out.</summary>
+    internal async Task<Dictionary<DateOnly, List<PeriodTotal>>> ReadLevelsAsync(
+        string measure,
+        IEnumerable<DateOnly> days,
+        CancellationToken cancellationToken
+    )
+    {
+        // Each step starts where the previous one ended, so that every change is read only once.
+        var ends = days.Distinct().Order().ToList();
+        var steps = ends.Select(
+                (end, index) => new ReportPeriod(index == 0 ? default : ends[index - 1].AddDays(1), end)
+            )
+            .ToList();
+        var changes = await reader.SumAsync([measure], steps, cancellationToken);
+        var current = new Dictionary<string, long>(StringComparer.Ordinal);
+        var levels = new Dictionary<DateOnly, List<PeriodTotal>>();
+        foreach (var step in steps)
+        {
+            foreach (var change in changes[step])
+            {
+                current[change.Dimension] = current.GetValueOrDefault(change.Dimension) + change.Amount;
+            }
+
+            levels[step.To] =
+            [
+                .. current
+                    .Where(item => item.Value != 0)
+                    .Select(item => new PeriodTotal(measure, item.Key, item.Value)),
+            ];
+        }
+
+        return levels;
+    }
+
+    internal async Task AddAsync(IEnumerable<DayTotal> changes, CancellationToken cancellationToken) =>
+        await tables.WriteAsync([totals.Add(changes)], cancellationToken);
+
+    /// <summary>
+    /// Returns whether one of the periods has only a part of a month whose removed records have no day.
+    /// </summary>
+    /// <param name="group">A department's ID, or null for the whole office.</param>
+    internal async Task<bool> SplitsUndatedMonthAsync(
+        IEnumerable<ReportPeriod> periods,
+        string? group,
+        CancellationToken cancellationToken
+    )
+    {
+        var months =
+            from part in periods.SelectMany(period => period.SplitByMonth())
+            let month = FigurePeriod.OfMonth(part.From)
+            where part.From != month.From || part.To != month.To
+            select new ReportPeriod(month.From, month.To);
+        var marks = await reader.SumAsync([PermitMeasures.ByMonthOnly], months, cancellationToken);
+        return marks.SelectMany(month => month).Any(mark => group is null || mark.Dimension == group);
+    }
 
     /// <summary>Returns when a real dossier last arrived or changed, or null if there is none.</summary>
     internal async Task<DateTimeOffset?> FindLastChangeAsync(CancellationToken cancellationToken)
@@ -87,89 +156,23 @@ public sealed class FigureStore(Tables tables)
         return departments.Where(row => !SampleIds.IsSample(row.GroupId)).Max(row => (DateTimeOffset?)row.SavedAt);
     }
 
-    /// <summary>Returns when each permit that staff have entered or imported since a time was issued.</summary>
-    internal ValueTask<ImmutableArray<DateTimeOffset>> ListIssuesAsync(
-        DateTimeOffset since,
-        CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync<DateTimeOffset>(
-            "SELECT processed_at FROM permit_case WHERE group_id = @Id AND processed_at >= @since",
-            new { ManualPermits.Group.Id, since },
-            cancellationToken
-        );
-
-    /// <summary>Returns when each term that a permit still has was added to it, since a time.</summary>
-    /// <param name="key">A permit's key, or null for all permits but the samples.</param>
-    internal ValueTask<ImmutableArray<DateTimeOffset>> ListRenewalsAsync(
-        DateTimeOffset since,
-        string? key,
-        CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync<DateTimeOffset>(
-            $"""
-            SELECT renewed_at FROM permit_earlier_term
-            WHERE renewed_at >= @since AND key NOT LIKE @samples {(key is null ? "" : "AND key = @key")}
-            """,
-            new
-            {
-                since,
-                key,
-                samples = $"{ManualPermits.SampleKeyPrefix}%",
-            },
-            cancellationToken
-        );
-
-    /// <summary>Returns the stored totals from a day on, without the observations.</summary>
-    internal async Task<List<FigureTotal>> ListTotalsAsync(DateOnly from, CancellationToken cancellationToken)
+    private async Task<List<Fact>> ListSampleFactsAsync(IEnumerable<string> groups, CancellationToken cancellationToken)
     {
-        var totals = await tables.ListAsync<FigureTotal>(
-            $"""
-            SELECT {Columns} FROM permit_total
-            WHERE day >= @from AND measure NOT IN ({(int)Measure.OpenAlerts}, {(int)Measure.Expiring})
-            """,
-            new { from = from.DayNumber },
-            cancellationToken
-        );
-        var decisions = await tables.ListAsync(
-            "SELECT group_id, month, state, amount FROM permit_removed_count WHERE month >= @from",
-            new { from = from.DayNumber },
-            (DecisionRow row) => row.ToTotal(),
-            cancellationToken
-        );
-        return [.. totals, .. decisions];
-    }
-
-    private static SqlStatement Upsert(
-        Tables tables,
-        IReadOnlyList<FigureTotal> totals,
-        SqlStatement onlyIf,
-        string onConflict
-    )
-    {
-        var rows = totals.Select(total => new
+        var rules = new FigureRules(totals.GetDay);
+        var facts = new List<Fact>();
+        foreach (var group in groups)
         {
-            measure = (int)total.Measure,
-            group_id = total.GroupId,
-            day = total.Day,
-            bucket = total.Bucket,
-            amount = total.Amount,
-        });
-        return new(
-            $"""
-            INSERT INTO permit_total ({Columns})
-            SELECT {Columns} FROM {tables.JsonRowsSql("@rows", ColumnDefinitions)} WHERE EXISTS @onlyIf {onConflict}
-            """,
-            new { rows = ColumnTypes.ToJson(rows), onlyIf }
-        );
+            var dossiers = await tables.ListAsync(
+                "SELECT record FROM permit_case WHERE group_id = @group",
+                new { group },
+                (byte[] record) => DossierCodec.Decode<DossierStore.Document>(record).Case,
+                cancellationToken
+            );
+            facts.AddRange(dossiers.SelectMany(dossier => rules.ListDossierFacts(dossier)));
+        }
+
+        return facts;
     }
 
     private sealed record LastChangeRow(string GroupId, DateTimeOffset SavedAt);
-
-    private sealed record DecisionRow(string GroupId, int Month, DossierState State, int Amount)
-    {
-        public FigureTotal ToTotal() =>
-            GroupId == ManualPermits.Group.Id
-                ? new(Measure.Issued, GroupId, Month, Bucket: 0, Amount)
-                : new(FigureRules.GetDecision(State), GroupId, Month, Bucket: 0, Amount);
-    }
 }

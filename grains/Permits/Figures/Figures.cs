@@ -37,13 +37,18 @@ public sealed record Figures(DateOnly From, DateOnly To)
     /// <summary>Whether the intake, backlog and delay lack removed dossiers that left only their decisions.</summary>
     public bool LacksRemovedDossiers { get; init; }
 
+    /// <summary>The submissions and decisions that the source does not date. They count on an estimated day.</summary>
+    public long EstimatedDates { get; init; }
+
     /// <summary>The permits that staff entered or imported in the period. A department has none.</summary>
     public long Issued { get; init; }
 
     /// <summary>The terms that staff added to such permits in the period.</summary>
     public long Renewed { get; init; }
 
-    /// <summary>Those of the permits that were due for renewal at the end of the period, or null if not observed.</summary>
+    /// <summary>
+    /// Those of the permits that were due for renewal at the end of the period, or null if not observed.
+    /// </summary>
     public long? Expiring { get; init; }
 
     /// <summary>The public checks and wardens' lookups, whatever their result. A department has none.</summary>

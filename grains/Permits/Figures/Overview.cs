@@ -22,11 +22,18 @@ public sealed record Overview(FigurePeriod Period, Figures Current, Figures Prev
     /// <summary>Why the dossiers may not cover the whole period, or null.</summary>
     public DataGap? Gap { get; init; }
 
-    /// <summary>Whether the figures leave out erased or expired dossiers, because the period is not a month.</summary>
-    public bool OmitsRemoved { get; init; }
+    /// <summary>Whether a period has only a part of a month whose removed records count on its first day.</summary>
+    public bool SplitsUndatedMonth { get; init; }
 
-    /// <summary>Whether the figures count erased or expired dossiers, and so exceed the lists behind them.</summary>
-    public bool CountsRemoved { get; init; }
+    /// <summary>The first day whose dossiers are all still listed, or null if those of the period are.</summary>
+    public DateOnly? ListsCompleteFrom { get; init; }
+
+    /// <summary>Says from when the lists of dossiers are complete.</summary>
+    public static LocalizableText DescribeListGap(DateOnly completeFrom, Language language) =>
+        Translatable(
+            "Lists of dossiers are complete from {date}. The figures also count earlier dossiers that have been deleted since.",
+            language.FormatDate(completeFrom)
+        );
 
     /// <summary>Returns the sentences that say how the figures are counted.</summary>
     public IEnumerable<LocalizableText> ListDefinitions()
@@ -47,7 +54,7 @@ public sealed record Overview(FigurePeriod Period, Figures Current, Figures Prev
     }
 
     /// <summary>Returns the footnotes for some of the figures, such as those of the twelve months.</summary>
-    public IEnumerable<LocalizableText> ListFootnotes(IReadOnlyList<Figures> shown)
+    public IEnumerable<LocalizableText> ListFootnotes(IReadOnlyList<Figures> shown, Language language)
     {
         if (HasDossiers && shown.Any(figures => figures.LacksRemovedDossiers))
         {
@@ -61,17 +68,22 @@ public sealed record Overview(FigurePeriod Period, Figures Current, Figures Prev
             yield return Translatable("* Incomplete: renewals and checks were not yet counted.");
         }
 
-        if (CountsRemoved)
+        if (HasDossiers && shown.Any(figures => figures.EstimatedDates > 0))
         {
             yield return Translatable(
-                "The figures include records that were erased or have expired, which are no longer listed."
+                "Some dossiers lack the date of their submission or decision. They count on an estimated day, and not in the delays."
             );
         }
 
-        if (OmitsRemoved)
+        if (HasDossiers && ListsCompleteFrom is { } completeFrom)
+        {
+            yield return DescribeListGap(completeFrom, language);
+        }
+
+        if (SplitsUndatedMonth)
         {
             yield return Translatable(
-                "Records that were erased or have expired count only in the figures of whole months."
+                "Of some deleted records, only the month is known. They count on its first day, and in the backlog on its last."
             );
         }
     }

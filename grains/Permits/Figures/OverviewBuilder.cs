@@ -18,12 +18,17 @@ public sealed class OverviewBuilder(
     /// <summary>A longer silence than a long weekend may mean that whatever feeds the source has stopped.</summary>
     private static readonly TimeSpan s_silenceTolerance = TimeSpan.FromDays(4);
 
-    /// <summary>The period of the weekly email: the seven days before today.</summary>
-    public FigurePeriod LastWeek =>
-        FigurePeriod.EndingOn(calendar.GetLocalDate(time.GetUtcNow()).AddDays(-1), WeekDays);
+    /// <summary>The seven days before today.</summary>
+    public FigurePeriod LastWeek => GetWeekBefore(time.GetUtcNow());
+
+    /// <summary>Returns the period of the weekly email that is due at a time: the seven days before that day.</summary>
+    public FigurePeriod GetWeekBefore(DateTimeOffset due) =>
+        FigurePeriod.EndingOn(calendar.GetLocalDate(due).AddDays(-1), WeekDays);
 
     /// <param name="period">It must have begun.</param>
-    /// <param name="group">A department's ID, that of <see cref="ManualPermits.Group"/>, or null for the whole office.</param>
+    /// <param name="group">
+    /// A department's ID, that of <see cref="ManualPermits.Group"/>, or null for the whole office.
+    /// </param>
     /// <param name="showsSamples">
     /// Whether sample departments are listed. They count in the total only while there is no real one.
     /// </param>
@@ -51,11 +56,12 @@ public sealed class OverviewBuilder(
             .Range(1 - MonthCount, MonthCount)
             .Select(offset => FigurePeriod.OfMonth(lastMonth.AddMonths(offset)));
         FigurePeriod[] periods = [period, period.GetPrevious(today), .. months];
-        var counts = Array.ConvertAll(periods, item => new PeriodCount(new PeriodBounds(item, today, calendar)));
-        await CountAsync(counts, group, hasRegister, cancellationToken);
+        var days = Array.ConvertAll(periods, item => new ReportPeriod(item.From, item.GetLastDay(today)));
+        var samples = listed.Select(item => item.Id).Where(SampleIds.IsSample);
+        var counts = await CountAsync(days, samples, hasRegister, cancellationToken);
 
         var sums = Array.ConvertAll(counts, count => count.Sum(counted, hasRegister));
-        var omitted = counts[..2].Where(count => !count.Bounds.Period.IsMonth).SelectMany(count => count.WithRemoved);
+        var completeFrom = await figures.FindListsCompleteFromAsync(cancellationToken);
         return new Overview(period, sums[0], sums[1])
         {
             Department = group is null ? null : chosen.FirstOrDefault() ?? new DossierGroup(group, ""),
@@ -63,41 +69,33 @@ public sealed class OverviewBuilder(
             Departments = await ListDepartmentsAsync(listed, counts[0], counts[1], cancellationToken),
             HasDossiers = hasDossiers,
             HasRegister = hasRegister,
-            Gap = hasDossiers ? await FindGapAsync(counts[0].Bounds, real.Count > 0, cancellationToken) : null,
-            CountsRemoved = period.IsMonth && counts[0].WithRemoved.Any(id => group is null || id == group),
-            OmitsRemoved = omitted.Any(id => group is null || id == group),
+            Gap = hasDossiers ? await FindGapAsync(period, today, real.Count > 0, cancellationToken) : null,
+            ListsCompleteFrom = period.From < completeFrom ? completeFrom : null,
+            SplitsUndatedMonth = await figures.SplitsUndatedMonthAsync(days[..2], group, cancellationToken),
         };
     }
 
-    private async Task CountAsync(
-        PeriodCount[] counts,
-        string? group,
+    private async Task<PeriodCount[]> CountAsync(
+        ReportPeriod[] periods,
+        IEnumerable<string> sampleGroups,
         bool hasRegister,
         CancellationToken cancellationToken
     )
     {
-        var first = counts.MinBy(count => count.Bounds.Start)!.Bounds;
-        var stored = await figures.ListDossiersAsync(first.Start, group, cancellationToken);
-        var byDepartment = stored.ToLookup(dossier => dossier.GroupId);
-        var totals = await figures.ListTotalsAsync(first.Period.Month, cancellationToken);
-        var issues = hasRegister ? await figures.ListIssuesAsync(first.Start, cancellationToken) : [];
-        var renewals = hasRegister ? await figures.ListRenewalsAsync(first.Start, key: null, cancellationToken) : [];
-        foreach (var count in counts)
-        {
-            foreach (var department in byDepartment)
-            {
-                count.AddDossiers(department.Key, department);
-            }
-
-            count.AddTotals(totals);
-            count.AddToRegister(Measure.Issued, issues);
-            count.AddToRegister(Measure.Renewed, renewals);
-            count.OpenAlerts = await observer.ReadAsync(Measure.OpenAlerts, count.Bounds.LastDay, cancellationToken);
-            var expiring = hasRegister
-                ? await observer.ReadAsync(Measure.Expiring, count.Bounds.LastDay, cancellationToken)
-                : null;
-            count.Expiring = expiring?.Values.Sum();
-        }
+        var counts = await figures.CountAsync(periods, sampleGroups, cancellationToken);
+        var ends = Array.ConvertAll(periods, period => period.To);
+        var open = await observer.ReadAsync(PermitMeasures.OpenAlerts, ends, cancellationToken);
+        var expiring = await observer.ReadAsync(PermitMeasures.Expiring, hasRegister ? ends : [], cancellationToken);
+        return
+        [
+            .. counts.Select(count =>
+                count with
+                {
+                    OpenAlerts = open.GetValueOrDefault(count.Days.To),
+                    Expiring = expiring.GetValueOrDefault(count.Days.To)?.Values.Sum(),
+                }
+            ),
+        ];
     }
 
     private async Task<ImmutableArray<DepartmentStatistics>> ListDepartmentsAsync(
@@ -109,7 +107,7 @@ public sealed class OverviewBuilder(
     {
         var counts = await dossiers.CountByGroupAndStateAsync(cancellationToken);
         var byState = counts.ToDictionary(count => (count.Group.Id, count.State), count => count.Count);
-        var open = await observer.ReadAsync(Measure.OpenAlerts, DateOnly.MaxValue, cancellationToken);
+        var open = await observer.CountAsync(PermitMeasures.OpenAlerts, cancellationToken);
         return
         [
             .. groups
@@ -118,7 +116,7 @@ public sealed class OverviewBuilder(
                     group,
                     byState.GetValueOrDefault((group.Id, DossierState.Initiated)),
                     byState.GetValueOrDefault((group.Id, DossierState.Received)),
-                    open!.GetValueOrDefault(group.Id),
+                    open.GetValueOrDefault(group.Id),
                     current.Sum([group.Id], includesRegister: false),
                     previous.Sum([group.Id], includesRegister: false)
                 )),
@@ -127,20 +125,20 @@ public sealed class OverviewBuilder(
 
     /// <summary>A zero is claimed only for a time that Actors could observe, so a late source must be named.</summary>
     private async Task<DataGap?> FindGapAsync(
-        PeriodBounds period,
+        FigurePeriod period,
+        DateOnly today,
         bool hasRealDossiers,
         CancellationToken cancellationToken
     )
     {
-        var gap = period.IsOver
-            ? await gaps.FindAsync(period.End, cancellationToken)
-            : await gaps.FindAsync(cancellationToken);
+        var isOver = period.To < today;
+        var end = isOver ? calendar.GetStartOfDay(period.To.AddDays(1)) : time.GetUtcNow();
+        var gap = isOver ? await gaps.FindAsync(end, cancellationToken) : await gaps.FindAsync(cancellationToken);
         if (gap is not null)
         {
             return gap;
         }
 
-        var end = period.IsOver ? period.End : time.GetUtcNow();
         return
             hasRealDossiers
             && await figures.FindLastChangeAsync(cancellationToken) is { } last

@@ -1,121 +1,89 @@
 namespace Actors.Permits;
 
-/// <summary>Counts one period for each department, and for the office's own permits.</summary>
-internal sealed class PeriodCount(PeriodBounds bounds)
+/// <summary>The totals of one period, from which the <see cref="Figures"/> of any departments are derived.</summary>
+internal sealed record PeriodCount
 {
-    private readonly Dictionary<string, Tally> _departments = new(StringComparer.Ordinal);
-    private readonly Tally _register = new();
-    private bool _hasUncountedDays;
+    /// <param name="days">The days of the period that have begun.</param>
+    /// <param name="totals">
+    /// The sums of those days and, for <see cref="PermitMeasures.Backlog"/>, its last level.
+    /// </param>
+    public PeriodCount(ReportPeriod days, IEnumerable<PeriodTotal> totals)
+    {
+        Days = days;
+        Totals = totals.ToLookup(GetGroup, StringComparer.Ordinal);
+    }
 
-    public PeriodBounds Bounds => bounds;
+    public ReportPeriod Days { get; }
+
+    /// <summary>The totals of each department.</summary>
+    public ILookup<string, PeriodTotal> Totals { get; }
 
     /// <summary>The open alerts of each department at the end of the period, or null if not observed.</summary>
-    public IReadOnlyDictionary<string, long>? OpenAlerts { get; set; }
+    public IReadOnlyDictionary<string, long>? OpenAlerts { get; init; }
 
-    public long? Expiring { get; set; }
+    public long? Expiring { get; init; }
 
-    /// <summary>The departments with removed records in the months of the period. Only a whole month counts them.</summary>
-    public HashSet<string> WithRemoved { get; } = new(StringComparer.Ordinal);
+    /// <summary>Whether the period begins before renewals and checks were counted.</summary>
+    public bool HasUncountedDays { get; init; }
 
-    public void AddDossiers(string group, IEnumerable<DossierTimes> dossiers)
-    {
-        var tally = GetTally(group);
-        foreach (var dossier in dossiers)
-        {
-            FigureRules.Count(dossier, bounds, tally);
-        }
-    }
-
-    public void AddToRegister(Measure measure, IEnumerable<DateTimeOffset> times) =>
-        _register.Add(measure, amount: times.Count(time => bounds.Contains(time)));
-
-    public void AddTotals(IEnumerable<FigureTotal> totals)
-    {
-        var from = bounds.Period.From.DayNumber;
-        var removed = new List<FigureTotal>();
-        foreach (var total in totals)
-        {
-            if (total.Measure is Measure.UncountedUntil)
-            {
-                _hasUncountedDays = from <= total.Day;
-            }
-            else if (total.Measure is Measure.Checked && total.Day >= from && total.Day <= bounds.LastDay.DayNumber)
-            {
-                _register.Add(Measure.Checked, amount: total.Amount);
-            }
-            else if (
-                total.Measure is not Measure.Checked
-                && total.Day >= bounds.Period.Month.DayNumber
-                && total.Day <= bounds.LastDay.DayNumber
-            )
-            {
-                removed.Add(total);
-            }
-        }
-
-        foreach (var department in removed.GroupBy(total => total.GroupId))
-        {
-            AddRemoved(department.Key, [.. department]);
-        }
-    }
-
-    /// <summary>Returns the figures of some departments together. Their percentiles are over all their dossiers.</summary>
+    /// <summary>
+    /// Returns the figures of some departments together. Their percentiles are over all their dossiers.
+    /// </summary>
     public Figures Sum(IReadOnlyCollection<string> groups, bool includesRegister)
     {
-        var tallies = groups.Select(GetTally).ToList();
-        var sum = new Tally();
-        foreach (var (measure, bucket, amount) in tallies.SelectMany(tally => tally.Entries))
+        var totals = groups.SelectMany(group => Totals[group]).ToLookup(total => total.Measure, StringComparer.Ordinal);
+        var backlog = totals[PermitMeasures.Backlog].ToLookup(GetBucket, total => total.Amount);
+        var delays = totals[PermitMeasures.Delay].Select(total => (GetBucket(total), total.Amount)).Order().ToList();
+        var decided = totals[PermitMeasures.Delay].Sum(total => total.Amount);
+        var middle = (FindDelay(delays, rank: (decided + 1) / 2) + FindDelay(delays, rank: (decided / 2) + 1)) / 2.0;
+        var figures = new Figures(Days.From, Days.To)
         {
-            sum.Add(measure, bucket, amount);
-        }
-
-        var figures = new Figures(bounds.Period.From, bounds.LastDay)
-        {
-            Submitted = sum.Get(Measure.Submitted),
-            Accepted = sum.Get(Measure.Accepted),
-            Refused = sum.Get(Measure.Refused),
-            Dismissed = sum.Get(Measure.Dismissed),
-            BacklogByAge = [.. AgeBand.All.Select((_, band) => sum.Get(Measure.Backlog, band))],
-            MedianDays = sum.GetMedianDelay(),
-            NinetiethDays = sum.GetDelayOf(percent: 90),
+            Submitted = Get(PermitMeasures.Submitted),
+            Accepted = Get(PermitMeasures.Accepted),
+            Refused = Get(PermitMeasures.Refused),
+            Dismissed = Get(PermitMeasures.Dismissed),
+            BacklogByAge = [.. AgeBand.All.Select((_, band) => backlog[band].Sum())],
+            MedianDays = middle is { } tenths ? Math.Round(tenths, MidpointRounding.AwayFromZero) / 10 : null,
+            NinetiethDays = FindDelay(delays, rank: ((decided * 90) + 99) / 100) / 10.0,
             OpenAlerts = OpenAlerts is { } open ? groups.Sum(group => open.GetValueOrDefault(group)) : null,
-            LacksRemovedDossiers = tallies.Exists(tally => tally.LacksRemovedDossiers),
+            LacksRemovedDossiers = Get(PermitMeasures.DecisionOnly) > 0,
+            EstimatedDates = Get(PermitMeasures.Estimated),
         };
         return includesRegister ? WithRegister(figures) : figures;
+
+        long Get(string measure) => totals[measure].Sum(total => total.Amount);
     }
 
-    private Figures WithRegister(Figures figures) =>
-        figures with
-        {
-            Issued = _register.Get(Measure.Issued),
-            Renewed = _register.Get(Measure.Renewed),
-            Expiring = Expiring,
-            Checked = _register.Get(Measure.Checked),
-            HasUncountedDays = _hasUncountedDays,
-        };
+    private static string GetGroup(PeriodTotal total) => total.Dimension.Split(PermitMeasures.Separator)[0];
 
-    private void AddRemoved(string group, List<FigureTotal> totals)
+    private static int GetBucket(PeriodTotal total) =>
+        int.Parse(total.Dimension.Split(PermitMeasures.Separator)[1], CultureInfo.InvariantCulture);
+
+    /// <summary>Returns a delay in tenths of a day. The shortest has rank 1.</summary>
+    private static int? FindDelay(List<(int Tenths, long Amount)> ascending, long rank)
     {
-        WithRemoved.Add(group);
-        if (!bounds.Period.IsMonth)
+        foreach (var (tenths, amount) in ascending)
         {
-            return;
+            rank -= amount;
+            if (rank <= 0)
+            {
+                return tenths;
+            }
         }
 
-        var tally = group == ManualPermits.Group.Id ? _register : GetTally(group);
-        totals.ForEach(total => tally.Add(total.Measure, total.Bucket, total.Amount));
-
-        // A dossier that is counted in full leaves a delay with its decision.
-        var decisions = totals.Where(total =>
-            total.Measure is Measure.Accepted or Measure.Refused or Measure.Dismissed
-        );
-        var delays = totals.Where(total => total.Measure is Measure.Delay);
-        tally.LacksRemovedDossiers = decisions.Sum(total => total.Amount) > delays.Sum(total => total.Amount);
+        return null;
     }
 
-    private Tally GetTally(string group)
+    private Figures WithRegister(Figures figures)
     {
-        _departments.TryAdd(group, new Tally());
-        return _departments[group];
+        var register = Totals[ManualPermits.Group.Id].ToLookup(total => total.Measure, StringComparer.Ordinal);
+        return figures with
+        {
+            Issued = register[PermitMeasures.Issued].Sum(total => total.Amount),
+            Renewed = register[PermitMeasures.Renewed].Sum(total => total.Amount),
+            Expiring = Expiring,
+            Checked = register[PermitMeasures.Checked].Sum(total => total.Amount),
+            HasUncountedDays = HasUncountedDays,
+        };
     }
 }

@@ -37,7 +37,7 @@ internal static class FigureMails
             mail.AddFigures([.. Metric.OfRegister.Select(CreateFigure)], heading);
         }
 
-        foreach (var footnote in overview.ListFootnotes([overview.Current, overview.Previous]))
+        foreach (var footnote in overview.ListFootnotes([overview.Current, overview.Previous], language))
         {
             mail.AddFootnote(language.Translate(footnote));
         }

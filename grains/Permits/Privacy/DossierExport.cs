@@ -22,7 +22,7 @@ internal static class DossierExport
             new("email", Translatable("Email"), dossier.Email),
             new("siret", Translatable("SIRET number"), dossier.Siret),
             new("createdAt", Translatable("Created on"), dossier.CreatedAt),
-            new("initiatedAt", Translatable("Submitted on"), dossier.InitiatedAt),
+            new("initiatedAt", Translatable("Submitted on"), dossier.FirstInitiatedAt ?? dossier.InitiatedAt),
         ];
         return
         [
@@ -125,7 +125,9 @@ internal static class DossierExport
             OfApplication(new("department", Translatable("Department"), department)),
             OfApplication(new("state", Translatable("State"), stateCode, DescribeState(dossier.State))),
             OfApplication(new("createdAt", Translatable("Created on"), dossier.CreatedAt)),
-            OfApplication(new("initiatedAt", Translatable("Submitted on"), dossier.InitiatedAt)),
+            OfApplication(
+                new("initiatedAt", Translatable("Submitted on"), dossier.FirstInitiatedAt ?? dossier.InitiatedAt)
+            ),
             OfApplication(new("receivedAt", Translatable("Under review since"), dossier.ReceivedAt)),
             new("processedAt", Translatable("Decided on"), dossier.ProcessedAt),
             OfApplication(new("updatedAt", Translatable("Last changed on"), dossier.UpdatedAt)),

@@ -7,7 +7,8 @@ public sealed class ReportCorrections(
     EarlierSourceDossiers sources,
     DossierSynchronizer synchronizer,
     IPermitMailer mails,
-    IGrainFactory grains
+    IGrainFactory grains,
+    TimeProvider time
 )
 {
     /// <summary>Half an hour after the default time of the monthly reports.</summary>
@@ -115,7 +116,9 @@ public sealed class ReportCorrections(
         );
     }
 
-    /// <summary>Queues the planned correction, also one that a crash interrupted. Without recipients, it is dropped.</summary>
+    /// <summary>
+    /// Queues the planned correction, also one that a crash interrupted. Without recipients, it is dropped.
+    /// </summary>
     private async Task<JobResult> SendUnsentAsync(CancellationToken cancellationToken)
     {
         if (await ReadAsync(cancellationToken) is not ({ Unsent: { } correction }, _))
@@ -124,8 +127,28 @@ public sealed class ReportCorrections(
         }
 
         var isQueued = await mails.SendCorrectionAsync(correction, cancellationToken);
+        if (isQueued)
+        {
+            await MarkMailedAsync(correction, cancellationToken);
+        }
+
         await UpdateAsync(state => state with { Unsent = null }, cancellationToken);
         return isQueued ? new(correction.Changes.Length) : new(Done: 0, RunNote.NoReportRecipient);
+    }
+
+    private async Task MarkMailedAsync(ReportCorrection correction, CancellationToken cancellationToken)
+    {
+        foreach (var mailed in correction.Changes.Select(change => change.After))
+        {
+            // The report may have changed again since the correction was planned.
+            if (
+                await reports.ReadAsync(mailed.Group.Id, mailed.Month, cancellationToken) is { } stored
+                && ReportedDecisions.From(stored.Report) == mailed
+            )
+            {
+                await reports.MarkCorrectionMailedAsync(stored, time.GetUtcNow(), cancellationToken);
+            }
+        }
     }
 
     private async Task<(CorrectionState State, byte[] Stored)> ReadAsync(CancellationToken cancellationToken)
@@ -138,7 +161,9 @@ public sealed class ReportCorrections(
         return (DossierCodec.Decode<CorrectionState>(stored), stored);
     }
 
-    /// <summary>The monthly job and the daily one can run at the same time, so a change is repeated after a conflict.</summary>
+    /// <summary>
+    /// The monthly job and the daily one can run at the same time, so a change is repeated after a conflict.
+    /// </summary>
     private async Task UpdateAsync(Func<CorrectionState, CorrectionState> change, CancellationToken cancellationToken)
     {
         var isSaved = false;

@@ -13,28 +13,22 @@ public sealed class ReportJobs(
 )
 {
     private const int MaxCatchUpMonths = 12;
+    private const int MaxCatchUpDashboards = 8;
 
     internal async Task<JobResult> MailMonthlyReportsAsync(
-        DateTimeOffset? since,
+        JobTimes times,
         DateOnly current,
         CancellationToken cancellationToken
     )
     {
         var hasAnswered = await synchronizer.TrySyncAsync(cancellationToken);
 
-        // Report the months from the last successful run up to last month, at most 12. Always include last month, even
-        // if it was already reported, because its dossiers may have been corrected since.
+        // Report the months from the last successful run up to last month, at most 12. Always include the month that
+        // was due, even if it was already reported, because its dossiers may have been corrected since.
         var previous = current.AddMonths(-1);
-        var oldest = current.AddMonths(-MaxCatchUpMonths);
-        var from = since is { } lastRun ? calendar.GetFirstDayOfMonth(lastRun) : previous;
-        if (from < oldest)
-        {
-            from = oldest;
-        }
-        else if (from > previous)
-        {
-            from = previous;
-        }
+        var due = calendar.GetFirstDayOfMonth(times.Due[0]).AddMonths(-1);
+        var unreported = times.LastSuccess is { } lastRun ? calendar.GetFirstDayOfMonth(lastRun) : due;
+        var from = new[] { new[] { due, unreported }.Min(), current.AddMonths(-MaxCatchUpMonths) }.Max();
 
         var result = await ComputeReportsAsync(from, current, sendEmails: true, cancellationToken);
         var stored = await reports.ListAsync(from, previous, cancellationToken);
@@ -72,30 +66,22 @@ public sealed class ReportJobs(
         return await ComputeReportsAsync(from, current, sendEmails: false, cancellationToken);
     }
 
-    internal async Task<JobResult> MailDashboardAsync(
-        DateTimeOffset? since,
-        DateOnly today,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Emails the figures of each week that was due, however late the run is.</summary>
+    internal async Task<JobResult> MailDashboardAsync(JobTimes times, CancellationToken cancellationToken)
     {
-        var overview = await overviews.BuildAsync(
-            overviews.LastWeek,
-            group: null,
-            showsSamples: false,
-            cancellationToken
-        );
-        if (!await mails.SendDashboardAsync(overview, cancellationToken))
+        var weeks = times.Due.TakeLast(MaxCatchUpDashboards).Select(overviews.GetWeekBefore).ToList();
+        foreach (var week in weeks)
         {
-            return new(Done: 0, RunNote.NoDashboardRecipient);
+            var overview = await overviews.BuildAsync(week, group: null, showsSamples: false, cancellationToken);
+            if (!await mails.SendDashboardAsync(overview, cancellationToken))
+            {
+                return new(Done: 0, RunNote.NoDashboardRecipient);
+            }
         }
 
-        // The email's ID is its week, so the queue ignores a repetition on the same day.
-        if (since is { } lastRun && calendar.GetLocalDate(lastRun) == today)
-        {
-            return new(Done: 0, RunNote.DashboardAlreadySent);
-        }
-
-        return new(Done: 1);
+        // The email's ID is its week, so the queue ignores a repetition.
+        var sent = weeks.Count(week => times.LastDue is not { } last || week != overviews.GetWeekBefore(last));
+        return new(sent, sent == 0 ? RunNote.DashboardAlreadySent : null);
     }
 
     /// <summary>

@@ -3,16 +3,11 @@ namespace Actors.Permits;
 /// <summary>Stores the latest revision of each monthly report, and reads the decisions that reports count.</summary>
 public sealed class ReportStore(Tables tables, DossierStore dossiers)
 {
-    /// <summary>
-    /// Whether a row of <c>permit_case</c> is an accepted permit of "over three months". That is 91 days or more,
-    /// counting the first and last day. The value comes from work-in-france.
-    /// </summary>
-    internal static readonly string IsLongPermitSql =
-        $"coalesce(state = {(int)DossierState.Closed} AND ends - starts + 1 >= 91, false)";
-
-    private const string Columns = "report, revision, computed_at, mailed_at";
+    private const string Columns = "report, revision, computed_at, mailed_at, notified_at, notified_revision";
     private const string SelectSql = $"SELECT {Columns} FROM permit_report";
     private const string KeyFilterSql = "month = @month AND group_id = @group";
+
+    private static readonly TimeSpan s_maxZoneDifference = TimeSpan.FromDays(2);
 
     public ValueTask<StoredReport?> ReadAsync(string group, DateOnly month, CancellationToken cancellationToken) =>
         tables.FindAsync(
@@ -74,12 +69,33 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            $"UPDATE permit_report SET mailed_at = coalesce(mailed_at, @at) WHERE {KeyFilterSql} AND revision = @revision",
+            $"""
+            UPDATE permit_report SET mailed_at = @at, notified_at = @at, notified_revision = revision
+            WHERE {KeyFilterSql} AND revision = @revision AND mailed_at IS NULL
+            """,
             new
             {
                 group,
                 month = month.DayNumber,
                 revision,
+                at,
+            },
+            cancellationToken
+        );
+
+    /// <summary>Records that a correction with the figures of a revision was emailed.</summary>
+    internal async ValueTask MarkCorrectionMailedAsync(
+        StoredReport report,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            $"UPDATE permit_report SET notified_at = @at, notified_revision = @Revision WHERE {KeyFilterSql}",
+            new
+            {
+                group = report.Report.Group.Id,
+                month = report.Report.Month.DayNumber,
+                report.Revision,
                 at,
             },
             cancellationToken
@@ -148,9 +164,11 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
             .OfType<MonthlyReport>();
 
     /// <summary>
-    /// Returns a department's decisions from <paramref name="from"/> (inclusive) to <paramref name="until"/>
-    /// (exclusive), ordered by time and key. The month's erased and expired dossiers follow, without their keys.
+    /// Returns a department's decisions of a month, ordered by time and key. The month's erased and expired dossiers
+    /// follow, without their keys.
     /// </summary>
+    /// <param name="from">The start of the month in today's time zone.</param>
+    /// <param name="until">The end of the month in today's time zone, exclusive.</param>
     internal async Task<IReadOnlyList<ReportedDossier>> ListDecisionsAsync(
         ReportKey report,
         DateTimeOffset from,
@@ -158,21 +176,32 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
         CancellationToken cancellationToken
     )
     {
-        // Use a single query, so that a dossier that is removed meanwhile is counted exactly once.
+        // A decision belongs to the day that the totals have for it, which another time zone may have set. Use a single
+        // query, so that a dossier that is removed meanwhile is counted exactly once.
         var rows = await tables.ListAsync<DecisionRow>(
             $"""
-            SELECT key, state, {IsLongPermitSql} AS is_long, coalesce(nationality, '') AS nationality, 1 AS amount,
-              processed_at
-            FROM permit_case WHERE processed_at >= @from AND processed_at < @until AND group_id = @group
-            UNION ALL SELECT '{ReportCategory.RemovedKey}', state, is_long, nationality, amount, @until
-            FROM permit_removed_count WHERE {KeyFilterSql}
+            SELECT c.key, c.state, coalesce(c.nationality, '') AS nationality, 1 AS amount, c.processed_at,
+              coalesce(c.state = {(int)DossierState.Closed} AND c.ends - c.starts + 1 >= @longDays, false) AS is_long
+            FROM permit_case c
+            WHERE c.processed_at >= @earliest AND c.processed_at < @latest AND c.group_id = @group AND coalesce(
+              (SELECT min(f.day) FROM fact f WHERE f.source = '{FigureRules.SourcePrefix}' || c.key
+                AND f.at = c.processed_at) BETWEEN @month AND @lastDay,
+              c.processed_at >= @from AND c.processed_at < @until)
+            UNION ALL SELECT '{ReportCategory.RemovedKey}', 0, dimension, amount, @latest, false FROM total
+            WHERE measure = '{PermitMeasures.Removed}' AND day = @month
+              AND substr(dimension, 1, length(@prefix)) = @prefix
             """,
             new
             {
                 group = report.Group,
+                prefix = report.Group + PermitMeasures.Separator,
                 month = report.Month.DayNumber,
+                lastDay = FigurePeriod.OfMonth(report.Month).To.DayNumber,
+                longDays = RemovedDecision.LongPermitDays,
                 from,
                 until,
+                earliest = from - s_maxZoneDifference,
+                latest = until + s_maxZoneDifference,
             },
             cancellationToken
         );
@@ -180,22 +209,24 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
         [
             .. rows.OrderBy(row => row.ProcessedAt)
                 .ThenBy(row => row.Key, StringComparer.Ordinal)
-                .SelectMany(row =>
-                    Enumerable.Repeat(new ReportedDossier(row.Key, row.State, row.IsLong, row.Nationality), row.Amount)
-                ),
+                .SelectMany(row => Enumerable.Repeat(row.ToDossier(), (int)row.Amount)),
         ];
     }
 
-    /// <summary>Returns the departments that have dossiers, manual permits, or counts of removed ones.</summary>
+    /// <summary>Returns the departments that have dossiers, manual permits, or totals of removed ones.</summary>
     public async Task<IReadOnlyList<DossierGroup>> ListDepartmentsAsync(CancellationToken cancellationToken)
     {
         var counts = await dossiers.CountByGroupAndStateAsync(cancellationToken);
         var others = await tables.ListAsync<DossierGroup>(
             $"""
-            SELECT group_id AS id, max(group_label) AS label FROM permit_removed_count GROUP BY group_id
+            SELECT counted.dimension AS id, coalesce(named.name, '') AS label
+            FROM (
+              SELECT DISTINCT dimension FROM total WHERE amount <> 0 AND measure IN (
+                '{PermitMeasures.Submitted}', '{PermitMeasures.ByMonthOnly}', '{PermitMeasures.Issued}')) AS counted
+            LEFT JOIN total_name named
+              ON named.kind = '{PermitMeasures.Departments}' AND named.dimension = counted.dimension
             UNION ALL SELECT group_id, group_label
             FROM (SELECT group_id, group_label FROM permit_case WHERE group_id = @Id LIMIT 1) AS entered
-            UNION ALL SELECT DISTINCT group_id, '' FROM permit_total WHERE measure = {(int)Measure.Submitted}
             """,
             new { ManualPermits.Group.Id },
             cancellationToken
@@ -203,22 +234,14 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
         return [.. counts.Select(count => count.Group).Concat(others).DistinctBy(group => group.Id)];
     }
 
-    /// <summary>Deletes a department's reports and its stored totals.</summary>
+    /// <summary>Deletes a department's reports.</summary>
     public async Task DeleteDepartmentAsync(string group, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            """
-            DELETE FROM permit_report WHERE group_id = @group;
-            DELETE FROM permit_removed_count WHERE group_id = @group;
-            DELETE FROM permit_total WHERE group_id = @group
-            """,
-            new { group },
-            cancellationToken
-        );
+        await tables.WriteAsync("DELETE FROM permit_report WHERE group_id = @group", new { group }, cancellationToken);
 
     /// <summary>Returns the earliest month in which an erased or expired dossier was decided, or null.</summary>
     internal async ValueTask<DateOnly?> FindEarliestRemovedMonthAsync(CancellationToken cancellationToken)
     {
-        const string Sql = "SELECT min(month) FROM permit_removed_count";
+        const string Sql = $"SELECT min(day) FROM total WHERE measure = '{PermitMeasures.Removed}'";
         var month = await tables.FindAsync<int?>(Sql, parameters: null, cancellationToken);
         return month is { } day ? DateOnly.FromDayNumber(day) : null;
     }
@@ -227,18 +250,36 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
 
     private sealed record ContentRow(int Month, string GroupId, byte[] Report);
 
+    /// <param name="Nationality">For removed dossiers, the dimension of their total.</param>
     private sealed record DecisionRow(
         string Key,
         DossierState State,
-        bool IsLong,
         string Nationality,
-        int Amount,
-        DateTimeOffset ProcessedAt
-    );
+        long Amount,
+        DateTimeOffset ProcessedAt,
+        bool IsLong
+    )
+    {
+        public ReportedDossier ToDossier() =>
+            Key is ReportCategory.RemovedKey
+                ? RemovedDecision.Parse(Nationality)
+                : new(Key, State, IsLong, Nationality);
+    }
 
-    private sealed record ReportRow(byte[] Report, int Revision, DateTimeOffset ComputedAt, DateTimeOffset? MailedAt)
+    private sealed record ReportRow(
+        byte[] Report,
+        int Revision,
+        DateTimeOffset ComputedAt,
+        DateTimeOffset? MailedAt,
+        DateTimeOffset? NotifiedAt,
+        int? NotifiedRevision
+    )
     {
         public StoredReport ToReport() =>
-            new(DossierCodec.Decode<MonthlyReport>(Report), Revision, ComputedAt, MailedAt);
+            new(DossierCodec.Decode<MonthlyReport>(Report), Revision, ComputedAt, MailedAt)
+            {
+                NotifiedAt = NotifiedAt,
+                NotifiedRevision = NotifiedRevision,
+            };
     }
 }

@@ -44,7 +44,7 @@ public sealed class PermitJobs(
     /// </summary>
     public const string RecomputeReportsJob = "all-reports";
 
-    /// <summary>The job that emails the figures of the previous seven days.</summary>
+    /// <summary>The job that emails the figures of the seven days before it was due.</summary>
     public const string MailDashboardJob = "dashboard";
 
     /// <summary>The job that emails the holders of permits that expire soon.</summary>
@@ -96,14 +96,7 @@ public sealed class PermitJobs(
     }
 
     /// <summary>Runs a job once.</summary>
-    /// <param name="since">When the last successful run started, or null if there was none.</param>
-    /// <param name="now">When this run started.</param>
-    internal async Task<JobResult> RunAsync(
-        string job,
-        DateTimeOffset? since,
-        DateTimeOffset now,
-        CancellationToken cancellationToken
-    )
+    internal async Task<JobResult> RunAsync(string job, JobTimes times, CancellationToken cancellationToken)
     {
         // After downtime, all jobs are due at once, and these would email what was true before it.
         if (job is MailAlertsJob or CorrectReportsJob or MailDashboardJob or MailInstructorsJob)
@@ -111,6 +104,7 @@ public sealed class PermitJobs(
             await synchronizer.TrySyncAsync(cancellationToken);
         }
 
+        var now = times.Started;
         var today = calendar.GetLocalDate(now);
         var month = calendar.GetFirstDayOfMonth(now);
         return job switch
@@ -120,18 +114,20 @@ public sealed class PermitJobs(
             EvaluateAlertsJob => new(await EvaluateAlertsAsync(cancellationToken)),
             MailAlertsJob => CheckMailServer(await MailAlertsAsync(cancellationToken)),
             MonthlyReportsJob => CheckMailServer(
-                await reportJobs.MailMonthlyReportsAsync(since, month, cancellationToken)
+                await reportJobs.MailMonthlyReportsAsync(times, month, cancellationToken)
             ),
             CorrectReportsJob => CheckMailServer(await reportJobs.CorrectReportsAsync(today, cancellationToken)),
             RecomputeReportsJob => await reportJobs.RecomputeAllReportsAsync(month, cancellationToken),
-            MailDashboardJob => CheckMailServer(await reportJobs.MailDashboardAsync(since, today, cancellationToken)),
+            MailDashboardJob => CheckMailServer(await reportJobs.MailDashboardAsync(times, cancellationToken)),
             RemindHoldersJob => CheckMailServer(await RemindHoldersAsync(now, cancellationToken)),
             MailInstructorsJob => CheckMailServer(await instructorMails.QueueAsync(now, cancellationToken)),
             _ => throw new ArgumentOutOfRangeException(nameof(job), job, "There is no such job."),
         };
     }
 
-    /// <summary>Emails are queued even without a mail server, so their number alone would look like a delivery.</summary>
+    /// <summary>
+    /// Emails are queued even without a mail server, so their number alone would look like a delivery.
+    /// </summary>
     private JobResult CheckMailServer(JobResult result) =>
         result.Done > 0 && mailServer.Current.Host is null ? result with { Note = RunNote.NoMailServer } : result;
 
@@ -149,7 +145,13 @@ public sealed class PermitJobs(
             throw DossierSourceException.Create(RunError.DossiersUnreadable, $"{result.Unreadable}");
         }
 
-        return new(result.Changed, result.HasSkipped ? RunNote.RecordsSkipped : null);
+        RunNote? note = result switch
+        {
+            { HasSkipped: true } => RunNote.RecordsSkipped,
+            { HasTestDossiers: true } => RunNote.TestDossiers,
+            _ => null,
+        };
+        return new(result.Changed, note);
     }
 
     private async Task<JobResult> RemindHoldersAsync(DateTimeOffset now, CancellationToken cancellationToken) =>

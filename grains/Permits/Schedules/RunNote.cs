@@ -16,4 +16,5 @@ internal enum RunNote
     InstructorMailsOff,
     InstructorsOutsideDomains,
     RecordsSkipped,
+    TestDossiers,
 }

@@ -40,6 +40,9 @@ public static class RunNoteTexts
                 "Some records of the source could not be read, so a decision may be missing. Your administrator "
                     + "can find the reason in the log."
             ),
+            RunNote.TestDossiers => Translatable(
+                "Test dossiers were left out, because the procedure or their version of it is not published."
+            ),
             _ => Verbatim(stored),
         };
 }

@@ -31,4 +31,12 @@ internal sealed record ScheduleState
     /// <summary>The time zone in which <see cref="Next"/> was computed, or null until the first plan.</summary>
     [Id(6)]
     public string? TimeZone { get; init; }
+
+    /// <summary>When the run in progress, or the one to retry, was first due. Null if there is none.</summary>
+    [Id(7)]
+    public DateTimeOffset? Due { get; init; }
+
+    /// <summary>When the last successful run was due, or null if there was none.</summary>
+    [Id(8)]
+    public DateTimeOffset? LastDue { get; init; }
 }

@@ -29,6 +29,28 @@ internal static class ScheduleTimes
         return keepsInstant ? next : zone.ToInstant(plannedZone.ToLocalTime(next)).ToUniversalTime();
     }
 
+    /// <summary>
+    /// Returns when a late run was due, and the first scheduled time of each further day that it makes up for.
+    /// </summary>
+    public static List<DateTimeOffset> ListDueTimes(
+        string cron,
+        DateTimeOffset due,
+        DateTimeOffset now,
+        TimeZoneInfo zone
+    )
+    {
+        List<DateTimeOffset> times = [due < now ? due : now];
+        while (GetNext(cron, GetEndOfDay(times[^1]), zone) is { } next && next <= now)
+        {
+            times.Add(next);
+        }
+
+        return times;
+
+        DateTimeOffset GetEndOfDay(DateTimeOffset time) =>
+            zone.ToInstant(zone.ToLocalTime(time).Date.AddDays(1)).AddSeconds(-1);
+    }
+
     public static TimeZoneInfo GetPlannedZone(ScheduleState state, TimeZoneInfo fallback) =>
         state.TimeZone is { } id && TimeZones.TryFind(id, out var zone) ? zone : fallback;
 }

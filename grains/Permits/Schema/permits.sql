@@ -5,6 +5,7 @@
 
 -- record: the dossier and its certificate as JSON. The other columns repeat what is searched, counted and listed.
 -- etag: chosen by the writer, which can thereby recognise its own write after an error.
+-- initiated_at, processed_at: the first submission and the decision, as DossierTimeline dates them.
 -- next_look: when the dossier's alerts must be evaluated again. faults: a JSON array, or NULL if there are none.
 -- origin: identifies the source from which the dossier was last imported. NULL if it came through the API.
 -- The table is also the list of permits for staff. Unlike the table permit, it has expired permits and samples.
@@ -74,12 +75,10 @@ CREATE INDEX permit_case_search ON permit_case (
 ) WHERE key LIKE '%-%';
 
 -- The terms of a renewed permit, except the last, which is in permit_case. They repeat its record for the filters.
--- renewed_at: when the term got a successor, or NULL if that is not known.
 CREATE TABLE permit_earlier_term (
-  key        $key$   NOT NULL,
-  starts     integer NOT NULL,
-  ends       integer NOT NULL,
-  renewed_at bigint,
+  key    $key$   NOT NULL,
+  starts integer NOT NULL,
+  ends   integer NOT NULL,
   PRIMARY KEY (key, starts)
 );
 
@@ -197,13 +196,17 @@ CREATE INDEX permit_lookup_number ON permit_lookup (number, place);
 -- Reports -------------------------------------------------------------------------------------------------------------
 
 -- The monthly report of each group. month: its first day.
+-- mailed_at: when this revision had its own email.
+-- notified_at: when any revision was last emailed, even in a correction.
 CREATE TABLE permit_report (
-  month       integer NOT NULL,
-  group_id    $key$   NOT NULL,
-  revision    integer NOT NULL,
-  computed_at bigint  NOT NULL,
-  mailed_at   bigint,
-  report      $bytes$ NOT NULL,
+  month             integer NOT NULL,
+  group_id          $key$   NOT NULL,
+  revision          integer NOT NULL,
+  computed_at       bigint  NOT NULL,
+  mailed_at         bigint,
+  report            $bytes$ NOT NULL,
+  notified_at       bigint,
+  notified_revision integer,
   PRIMARY KEY (month, group_id)
 );
 
@@ -215,18 +218,6 @@ CREATE TABLE permit_failed_mail (
 );
 
 CREATE INDEX permit_failed_mail_key ON permit_failed_mail (key);
-
--- How many erased and expired dossiers belong in each line of a monthly report. month: its first day.
-CREATE TABLE permit_removed_count (
-  month       integer  NOT NULL,
-  group_id    $key$    NOT NULL,
-  state       smallint NOT NULL,
-  is_long     boolean  NOT NULL,
-  nationality text     NOT NULL,
-  group_label text     NOT NULL,
-  amount      integer  NOT NULL,
-  PRIMARY KEY (month, group_id, state, is_long, nationality)
-);
 
 -- The email that tells a holder that a term ends. It is planned with the permit, even while reminders are off.
 -- ends: the term's last day. day: when the email is due or, once it is queued, when that happened.
@@ -248,15 +239,4 @@ CREATE TABLE permit_reminder_setting (
   name         $key$   NOT NULL PRIMARY KEY,
   is_enabled   boolean NOT NULL,
   instructions text    NOT NULL
-);
-
--- The figures that cannot be computed from the rows that are stored now. measure: see Measure, which also says what
--- its day, bucket and amount are.
-CREATE TABLE permit_total (
-  measure  smallint NOT NULL,
-  group_id $key$    NOT NULL,
-  day      integer  NOT NULL,
-  bucket   integer  NOT NULL,
-  amount   bigint   NOT NULL,
-  PRIMARY KEY (measure, group_id, day, bucket)
 );

@@ -160,7 +160,7 @@ internal sealed class FigureSheets(Overview overview, Language language)
     private async Task WriteFootnotesAsync(Spreadsheet book, List<Figures> shown, CancellationToken cancellationToken)
     {
         await book.AddRowAsync(Array.Empty<Cell>(), cancellationToken);
-        foreach (var footnote in overview.ListDefinitions().Concat(overview.ListFootnotes(shown)))
+        foreach (var footnote in overview.ListDefinitions().Concat(overview.ListFootnotes(shown, language)))
         {
             await book.AddRowAsync([new Cell(language.Translate(footnote))], cancellationToken);
         }

@@ -11,4 +11,7 @@ public sealed record SyncResult(long Changed, SourceCursor Cursor, int Unreadabl
 
     /// <summary>Whether the source returned a record that is no dossier. It is not requested again.</summary>
     public bool HasSkipped { get; init; }
+
+    /// <summary>Whether the source returned a dossier that was made to try out a form. It is not stored.</summary>
+    public bool HasTestDossiers { get; init; }
 }

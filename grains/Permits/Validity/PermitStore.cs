@@ -6,7 +6,7 @@ namespace Actors.Permits;
 /// Reads permits for the public validity check and logs the checks. It also deletes expired permits, but only
 /// <see cref="DossierStore"/> creates and updates them.
 /// </summary>
-public sealed class PermitStore(Tables tables, WithheldRecords withheld)
+public sealed class PermitStore(Tables tables, Totals totals, WithheldRecords withheld)
 {
     private const int MaxDailyLookupsPerCaller = 20;
     private const int MaxDailyLookups = 200;
@@ -96,7 +96,7 @@ public sealed class PermitStore(Tables tables, WithheldRecords withheld)
     /// Anyone who has seen a permit can check it without limit. The results count separately, so that wrong guesses
     /// cannot keep valid checks out of the log. Only the newest rows are read, because a day has no more of both.
     /// </remarks>
-    /// <param name="day">The local date under which the figures count a logged check.</param>
+    /// <param name="day">The local date under which the figures count a logged check, unless it is of a sample.</param>
     public async ValueTask AddLookupAsync(PermitLookup lookup, DateOnly day, CancellationToken cancellationToken)
     {
         var isWithinLimits = new SqlStatement(
@@ -130,7 +130,11 @@ public sealed class PermitStore(Tables tables, WithheldRecords withheld)
                 isWithinLimits,
             }
         );
-        await tables.WriteAsync([FigureStore.CountCheck(day, isWithinLimits), log], cancellationToken);
+        var isCounted = new SqlStatement(
+            "SELECT 1 WHERE EXISTS @isWithinLimits AND NOT EXISTS (SELECT 1 FROM permit_case WHERE key = @sampleKey)",
+            new { isWithinLimits, sampleKey = ManualPermits.GetSampleKey(lookup.Number) }
+        );
+        await tables.WriteAsync([totals.Add([FigureStore.CreateCheck(day)], isCounted), log], cancellationToken);
     }
 
     /// <summary>Returns a page of the log of validity checks, newest first.</summary>

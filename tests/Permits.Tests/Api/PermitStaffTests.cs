@@ -374,6 +374,31 @@ public sealed class PermitStaffTests(PermitApi api)
     }
 
     [Fact]
+    public async Task ReportOfAYear_WithADossierThatWasSentBack_HasTheFiguresOfTheOverview()
+    {
+        var sentBackAt = new DateTimeOffset(2018, 1, 9, 9, 0, 0, TimeSpan.Zero);
+        var dossier = new SampleDossier().WithNumber(400_304);
+        await api.PutDossierAsync(dossier.WithState("initiated", sentBackAt.AddDays(-67)));
+        await api.PutDossierAsync(dossier.WithState("initiated", sentBackAt));
+        await api.PutDossierAsync(dossier.WithState("closed", sentBackAt.AddDays(1)));
+
+        var report = await api.GetJsonAsync("/api/reports?from=2018-01-01&to=2018-12-31");
+        var overview = await api.GetJsonAsync("/api/permits/overview?period=2018-01-01..2018-12-31");
+
+        var permits = report["modules"]!.AsArray().Single(module => (string?)module!["name"] == "permits")!;
+        var figures = permits["figures"]!
+            .AsArray()
+            .Select(figure => $"{figure!["name"]} {figure["yearBefore"]}>{figure["value"]}");
+        Assert.Equal(
+            "issued 0>0, renewed 0>0, checked 0>0, dossiers-submitted 1>0, decisions 0>1, accepted 0>1, refused 0>0, "
+                + "dismissed 0>0, backlog 1>0, median-delay >68",
+            string.Join(", ", figures)
+        );
+        Assert.Equal((68, 1), ((int)overview["current"]!["medianDays"]!, (int)overview["previous"]!["backlog"]!));
+        Assert.Equal("Paris", (string?)permits["breakdowns"]![0]!["rows"]![0]!["label"]);
+    }
+
+    [Fact]
     public async Task Overview_ListsTheDepartments()
     {
         await api.PutDossierAsync(new SampleDossier().WithNumber(400_303));

@@ -92,11 +92,102 @@ public sealed class DemarcheTests(SharedCluster cluster) : IClassFixture<SharedC
         Assert.NotNull(await _world.FindPermitAsync(dossiers[0].Number));
         Assert.NotNull(await _world.FindPermitAsync(dossiers[1].Number));
         Assert.Null(await _world.FindPermitAsync(dossiers[2].Number));
-        var figures = _world.Cluster.Services.GetRequiredService<FigureStore>();
-        Assert.Contains(
-            await figures.ListTotalsAsync(DateOnly.MinValue, TestContext.Current.CancellationToken),
-            total => total.Measure is Measure.Delay
+    }
+
+    [Fact]
+    public async Task Sync_DossierSentBackAndReopenedBeforeItsFirstRead_HasItsDepositAndItsFormerDecision()
+    {
+        var dossier = new DemarcheDossier();
+        dossier.Json["traitements"] = JsonNode.Parse(
+            """
+            [{"event":"refuse","dateTraitement":"2025-12-30T10:00:00Z"},
+            {"event":"repasse_en_instruction","dateTraitement":"2026-01-01T09:00:00Z"},
+            {"event":"accepte","dateTraitement":"2026-01-03T10:00:00Z"}]
+            """
         );
+        _source.Put(dossier);
+
+        await SyncAsync();
+
+        var record = (await GetAsync(dossier)).Record;
+        Assert.Equal(new DateTimeOffset(2025, 12, 29, 10, 0, 0, TimeSpan.Zero), record.GetSubmittedAt());
+        Assert.Equal(new DateTimeOffset(2026, 1, 1, 10, 0, 0, TimeSpan.Zero), record.InitiatedAt);
+        var reopening = Assert.Single(record.Reopenings);
+        Assert.Equal(TimeSpan.FromHours(47), reopening.ReopenedAt - reopening.DecidedAt);
+    }
+
+    [Theory]
+    [InlineData(7_100_001, "en_construction", "user_request", 1)]
+    [InlineData(7_100_002, "en_construction", "user_removed", 1)]
+    [InlineData(7_100_003, "refuse", "expired", 1)]
+    [InlineData(7_100_004, "refuse", "instructeur_request", 0)]
+    public async Task Sync_DossierDeletedAtTheSource_StaysInThePastUnlessStaffDeletedIt(
+        int number,
+        string state,
+        string reason,
+        int expected
+    )
+    {
+        var before = await ReadDecemberAsync();
+        var dossier = new DemarcheDossier(number).WithState(state);
+        _source.Put(dossier);
+        await SyncAsync();
+
+        _source.MoveToBin(dossier, reason);
+        Assert.Equal((1, null), await SyncAsync());
+
+        var after = await ReadDecemberAsync();
+        Assert.Equal((expected, expected), (after.Submitted - before.Submitted, after.Backlog - before.Backlog));
+    }
+
+    [Fact]
+    public async Task Sync_AbandonedDossierIsRestored_CountsOnce()
+    {
+        var dossier = new DemarcheDossier(7_100_005).WithState("en_construction");
+        _source.Put(dossier);
+        await SyncAsync();
+        var before = await ReadDecemberAsync();
+        _source.MoveToBin(dossier);
+        await SyncAsync();
+
+        _source.Put(dossier);
+        Assert.Equal((1, null), await SyncAsync());
+
+        Assert.Equal(PermitSample.ToJson(before), PermitSample.ToJson(await ReadDecemberAsync()));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Sync_TestDossier_GrantsNoPermit_AndTheRunSaysSo(bool isProcedurePublished)
+    {
+        var dossier = new DemarcheDossier();
+        _source.PublishedAt = isProcedurePublished ? _source.PublishedAt : null;
+        _source.Put(isProcedurePublished ? dossier.OnDraftRevision() : dossier);
+
+        var run = await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
+
+        Assert.Null(await _world.FindPermitAsync(dossier.Number));
+        Assert.Contains("Test dossiers", RunNoteTexts.Describe(run.Note!).ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Sync_FromTheStart_DeletesTheStoredTestDossiersThatPublishingDestroyed()
+    {
+        var dossiers = AddDossiers(3);
+        dossiers[2].Json["dateDepot"] = "2026-01-01T11:00:00+01:00";
+        _source.Put(dossiers[2]);
+        await SyncAsync();
+
+        // The second outlives the source's retention, and the third is in none of the lists while it expires there.
+        _source.PublishedAt = new(2025, 12, 31, 8, 0, 0, TimeSpan.Zero);
+        _source.Destroy(dossiers[0]);
+        _source.Delete(dossiers[1], "expired");
+        _source.Destroy(dossiers[2]);
+        await _world.Cluster.Services.GetRequiredService<DossierSourceStore>().DeleteCursorAsync(Cancellation);
+
+        Assert.Equal((1, null), await SyncAsync());
+        Assert.Null(await _world.FindPermitAsync(dossiers[0].Number));
     }
 
     [Fact]
@@ -316,6 +407,12 @@ public sealed class DemarcheTests(SharedCluster cluster) : IClassFixture<SharedC
         _world.Cluster.Clock.Advance(TimeSpan.FromSeconds(37));
 
         Assert.Equal((1, null), await running);
+    }
+
+    private async Task<Figures> ReadDecemberAsync()
+    {
+        var figures = _world.Cluster.Services.GetRequiredService<FigureStore>();
+        return (await figures.SumDossiersAsync([new(new(2025, 12, 1), new(2025, 12, 31))], Cancellation))[0];
     }
 
     private static async Task<bool> RespondAsync(HttpContext http, string body)

@@ -34,6 +34,38 @@ public sealed class FigureTests
     }
 
     [Fact]
+    public async Task CorrectedReport_OnceItsCorrectionIsEmailed_SaysWhen()
+    {
+        await using var world = await StartWithReportAsync();
+        var reports = world.Cluster.Services.GetRequiredService<ReportStore>();
+        await SaveAsync(world, 100_002, s_december);
+
+        await world.RunScheduleAsync(PermitJobs.CorrectReportsJob);
+
+        var corrected = (await reports.ReadAsync("75", new(2025, 12, 1), Cancellation))!;
+        Assert.Equal((2, 2), (corrected.Revision, corrected.NotifiedRevision));
+        Assert.True(corrected.NotifiedAt >= corrected.ComputedAt);
+    }
+
+    [Fact]
+    public async Task ClosedDossier_WithoutTheTimeOfItsDecision_IsReportedWithANote_AndEmailsNoOne()
+    {
+        await using var world = await PermitWorld.StartAsync();
+        var dossier = new SampleDossier().WithState("closed", s_december).WithDates(new(2026, 1, 1), ends: null);
+        dossier.Json["metadata"]!["processed_at"] = null;
+        await world.SaveDossierAsync(dossier);
+
+        await world.RunScheduleAsync(PermitJobs.MailAlertsJob);
+        await world.RunScheduleAsync(PermitJobs.MonthlyReportsJob);
+
+        var december = await BuildAsync(world, "2025-12");
+        Assert.Empty(world.Mails.AlertMailIds);
+        Assert.Equal((1, 1), (december.Current.Accepted, await ReadReportedAcceptancesAsync(world)));
+        var note = Assert.Single(december.ListFootnotes([december.Current], Language.English));
+        Assert.Contains("estimated day", note.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Correction_WhoseEmailCannotBeQueued_IsSentByTheNextRun()
     {
         await using var world = await StartWithReportAsync();
@@ -105,8 +137,9 @@ public sealed class FigureTests
         Assert.Equal(PermitSample.ToJson(before.Months[..^1]), PermitSample.ToJson(after.Months[..^1]));
         Assert.Equal((1, 0), (before.Current.Backlog, after.Current.Backlog));
         Assert.Empty(world.Mails.CorrectionMailIds);
-        Assert.True((await BuildAsync(world, "2025-12")).CountsRemoved);
-        Assert.True((await BuildAsync(world, "2025-12-08..2025-12-14")).OmitsRemoved);
+        var week = await BuildAsync(world, "2025-12-08..2025-12-14");
+        Assert.Equal((1, 1, 12), (week.Current.Accepted, week.Current.Backlog, week.Current.MedianDays));
+        Assert.Equal(new DateOnly(2026, 1, 6), week.ListsCompleteFrom);
     }
 
     [Fact]
@@ -187,8 +220,10 @@ public sealed class FigureTests
         var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(new(2026, 1, 1), ends: null);
         await world.SaveDossierAsync(dossier);
         var figures = world.Cluster.Services.GetRequiredService<FigureStore>();
+        var day = new DateOnly(2026, 1, 5);
         await world.AdvanceUntilAsync(async () =>
-            (await figures.ReadObservedAsync(Measure.OpenAlerts, new(2026, 1, 5), Cancellation)).ContainsKey("75")
+            (await figures.ReadLevelsAsync(PermitMeasures.OpenAlerts, [day], Cancellation))[day]
+                .Exists(level => level.Dimension == "75")
         );
 
         world.Advance(TimeSpan.FromDays(1));

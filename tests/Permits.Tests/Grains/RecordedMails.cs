@@ -21,6 +21,8 @@ internal sealed class RecordedMails : IPermitMailer
 
     public IReadOnlyCollection<string> TotalMailIds => GetSortedIds(_totalMailIds);
 
+    public IReadOnlyCollection<string> DashboardMailIds => GetSortedIds(_dashboardMailIds);
+
     /// <summary>Each has its day, and the accepted dossiers of each corrected report before and after.</summary>
     public IReadOnlyCollection<string> CorrectionMailIds => GetSortedIds(_correctionMailIds);
 

@@ -280,6 +280,53 @@ public sealed class ScheduleTests
         Assert.Equal(["75 2025-12 1", "75 2026-01 1", "75 2026-02 1"], world.Mails.ReportMailIds);
     }
 
+    [Theory]
+    [InlineData(9, "2026-01-05..2026-01-11")]
+    [InlineData(16, "2026-01-05..2026-01-11 2026-01-12..2026-01-18")]
+    public async Task WeeklyFigures_AfterAStop_AreAboutTheWeeksThatWereDue(int days, string expected)
+    {
+        await using var world = await PermitWorld.StartAsync();
+        await world.GetPermitJobGrain(PermitJobs.MailDashboardJob).WakeAsync();
+        await world.Cluster.StopAsync();
+        world.Cluster.Clock.Advance(TimeSpan.FromDays(days));
+
+        await world.Cluster.StartAgainAsync();
+
+        await world.AdvanceUntilAsync(async () =>
+            (await world.GetFinishedRunsAsync(PermitJobs.MailDashboardJob)).Count > 0
+        );
+        Assert.Equal(expected, string.Join(' ', world.Mails.DashboardMailIds));
+    }
+
+    [Fact]
+    public async Task WeeklyFigures_RetriedOnALaterDay_AreAboutTheSameWeek()
+    {
+        await using var world = await PermitWorld.StartAsync();
+        world.Mails.OnMail = _ => throw new DependencyUnavailableException("No space left on device.");
+        Assert.NotNull((await world.RunScheduleAsync(PermitJobs.MailDashboardJob)).Error);
+        await world.Cluster.StopAsync();
+        world.Cluster.Clock.Advance(TimeSpan.FromDays(2));
+        world.Mails.OnMail = _ => { };
+
+        await world.Cluster.StartAgainAsync();
+
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Mails.DashboardMailIds.Count > 0));
+        Assert.Equal(["2025-12-29..2026-01-04"], world.Mails.DashboardMailIds);
+    }
+
+    [Fact]
+    public async Task Reports_WhoseFirstRunIsOverAMonthLate_IncludeTheMonthThatWasDue()
+    {
+        await using var world = await PermitWorld.StartAsync();
+        await world.SaveDossierAsync(new SampleDossier().WithState("refused", world.Now));
+        await world.GetPermitJobGrain(PermitJobs.MonthlyReportsJob).WakeAsync();
+
+        world.Cluster.Clock.Advance(TimeSpan.FromDays(70));
+        await world.RunScheduleAsync(PermitJobs.MonthlyReportsJob);
+
+        Assert.Equal(["75 2026-01 1", "75 2026-02 1"], world.Mails.ReportMailIds);
+    }
+
     /// <summary>
     /// Holds back the state write that records a schedule's successful run, until the test releases it.
     /// </summary>

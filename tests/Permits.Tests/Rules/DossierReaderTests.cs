@@ -91,7 +91,7 @@ public sealed class DossierReaderTests
     [InlineData("/metadata/state", "null", "metadata.state is missing")]
     [InlineData("/metadata/processed_at", "-5", "which is not a date")]
     [InlineData("/metadata/processed_at", "1e999", "which is not a date")]
-    [InlineData("/metadata/processed_at", "null", "not in any monthly report")]
+    [InlineData("/metadata/processed_at", "null", "the figures estimate the day")]
     [InlineData("/metadata/group", "null", "has no department")]
     [InlineData("/ds_data/commentaires", "[{\"email\":\"a@b\",\"created_at\":\"hier\"}]", "“hier”")]
     [InlineData("/ds_data/email", "\"\\ud800\"", "Unicode")]

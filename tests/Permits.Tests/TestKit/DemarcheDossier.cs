@@ -1,17 +1,20 @@
 namespace Actors.TestKit;
 
 /// <summary>An accepted dossier as the GraphQL API of démarche numérique returns it, for tests to modify.</summary>
+/// <remarks>It was sent back once, so the date of its deposit is not that of its last submission.</remarks>
 public sealed class DemarcheDossier
 {
     private const string DefaultJson = """
-        {"number":7000001,"state":"accepte","dateDepot":"2026-01-01T11:00:00+01:00",
+        {"number":7000001,"state":"accepte","demarche":{"revision":{"id":"published"}},
+        "dateDepot":"2025-12-29T11:00:00+01:00",
         "datePassageEnConstruction":"2026-01-01T11:00:00+01:00","datePassageEnInstruction":"2026-01-02T11:00:00+01:00",
         "dateTraitement":"2026-01-03T11:00:00+01:00","dateDerniereModification":"2026-01-03T11:00:00+01:00",
         "usager":{"email":"ada@example.org"},
         "demandeur":{"prenom":"Grace","nom":"Hopper","dateDeNaissance":"1986-12-09"},
         "groupeInstructeur":{"number":75,"label":"Paris","instructeurs":[{"email":"desk@town.example"}]},
         "instructeurs":[{"email":"agent@town.example"}],
-        "traitements":[{"emailAgentTraitant":null},{"emailAgentTraitant":"agent@town.example"}],
+        "traitements":[{"event":"depose","dateTraitement":"2025-12-29T11:00:00+01:00","emailAgentTraitant":null},
+        {"event":"accepte","dateTraitement":"2026-01-03T11:00:00+01:00","emailAgentTraitant":"agent@town.example"}],
         "messages":[{"email":"contact@demarche.numerique.gouv.fr","createdAt":"2026-01-03T11:00:02+01:00",
         "discardedAt":null}],
         "champs":[{"champDescriptorId":"Q2hhbXAtMQ==","label":"Prénom","stringValue":"Ada"},
@@ -45,6 +48,13 @@ public sealed class DemarcheDossier
     public DemarcheDossier WithState(string state)
     {
         Json["state"] = state;
+        return this;
+    }
+
+    /// <summary>Makes it a dossier with which an administrator tries out the next version of the form.</summary>
+    public DemarcheDossier OnDraftRevision()
+    {
+        Json["demarche"]!["revision"]!["id"] = DemarcheDouble.DraftRevision;
         return this;
     }
 

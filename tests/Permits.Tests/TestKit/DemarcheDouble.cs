@@ -12,6 +12,7 @@ public sealed class DemarcheDouble : IAsyncDisposable
 {
     public const int ProcedureNumber = 4321;
     public const string Token = "planted-demarche-token";
+    public const string DraftRevision = "draft";
 
     private const string Dossiers = "dossiers";
     private const string PendingDeletions = "pendingDeletedDossiers";
@@ -26,6 +27,9 @@ public sealed class DemarcheDouble : IAsyncDisposable
 
     /// <summary>The source's time, which dates changes and responses.</summary>
     public DateTimeOffset Now { get; set; } = new(2026, 1, 5, 8, 0, 0, TimeSpan.Zero);
+
+    /// <summary>When the procedure was published, or null while it is a draft.</summary>
+    public DateTimeOffset? PublishedAt { get; set; } = new(2025, 1, 1, 8, 0, 0, TimeSpan.Zero);
 
     /// <summary>A hook that runs before each request, with its index. It returns true if it has responded.</summary>
     public Func<int, HttpContext, Task<bool>> InterceptRequest { get; set; } = (_, _) => Task.FromResult(false);
@@ -71,6 +75,15 @@ public sealed class DemarcheDouble : IAsyncDisposable
 
     public void Delete(DemarcheDossier dossier, string reason = "user_request") =>
         Move(dossier, Deletions, CreateDeletion(dossier, reason));
+
+    /// <summary>Removes a dossier without a trace, as publishing does with test dossiers.</summary>
+    public void Destroy(DemarcheDossier dossier)
+    {
+        lock (_lock)
+        {
+            _items.Remove(dossier.Number);
+        }
+    }
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
@@ -140,6 +153,15 @@ public sealed class DemarcheDouble : IAsyncDisposable
         string[] lists = [Dossiers, PendingDeletions, Deletions];
         var list = lists.Single(name => query.Contains($" {name}(", StringComparison.Ordinal));
         var procedure = new JsonObject { [list] = CreatePage(list, variables) };
+        if (query.Contains("draftRevision", StringComparison.Ordinal))
+        {
+            var publishedAt = PublishedAt?.ToString("O", CultureInfo.InvariantCulture);
+            procedure["state"] = publishedAt is null ? "brouillon" : "publiee";
+            procedure["datePublication"] = publishedAt;
+            procedure["draftRevision"] = new JsonObject { ["id"] = DraftRevision };
+            procedure["revisions"] = new JsonArray(new JsonObject { ["datePublication"] = publishedAt });
+        }
+
         if (query.Contains("activeRevision", StringComparison.Ordinal))
         {
             procedure["title"] = "Market stalls";

@@ -28,34 +28,58 @@ internal sealed class DemarcheDossierWriter(
             cancellationToken
         );
 
-    /// <summary>Deletes those of the dossiers that are stored, and returns their number.</summary>
-    /// <param name="expiredKeys">Those that the source's retention has removed. Past months keep counting them.</param>
-    public async Task<long> DeleteAsync(
-        IReadOnlyList<string> keys,
-        IReadOnlySet<string> expiredKeys,
+    /// <summary>Removes those of the dossiers that are stored, and returns their number.</summary>
+    public async Task<long> RemoveAsync(
+        IReadOnlyList<(string Key, DossierRemovalKind Kind)> removals,
         CancellationToken cancellationToken
     )
     {
-        var missing = await dossiers.FindMissingKeysAsync(keys, cancellationToken);
+        var missing = await dossiers.FindMissingKeysAsync(removals.Select(removal => removal.Key), cancellationToken);
         return await FanOut.RunAndCountAsync(
-            keys.Except(missing).ToList(),
+            removals.Where(removal => !missing.Contains(removal.Key)).DistinctBy(removal => removal.Key).ToList(),
             FanOut.DefaultLimit,
-            key =>
-                RunOrSkipAsync(key, () =>
-                    expiredKeys.Contains(key) ? ExpireAsync(key) : grains.GetDossierGrain(key).DeleteAsync()
-                ),
+            removal => RunOrSkipAsync(removal.Key, () => RemoveDossierAsync(removal.Key, removal.Kind)),
             cancellationToken
         );
     }
 
-    private async Task<bool> ExpireAsync(string key)
+    /// <summary>Deletes the test dossiers that the source has destroyed, and returns their number.</summary>
+    /// <param name="publishedAt">No real dossier was submitted before this time.</param>
+    /// <param name="listedKeys">All dossiers that the source has, or lists as deleted.</param>
+    public async Task<long> DeleteUnlistedAsync(
+        string origin,
+        DateTimeOffset publishedAt,
+        IEnumerable<string> listedKeys,
+        CancellationToken cancellationToken
+    )
     {
+        var early = await dossiers.ListKeysSubmittedBeforeAsync(origin, publishedAt, cancellationToken);
+        var unlisted = early.Except(listedKeys, StringComparer.Ordinal);
+        return await RemoveAsync([.. unlisted.Select(key => (key, DossierRemovalKind.Deleted))], cancellationToken);
+    }
+
+    private async Task<bool> RemoveDossierAsync(string key, DossierRemovalKind kind)
+    {
+        var grain = grains.GetDossierGrain(key);
+        if (kind is DossierRemovalKind.Deleted)
+        {
+            return await grain.DeleteAsync();
+        }
+
         if (await dossiers.ReadAsync(key, CancellationToken.None) is not { } stored)
         {
             return false;
         }
 
-        await grains.GetDossierGrain(key).ExpireAsync(stored.Version);
+        if (kind is DossierRemovalKind.Expired)
+        {
+            await grain.ExpireAsync(stored.Version);
+        }
+        else
+        {
+            await grain.AbandonAsync(stored.Version);
+        }
+
         return true;
     }
 

@@ -9,6 +9,8 @@ internal sealed record DemarchePage(IReadOnlyList<LenientJsonValue?> Items, stri
     /// <summary>The numbers of the items, as far as they are known, including those of incomplete ones.</summary>
     public IReadOnlyList<long> Numbers { get; init; } = [];
 
+    public DemarchePublication Publication { get; init; } = DemarchePublication.Unknown;
+
     public int UnreadableCount => Items.Count(item => item is null);
 
     /// <summary>Returns the numbers that belong to no complete item.</summary>

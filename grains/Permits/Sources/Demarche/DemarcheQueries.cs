@@ -11,6 +11,10 @@ internal static class DemarcheQueries
         """
             query Dossiers($demarcheNumber: Int!, $first: Int!, $after: String, $updatedSince: ISO8601DateTime!) {
               demarche(number: $demarcheNumber) {
+                state
+                datePublication
+                draftRevision { id }
+                revisions { datePublication }
                 dossiers(first: $first, after: $after, updatedSince: $updatedSince) {
                   pageInfo { hasNextPage endCursor }
                   nodes { ...DossierFields }
@@ -77,6 +81,7 @@ internal static class DemarcheQueries
         fragment DossierFields on Dossier {
           number
           state
+          demarche { revision { id } }
           dateDepot
           datePassageEnConstruction
           datePassageEnInstruction
@@ -90,7 +95,7 @@ internal static class DemarcheQueries
           }
           groupeInstructeur { number label instructeurs { email } }
           instructeurs { email }
-          traitements { emailAgentTraitant }
+          traitements { event dateTraitement emailAgentTraitant }
           messages { email createdAt discardedAt }
           champs { ...ChampFields }
           annotations { ...ChampFields }

@@ -22,10 +22,12 @@ internal static class DemarcheRecords
             state = ConvertState(dossier["state"].GetText()),
             group = new { id = group["number"].GetText(), label = group["label"].GetText() },
             created_at = dossier["dateDepot"].GetText(),
+            first_initiated_at = dossier["dateDepot"].GetText(),
             initiated_at = dossier["datePassageEnConstruction"].GetText(),
             received_at = dossier["datePassageEnInstruction"].GetText(),
             processed_at = dossier["dateTraitement"].GetText(),
             updated_at = dossier["dateDerniereModification"].GetText(),
+            reopenings = ListReopenings(dossier["traitements"]),
             instructors_history = history,
         };
         var data = new
@@ -59,6 +61,26 @@ internal static class DemarcheRecords
 
     private static string[] GetTexts(LenientJsonValue list, string property) =>
         [.. list.GetItems().Select(item => item[property].GetText()).OfType<string>()];
+
+    /// <summary>The treatments are in order of time, so whatever follows a decision has reopened the dossier.</summary>
+    private static IEnumerable<JsonObject> ListReopenings(LenientJsonValue treatments) =>
+        treatments
+            .GetItems()
+            .Zip(treatments.GetItems().Skip(1))
+            .Where(pair => IsDecision(pair.First["event"].GetText()))
+            .Select(pair => new JsonObject
+            {
+                ["processed_at"] = pair.First["dateTraitement"].GetText(),
+                ["reopened_at"] = pair.Second["dateTraitement"].GetText(),
+            });
+
+    private static bool IsDecision(string? treatment) =>
+        treatment
+            is "accepte"
+                or "refuse"
+                or "classe_sans_suite"
+                or "accepte_automatiquement"
+                or "refuse_automatiquement";
 
     private static string? ConvertState(string? state) =>
         state switch

@@ -32,7 +32,11 @@ internal sealed class DemarcheResponse(JsonElement json, DateTimeOffset? sourceT
         }
 
         var numbers = nodes.GetItems().Select(node => node["number"].GetNumber()).OfType<long>();
-        return new DemarchePage(items, next, sourceTime) { Numbers = [.. numbers] };
+        return new DemarchePage(items, next, sourceTime)
+        {
+            Numbers = [.. numbers],
+            Publication = DemarchePublication.Read(Procedure),
+        };
     }
 
     /// <summary>Reads the index from a path such as <c>["demarche", "dossiers", "nodes", 3, "champs"]</c>.</summary>

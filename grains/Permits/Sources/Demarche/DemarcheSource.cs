@@ -31,6 +31,8 @@ internal sealed class DemarcheSource(
     )
     {
         var origin = DossierOrigin.Compute(this);
+        var publication = DemarchePublication.Unknown;
+        var hasTestDossiers = false;
 
         // Read the lists in the order in which a dossier passes through them, so that one that moves is not missed. A
         // dossier that is restored from the bin gets a new time of modification, so it is read again.
@@ -42,24 +44,46 @@ internal sealed class DemarcheSource(
             cancellationToken
         );
         var deletions = await ReadListAsync(DemarcheList.Deletions, cursor.Deletions, DeleteAsync, cancellationToken);
+
+        // Only a reading from the start shows that a stored dossier is in none of the lists.
+        var destroyed = 0L;
+        if (cursor == SourceCursor.Start && publication.PublishedAt is { } publishedAt)
+        {
+            var listed = changes.Numbers.Concat(pending.Numbers).Concat(deletions.Numbers);
+            var keys = listed.Select(connection.GetDossierKey);
+            destroyed = await writer.DeleteUnlistedAsync(origin, publishedAt, keys, cancellationToken);
+        }
+
         return new SyncResult(
-            changes.Changed + pending.Changed + deletions.Changed,
+            changes.Changed + pending.Changed + deletions.Changed + destroyed,
             new SourceCursor(changes.Next, pending.Next, deletions.Next),
             changes.Unreadable + pending.Unreadable + deletions.Unreadable
         )
         {
             UnreadNumbers = [.. changes.UnreadNumbers, .. pending.UnreadNumbers, .. deletions.UnreadNumbers],
+            HasTestDossiers = hasTestDossiers,
         };
 
-        Task<long> SaveAsync(IEnumerable<LenientJsonValue> items, DateTimeOffset requestedAt) =>
-            writer.SaveAsync(items.Select(ToRecord), mapping, origin, requestedAt, cancellationToken);
+        async Task<long> SaveAsync(DemarchePage page, DateTimeOffset requestedAt)
+        {
+            publication = page.Publication;
+            var byIsTest = page.Items.OfType<LenientJsonValue>().ToLookup(publication.IsTest);
+            hasTestDossiers |= byIsTest.Contains(true);
+            var tests = byIsTest[true].Select(item => (GetKey(item), DossierRemovalKind.Deleted));
+            return await writer.SaveAsync(
+                    byIsTest[false].Select(ToRecord),
+                    mapping,
+                    origin,
+                    requestedAt,
+                    cancellationToken
+                ) + await writer.RemoveAsync([.. tests], cancellationToken);
+        }
 
-        Task<long> DeleteAsync(IEnumerable<LenientJsonValue> items, DateTimeOffset _) =>
-            writer.DeleteAsync(
-                [.. items.Where(item => !OutlivesDeletion(item)).Select(GetKey)],
-                expiredKeys: items.Where(HasExpired).Select(GetKey).ToHashSet(StringComparer.Ordinal),
-                cancellationToken
-            );
+        Task<long> DeleteAsync(DemarchePage page, DateTimeOffset _)
+        {
+            var deleted = page.Items.OfType<LenientJsonValue>().Where(item => !OutlivesDeletion(item));
+            return writer.RemoveAsync([.. deleted.Select(item => (GetKey(item), GetKind(item)))], cancellationToken);
+        }
     }
 
     public async Task<SourceSample> ReadSampleAsync(CancellationToken cancellationToken)
@@ -90,15 +114,24 @@ internal sealed class DemarcheSource(
     private static bool HasExpired(LenientJsonValue deletion) =>
         deletion["reason"].GetText() is "expired" or "user_expired";
 
+    /// <summary>Only a deletion by staff corrects a mistake. After any other, past figures keep the dossier.</summary>
+    private static DossierRemovalKind GetKind(LenientJsonValue deletion) =>
+        (deletion["reason"].GetText(), deletion["state"].GetText()) switch
+        {
+            _ when HasExpired(deletion) => DossierRemovalKind.Expired,
+            ("user_request" or "user_removed", "en_construction") => DossierRemovalKind.Abandoned,
+            _ => DossierRemovalKind.Deleted,
+        };
+
     private JsonElement ToRecord(LenientJsonValue dossier) => DemarcheRecords.Convert(dossier, connection);
 
     private string GetKey(LenientJsonValue dossier) => connection.GetDossierKey(dossier["number"].GetNumber() ?? 0);
 
-    /// <param name="apply">Applies the items of a page, given the time of its request, and counts the changes.</param>
+    /// <param name="apply">Applies a page, given the time of its request, and counts the changes.</param>
     private async Task<ListResult> ReadListAsync(
         DemarcheList list,
         DateTimeOffset? since,
-        Func<IEnumerable<LenientJsonValue>, DateTimeOffset, Task<long>> apply,
+        Func<DemarchePage, DateTimeOffset, Task<long>> apply,
         CancellationToken cancellationToken
     )
     {
@@ -106,6 +139,7 @@ internal sealed class DemarcheSource(
         var changed = 0L;
         var unreadable = 0;
         var unreadNumbers = new List<long>();
+        var numbers = new List<long>();
         DateTimeOffset? newest = null;
         DateTimeOffset? sourceTime = null;
         string? after = null;
@@ -121,7 +155,8 @@ internal sealed class DemarcheSource(
             }
 
             unreadNumbers.AddRange(await IdentifyUnreadAsync(list, page, since, after, cancellationToken));
-            changed += await apply(page.Items.OfType<LenientJsonValue>(), requestedAt);
+            changed += await apply(page, requestedAt);
+            numbers.AddRange(page.Numbers);
             foreach (var item in page.Items)
             {
                 if (item is not { } readable)
@@ -138,7 +173,7 @@ internal sealed class DemarcheSource(
             if (page.Next is null)
             {
                 var next = newest is { } last ? SourceCursor.GetNext(last, sourceTime, s_overlap) : since;
-                return new ListResult(changed, unreadable, unreadNumbers, next);
+                return new ListResult(changed, unreadable, unreadNumbers, [.. numbers, .. unreadNumbers], next);
             }
 
             guard.Visit(page.Next);
@@ -175,5 +210,12 @@ internal sealed class DemarcheSource(
         return unread.Length == page.UnreadableCount ? unread : known;
     }
 
-    private sealed record ListResult(long Changed, int Unreadable, List<long> UnreadNumbers, DateTimeOffset? Next);
+    /// <param name="Numbers">The numbers of all listed dossiers, as far as they are known.</param>
+    private sealed record ListResult(
+        long Changed,
+        int Unreadable,
+        List<long> UnreadNumbers,
+        List<long> Numbers,
+        DateTimeOffset? Next
+    );
 }

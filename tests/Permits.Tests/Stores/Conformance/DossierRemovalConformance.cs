@@ -52,7 +52,7 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
         await Dossiers.WriteAsync(CreateDecided("1-kept", DossierState.Refused), Cancellation);
         foreach (var kind in Enum.GetValues<DossierRemovalKind>())
         {
-            var removal = new DossierRemoval(kind, PermitSample.Noon, s_march);
+            var removal = new DossierRemoval(kind, PermitSample.Noon);
             await Dossiers.WriteAsync(CreateDecided($"1-{kind}", DossierState.Refused), Cancellation);
             Assert.False(await Dossiers.DeleteAsync($"1-{kind}", version: 2, Cancellation, removal));
             Assert.True(await Dossiers.DeleteAsync($"1-{kind}", version: 1, Cancellation, removal));

@@ -4,117 +4,144 @@ public abstract class FigureStoreConformance<THarness> : StorageConformance<THar
     where THarness : IStorageHarness, new()
 {
     private static readonly DateOnly s_day = PermitSample.Day;
+    private static readonly ReportPeriod s_year = new(new(2026, 1, 1), new(2026, 12, 31));
 
     private DossierStore Dossiers => Storage.GetService<DossierStore>();
 
     private FigureStore Figures => Storage.GetService<FigureStore>();
 
     [Fact]
-    public async Task ListDossiers_SinceATime_HasTheOpenAndTheLaterOnes_ButNoEnteredPermit()
+    public async Task Year_AfterItsPermitsHaveExpired_EqualsItsMonthsAndItsDays()
     {
-        var entered = PermitSample.CreateMinimalDossier(
-            ManualPermits.GetKey(1),
-            state: DossierState.Closed,
-            group: ManualPermits.Group,
-            processed: 2
-        );
-        StoredDossier[] all =
-        [
-            PermitSample.CreateMinimalDossier("1-open", group: PermitSample.AinDepartment),
-            PermitSample.CreateMinimalDossier("1-earlier", state: DossierState.Refused, processed: -1),
-            PermitSample.CreateMinimalDossier("1-later", state: DossierState.Refused, processed: 0),
-            entered,
-        ];
-        foreach (var dossier in all)
+        foreach (var number in (int[])[1, 2, 3])
         {
-            await Dossiers.WriteAsync(dossier, Cancellation);
-        }
-
-        Assert.Equal(2, (await Figures.ListDossiersAsync(PermitSample.Noon, group: null, Cancellation)).Length);
-        Assert.Equal(
-            [new DossierTimes("75", DossierState.Refused, SubmittedAt: null, PermitSample.Noon)],
-            await Figures.ListDossiersAsync(PermitSample.Noon, "75", Cancellation)
-        );
-        Assert.Equal([PermitSample.Noon.AddMinutes(2)], await Figures.ListIssuesAsync(PermitSample.Noon, Cancellation));
-        Assert.Equal(PermitSample.Noon, await Figures.FindLastChangeAsync(Cancellation));
-    }
-
-    [Fact]
-    public async Task Delete_AddsItsTotalsOnlyIfItRemovesTheDossier()
-    {
-        var delay = new FigureTotal(Measure.Delay, "75", s_day.DayNumber, Bucket: 45, Amount: 1);
-        var removal = new DossierRemoval(DossierRemovalKind.Erased, PermitSample.Noon, s_day) { Totals = [delay] };
-        foreach (var key in (string[])["1-1", "1-2"])
-        {
-            await Dossiers.WriteAsync(
-                PermitSample.CreateMinimalDossier(key, state: DossierState.Refused, processed: 0),
-                Cancellation
+            var key = ManualPermits.GetKey(number);
+            var permit = PermitSample.CreateMinimalDossier(
+                key,
+                state: DossierState.Closed,
+                group: ManualPermits.Group,
+                processed: number * 20 * 24 * 60
             );
-            Assert.False(await Dossiers.DeleteAsync(key, version: 2, Cancellation, removal));
-            Assert.True(await Dossiers.DeleteAsync(key, version: 1, Cancellation, removal));
-            Assert.False(await Dossiers.DeleteAsync(key, version: 1, Cancellation, removal));
+            var renewed = permit with
+            {
+                Record = permit.Record with { EarlierTerms = [new(s_day, s_day)] },
+                RenewedAt = [PermitSample.Noon.AddMonths(6)],
+            };
+            await Dossiers.WriteAsync(renewed, Cancellation);
+            var kind = number == 3 ? DossierRemovalKind.Deleted : DossierRemovalKind.Expired;
+            await Dossiers.DeleteAsync(key, version: 1, Cancellation, new(kind, PermitSample.Noon.AddYears(2)));
         }
 
-        Assert.Equal(
-            [delay with { Amount = 2 }, new(Measure.Refused, "75", s_day.DayNumber, Bucket: 0, Amount: 2)],
-            await Figures.ListTotalsAsync(s_day, Cancellation)
+        var year = await CountAsync(s_year);
+        var months = await Task.WhenAll(s_year.SplitByMonth().Select(period => CountAsync(period)));
+        Assert.Equal((2, 2), (year.Issued, year.Renewed));
+        Assert.Equal([0, 0, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0], months.Select(month => (int)month.Issued));
+        Assert.Equal(1, (await CountAsync(new(s_day.AddDays(20), s_day.AddDays(20)))).Issued);
+        Assert.Equal([ManualPermits.Group], await Storage.GetService<ReportStore>().ListDepartmentsAsync(Cancellation));
+    }
+
+    [Fact]
+    public async Task WriteAndDelete_AfterAVersionConflict_ChangeNoTotal()
+    {
+        var dossier = CreateDossier("1-1", DossierState.Refused, processed: 0);
+        var removal = new DossierRemoval(DossierRemovalKind.Erased, PermitSample.Noon.AddDays(30));
+        await Dossiers.WriteAsync(dossier, Cancellation);
+
+        Assert.False(await Dossiers.WriteAsync(CreateDossier("1-1", DossierState.Closed, processed: 0), Cancellation));
+        Assert.False(await Dossiers.DeleteAsync("1-1", version: 2, Cancellation));
+        Assert.False(await Dossiers.DeleteAsync("1-1", version: 2, Cancellation, removal));
+        Assert.Null(await Figures.FindListsCompleteFromAsync(Cancellation));
+        Assert.True(await Dossiers.DeleteAsync("1-1", version: 1, Cancellation, removal));
+        Assert.False(await Dossiers.DeleteAsync("1-1", version: 1, Cancellation));
+
+        var year = await CountAsync(s_year);
+        Assert.Equal((1, 0, 1, 10), (year.Submitted, year.Accepted, year.Refused, year.MedianDays));
+        Assert.Equal(s_day.AddDays(1), await Figures.FindListsCompleteFromAsync(Cancellation));
+    }
+
+    [Fact]
+    public async Task Backlog_OfAnErasedPendingDossier_AgesUntilItsErasure()
+    {
+        await Dossiers.WriteAsync(CreateDossier("1-1", DossierState.Initiated, processed: null), Cancellation);
+        var removal = new DossierRemoval(DossierRemovalKind.Erased, PermitSample.Noon.AddDays(30));
+        await Dossiers.DeleteAsync("1-1", version: 1, Cancellation, removal);
+
+        int[] days = [29, -11, -3, -2, 30, 100];
+        var figures = await Figures.SumDossiersAsync(
+            [.. days.Select(s_day.AddDays).Select(day => new ReportPeriod(day, day))],
+            Cancellation
         );
-        Assert.Empty(await Figures.ListTotalsAsync(s_day.AddDays(1), Cancellation));
+
+        Assert.Equal(
+            ["0010", "0000", "1000", "0100", "0000", "0000"],
+            figures.Select(day => string.Concat(day.BacklogByAge))
+        );
     }
 
     [Fact]
-    public async Task ReadObserved_ForADay_HasEachDepartmentsLastValue()
+    public async Task Sample_IsInNoTotal_ButItsDepartmentCanBeCounted()
     {
-        var paris = new FigureTotal(Measure.OpenAlerts, "75", s_day.DayNumber, Bucket: 0, Amount: 4);
-        await Figures.ObserveAsync([paris, paris with { GroupId = "01" }], Cancellation);
-        await Figures.ObserveAsync([paris with { Amount = 5 }], Cancellation);
-        await Figures.ObserveAsync([paris with { Day = paris.Day + 3, Amount = 0 }], Cancellation);
+        var group = new DossierGroup(SampleIds.Create(Guid.NewGuid()), "North");
+        var dossier = CreateDossier("1-1", DossierState.Refused, processed: 0);
+        await Dossiers.WriteAsync(dossier with { Record = dossier.Record with { Group = group } }, Cancellation);
 
-        Assert.Empty(await ReadAsync(-1));
-        Assert.Equal(new() { ["75"] = 5, ["01"] = 4 }, await ReadAsync(2));
-        Assert.Equal(new() { ["75"] = 0, ["01"] = 4 }, await ReadAsync(3));
-
-        Task<Dictionary<string, long>> ReadAsync(int days) =>
-            Figures.ReadObservedAsync(Measure.OpenAlerts, s_day.AddDays(days), Cancellation);
+        Assert.Equal(0, (await Figures.SumDossiersAsync([s_year], Cancellation))[0].Refused);
+        var count = Assert.Single(await Figures.CountAsync([s_year], [group.Id], Cancellation));
+        Assert.Equal(1, count.Sum([group.Id], includesRegister: false).Refused);
+        Assert.Null(await Figures.FindLastChangeAsync(Cancellation));
     }
 
     [Fact]
-    public async Task Checks_OfThePublicAndOfWardens_AreCountedByDay()
+    public async Task Checks_OfThePublicAndOfWardens_AreCounted_ExceptThoseOfASample()
     {
-        var lookup = new PermitLookup(PermitSample.Noon, 1, IsValid: true, "a");
-        await Storage.GetService<PermitStore>().AddLookupAsync(lookup, s_day, Cancellation);
+        var permits = Storage.GetService<PermitStore>();
+        await Dossiers.WriteAsync(PermitSample.CreateMinimalDossier(ManualPermits.GetSampleKey(2)), Cancellation);
+
+        await permits.AddLookupAsync(new(PermitSample.Noon, 1, IsValid: true, "a"), s_day, Cancellation);
+        await permits.AddLookupAsync(new(PermitSample.Noon, 2, IsValid: false, "a"), s_day, Cancellation);
         await Figures.CountCheckAsync(s_day, Cancellation);
 
-        Assert.Equal(
-            [new FigureTotal(Measure.Checked, "", s_day.DayNumber, Bucket: 0, Amount: 2)],
-            await Figures.ListTotalsAsync(s_day, Cancellation)
-        );
+        Assert.Equal(2, (await CountAsync(new(s_day, s_day))).Checked);
     }
 
     [Fact]
-    public async Task ListRenewals_AfterALaterWrite_KeepsTheTimeOfEachRenewal()
+    public async Task PendingList_OfAPastDay_HasNoDossierThatWasReopenedLater()
     {
-        var key = ManualPermits.GetKey(1);
-        var permit = PermitSample.CreateMinimalDossier(key, group: ManualPermits.Group);
-        PermitTerm[] terms = [new(s_day.AddDays(-20), s_day.AddDays(-11)), new(s_day.AddDays(-10), s_day.AddDays(-1))];
-        foreach (var version in (int[])[1, 2])
-        {
-            var record = permit.Record with { EarlierTerms = [.. terms[..version]] };
-            await Dossiers.WriteAsync(
-                permit with
-                {
-                    Record = record,
-                    Version = version,
-                    SavedAt = PermitSample.Noon.AddDays(version),
-                },
-                Cancellation
-            );
-        }
+        var dossier = CreateDossier("1-1", DossierState.Received, processed: null);
+        var reopened = dossier.Record with { Reopenings = [new(PermitSample.Noon, PermitSample.Noon.AddDays(10))] };
+        await Dossiers.WriteAsync(dossier with { Record = reopened }, Cancellation);
 
-        Assert.Equal(
-            [PermitSample.Noon.AddDays(1), PermitSample.Noon.AddDays(2)],
-            (await Figures.ListRenewalsAsync(PermitSample.Noon, key, Cancellation)).Order()
-        );
-        Assert.Single(await Figures.ListRenewalsAsync(PermitSample.Noon.AddDays(2), key: null, Cancellation));
+        Assert.Equal((1, 0, 1), (await CountPendingAsync(-1), await CountPendingAsync(5), await CountPendingAsync(10)));
+
+        async Task<int> CountPendingAsync(int days)
+        {
+            var calendar = TestStorage.CreateStore<WorkCalendar>(services => services.AddSingleton<WorkCalendar>());
+            var search = new DossierSearch(Show: DossierSelection.Pending, On: s_day.AddDays(days));
+            var store = Storage.GetService<DossierSearchStore>();
+            return (await store.SearchAsync(search, new(), calendar, PermitSample.Noon, Cancellation)).Total;
+        }
     }
+
+    [Fact]
+    public async Task MonthlyReport_AfterTheMonthsBoundsHaveMoved_KeepsTheDecisionsOfItsDays()
+    {
+        await Dossiers.WriteAsync(CreateDossier("1-1", DossierState.Refused, processed: 0), Cancellation);
+        var reports = Storage.GetService<ReportStore>();
+        var bound = PermitSample.Noon.AddHours(1);
+
+        Assert.Single(await reports.ListDecisionsAsync(new("75", s_day), bound, bound.AddMonths(1), Cancellation));
+        Assert.Empty(
+            await reports.ListDecisionsAsync(new("75", s_day.AddMonths(-1)), bound.AddMonths(-1), bound, Cancellation)
+        );
+    }
+
+    /// <summary>Creates a dossier that was submitted ten days before the sample's day.</summary>
+    private static StoredDossier CreateDossier(string key, DossierState state, int? processed)
+    {
+        var dossier = PermitSample.CreateMinimalDossier(key, state: state, processed: processed);
+        return dossier with { Record = dossier.Record with { InitiatedAt = PermitSample.Noon.AddDays(-10) } };
+    }
+
+    private async Task<Figures> CountAsync(ReportPeriod period) =>
+        (await Figures.CountAsync([period], sampleGroups: [], Cancellation))[0].Sum(["75"], includesRegister: true);
 }

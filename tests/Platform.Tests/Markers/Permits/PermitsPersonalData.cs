@@ -23,8 +23,6 @@ internal sealed class PermitsPersonalData : ModulePersonalData
             new("permit_source", NotPersonal, "The address and token of the dossier source, and the mapping of fields"),
             new("permit_source_cursor", NotPersonal, "Where the next synchronisation starts"),
             new("permit_source_reading", Pseudonymous, "The numbers of the dossiers that a source fails to return"),
-            new("permit_removed_count", NotPersonal, "Counts by month, department and nationality"),
-            new("permit_total", NotPersonal, "Totals by month or day, and department"),
         ];
 
     public override StorageDeclaration[] GrainStates =>

@@ -133,8 +133,8 @@ internal sealed class PermitsFacts : ModuleFacts
     public override string StorageWithoutWithdrawals =>
         """
             permit_merged
-            permit_alert permit_expired permit_failed_mail permit_lookup permit_removed_count permit_report permit_run
-            permit_source_cursor permit_source_reading permit_total state:permit-undo-intent state:schedule
+            permit_alert permit_expired permit_failed_mail permit_lookup permit_report permit_run
+            permit_source_cursor permit_source_reading state:permit-undo-intent state:schedule
             permit_reminder permit_reminder_setting
             """;
 }
