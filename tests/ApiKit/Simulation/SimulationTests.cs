@@ -1,4 +1,5 @@
 using System.Reflection;
+using Actors.ApiKit.Simulation.Years;
 
 namespace Actors.ApiKit.Simulation;
 
@@ -7,6 +8,9 @@ public abstract class SimulationTests
 {
     /// <summary>The module's subclass of <see cref="Setup"/>.</summary>
     protected abstract Type SetupType { get; }
+
+    /// <summary>The module's subclass of <see cref="YearWorld"/>.</summary>
+    protected abstract Type YearWorldType { get; }
 
     /// <summary>The module's project in <c>api/</c>.</summary>
     protected abstract Assembly ApiAssembly { get; }
@@ -26,6 +30,14 @@ public abstract class SimulationTests
                 ReplayAsync(history)
             )
             : SearchAsync(new SearchOptions(FirstSeed: 3, Histories: 8).WithEnvironment());
+
+    [Fact]
+    public Task Year_WithRetentionErasuresMovesAndRestores_KeepsItsTotals() => RunYearAsync(seed: 1);
+
+    [Theory, Slow]
+    [InlineData(2)]
+    [InlineData(3)]
+    public Task Year_InAnotherOrder_KeepsItsTotals(int seed) => RunYearAsync(seed);
 
     [Fact, Slow]
     public async Task KnownFailures_Replayed_StillFail()
@@ -69,6 +81,16 @@ public abstract class SimulationTests
         var history = History.Parse(SetupType, text);
 
         var run = await Simulator.ReplayAsync(history, Output.WriteLine);
+
+        Assert.True(run.Violation is null, run.ToString());
+        Assert.Equal(history.ToString(), run.History.ToString());
+    }
+
+    private async Task RunYearAsync(int seed)
+    {
+        var history = new Year(YearWorldType).Plan(seed);
+
+        var run = await Simulator.ReplayAsync(history);
 
         Assert.True(run.Violation is null, run.ToString());
         Assert.Equal(history.ToString(), run.History.ToString());

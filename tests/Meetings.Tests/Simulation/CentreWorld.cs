@@ -50,6 +50,12 @@ internal sealed class CentreWorld(AdviceCentre setup) : World(setup.FirstStart.A
             .Values.SelectMany(GetBoundaries)
             .Concat(Team.Values.Select(colleague => colleague.RoleEndsAt).Where(end => end < DateTimeOffset.MaxValue));
 
+    /// <remarks>A call up to twelve hours after a meeting can still be that meeting.</remarks>
+    public override IEnumerable<DateOnly> UnfinishedDays =>
+        from booking in Bookings.Values
+        where booking.Exists && Now < booking.End.AddHours(12)
+        select GetDay(booking.Start);
+
     /// <summary>Reads an answer of either API. Passerelle's protocol refuses with status 200.</summary>
     public static Outcome GetOutcome(Reply reply) =>
         reply.Status is HttpStatusCode.OK && reply.Json.Number("err") == 1 ? Outcome.Refused : reply.Outcome;

@@ -8,6 +8,8 @@ public sealed class MeetingSimulationTests : SimulationTests
 {
     protected override Type SetupType => typeof(AdviceCentre);
 
+    protected override Type YearWorldType => typeof(MeetingYear);
+
     protected override Assembly ApiAssembly => typeof(MeetingsApiModule).Assembly;
 
     protected override Dictionary<string, string[]> OperationsWithoutStep =>

@@ -8,6 +8,8 @@ public sealed class NotificationSimulationTests : SimulationTests
 {
     protected override Type SetupType => typeof(Town);
 
+    protected override Type YearWorldType => typeof(NotificationYear);
+
     protected override Assembly ApiAssembly => typeof(NotificationsApiModule).Assembly;
 
     protected override Dictionary<string, string[]> OperationsWithoutStep =>

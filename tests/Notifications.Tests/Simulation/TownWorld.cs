@@ -107,6 +107,12 @@ internal sealed class TownWorld : World
         _erasuresSinceBackup.ForEach(erase => erase(restored));
         Ledger = restored;
         Series.ForEach(series => series.Rule = null);
+
+        // The pushes that waited in the backup end now.
+        if (_backup.Pushes.Values.Any(push => !push.IsSent))
+        {
+            Past.MayCorrect(Now);
+        }
     }
 
     protected override void ConfigureServices(IServiceCollection services)

@@ -50,6 +50,9 @@ internal sealed record SendDossier(Stage Stage, Term Term, bool AsFile) : Step<O
             return Outcome.Refused;
         }
 
+        // The first version is late news of its submission. A later one takes the last decision back.
+        world.Past.MayCorrect(world.DossierSentAt is { } sentAt ? [world.GetDay(sentAt)] : world.DaysOfDossier);
+        world.DossierSentAt = world.Now;
         world.DossierVersions.Add($"{dossier}");
         world.Decisions.About(Applicant.Cleo);
         if (Stage is Stage.Accepted)

@@ -15,6 +15,7 @@ internal sealed record Sheet(string Url, string PermitId, string Person, string 
 internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay, hour: 8))
 {
     public const string DossierId = "123-456789";
+    public const string RemovedDecisions = "permits.removed";
     public const string Campaign = "/api/campaigns/permits";
 
     public PermitOffice Setup => setup;
@@ -48,6 +49,9 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
     /// <summary>The bodies that were sent for the dossier, oldest first.</summary>
     public List<string> DossierVersions { get; } = [];
 
+    /// <summary>When the dossier's state last changed, or null if the product may not know the dossier.</summary>
+    public DateTimeOffset? DossierSentAt { get; set; }
+
     /// <summary>The figures of the first month after the last step, or null while that month runs.</summary>
     public string? FinishedMonth { get; set; }
 
@@ -65,6 +69,15 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
             At(Today.AddDays(2)),
             At(Today.AddDays(3)),
         ];
+
+    /// <remarks>It stands in for the rows of removed dossiers in a monthly report.</remarks>
+    public override IEnumerable<string> BookkeepingMeasures => [RemovedDecisions];
+
+    /// <summary>The days on which a permit can have been issued or renewed.</summary>
+    public DateOnly[] DaysOfPermits => ListDaysSince(setup.FirstDay);
+
+    /// <summary>The days on which the dossier has been in the backlog, from the date of the sample's submission.</summary>
+    public DateOnly[] DaysOfDossier => ListDaysSince(new(2026, 1, 1));
 
     public static Applicant GetApplicant(JsonNode permit) =>
         Enum.GetValues<Applicant>()
@@ -121,6 +134,10 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
         Codes.RemoveAll(code => !code.HasEnded);
         Sheets.Clear();
         DossierVersions.Clear();
+        DossierSentAt = null;
+
+        // The withdrawals and erasures that it repeats change today's backlog, and what is due for renewal.
+        Past.MayCorrect(Now);
         var earlier = Permits.Where(permit => permit.Text("id") != DossierId).ToList();
         Expect(() => earlier.ForEach(CheckThatNoDayWasAdded));
     }
@@ -143,6 +160,9 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
             await new Enter(applicant, Term.Current, ConfirmsDuplicate: false).RunAsync(this);
         }
     }
+
+    private DateOnly[] ListDaysSince(DateOnly first) =>
+        [.. Enumerable.Range(0, Today.DayNumber - first.DayNumber + 1).Select(first.AddDays)];
 
     private void CheckThatNoDayWasAdded(JsonNode earlier)
     {

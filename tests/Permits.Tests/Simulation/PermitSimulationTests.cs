@@ -8,6 +8,8 @@ public sealed class PermitSimulationTests : SimulationTests
 {
     protected override Type SetupType => typeof(PermitOffice);
 
+    protected override Type YearWorldType => typeof(PermitYear);
+
     protected override Assembly ApiAssembly => typeof(PermitsApiModule).Assembly;
 
     protected override Dictionary<string, string[]> OperationsWithoutStep =>

@@ -100,6 +100,7 @@ internal sealed record UndoImport(bool Earlier) : Step<OfficeWorld>
         var id = world.Decisions.UndoIds[Earlier ? ^2 : ^1];
         var reply = await world.Staff.PostAsync($"/api/permits/imports/{id}/undo");
         world.Decisions.Undo(id);
+        world.Past.MayWithdraw(world.DaysOfPermits);
         return reply.Required().Json.Number("count") == 0 ? Outcome.NoEffect : Outcome.Done;
     }
 }
@@ -226,6 +227,7 @@ internal sealed record RemoveTerm(Applicant Applicant, bool First) : PermitStep(
     {
         var terms = OfficeWorld.GetTerms(world.FindPermit(Applicant)!);
         var removed = terms[First ? 0 : ^1];
+        world.Past.MayWithdraw(world.DaysOfPermits);
         var reply = (await world.Staff.DeleteAsync($"/api/permits/{id}/terms/{removed.Starts:O}")).Required();
         world.Expect(() =>
             Invariant.Holds(
@@ -270,6 +272,8 @@ internal sealed record Delete(Applicant Applicant) : PermitStep(Applicant)
     protected override async Task<Outcome> RunAsync(OfficeWorld world, string id)
     {
         world.Withdrawn.Remove(id);
+        world.Past.MayCorrect(Applicant is Applicant.Cleo ? world.DaysOfDossier : world.DaysOfPermits);
+        world.DossierSentAt = Applicant is Applicant.Cleo ? null : world.DossierSentAt;
         var reply = await world.Staff.DeleteAsync(
             Applicant is Applicant.Cleo ? $"/api/dossiers/{id}" : $"/api/permits/{id}"
         );

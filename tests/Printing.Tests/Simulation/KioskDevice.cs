@@ -225,6 +225,11 @@ internal sealed class KioskDevice(ShopWorld world, Terminal terminal) : Device(w
                 _ when IsStopped => Stage.Stopped,
                 _ => print.Paper > 0 || print == next ? Stage.Printing : Stage.Waiting,
             };
+            if (print.Paper > print.Told && print.BeganAt is { } beganAt)
+            {
+                Shop.Past.MayCorrect(beganAt);
+            }
+
             Shop.Ledger.Tell(print, stage, Shop.Now);
         }
 

@@ -8,6 +8,8 @@ public sealed class PrintSimulationTests : SimulationTests
 {
     protected override Type SetupType => typeof(CopyShop);
 
+    protected override Type YearWorldType => typeof(PrintYear);
+
     protected override Assembly ApiAssembly => typeof(PrintingApiModule).Assembly;
 
     protected override Dictionary<string, string[]> OperationsWithoutStep =>

@@ -14,6 +14,7 @@ internal sealed record Refund(Document Document, bool Oldest, bool ByFile) : Pri
     /// <summary>Notes a refund, which ends the print and answers a request for one.</summary>
     public static void Record(ShopWorld world, Print print)
     {
+        world.Past.MayCorrect(print.CountsAt);
         world.Withdrawals.Withdraw(print);
         world.Ledger.Update(
             other => other.Id == print.Id,

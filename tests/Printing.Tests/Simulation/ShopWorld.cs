@@ -1,4 +1,3 @@
-using Actors.Api.Printing;
 using Actors.ApiKit.Simulation;
 
 namespace Actors.Printing.Tests.Simulation;
@@ -259,16 +258,7 @@ internal sealed class ShopWorld : World
     protected override void ConfigureServices(IServiceCollection services)
     {
         services.AddSingleton<IOutgoingGrainCallFilter>(Traffic);
-        var store = services.Last(service => service.ServiceType == typeof(IFileStore));
-        services.AddSingleton<IFileStore>(provider => new ClockedFileStore(
-            (IFileStore)store.ImplementationFactory!(provider),
-            Clock
-        ));
-
-        // It would take an upload in progress for months old, because the file system keeps real time.
-        services.Remove(
-            services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(SpoolCleanUp))
-        );
+        ClockedFileStore.AddTo(services, Clock);
     }
 
     protected override async Task PopulateAsync()

@@ -32,6 +32,9 @@ internal sealed class Club(FairWorld world)
     /// <summary>The IDs of the cards that were replaced.</summary>
     public HashSet<string> Lost { get; } = [];
 
+    /// <summary>The day of each entry, by its event ID.</summary>
+    public Dictionary<Guid, DateOnly> VisitDays { get; } = [];
+
     public bool IsClosed { get; set; }
 
     public async Task OpenAsync()

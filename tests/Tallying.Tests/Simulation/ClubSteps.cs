@@ -59,6 +59,7 @@ internal sealed record UseCard(Person Person) : CardStep(Person)
             isAdmitted == world.Club.Admits(card),
             $"{reply}"
         );
+        world.Club.VisitDays[eventId] = world.Today;
         return isAdmitted ? card with { Visits = card.Visits.Add(eventId) } : null;
     }
 }
@@ -72,6 +73,7 @@ internal sealed record UndoVisit(Person Person) : CardStep(Person)
     protected override async Task<Card?> ChangeAsync(FairWorld world, Card card)
     {
         (await world.Staff.PostAsync($"{card.Url}/scans/{card.Visits[^1]}/undo")).Required();
+        world.Past.MayCorrect(world.Club.VisitDays[card.Visits[^1]]);
         return card with { Visits = card.Visits.Remove(card.Visits[^1]) };
     }
 }

@@ -55,6 +55,7 @@ internal sealed record CheckIn(Person Person, Checker Checker, bool WithOldCode)
         }
 
         world.Doors.Passages.Add(passage);
+        world.Doors.MayChangeTotalsOf(passage);
         return Outcome.Done;
     }
 
@@ -182,6 +183,7 @@ internal sealed record UndoScan(Person Person) : TicketStep(Person)
         );
         (await world.Staff.PostAsync($"{url}/scans/{scan["eventId"]}/undo")).Required();
         world.Doors.Passages.Remove(passage);
+        world.Doors.MayChangeTotalsOf(passage);
         return Outcome.Done;
     }
 }
@@ -218,6 +220,7 @@ internal sealed record Upload : Step<FairWorld>
             world.Views.FindTicket(passage.Certificate) is not { IsRevoked: false }
         );
         doors.Passages.AddRange(doors.Backlog);
+        doors.Backlog.ForEach(doors.MayChangeTotalsOf);
         doors.Backlog.Clear();
 
         // ADR 95 lets an entry that is reported late take its place again.
@@ -419,6 +422,7 @@ internal sealed record VoidScans : Step<FairWorld>
         var reader = (await world.Staff.ListAsync($"{FairWorld.Event}/readers")).Single(reader =>
             reader.Text("name") is "Back"
         );
+        world.Doors.Passages.FindAll(passage => passage.WasOffline).ForEach(world.Doors.MayChangeTotalsOf);
         world.Doors.Passages.RemoveAll(passage => passage.WasOffline);
         return (await world.Staff.PostAsync($"{FairWorld.Event}/readers/{reader["id"]}/void", new { }))
             .Required()

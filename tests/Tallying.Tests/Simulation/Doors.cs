@@ -18,6 +18,9 @@ internal sealed record Passage(Guid Event, string Certificate, int Chain, DateTi
     public DateTimeOffset? NightEnd { get; init; }
 
     public bool IsCleared { get; init; }
+
+    /// <summary>The days for which it could count when it was made.</summary>
+    public ImmutableArray<DateOnly> Days { get; init; } = [];
 }
 
 /// <summary>The two scanners and what they saw, with the invariants of presence.</summary>
@@ -77,9 +80,17 @@ internal sealed class Doors(FairWorld world)
         new(Guid.NewGuid(), ticket.Id, ticket.Chain, world.Now, isExit)
         {
             ValidUntil = ticket.ValidUntil,
+            Days = [.. ListDays(ticket.SessionId, world.Now)],
             NightEnd = ticket.SessionId.Length == 0 ? FindNightEnd() : null,
             IsDaysEarly = ticket.SessionId.Length > 0 && ticket.Page.Time("validityStart") > world.Now.AddHours(25),
         };
+
+    /// <summary>Allows the current step to change the totals of the days for which an entry can count.</summary>
+    public void MayChangeTotalsOf(Passage passage)
+    {
+        var sessionId = world.Views.FindTicket(passage.Certificate)?.SessionId ?? "";
+        world.Past.MayCorrect(passage.Days.Concat(ListDays(sessionId, passage.At)).Where(_ => !passage.IsExit));
+    }
 
     public Passage? FindLast(TicketView ticket) =>
         Passages.Where(passage => passage.Chain == ticket.Chain).MaxBy(passage => passage.At);
@@ -352,4 +363,13 @@ internal sealed class Doors(FairWorld world)
             );
         }
     }
+
+    /// <summary>An entry counts for the day on which its session began, or else for the zone's day.</summary>
+    private IEnumerable<DateOnly> ListDays(string sessionId, DateTimeOffset time) =>
+        world
+            .Views.Sessions.Where(session => sessionId.Length == 0 || session.Id == sessionId)
+            .Select(session => session.Times.From)
+            .Append(world.Setup.Entrance is Entrance.NightlyCheckOut ? time.AddHours(-4) : time)
+            .Append(time)
+            .Select(world.GetDay);
 }

@@ -8,6 +8,8 @@ public sealed class FairSimulationTests : SimulationTests
 {
     protected override Type SetupType => typeof(Fair);
 
+    protected override Type YearWorldType => typeof(EventYear);
+
     protected override Assembly ApiAssembly => typeof(TallyingApiModule).Assembly;
 
     protected override Dictionary<string, string[]> OperationsWithoutStep =>

@@ -41,6 +41,7 @@ internal sealed record TickDate(Person Person, Slot Slot) : RegisterStep(Person)
         var session = world.FindSession(Slot)!;
         var day = DateOnly.FromDateTime(World.Zone.ToLocalTime(session.Times.From));
         Guid? sessionId = session.Id.Length == 0 ? null : Guid.Parse(session.Id);
+        world.Past.MayCorrect(day);
         var before = await world.Attendance.ListTicksAsync();
         var outcome = await ChangeAsync(world, url, registers =>
             registers.TickAsync(world.Clerk, FairWorld.Slug, Guid.Parse(ticket.Id), day, sessionId)
@@ -73,6 +74,7 @@ internal sealed record UntickDate(Person Person) : RegisterStep(Person)
     protected override async Task<Outcome> ActAsync(FairWorld world, TicketView ticket, string url)
     {
         var tick = world.Attendance.FindTick(ticket)!;
+        world.Past.MayWithdraw(tick.Day);
         var person = await world.Attendance.FindPersonAsync(ticket);
         var outcome = await ChangeAsync(world, url, registers =>
             registers.UntickAsync(world.Clerk, FairWorld.Slug, Guid.Parse(ticket.Id), tick.Day, tick.SessionId)

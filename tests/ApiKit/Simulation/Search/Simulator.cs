@@ -22,6 +22,8 @@ internal static class Simulator
 
     private static async Task<Dictionary<string, string>> ObserveAsync(World world, Step? step, Outcome outcome)
     {
+        // Reading the views can add to the totals, as a public check of a permit does.
+        await world.Past.CheckAsync(step);
         var facts = await world.CheckAsync(step, outcome);
         world.CheckExpectations();
         foreach (var emails in world.Mail.All.GroupBy(email => email.To))

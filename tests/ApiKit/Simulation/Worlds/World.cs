@@ -22,6 +22,7 @@ internal abstract class World : IAsyncDisposable
     {
         Clock = new(start);
         Mail = new(Clock);
+        Past = new(this);
         Public = new(this, _http, []);
         Staff = Public.WithToken(ApiFactory.AdminToken);
     }
@@ -37,6 +38,8 @@ internal abstract class World : IAsyncDisposable
     public Queue<ViolationException> Violations { get; } = new();
 
     public Decisions Decisions { get; } = new();
+
+    public PastTotals Past { get; }
 
     public DateOnly Today => DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(Now, Zone).DateTime);
 
@@ -71,6 +74,14 @@ internal abstract class World : IAsyncDisposable
     /// <summary>The times at which something is due or changes its meaning. They may be unordered, or past.</summary>
     public abstract IEnumerable<DateTimeOffset> Boundaries { get; }
 
+    /// <summary>
+    /// The days of what is scheduled or under way, such as a print. Its facts are still to come, and may be late.
+    /// </summary>
+    public virtual IEnumerable<DateOnly> UnfinishedDays => [];
+
+    /// <summary>The measures that count nothing that happened, and that <see cref="Past"/> therefore ignores.</summary>
+    public virtual IEnumerable<string> BookkeepingMeasures => [];
+
     /// <summary>Whether a step has broken one of the module's partners, which excuses 5xx and logged errors.</summary>
     public virtual bool IsPartnerFailing => false;
 
@@ -80,6 +91,10 @@ internal abstract class World : IAsyncDisposable
         var local = day.ToDateTime(TimeOnly.MinValue).AddHours(hour);
         return new(local, Zone.GetUtcOffset(local));
     }
+
+    /// <summary>Returns the day of a time in the zone that the organisation has now, which a step can change.</summary>
+    public DateOnly GetDay(DateTimeOffset time) =>
+        DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, Get<PublicOptions>().Zone).DateTime);
 
     /// <summary>Returns the boundaries that lie ahead, in order.</summary>
     public IEnumerable<DateTimeOffset> GetNextBoundaries() => Boundaries.Where(time => time > Now).Distinct().Order();
