@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Actors.Api.Reports;
 using Actors.Api.Samples;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Notifications;
@@ -28,6 +29,7 @@ public sealed class NotificationsApiModule : IApiModule
         // Other sites import these scripts as modules, which requires CORS.
         services.AddSingleton(new CrossOriginFolder("/push/"));
         services.AddSingleton<PushHistoryService>();
+        services.AddSingleton<IModuleReport, NotificationsReport>();
         services.AddSingleton<MessageStopService>();
         services.AddSingleton<MessageScheduleService>();
         services.AddSingleton<SeriesReader>();

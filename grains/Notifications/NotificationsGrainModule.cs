@@ -12,7 +12,7 @@ public sealed class NotificationsGrainModule : IGrainModule
     public ModuleSchema Schema { get; } =
         new("notifications", typeof(NotificationsGrainModule).Assembly)
         {
-            Rebuilds = [MessageSearchRebuild.Rebuild],
+            Rebuilds = [MessageSearchRebuild.Rebuild, NotificationTotalsRebuild.Rebuild],
             Withdrawals = NotificationsRestoreKinds.Withdrawals,
             Losses = NotificationsRestoreKinds.Losses,
         };
@@ -65,6 +65,7 @@ public sealed class NotificationsGrainModule : IGrainModule
             .AddSingleton<MessageSchedule>()
             .AddSingleton<NotificationStore>()
             .AddSingleton<PushHistory>()
+            .AddSingleton<NotificationTotals>()
             .AddSingleton<DeliveryStore>()
             .AddSingleton<GroupStore>()
             .AddSingleton<TopicStore>()

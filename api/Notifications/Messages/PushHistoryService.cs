@@ -4,19 +4,22 @@ namespace Actors.Api.Notifications;
 internal sealed class PushHistoryService(
     IGrainFactory grains,
     PushHistory history,
+    TotalReader totals,
     SeriesReader seriesReader,
     StaffActions actions,
     TimeProvider time
 )
 {
-    public Task<ListPage<ListedMessage>> ListMessagesAsync(
+    public Task<PushMessageHistory> ListMessagesAsync(
         Caller caller,
         ListQuery query,
         CancellationToken cancellationToken
-    ) =>
-        ReadPersonalAsync(caller, PushAudit.ViewNotifications, () =>
-            history.ListMessagesAsync(query, cancellationToken)
-        );
+    ) => ReadPersonalAsync(caller, PushAudit.ViewNotifications, async () =>
+        {
+            var page = await history.ListMessagesAsync(query, cancellationToken);
+            var completeFrom = await totals.FindCompleteFromAsync(NotificationTotals.HistorySubject, cancellationToken);
+            return new PushMessageHistory(page.Items, page.Total, completeFrom);
+        });
 
     public Task<ListPage<ListedMessage>> ListUpcomingMessagesAsync(
         Caller caller,

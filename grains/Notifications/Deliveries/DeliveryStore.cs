@@ -9,7 +9,7 @@ namespace Actors.Notifications;
 /// <remarks>
 /// No index starts with the notification (ADR 184). A query for one must also name its message or its user.
 /// </remarks>
-public sealed class DeliveryStore(Tables tables, TimeProvider time)
+public sealed class DeliveryStore(Tables tables, NotificationTotals totals, TimeProvider time)
 {
     /// <summary>Published when messages or deliveries are added or finished.</summary>
     internal const string SignalName = "push";
@@ -124,7 +124,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Stores a batch of results and their webhook events in one transaction. Only pending and retrying deliveries are
+    /// Stores a batch of results, their totals and their webhook events in one transaction. Only waiting deliveries are
     /// updated. The attempt count is incremented if <see cref="DeliveryResult.WasAttempted"/> is true.
     /// </summary>
     internal async ValueTask StoreResultsAsync(
@@ -139,6 +139,22 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             + "attempt integer, status integer, at bigint, next bigint, reason text";
         var rows = tables.JsonRowsSql("@results", ResultColumns);
         var updatePublicDevices = hasPublicDevices ? PublicDeviceStore.BuildResultsSql(rows) : "";
+        var json = JsonSerializer.Serialize(
+            results.Select(result => new
+            {
+                id = result.Notification,
+                of_message = NotificationIds.GetMessageId(result.Notification),
+                to_user = result.User,
+                to_device = result.Device,
+                what = result.Kind,
+                new_state = result.State,
+                attempt = result.WasAttempted ? 1 : 0,
+                status = result.Status,
+                at = ColumnTypes.ToTicks(result.At),
+                next = ColumnTypes.ToTicks(result.RetryAt),
+                reason = result.Reason,
+            })
+        );
         var update = new SqlStatement(
             $"""
             UPDATE push_delivery SET state = item.new_state, attempts = attempts + item.attempt, due = item.next,
@@ -150,29 +166,11 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
               AND notification = item.id AND {IsWaitingSql};
             {updatePublicDevices}
             """,
-            new
-            {
-                results = JsonSerializer.Serialize(
-                    results.Select(result => new
-                    {
-                        id = result.Notification,
-                        of_message = NotificationIds.GetMessageId(result.Notification),
-                        to_user = result.User,
-                        to_device = result.Device,
-                        what = result.Kind,
-                        new_state = result.State,
-                        attempt = result.WasAttempted ? 1 : 0,
-                        status = result.Status,
-                        at = ColumnTypes.ToTicks(result.At),
-                        next = ColumnTypes.ToTicks(result.RetryAt),
-                        reason = result.Reason,
-                    })
-                ),
-            }
+            new { results = json }
         );
         await tables.WriteAndSignalAsync(
             [SignalName, WebhookOutbox.SignalName],
-            [WebhookOutbox.Queue(tables, events), update],
+            [WebhookOutbox.Queue(tables, events), totals.CountResults(json), update],
             cancellationToken
         );
     }
@@ -385,7 +383,11 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
         await tables.WriteAndSignalAsync(
             [SignalName, WebhookOutbox.SignalName],
-            [WebhookOutbox.Queue(tables, events), cancel],
+            [
+                WebhookOutbox.Queue(tables, events),
+                totals.CountEnded(DeliveryState.Gone, unsent, new { user, device }),
+                cancel,
+            ],
             cancellationToken
         );
     }
@@ -466,12 +468,17 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             FROM (SELECT place, queued, message FROM push_delivery ORDER BY place LIMIT @limit) AS oldest
             WHERE queued < @before
             """;
-        var deleted = await tables.WriteAsync<int>(
+        const string IsOld = $"place IN (SELECT place {FromOld})";
+        var parameters = new { before, limit };
+        var delete = new SqlStatement(
             $"""
             UPDATE push_message SET purged = true WHERE id IN (SELECT message {FromOld});
-            DELETE FROM push_delivery WHERE place IN (SELECT place {FromOld}) RETURNING 1
+            DELETE FROM push_delivery WHERE {IsOld} RETURNING 1
             """,
-            new { before, limit },
+            parameters
+        );
+        var deleted = await tables.WriteAsync<int>(
+            [totals.CountEnded(DeliveryState.Expired, IsOld, parameters), delete],
             cancellationToken
         );
         return deleted.Length;

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Actors.Notifications;
 
 /// <summary>Stores messages, their recipients and how many of the recipients have been notified.</summary>
-public sealed class MessageStore(Tables tables)
+public sealed class MessageStore(Tables tables, NotificationTotals totals)
 {
     /// <summary>The name of a staff account is not copied, because it must disappear with the account.</summary>
     internal const string AuthorNameSql =
@@ -30,8 +30,7 @@ public sealed class MessageStore(Tables tables)
             .Chunk(RecipientsPerRow)
             .Select((chunk, number) => new { chunk = number, users = JsonSerializer.Serialize(chunk) });
         var chunkRows = tables.JsonRowsSql("@chunks", "chunk integer, users text");
-        var stored = await tables.WriteAndSignalAsync<MessageRow>(
-            [DeliveryStore.SignalName],
+        var insert = new SqlStatement(
             $"""
             INSERT INTO push_message ({Columns}, reference, search_key, valid_to, topic_name, author_id, author_name)
               VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Notified, @Last, @IsDone,
@@ -66,7 +65,11 @@ public sealed class MessageStore(Tables tables)
                 authorName = message.Author?.Name,
                 reference = PushHistory.GetMessageReference(message.Id),
                 chunks = JsonSerializer.Serialize(chunks),
-            },
+            }
+        );
+        var stored = await tables.WriteAndSignalAsync<MessageRow>(
+            [DeliveryStore.SignalName],
+            [totals.CountAdded(message), insert],
             cancellationToken
         );
         return stored[0].ToMessage();
@@ -88,14 +91,19 @@ public sealed class MessageStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var rows = await tables.WriteAsync<MessageRow>(
+        if (await ReadAsync(id, cancellationToken) is not { } message)
+        {
+            return null;
+        }
+
+        var start = new SqlStatement(
             $"""
             UPDATE push_message SET started = true WHERE id = @id AND NOT done AND due <= @now;
             SELECT {Columns} FROM push_message WHERE id = @id AND started AND NOT done
             """,
-            new { id, now },
-            cancellationToken
+            new { id, now }
         );
+        var rows = await tables.WriteAsync<MessageRow>([totals.CountStarted(message, now), start], cancellationToken);
         return rows.FirstOrDefault()?.ToMessage();
     }
 
@@ -233,17 +241,34 @@ public sealed class MessageStore(Tables tables)
         return ids.Length;
     }
 
-    /// <summary>Deletes messages with their recipient lists.</summary>
-    public async ValueTask DeleteAsync(ImmutableArray<string> ids, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+    /// <summary>Deletes messages with their recipient lists, and records that the history lacks them.</summary>
+    public async ValueTask DeleteAsync(ImmutableArray<string> ids, CancellationToken cancellationToken)
+    {
+        var parameters = new { ids = JsonSerializer.Serialize(ids) };
+        var sent = await tables.ListAsync<SentRow>(
+            $"""
+            SELECT user_id, due FROM push_message
+            WHERE id IN {tables.JsonValuesSql("@ids")} AND {NotificationTotals.HasBegunSql}
+            """,
+            parameters,
+            cancellationToken
+        );
+        var latest = sent.Where(row => !SampleIds.IsSample(row.UserId)).MaxBy(row => row.Due);
+        var delete = new SqlStatement(
             $"""
             DELETE FROM push_message_users WHERE message IN {tables.JsonValuesSql("@ids")};
             DELETE FROM push_message WHERE id IN {tables.JsonValuesSql("@ids")};
             {MessageSchedule.DeleteEmptySeriesSql}
             """,
-            new { ids = JsonSerializer.Serialize(ids) },
+            parameters
+        );
+        await tables.WriteAsync(
+            [delete, latest is null ? SqlStatement.None : totals.MarkDeleted(latest.Due)],
             cancellationToken
         );
+    }
+
+    private sealed record SentRow(string? UserId, DateTimeOffset Due);
 
     private sealed record MessageRow(
         string Id,

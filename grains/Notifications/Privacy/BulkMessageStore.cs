@@ -1,7 +1,7 @@
 namespace Actors.Notifications;
 
 /// <summary>Reads and deletes messages to a list, a group, a topic or everyone, for data-subject requests.</summary>
-internal sealed class BulkMessageStore(Tables tables, MessageStore messages)
+internal sealed class BulkMessageStore(Tables tables, MessageStore messages, NotificationTotals totals)
 {
     private const int BatchSize = 1_000;
     private const int MaxSearchedMessages = 100_000;
@@ -57,15 +57,20 @@ internal sealed class BulkMessageStore(Tables tables, MessageStore messages)
     /// <returns>Whether the message is deleted.</returns>
     public async Task<bool> DeleteBatchAsync(string id, CancellationToken cancellationToken)
     {
-        var deleted = await tables.WriteAsync(
+        var isInBatch = $"""
+            place IN (SELECT place FROM push_delivery WHERE message = @id AND kind = {(int)
+                DeliveryKind.Show} LIMIT {BatchSize})
+            """;
+        var delete = new SqlStatement(
             $"""
-            DELETE FROM push_delivery WHERE place IN (
-              SELECT place FROM push_delivery WHERE message = @id AND kind = {(int)DeliveryKind.Show}
-                LIMIT {BatchSize});
+            DELETE FROM push_delivery WHERE {isInBatch};
             DELETE FROM notification WHERE place IN (
               SELECT place FROM notification WHERE message = @id LIMIT {BatchSize})
             """,
-            new { id },
+            new { id }
+        );
+        var deleted = await tables.WriteAsync(
+            [totals.CountEnded(DeliveryState.Expired, isInBatch, new { id }), delete],
             cancellationToken
         );
         if (deleted >= BatchSize)

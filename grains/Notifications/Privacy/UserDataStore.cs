@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace Actors.Notifications;
 
 /// <summary>Finds, reads and deletes the rows that mention a user, in all tables of notifications.</summary>
-public sealed class UserDataStore(Tables tables, MessageStore messages)
+public sealed class UserDataStore(Tables tables, MessageStore messages, NotificationTotals totals)
 {
     /// <summary>
     /// Replaces an erased user in a list of recipients. The others must keep their positions, because an unfinished
@@ -202,15 +202,20 @@ public sealed class UserDataStore(Tables tables, MessageStore messages)
     }
 
     /// <summary>Cancels the user's pending deliveries, without the webhook events that would name the user.</summary>
-    public async ValueTask CancelDeliveriesAsync(string user, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+    public async ValueTask CancelDeliveriesAsync(string user, CancellationToken cancellationToken)
+    {
+        var cancel = new SqlStatement(
             $"""
             UPDATE push_delivery SET state = {(int)DeliveryState.Gone}
             WHERE user_id = @user AND {DeliveryStore.IsWaitingSql}
             """,
-            new { user },
+            new { user }
+        );
+        await tables.WriteAsync(
+            [totals.CountEnded(DeliveryState.Gone, "user_id = @user", new { user }), cancel],
             cancellationToken
         );
+    }
 
     /// <summary>Returns the queues that the user's deliveries used most recently.</summary>
     public ValueTask<ImmutableArray<PushQueueKey>> ListQueuesAsync(string user, CancellationToken cancellationToken) =>

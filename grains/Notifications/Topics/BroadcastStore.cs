@@ -1,7 +1,7 @@
 namespace Actors.Notifications;
 
 /// <summary>Counts and addresses the audience of a broadcast, which is a message to a topic or to everyone.</summary>
-public sealed class BroadcastStore(Tables tables)
+public sealed class BroadcastStore(Tables tables, NotificationTotals totals)
 {
     /// <summary>Leaves out simulated devices, and those that subscribed only for the PINs of a printer.</summary>
     private const string FromPortalDevicesSql = $"""
@@ -69,26 +69,33 @@ public sealed class BroadcastStore(Tables tables)
             message.Audience is SendMessage.Everyone
                 ? $"SELECT p.id {FromOtherDevicesSql} AND p.id > {Cursor}"
                 : $"SELECT device FROM push_topic_device WHERE topic_id = @Audience AND device > {Cursor}";
-        return tables.WriteAndSignalAsync<PushQueueKey>(
-            [DeliveryStore.SignalName],
+        var fromDevices = $"""
+            FROM push_public_device
+            WHERE id IN ({next} ORDER BY 1 LIMIT @limit)
+              AND EXISTS (SELECT 1 FROM push_message m WHERE m.id = @Id AND NOT m.stopped)
+            """;
+        var parameters = new
+        {
+            message.Id,
+            message.Audience,
+            message.Due,
+            expires,
+            limit,
+        };
+        var insert = new SqlStatement(
             $"""
             INSERT INTO push_delivery (notification, device, kind, user_id, message, priority, origin, part, endpoint,
               p256dh, auth, queued, due, expires)
             SELECT @Id, id, {(int)DeliveryKind.Show}, '', @Id, {(int)DeliveryPriority.Broadcast}, origin, part,
               endpoint, p256dh, auth, @Due, @Due, @expires
-            FROM push_public_device
-            WHERE id IN ({next} ORDER BY 1 LIMIT @limit)
-              AND EXISTS (SELECT 1 FROM push_message m WHERE m.id = @Id AND NOT m.stopped)
+            {fromDevices}
             ON CONFLICT DO NOTHING RETURNING origin, part
             """,
-            new
-            {
-                message.Id,
-                message.Audience,
-                message.Due,
-                expires,
-                limit,
-            },
+            parameters
+        );
+        return tables.WriteAndSignalAsync<PushQueueKey>(
+            [DeliveryStore.SignalName],
+            [totals.CountNotifications(message.Id, new($"SELECT 1 {fromDevices}", parameters)), insert],
             cancellationToken
         );
     }

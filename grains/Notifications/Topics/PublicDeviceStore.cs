@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace Actors.Notifications;
 
 /// <summary>Stores public devices, which are browsers that subscribed to topics without an account.</summary>
-public sealed class PublicDeviceStore(Tables tables)
+public sealed class PublicDeviceStore(Tables tables, NotificationTotals totals)
 {
     /// <summary>For how many days subscribers can read a message again.</summary>
     public const int NewsDays = 30;
@@ -12,9 +12,11 @@ public sealed class PublicDeviceStore(Tables tables)
     internal const string NoUser = "";
 
     /// <summary>Cancels the waiting deliveries of topics that devices have left. A condition can follow.</summary>
-    internal static readonly string CancelUnsubscribedSql = $"""
-        UPDATE push_delivery SET state = {(int)DeliveryState.Gone}
-        WHERE user_id = '' AND {DeliveryStore.IsWaitingSql} AND EXISTS (
+    internal static readonly string CancelUnsubscribedSql =
+        $"UPDATE push_delivery SET state = {(int)DeliveryState.Gone} WHERE {DeliveryStore.IsWaitingSql} AND {IsUnsubscribedSql}";
+
+    private const string IsUnsubscribedSql = """
+        user_id = '' AND EXISTS (
           SELECT 1 FROM push_message m JOIN push_topic t ON t.id = m.audience
           WHERE m.id = push_delivery.message AND NOT EXISTS (
             SELECT 1 FROM push_topic_device s WHERE s.topic_id = t.id AND s.device = push_delivery.device))
@@ -48,7 +50,7 @@ public sealed class PublicDeviceStore(Tables tables)
     )
     {
         var id = GetId(subscription.Endpoint, subscription.Auth.AsSpan());
-        var rowCount = await tables.WriteAsync(
+        var save = new SqlStatement(
             $"""
             INSERT INTO push_public_device (id, origin, part, endpoint, p256dh, auth, active_at, network_group)
             VALUES (@id, @origin, @part, @Endpoint, @p256dh, @auth, @now, @networkGroup) ON CONFLICT DO NOTHING;
@@ -56,8 +58,7 @@ public sealed class PublicDeviceStore(Tables tables)
             DELETE FROM push_topic_device WHERE device = @id;
             INSERT INTO push_topic_device (topic_id, device)
             SELECT t.id, d.id FROM push_topic t, push_public_device d
-            WHERE d.id = @id AND t.id IN {tables.JsonValuesSql("@topics")};
-            {CancelUnsubscribedSql} AND device = @id
+            WHERE d.id = @id AND t.id IN {tables.JsonValuesSql("@topics")}
             """,
             new
             {
@@ -70,7 +71,14 @@ public sealed class PublicDeviceStore(Tables tables)
                 topics = JsonSerializer.Serialize(topicIds),
                 networkGroup,
                 now,
-            },
+            }
+        );
+        var rowCount = await tables.WriteAsync(
+            [
+                save,
+                totals.CountEnded(DeliveryState.Gone, $"{IsUnsubscribedSql} AND device = @id", new { id }),
+                new($"{CancelUnsubscribedSql} AND device = @id", new { id }),
+            ],
             cancellationToken
         );
         return rowCount > 0;
@@ -157,17 +165,21 @@ public sealed class PublicDeviceStore(Tables tables)
     }
 
     /// <summary>Deletes devices, cancels their waiting deliveries, and blanks their endpoints in the others.</summary>
-    public async Task DeleteAsync(ImmutableArray<string> ids, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+    public async Task DeleteAsync(ImmutableArray<string> ids, CancellationToken cancellationToken)
+    {
+        var isOwn = $"user_id = '' AND device IN {tables.JsonValuesSql("@ids")}";
+        var parameters = new { ids = JsonSerializer.Serialize(ids) };
+        var delete = new SqlStatement(
             $"""
             UPDATE push_delivery SET endpoint = '',
               state = CASE WHEN {DeliveryStore.IsWaitingSql} THEN {(int)DeliveryState.Gone} ELSE state END
-            WHERE user_id = '' AND device IN {tables.JsonValuesSql("@ids")};
+            WHERE {isOwn};
             {BuildDeleteSql(tables.JsonValuesSql("@ids"))}
             """,
-            new { ids = JsonSerializer.Serialize(ids) },
-            cancellationToken
+            parameters
         );
+        await tables.WriteAsync([totals.CountEnded(DeliveryState.Gone, isOwn, parameters), delete], cancellationToken);
+    }
 
     internal async ValueTask<int> DeleteInactiveAsync(
         DateTimeOffset cutoff,

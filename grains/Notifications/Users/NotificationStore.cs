@@ -19,16 +19,6 @@ internal sealed class NotificationStore : IDisposable
     private const string IsListedSql = "n.mark < 2";
     private const string IsUnreadSql = $"{IsListedSql} AND n.mark = 0";
 
-    /// <summary>Expires a replaced notification and its unsent deliveries. Staff still see it in the history.</summary>
-    private static readonly string s_withdrawReplacedSql = $"""
-        UPDATE push_delivery SET state = {(int)DeliveryState.Expired}, last_reason = '{ExpiryReasons.Replaced}'
-          WHERE kind = {(int)
-            DeliveryKind.Show} AND {DeliveryStore.IsWaitingSql} AND user_id = @user AND notification IN (
-          SELECT id FROM notification WHERE user_id = @user AND replacement_key = @ReplacementKey AND id <> @id);
-        UPDATE notification SET valid_to = created, replacement_key = NULL
-          WHERE user_id = @user AND replacement_key = @ReplacementKey AND id <> @id;
-        """;
-
     /// <summary>
     /// How long a transaction waits for more recipients (ADR 184). It is real time, because it paces the disk and is no
     /// rule of the domain.
@@ -36,12 +26,14 @@ internal sealed class NotificationStore : IDisposable
     private static readonly TimeSpan s_bulkBatchDelay = TimeSpan.FromMilliseconds(30);
 
     private readonly Tables _tables;
+    private readonly NotificationTotals _totals;
     private readonly Batcher<Addition, bool> _additions;
     private readonly Batcher<Addition, bool> _bulkAdditions;
 
-    public NotificationStore(Tables tables)
+    public NotificationStore(Tables tables, NotificationTotals totals)
     {
         _tables = tables;
+        _totals = totals;
         _additions = new Batcher<Addition, bool>(batch => InsertAsync(batch, replacing: null), FanOut.DefaultLimit);
         _bulkAdditions = new Batcher<Addition, bool>(
             batch => InsertAsync(batch, replacing: null),
@@ -169,26 +161,30 @@ internal sealed class NotificationStore : IDisposable
         CancellationToken cancellationToken
     )
     {
-        var before = await _tables.WriteAndSignalAsync<NotificationMark>(
-            [DeliveryStore.SignalName],
+        const string IsCancelled =
+            $"notification = @id AND user_id = @user AND EXISTS ({SelectMarkSql} AND mark < @mark)";
+        var parameters = new
+        {
+            user,
+            id,
+            mark,
+            at,
+            deliveries = DeliveryInsertSql.ToJson(removals),
+        };
+        var update = new SqlStatement(
             $"""
             {DeliveryInsertSql.BuildInsertSql(_tables, $"EXISTS ({SelectMarkSql} AND mark < @mark)")};
             UPDATE push_delivery SET state = {(int)DeliveryState.Expired}
-              WHERE notification = @id AND kind = {(int)DeliveryKind.Show} AND user_id = @user
-                AND {DeliveryStore.IsWaitingSql}
-                AND EXISTS ({SelectMarkSql} AND mark < @mark);
+              WHERE {IsCancelled} AND kind = {(int)DeliveryKind.Show} AND {DeliveryStore.IsWaitingSql};
             {SelectMarkSql};
             UPDATE notification SET mark = @mark, marked_at = coalesce(marked_at, @at)
               WHERE user_id = @user AND id = @id AND mark < @mark
             """,
-            new
-            {
-                user,
-                id,
-                mark,
-                at,
-                deliveries = DeliveryInsertSql.ToJson(removals),
-            },
+            parameters
+        );
+        var before = await _tables.WriteAndSignalAsync<NotificationMark>(
+            [DeliveryStore.SignalName],
+            [_totals.CountEnded(DeliveryState.Expired, IsCancelled, parameters), update],
             cancellationToken
         );
         return before.IsEmpty ? null : before[0];
@@ -225,32 +221,45 @@ internal sealed class NotificationStore : IDisposable
             "user_id text, id text, message text, created bigint, valid_to bigint, devices text, replacement_key text";
         const string IsNew =
             "NOT EXISTS (SELECT 1 FROM notification n WHERE n.user_id = item.user_id AND n.id = item.notification)";
-        var withdrawReplaced = replacing is null ? "" : s_withdrawReplacedSql;
         var distinct = batch.DistinctBy(addition => addition.Key).ToList();
 
         // A queue's rows then share pages, so storing their results rewrites fewer of them.
         var deliveries = distinct.SelectMany(addition => addition.Deliveries).OrderBy(row => row.Target.Queue.Part);
-        var inserted = await _tables.WriteAndSignalAsync<KeyRow>(
-            [DeliveryStore.SignalName],
+        var notifications = distinct.ConvertAll(addition => addition.Notification);
+        var insert = new SqlStatement(
             $"""
-            {withdrawReplaced}
             {DeliveryInsertSql.BuildInsertSql(_tables, IsNew)};
             INSERT INTO notification ({Tables.GetColumnNames(Columns)})
               SELECT * FROM {_tables.JsonRowsSql("@notifications", Columns)} WHERE true
               ON CONFLICT DO NOTHING RETURNING user_id, id
             """,
-            new
-            {
-                user = replacing?.User,
-                id = replacing?.Id,
-                replacing?.ReplacementKey,
-                notifications = ToJson(distinct.Select(addition => addition.Notification)),
-                deliveries = DeliveryInsertSql.ToJson([.. deliveries]),
-            },
+            new { notifications = ToJson(notifications), deliveries = DeliveryInsertSql.ToJson([.. deliveries]) }
+        );
+        var withdrawal = replacing is null ? [] : WithdrawReplaced(replacing);
+        var inserted = await _tables.WriteAndSignalAsync<KeyRow>(
+            [DeliveryStore.SignalName],
+            [.. withdrawal, _totals.CountNotifications(notifications), insert],
             CancellationToken.None
         );
         var added = inserted.ToHashSet();
         return [.. batch.Select(addition => added.Remove(addition.Key))];
+    }
+
+    /// <summary>Expires a replaced notification and its unsent deliveries. Staff still see it in the history.</summary>
+    private SqlStatement[] WithdrawReplaced(StoredNotification replacing)
+    {
+        const string IsReplaced = "user_id = @User AND replacement_key = @ReplacementKey AND id <> @Id";
+        const string IsOfReplaced =
+            $"user_id = @User AND notification IN (SELECT id FROM notification WHERE {IsReplaced})";
+        var withdraw = new SqlStatement(
+            $"""
+            UPDATE push_delivery SET state = {(int)DeliveryState.Expired}, last_reason = '{ExpiryReasons.Replaced}'
+              WHERE {IsOfReplaced} AND kind = {(int)DeliveryKind.Show} AND {DeliveryStore.IsWaitingSql};
+            UPDATE notification SET valid_to = created, replacement_key = NULL WHERE {IsReplaced}
+            """,
+            replacing
+        );
+        return [_totals.CountEnded(DeliveryState.Expired, IsOfReplaced, replacing), withdraw];
     }
 
     private static string ToJson(IEnumerable<StoredNotification> notifications) =>

@@ -72,7 +72,7 @@ public abstract partial class MessageScheduleConformance<THarness>
     {
         var date = Assert.Single(await AddAsync(weeks: 1));
         await EditAsync(date, version => version with { Text = version.Text with { Summary = "Easter" } });
-        var store = new BulkMessageStore(Storage.GetService<Tables>(), Messages);
+        var store = Storage.GetService<BulkMessageStore>();
 
         var text = Assert.Single(await store.ListUsualTextsAsync(Cancellation));
         Assert.Equal("Bin", NotificationContentCodec.Decode(text.Content).Summary);
