@@ -1,3 +1,4 @@
+using Actors.Api.Reports;
 using Actors.Api.Samples;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Printing;
@@ -45,6 +46,7 @@ public sealed class PrintingApiModule : IApiModule
         services.AddSingleton<MemberService>().AddSingleton<MemberLimitService>();
         services.AddSingleton<TerminalService>();
         services.AddSingleton<PrintStatisticsService>();
+        services.AddSingleton<IModuleReport, PrintingReport>();
         services.AddSingleton<HelpDeskService>();
         services.AddSingleton<MissingPrints>();
         services.AddSingleton<FileStatusReader>();

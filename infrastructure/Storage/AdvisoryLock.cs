@@ -37,6 +37,9 @@ public enum AdvisoryLock
     /// <summary>The topics of notifications, and their scheduled messages.</summary>
     Topics = 99,
 
+    /// <summary>The changes to prints that are in the totals.</summary>
+    PrintTotals = 660,
+
     /// <summary>The staff accounts and their passkeys.</summary>
     StaffAccounts = 3600,
 }

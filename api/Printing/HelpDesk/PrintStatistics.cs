@@ -19,6 +19,12 @@ public sealed record PrintStatistics(
     long Refunded
 )
 {
+    /// <summary>
+    /// The first day from which the rows are complete, or null if they are for all days. Only those by member can be
+    /// incomplete: a print that has lost its member counts under the empty key.
+    /// </summary>
+    public DateOnly? CompleteFrom { get; init; }
+
     /// <summary>Returns the rows as the exports list them: latest day or most sheets first.</summary>
     internal IEnumerable<PrintStatisticsRow> SortRows() =>
         By is PrintSumBy.Day ? Rows.Reverse() : Rows.OrderByDescending(row => row.Sheets);

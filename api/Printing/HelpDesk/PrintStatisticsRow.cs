@@ -17,8 +17,8 @@ public sealed record PrintStatisticsRow(
     long Refunded
 )
 {
-    /// <summary>Whether the row is that of a removed group. Its label is the group's last name.</summary>
-    public bool IsRemovedGroup { get; init; }
+    /// <summary>Whether the row is that of a removed group or terminal. Its label is then the last name that it had.</summary>
+    public bool IsRemoved { get; init; }
 
     /// <summary>Returns the name of the row's member, terminal or group, or says why it has none.</summary>
     internal string GetName(PrintSumBy by, Language language) =>
@@ -27,10 +27,11 @@ public sealed record PrintStatisticsRow(
             (_, { Key: "" }) => language.L("No member"),
             (PrintSumBy.Group, _) when Key == $"{PrintGroups.None}" => language.L("Members without a group"),
             (PrintSumBy.Group, { Label: "" }) => language.P("printing", "Guests"),
-            (PrintSumBy.Group, { IsRemovedGroup: true }) => language.L("{group} (removed)", Label),
+            (PrintSumBy.Group, { IsRemoved: true }) => language.L("{group} (removed)", Label),
             (PrintSumBy.Member, _) when Key == $"{GuestAccount.Id}" => language.P("printing", "Guests"),
             (PrintSumBy.Member, { Label: "" }) => language.L("Removed member"),
             (_, { Label: "" }) => language.L("Removed print terminal"),
+            (PrintSumBy.Terminal, { IsRemoved: true }) => language.L("{terminal} (removed)", Label),
             (PrintSumBy.Member, _) => Label.TrimEnd(' ', '…'),
             _ => Label,
         };

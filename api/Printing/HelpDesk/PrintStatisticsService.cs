@@ -6,8 +6,7 @@ internal sealed class PrintStatisticsService(
     MemberDirectory members,
     MemberGroupStore groups,
     PrintLog printLog,
-    StaffActions actions,
-    PublicOptions organisation
+    StaffActions actions
 )
 {
     private const int MaxStatisticsRows = 10_000;
@@ -27,44 +26,36 @@ internal sealed class PrintStatisticsService(
     )
     {
         var access = actions.Authorize(caller, PrintScopes.TerminalService);
-        ValidatePeriod(from, to);
+        var period = ReadPeriod(from, to);
         if (by is PrintSumBy.Member)
         {
             await access.RecordReadAsync(PrintAudit.GetStatistics, "members");
         }
 
-        var zone = organisation.Zone;
-        var sums = await printLog.GetTotalsAsync(
-            by,
-            zone.ToInstant(from.ToDateTime(default)),
-            zone.ToInstant(to.ToDateTime(default)),
-            zone,
-            MaxStatisticsRows,
-            cancellationToken
-        );
+        var sums = await printLog.GetTotalsAsync(by, period, MaxStatisticsRows, cancellationToken);
         var keys = sums.Select(sum => sum.Key).OfType<string>();
-        var groupNames = by is PrintSumBy.Group ? await LoadGroupNamesAsync(cancellationToken) : [];
-        IReadOnlyDictionary<string, string> labels = by switch
+        var labels = by switch
         {
-            PrintSumBy.Member => (await members.ListAsync(keys.Select(long.Parse), cancellationToken)).ToDictionary(
-                member => $"{member.Id}",
-                MemberDirectory.GetDisplayName
-            ),
-            PrintSumBy.Terminal => await names.LoadAllAsync(cancellationToken),
-            PrintSumBy.Group => ImmutableDictionary<string, string>.Empty,
-            _ => keys.ToDictionary(day => day),
+            PrintSumBy.Member => await LoadMemberLabelsAsync(keys, cancellationToken),
+            PrintSumBy.Terminal => await LoadTerminalLabelsAsync(cancellationToken),
+            PrintSumBy.Group => await LoadGroupLabelsAsync(cancellationToken),
+            _ => keys.ToDictionary(day => day, day => new RowLabel(day), StringComparer.Ordinal),
         };
         return new PrintStatistics(
             by,
             $"{from:O}",
             $"{to:O}",
-            [.. sums.Select(sum => NameGroup(CreateRow(sum.Key ?? "", labels, [sum]), groupNames))],
+            [.. sums.Select(sum => CreateRow(sum.Key ?? "", labels, [sum]))],
             sums.Sum(sum => sum.Prints),
             sums.Sum(sum => sum.Sheets),
             sums.Length == MaxStatisticsRows,
             sums.Sum(sum => sum.Released),
             sums.Sum(sum => sum.Refunded)
-        );
+        )
+        {
+            CompleteFrom =
+                by is PrintSumBy.Member ? await printLog.FindMembersCompleteFromAsync(cancellationToken) : null,
+        };
     }
 
     /// <param name="to">The day after the last day of the period.</param>
@@ -76,11 +67,11 @@ internal sealed class PrintStatisticsService(
     )
     {
         actions.Authorize(caller, PrintScopes.TerminalService);
-        ValidatePeriod(from, to);
-        var totals = await printLog.GetTerminalTotalsByMonthAsync(from, to, organisation.Zone, cancellationToken);
-        var byGroup = await printLog.GetGroupTotalsByMonthAsync(from, to, organisation.Zone, cancellationToken);
-        var terminals = await names.LoadAllAsync(cancellationToken);
-        var groupNames = await LoadGroupNamesAsync(cancellationToken);
+        var period = ReadPeriod(from, to);
+        var totals = await printLog.GetTotalsByMonthAsync(PrintMeasures.ByTerminal, period, cancellationToken);
+        var byGroup = await printLog.GetTotalsByMonthAsync(PrintMeasures.ByGroup, period, cancellationToken);
+        var terminalLabels = await LoadTerminalLabelsAsync(cancellationToken);
+        var groupLabels = await LoadGroupLabelsAsync(cancellationToken);
 
         // Months before the first print are left out, because printing may not have been on offer yet.
         var months = ImmutableArray.CreateBuilder<PrintReportSection>();
@@ -98,57 +89,75 @@ internal sealed class PrintStatisticsService(
             DateOnly? month,
             IEnumerable<PrintTotals> ofTerminals,
             IEnumerable<PrintTotals> ofGroups
-        ) =>
-            new(
-                month,
-                [.. SumByKey(ofTerminals, terminals)],
-                [
-                    .. SumByKey(ofGroups, ImmutableDictionary<string, string>.Empty)
-                        .Select(row => NameGroup(row, groupNames)),
-                ]
-            );
+        ) => new(month, [.. SumByKey(ofTerminals, terminalLabels)], [.. SumByKey(ofGroups, groupLabels)]);
     }
 
     private static IEnumerable<PrintStatisticsRow> SumByKey(
         IEnumerable<PrintTotals> sums,
-        IReadOnlyDictionary<string, string> labels
+        Dictionary<string, RowLabel> labels
     ) =>
         sums.GroupBy(sum => sum.Key ?? "", StringComparer.Ordinal)
             .Select(same => CreateRow(same.Key, labels, [.. same]))
             .OrderByDescending(row => row.Sheets);
 
-    private static PrintStatisticsRow CreateRow(
-        string key,
-        IReadOnlyDictionary<string, string> labels,
-        List<PrintTotals> sums
-    ) =>
-        new(
+    private static PrintStatisticsRow CreateRow(string key, Dictionary<string, RowLabel> labels, List<PrintTotals> sums)
+    {
+        var label = labels.GetValueOrDefault(key) ?? new("");
+        return new(
             key,
-            labels.GetValueOrDefault(key, ""),
+            label.Text,
             sums.Sum(sum => sum.Prints),
             sums.Sum(sum => sum.Sheets),
             sums.Sum(sum => sum.Released),
             sums.Sum(sum => sum.Refunded)
-        );
+        )
+        {
+            IsRemoved = label.IsRemoved,
+        };
+    }
 
-    private static PrintStatisticsRow NameGroup(PrintStatisticsRow row, Dictionary<string, GroupName> groupNames) =>
-        groupNames.TryGetValue(row.Key, out var group)
-            ? row with
-            {
-                Label = group.Name,
-                IsRemovedGroup = group.IsRemoved,
-            }
-            : row;
-
-    private static void ValidatePeriod(DateOnly from, DateOnly to)
+    private static ReportPeriod ReadPeriod(DateOnly from, DateOnly to)
     {
         if (from.Year < 1970 || to.Year > MaxYear || to <= from || to.DayNumber - from.DayNumber > MaxStatisticsDays)
         {
             var error = Translatable("Choose a period that ends after it begins and is at most ten years long.");
             throw ProblemException.ForField("to", error);
         }
+
+        return new(from, to.AddDays(-1));
     }
 
-    private async Task<Dictionary<string, GroupName>> LoadGroupNamesAsync(CancellationToken cancellationToken) =>
-        (await groups.ListNamesAsync(cancellationToken)).ToDictionary(group => $"{group.Id}", StringComparer.Ordinal);
+    private async Task<Dictionary<string, RowLabel>> LoadMemberLabelsAsync(
+        IEnumerable<string> ids,
+        CancellationToken cancellationToken
+    ) =>
+        (await members.ListAsync(ids.Select(long.Parse), cancellationToken)).ToDictionary(
+            member => $"{member.Id}",
+            member => new RowLabel(MemberDirectory.GetDisplayName(member)),
+            StringComparer.Ordinal
+        );
+
+    private async Task<Dictionary<string, RowLabel>> LoadTerminalLabelsAsync(CancellationToken cancellationToken)
+    {
+        var labels = (await printLog.ListTerminalNamesAsync(cancellationToken)).ToDictionary(
+            terminal => terminal.Key,
+            terminal => new RowLabel(terminal.Value, IsRemoved: true),
+            StringComparer.Ordinal
+        );
+        foreach (var (id, name) in await names.LoadAllAsync(cancellationToken))
+        {
+            labels[id] = new(name);
+        }
+
+        return labels;
+    }
+
+    private async Task<Dictionary<string, RowLabel>> LoadGroupLabelsAsync(CancellationToken cancellationToken) =>
+        (await groups.ListNamesAsync(cancellationToken)).ToDictionary(
+            group => $"{group.Id}",
+            group => new RowLabel(group.Name, group.IsRemoved),
+            StringComparer.Ordinal
+        );
+
+    private sealed record RowLabel(string Text, bool IsRemoved = false);
 }

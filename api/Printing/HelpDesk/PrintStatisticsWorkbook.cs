@@ -42,6 +42,11 @@ internal sealed class PrintStatisticsWorkbook(PrintStatistics statistics, Langua
         await book.StartWorksheetAsync(sheetName, options, cancellationToken);
         await AddRowAsync([Title(language.P("period", "From")), Day(FirstDay)]);
         await AddRowAsync([Title(language.P("period", "To")), Day(LastDay)]);
+        if (statistics.CompleteFrom is { } completeFrom && completeFrom > FirstDay)
+        {
+            await AddRowAsync([Title(DescribeGap(completeFrom))]);
+        }
+
         await AddRowAsync(statistics.IsCut ? [Title(DescribeCut())] : []);
         await AddRowAsync([.. titles.Select(Title)]);
         foreach (var row in statistics.SortRows())
@@ -74,6 +79,12 @@ internal sealed class PrintStatisticsWorkbook(PrintStatistics statistics, Langua
             PrintSumBy.Group => language.L("Group"),
             _ => language.L("Print terminal"),
         };
+
+    private string DescribeGap(DateOnly completeFrom) =>
+        language.L(
+            "The figures by member are complete from {date}. Earlier prints may be listed under “No member”.",
+            language.FormatDate(completeFrom)
+        );
 
     private string DescribeCut() =>
         language.N(

@@ -19,6 +19,10 @@ internal static class MemberEndpoints
             .WithSummary(
                 "Adds members in one transaction. Each replaces any member with the same union or student number."
             )
+            .WithDescription(
+                "A known number with another surname becomes a new member with a new ID. It keeps the limits, the "
+                    + "group, the last day and the sheets left, but not the history, files or personal printers."
+            )
             .RequireScope(PrintScopes.UserCreate)
             .RequireScope(PrintScopes.UserUpdate)
             .RequireScope(PrintScopes.UserDelete)
@@ -95,6 +99,7 @@ internal static class MemberEndpoints
             .WithName("updateMember")
             .WithAuditAction(PrintAudit.UpdateMember)
             .WithSummary("Replaces a member's details. Fails if another member has one of the numbers.")
+            .WithDescription("The member stays the same person, with the same history, even under another surname.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict);
         member

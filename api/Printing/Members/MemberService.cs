@@ -90,6 +90,37 @@ internal sealed class MemberService(
             cancellationToken
         );
 
+    /// <summary>Adds another person in a member's place. She gets none of that member's files, history or limits.</summary>
+    public Task ReplaceMemberAsync(Caller caller, long id, AddMemberRequest body, CancellationToken cancellationToken)
+    {
+        return WithMemberAsync(
+            caller,
+            PrintAudit.RemoveMember,
+            PrintScopes.UserDelete,
+            id,
+            change: "",
+            former =>
+                actions.RunAsync(
+                    caller,
+                    PrintAudit.AddMember,
+                    PrintScopes.UserCreate,
+                    about: "",
+                    () => AddSuccessorAsync(former),
+                    static added => PrintAuditWords.Member(added.Id, added.Surname)
+                ),
+            cancellationToken
+        );
+
+        async Task<PrintOwner> AddSuccessorAsync(PrintOwner former)
+        {
+            var member = ReadMember(body);
+            var membership = await ReadMembershipAsync(body, member: null, cancellationToken);
+            var added = await members.ReplaceAsync(former, member, membership, cancellationToken)
+                ?? throw CreateNumberTakenException();
+            return new(added, member.Surname, member.UnionNumber, member.StudentNumber);
+        }
+    }
+
     /// <summary>Adds members atomically. Each replaces any member with the same union or student number.</summary>
     public Task<int> PutMembersAsync(
         Caller caller,
@@ -110,7 +141,7 @@ internal sealed class MemberService(
                     throw new ProblemException(PrintProblems.DuplicateMembers);
                 }
 
-                await members.AddOrReplaceAsync(list, cancellationToken);
+                await members.AddOrReplaceAsync(list, organisation.Zone, cancellationToken);
                 return list.Length;
             }
         );

@@ -6,6 +6,7 @@ internal sealed class TerminalService(
     TokenService tokens,
     TerminalNames names,
     PinLimiter pins,
+    PrintLedger ledger,
     StaffActions actions,
     TimeProvider time
 )
@@ -179,7 +180,9 @@ internal sealed class TerminalService(
             {
                 ValidateTerminalName(name);
                 await EnsureCanChangeTerminalAsync(caller, terminal, cancellationToken);
-                return await tokens.RenameAsync(terminal, name, cancellationToken);
+                var isRenamed = await tokens.RenameAsync(terminal, name, cancellationToken);
+                await ledger.RenameTerminalAsync(terminal, name, CancellationToken.None);
+                return isRenamed;
             }
         );
 

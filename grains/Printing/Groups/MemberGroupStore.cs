@@ -71,7 +71,13 @@ public sealed class MemberGroupStore(Tables tables)
             },
             cancellationToken
         );
-        return !updated.IsEmpty;
+        if (updated.IsEmpty)
+        {
+            return false;
+        }
+
+        await tables.WriteAsync([Totals.Name(PrintMeasures.ByGroup.Kind, $"{id}", name)], CancellationToken.None);
+        return true;
     }
 
     /// <summary>Removes a group, and returns false if there is none. Its members are left without a group.</summary>

@@ -2,7 +2,7 @@ namespace Actors.Printing;
 
 /// <summary>Stores the members who are allowed to print.</summary>
 /// <remarks>Values are stored trimmed and in uppercase. Surnames are compared with <see cref="NameKey"/>.</remarks>
-public sealed class MemberDirectory(Tables tables, TimeProvider time)
+public sealed class MemberDirectory(Tables tables, QuotaStore quotas, TimeProvider time)
 {
     private const string SelectSql = "SELECT id, surname, union_number, student_number FROM print_member";
 
@@ -40,37 +40,18 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
 
     /// <summary>Adds a member and returns the new ID.</summary>
     /// <returns>Null if another member has one of the numbers, ignoring spaces, dashes and leading zeros.</returns>
-    public async Task<long?> AddAsync(NewMember member, Membership? membership, CancellationToken cancellationToken)
-    {
-        if (await IsNumberTakenAsync(member, old: null, cancellationToken))
-        {
-            return null;
-        }
+    public Task<long?> AddAsync(NewMember member, Membership? membership, CancellationToken cancellationToken) =>
+        InsertAsync(member, membership, former: null, cancellationToken);
 
-        var ids = await tables.WriteAsync<long?>(
-            $"""
-            {tables.AdvisoryLockSql(AdvisoryLock.PrintMembers)}
-            INSERT INTO print_member (surname, union_number, student_number, search_key, used_at)
-            VALUES (@Surname, @UnionNumber, @StudentNumber, @key, @now)
-            ON CONFLICT DO NOTHING RETURNING id;
-            {InsertMembershipSql}
-            WHERE @hasMembership AND search_key = @key AND used_at = @now ON CONFLICT DO NOTHING
-            """,
-            new
-            {
-                member.Surname,
-                member.UnionNumber,
-                member.StudentNumber,
-                key = GetSearchKey(member),
-                now = time.GetUtcNow(),
-                hasMembership = membership is not null,
-                groupId = membership?.Group,
-                lastDay = membership?.LastDay,
-            },
-            cancellationToken
-        );
-        return ids.FirstOrDefault();
-    }
+    /// <summary>Adds another person in place of a member, and returns the new ID. She inherits nothing.</summary>
+    /// <remarks>The former member leaves the list without an erasure, so her PINs work until they expire.</remarks>
+    /// <returns>Null if a third member has one of the numbers.</returns>
+    public Task<long?> ReplaceAsync(
+        PrintOwner former,
+        NewMember member,
+        Membership? membership,
+        CancellationToken cancellationToken
+    ) => InsertAsync(member, membership, former, cancellationToken);
 
     /// <summary>Changes a member's surname and numbers.</summary>
     public Task<bool> UpdateAsync(PrintOwner old, NewMember member, CancellationToken cancellationToken) =>
@@ -125,30 +106,26 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
     /// Adds members in one transaction. Each replaces any existing member who has the same union or student number.
     /// </summary>
     /// <remarks>
-    /// A new member keeps the ID of the member it replaces, so that the print log still refers to the same person. If
-    /// it replaces several members, it keeps the ID of the one with its union number, and the others leave the list.
-    /// They are not erased, because they are often the same person, whose PINs must keep working.
+    /// <see cref="MemberSuccession"/> decides who keeps an ID. The other members who are replaced leave the list. They
+    /// are not erased, because they are often the same person, whose PINs must keep working.
     /// </remarks>
-    public async ValueTask AddOrReplaceAsync(ImmutableArray<NewMember> members, CancellationToken cancellationToken)
+    /// <param name="zone">The time zone of the limits' days and months.</param>
+    public async ValueTask AddOrReplaceAsync(
+        ImmutableArray<NewMember> members,
+        TimeZoneInfo zone,
+        CancellationToken cancellationToken
+    )
     {
         string[] numbers =
         [
             .. members.SelectMany(member => (string?[])[member.UnionNumber, member.StudentNumber]).OfType<string>(),
         ];
-        var known = await FindByNumberAsync(numbers, cancellationToken);
-        var keptIds = new long?[members.Length];
-        var replaced = new HashSet<long>();
-        var kept = new HashSet<long>();
-
-        // Match all union numbers first. Otherwise a member who takes over a student number could take the ID, and
-        // with it the files, of another member who is still in the list.
-        MatchBy(member => member.UnionNumber, old => old.UnionNumber);
-        MatchBy(member => member.StudentNumber, old => old.StudentNumber);
+        var succession = MemberSuccession.Plan(members, await FindByNumberAsync(numbers, cancellationToken));
         var rows = members.Select(
             (member, index) =>
                 new
                 {
-                    Id = keptIds[index],
+                    Id = succession.KeptIds[index],
                     member.Surname,
                     member.UnionNumber,
                     member.StudentNumber,
@@ -175,40 +152,20 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
             """,
             new
             {
-                replaced = JsonSerializer.Serialize(replaced.Select(id => new { id })),
+                replaced = JsonSerializer.Serialize(succession.Replaced.Select(id => new { id })),
                 rows = ColumnTypes.ToJson(rows),
                 now = time.GetUtcNow(),
             }
         );
         await tables.WriteAsync(
-            [tables.Lock(AdvisoryLock.PrintMembers), MemberJournal.Close(tables, replaced), replace],
+            [
+                tables.Lock(AdvisoryLock.PrintMembers),
+                MemberJournal.Close(tables, succession.Replaced),
+                replace,
+                quotas.HandOver(succession.Handovers, zone),
+            ],
             cancellationToken
         );
-
-        void MatchBy(Func<NewMember, string?> getNumber, Func<PrintOwner, string?> getOldNumber)
-        {
-            var byNumber = known.OrderBy(old => old.Id).ToLookup(old => NormalizeNumber(getOldNumber(old)));
-            foreach (var (position, entry) in members.Index())
-            {
-                if (getNumber(entry) is not { } number)
-                {
-                    continue;
-                }
-
-                // Spreadsheets drop leading zeros, so treat 7 and 007 as the same member's number, but only if the
-                // surnames match too.
-                var matches = byNumber[NormalizeNumber(number)]
-                    .Where(old => getOldNumber(old) == number || NameKey.AreSame(old.Surname, entry.Surname));
-                foreach (var match in matches)
-                {
-                    replaced.Add(match.Id);
-                    if (keptIds[position] is null && kept.Add(match.Id))
-                    {
-                        keptIds[position] = match.Id;
-                    }
-                }
-            }
-        }
     }
 
     /// <summary>Returns the member with this surname and number, or null.</summary>
@@ -415,6 +372,50 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
             },
             cancellationToken
         );
+
+    private async Task<long?> InsertAsync(
+        NewMember member,
+        Membership? membership,
+        PrintOwner? former,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await IsNumberTakenAsync(member, former, cancellationToken))
+        {
+            return null;
+        }
+
+        var insert = new SqlStatement(
+            $"""
+            DELETE FROM print_member WHERE id = @formerId AND NOT EXISTS (SELECT 1 FROM print_member other
+              WHERE other.id <> @formerId
+                AND (other.union_number = @UnionNumber OR other.student_number = @StudentNumber));
+            INSERT INTO print_member (surname, union_number, student_number, search_key, used_at)
+            VALUES (@Surname, @UnionNumber, @StudentNumber, @key, @now)
+            ON CONFLICT DO NOTHING RETURNING id;
+            {InsertMembershipSql}
+            WHERE @hasMembership AND search_key = @key AND used_at = @now ON CONFLICT DO NOTHING
+            """,
+            new
+            {
+                formerId = former?.Id,
+                member.Surname,
+                member.UnionNumber,
+                member.StudentNumber,
+                key = GetSearchKey(member),
+                now = time.GetUtcNow(),
+                hasMembership = membership is not null,
+                groupId = membership?.Group,
+                lastDay = membership?.LastDay,
+            }
+        );
+        var closeJournal = former is null ? SqlStatement.None : MemberJournal.Close(tables, [former.Id]);
+        var ids = await tables.WriteAsync<long?>(
+            [tables.Lock(AdvisoryLock.PrintMembers), closeJournal, insert],
+            cancellationToken
+        );
+        return ids.FirstOrDefault();
+    }
 
     /// <remarks>Unchanged numbers are not checked, because print-api's route can store both 7 and 007.</remarks>
     private async Task<bool> IsNumberTakenAsync(NewMember member, PrintOwner? old, CancellationToken cancellationToken)

@@ -1,7 +1,6 @@
 namespace Actors.Printing;
 
 /// <summary>Updates the copies of a member's name in the help desk's file list and in personal printers.</summary>
-/// <remarks>print-api's route does not use this class, because it can give a member's ID to another person.</remarks>
 public sealed class MemberNameCopies(Tables tables)
 {
     public async Task UpdateAsync(PrintOwner old, NewMember member, CancellationToken cancellationToken)

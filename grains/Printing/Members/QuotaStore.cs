@@ -6,6 +6,9 @@ namespace Actors.Printing;
 /// </summary>
 public sealed class QuotaStore(Tables tables, TimeProvider time)
 {
+    private const string MonthSql = "at >= @Since AND at < @Until";
+    private const string DaySql = "at >= @Today AND at < @Tomorrow";
+
     /// <summary>Returns each member's limits, grants and usage for the current month and day.</summary>
     public ValueTask<ImmutableArray<MemberUsage>> ListUsageAsync(
         IEnumerable<long> members,
@@ -13,24 +16,18 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        const string monthSql = "at >= @since AND at < @until";
-        const string daySql = "at >= @today AND at < @tomorrow";
-        var today = zone.ToLocalTime(time.GetUtcNow()).Date;
-        var first = today.AddDays(1 - today.Day);
+        var periods = GetPeriods(zone);
         return tables.ListAsync<MemberUsage>(
             $"""
             SELECT item.id AS member, own.sheets AS own_limit, own.daily_sheets AS own_daily_limit,
               shared.sheets AS general_limit, shared.daily_sheets AS general_daily_limit,
               own.group_id, grouped.name AS group_name, grouped.sheets AS group_limit,
               grouped.daily_sheets AS group_daily_limit,
-              own.last_day, coalesce(own.last_day < @day, FALSE) AS has_ended,
-              {SumSql("sheets", "print_grant", monthSql)} AS granted,
-              {SumSql("sheets", "print_fact", monthSql)} AS printed,
-              {SumSql(PrintLog.ReleasedSql, "print_fact", monthSql)} AS released,
-              {SumSql("sheets - released", "print_fact", monthSql)}
-                - {SumSql("sheets", "print_grant", monthSql)} AS used_this_month,
-              {SumSql("sheets - released", "print_fact", daySql)}
-                - {SumSql("sheets", "print_grant", daySql)} AS used_today
+              own.last_day, coalesce(own.last_day < @Day, FALSE) AS has_ended,
+              {SumSql("sheets", "print_grant", MonthSql)} AS granted,
+              {SumSql("sheets", "print_fact", MonthSql)} AS printed,
+              {SumSql(PrintTotalsSql.Released, "print_fact", MonthSql)} AS released,
+              {UsedSql(MonthSql)} AS used_this_month, {UsedSql(DaySql)} AS used_today
             FROM {tables.JsonRowsSql("@rows", "id bigint")}
             LEFT JOIN print_limit own ON own.member = item.id
             LEFT JOIN print_group grouped ON grouped.id = own.group_id
@@ -39,17 +36,14 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
             new
             {
                 rows = ColumnTypes.ToJson(members.Select(id => new { id })),
-                since = zone.ToInstant(first),
-                until = zone.ToInstant(first.AddMonths(1)),
-                day = DateOnly.FromDateTime(today),
-                today = zone.ToInstant(today),
-                tomorrow = zone.ToInstant(today.AddDays(1)),
+                periods.Since,
+                periods.Until,
+                periods.Day,
+                periods.Today,
+                periods.Tomorrow,
             },
             cancellationToken
         );
-
-        static string SumSql(string value, string table, string period) =>
-            $"(SELECT CAST(coalesce(sum({value}), 0) AS bigint) FROM {table} WHERE member = item.id AND {period})";
     }
 
     public async Task<QuotaLimits> ReadGeneralLimitAsync(CancellationToken cancellationToken) =>
@@ -68,6 +62,56 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
             limits,
             cancellationToken
         );
+
+    /// <summary>Gives members who were just added the terms of former ones, and as many sheets as those had left.</summary>
+    /// <remarks>
+    /// The used sheets become two deductions, for today and for the rest of the month, which tell nothing of the prints.
+    /// </remarks>
+    internal SqlStatement HandOver(IReadOnlyCollection<NumberHandover> handovers, TimeZoneInfo zone)
+    {
+        if (handovers.Count == 0)
+        {
+            return SqlStatement.None;
+        }
+
+        const string SuccessorSql = """
+            coalesce((SELECT id FROM print_member WHERE union_number = item.union_number),
+              (SELECT id FROM print_member WHERE student_number = item.student_number))
+            """;
+        var items = tables.JsonRowsSql("@rows", "id bigint, union_number text, student_number text");
+        var periods = GetPeriods(zone);
+        return new(
+            $"""
+            INSERT INTO print_limit (member, sheets, daily_sheets, group_id, last_day, as_imported)
+            SELECT {SuccessorSql}, sheets, daily_sheets, group_id, last_day, as_imported
+            FROM {items} JOIN print_limit ON print_limit.member = item.id;
+            WITH used AS (
+              SELECT {SuccessorSql} AS member, {UsedSql(MonthSql)} AS in_month, {UsedSql(
+                DaySql
+            )} AS in_day FROM {items})
+            INSERT INTO print_grant (id, member, at, sheets)
+            SELECT @dayGrant, member, @Today, -in_day FROM used WHERE in_day <> 0
+            UNION ALL SELECT @monthGrant, member, @Since, in_day - in_month FROM used WHERE in_day <> in_month
+            """,
+            new
+            {
+                rows = ColumnTypes.ToJson(
+                    handovers.Select(handover => new
+                    {
+                        Id = handover.Former,
+                        handover.UnionNumber,
+                        handover.StudentNumber,
+                    })
+                ),
+                dayGrant = Guid.NewGuid(),
+                monthGrant = Guid.NewGuid(),
+                periods.Since,
+                periods.Until,
+                periods.Today,
+                periods.Tomorrow,
+            }
+        );
+    }
 
     /// <summary>Returns the terms of the members who have any, by member ID.</summary>
     internal async Task<Dictionary<long, StoredTerms>> ListTermsAsync(CancellationToken cancellationToken)
@@ -149,6 +193,35 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
             new { id, member },
             cancellationToken
         );
+
+    /// <summary>The sheets that count towards a limit of the member <c>item.id</c>.</summary>
+    private static string UsedSql(string period) =>
+        $"({SumSql("sheets - released", "print_fact", period)} - {SumSql("sheets", "print_grant", period)})";
+
+    private static string SumSql(string value, string table, string period) =>
+        $"(SELECT CAST(coalesce(sum({value}), 0) AS bigint) FROM {table} WHERE member = item.id AND {period})";
+
+    private Periods GetPeriods(TimeZoneInfo zone)
+    {
+        var today = zone.ToLocalTime(time.GetUtcNow()).Date;
+        var first = today.AddDays(1 - today.Day);
+        return new(
+            zone.ToInstant(first),
+            zone.ToInstant(first.AddMonths(1)),
+            DateOnly.FromDateTime(today),
+            zone.ToInstant(today),
+            zone.ToInstant(today.AddDays(1))
+        );
+    }
+
+    /// <summary>The bounds of the present month and day.</summary>
+    private sealed record Periods(
+        DateTimeOffset Since,
+        DateTimeOffset Until,
+        DateOnly Day,
+        DateTimeOffset Today,
+        DateTimeOffset Tomorrow
+    );
 
     private sealed record TermsRow(
         long Member,

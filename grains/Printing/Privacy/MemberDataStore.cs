@@ -169,6 +169,12 @@ internal sealed class MemberDataStore(Tables tables)
     {
         var rows = ColumnTypes.ToJson(members.Select(id => new { id }));
         var idsSql = $"(SELECT id FROM {tables.JsonRowsSql("@rows", "id bigint")})";
+        var lastDay = await tables.FindAsync<int?>(
+            $"SELECT max(day) FROM print_fact WHERE member IN {idsSql} AND sheets > 0",
+            new { rows },
+            cancellationToken
+        );
+        await tables.WriteAsync([PrintLog.MarkMembersIncomplete(lastDay)], cancellationToken);
         await Tables.DeleteInBatchesAsync(limit =>
             tables.WriteAsync(
                 $"""

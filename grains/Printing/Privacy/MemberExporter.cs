@@ -46,7 +46,7 @@ internal sealed class MemberExporter(MemberDataStore data, JobReleaseStore relea
             CreateSection("imports", Translatable("Values kept for undoing an import"), imported, DescribeImported),
         ];
 
-        // print-api's route can give a member's number to another person. A correction renames the printers too.
+        // A correction renames the printers too, so one with another surname is not known to be this member's.
         bool IsEarlierHolder(string surname) => identity is not null && !NameKey.AreSame(identity.Surname, surname);
     }
 

@@ -27,7 +27,7 @@ internal static class PrintingSchema
                 GetUploadFolder
             ),
             AfterRestoredErasuresSql = RetireMemberIdsSql,
-            Rebuilds = [MemberSearchRebuild.Rebuild],
+            Rebuilds = [MemberSearchRebuild.Rebuild, PrintTotalsRebuild.Rebuild],
             Withdrawals = PrintingRestoreKinds.Withdrawals,
             Losses = PrintingRestoreKinds.Losses,
         };

@@ -135,6 +135,7 @@ CREATE TABLE print_release (
 -- released: the part of sheets that a release covered, and that no limit counts.
 -- is_refunded: unlike the refund's row in print_grant, it stays when the print loses its member.
 -- group_id: the member's group at the time of the print. See PrintGroups.
+-- day: the day number of at, in the time zone of that time. The totals count the print for it.
 CREATE TABLE print_fact (
   place       $id$,
   id          $uuid$  NOT NULL,
@@ -157,7 +158,8 @@ CREATE TABLE print_fact (
   fault       text,
   sheet       integer,
   held        integer NOT NULL DEFAULT 0,
-  changed_at  bigint  NOT NULL DEFAULT 0
+  changed_at  bigint  NOT NULL DEFAULT 0,
+  day         integer NOT NULL DEFAULT 0
 );
 
 CREATE UNIQUE INDEX print_fact_id ON print_fact (id);

@@ -117,6 +117,46 @@ public sealed class HelpDeskTests(PrintApi api)
     }
 
     [Fact]
+    public async Task Upload_OfAKnownNumberWithAnotherSurname_ShowsNoEarlierPrint_AndKeepsTheSheetsLeft()
+    {
+        var (former, _, pin) = await NewMemberWithFileAsync("Former");
+        await SendExpectingStatusAsync(NoContent, "PUT", $"{former}/limit", new { monthlySheets = 5 });
+        using var printed = await api.EnterPinAtTerminalAsync((await api.NewTerminalAsync()).Token, pin);
+
+        var users = new[] { new { username = "Successor", union_number = "Former-1" } };
+        await SendExpectingStatusAsync(OK, "POST", "/print/is_union_member", new { users });
+
+        var successor = await GetSingleItemAsync("members?search=successor");
+        var prints = await SendExpectingStatusAsync(OK, "GET", $"members/by-id/{successor["id"]}/prints");
+        Assert.Equal((5, 3), ((int)successor["monthlySheets"]!, (int)successor["left"]!));
+        Assert.Empty(prints["items"]!.AsArray());
+        await SendExpectingStatusAsync(NotFound, "GET", former);
+    }
+
+    [Fact]
+    public async Task Reports_AfterATerminalAndAMemberWereRemoved_NameTheTerminal_AndSayWhatTheMembersLack()
+    {
+        var (member, _, pin) = await NewMemberWithFileAsync("Leaver");
+        var (terminal, token) = await api.NewTerminalAsync();
+        using var printed = await api.EnterPinAtTerminalAsync(token, pin);
+        await SendExpectingStatusAsync(NoContent, "PATCH", $"terminals/{terminal}", new { name = "Annexe" });
+
+        await SendExpectingStatusAsync(NoContent, "DELETE", $"terminals/{terminal}");
+        await SendExpectingStatusAsync(NoContent, "DELETE", member);
+
+        await api.AdminClient.GetUntilAsync("/api/print/statistics?by=member", page =>
+            page["completeFrom"] is not null
+        );
+        var report = await api.AdminClient.GetByteArrayAsync("/api/print/report.xlsx".ToUri(), Cancellation);
+        Assert.Contains("Total|Annexe (removed)|1|2|0|0", PrintReport.ReadRows(report));
+        Assert.StartsWith(
+            "The figures by member are complete from",
+            PrintReport.ReadRows(report, sheetNumber: 3)[2],
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task QuotaRefundsAndGrants_AreIdempotent_AndSurviveAMemberImport()
     {
         var (member, file, pin) = await NewMemberWithFileAsync("Refunded");
@@ -142,9 +182,9 @@ public sealed class HelpDeskTests(PrintApi api)
             OK,
             "POST",
             "/print/is_union_member",
-            new { users = new[] { new { username = "Married", union_number = "Refunded-1" } } }
+            new { users = new[] { new { username = "Réfun-ded", union_number = "Refunded-1" } } }
         );
-        Assert.Equal(1, (int)(await GetSingleItemAsync("members?search=married"))["left"]!);
+        Assert.Equal(1, (int)(await SendExpectingStatusAsync(OK, "GET", member))["left"]!);
         await using var other = await WindowsTerminal.ConnectAsync(
             api.BaseAddress,
             (await api.NewTerminalAsync()).Token,

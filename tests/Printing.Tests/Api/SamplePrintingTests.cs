@@ -34,16 +34,7 @@ public sealed class SamplePrintingTests(PrintApi api) : IClassFixture<PrintApi>
         Assert.Equal(HttpStatusCode.Forbidden, await EnterAsync(realToken, samplePin));
         Assert.Equal(HttpStatusCode.OK, await EnterAsync(sampleToken, samplePin));
         var log = api.Server.Services.GetRequiredService<PrintLog>();
-        Assert.Empty(
-            await log.GetTotalsAsync(
-                PrintSumBy.Terminal,
-                DateTimeOffset.UnixEpoch,
-                DateTimeOffset.MaxValue,
-                TimeZoneInfo.Utc,
-                10,
-                Cancellation
-            )
-        );
+        Assert.Empty(await log.ListAllAsync(PrintSumBy.Terminal));
 
         await SampleLinks.RemoveAsync(api.AdminClient);
 

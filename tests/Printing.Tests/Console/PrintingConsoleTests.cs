@@ -21,6 +21,7 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
         await page.ClickAsync("NGUESSAN", within: "9000017");
         await page.ClickAsync("Edit");
         await page.FillAsync("Last name", "Kouassi");
+        await page.SelectAsync("Same person or another?", "The same person");
         await page.SubmitAsync();
         page.ShouldHaveRow("9000017", "KOUASSI");
 
@@ -42,6 +43,36 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
         await page.ClickAndConfirmAsync("Remove", "and cannot be undone");
         page.ShouldHaveNoRow("9000017");
         Assert.Empty(await host.ListItemsAsync(Search));
+    }
+
+    [Theory]
+    [InlineData("9000051", "Le Fèvre", null, true)]
+    [InlineData("9000052", "Martin", "The same person", true)]
+    [InlineData("9000053", "Martin", "Another person", false)]
+    public async Task Edit_OfALastName_AsksWhoseItIs_UnlessOnlyItsSpellingDiffers(
+        string number,
+        string surname,
+        string? answer,
+        bool isSamePerson
+    )
+    {
+        var added = await host.PostAsync("/api/print/members", new { surname = "Lefevre", unionNumber = number });
+        await using var page = await host.OpenPageAsync("/console/print/members");
+        await page.ClickAsync("LEFEVRE", within: number);
+        await page.ClickAsync("Edit");
+
+        await page.FillAsync("Last name", surname);
+        Assert.Equal(answer is not null, page.ShowsText("Same person or another?"));
+        if (answer is not null)
+        {
+            await page.SelectAsync("Same person or another?", answer);
+        }
+
+        await page.SubmitAsync();
+
+        var saved = Assert.Single(await host.ListItemsAsync($"/api/print/members?search={number}"));
+        Assert.Equal(surname.ToUpperInvariant(), (string?)saved["surname"]);
+        Assert.Equal(isSamePerson, (long?)saved["id"] == (long?)added["id"]);
     }
 
     [Fact]

@@ -38,10 +38,7 @@ public sealed class TerminalOutcomeTests(SharedCluster shared)
             await world.Terminal.ReportProgressAsync(_connection, job.Id, failure);
         }
 
-        var now = world.Cluster.Clock.GetUtcNow();
-        var allTotals = await world
-            .Cluster.Services.GetRequiredService<PrintLog>()
-            .GetTotalsAsync(PrintSumBy.Member, now.AddDays(-1), now.AddDays(1), TimeZoneInfo.Utc, 1_000, Cancellation);
+        var allTotals = await world.Cluster.Services.GetRequiredService<PrintLog>().ListAllAsync(PrintSumBy.Member);
         var totals = allTotals.Where(total => total.Key == $"{world.MemberId}").ToList();
         Assert.Equal((prints, sheets), (totals.Sum(total => total.Prints), totals.Sum(total => total.Sheets)));
         Assert.Equal(PrintState.Failed, await GetStateAsync(world.Terminal, job));

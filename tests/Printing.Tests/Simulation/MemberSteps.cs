@@ -38,7 +38,7 @@ internal enum Review
 )]
 internal sealed record EnterMember(Person Person, Variation Variation, Entry Entry) : Step<ShopWorld>
 {
-    // A new surname in print-api's route may be another person, who gets the old one's PINs (printing-api.md).
+    // A new surname in print-api's route makes another member, whom this world's three people cannot stand for.
     protected override bool IsPossibleIn(ShopWorld world) =>
         Entry is Entry.Console || Identity.Of(Person, Variation).Surname == world.GetIdentity(Person).Surname;
 

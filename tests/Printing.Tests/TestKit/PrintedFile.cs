@@ -1,8 +1,12 @@
 namespace Actors.TestKit;
 
-/// <summary>Writes the record of a finished print, for tests of what reads such records.</summary>
+/// <summary>Writes the records of finished prints and sums them up, for tests of what reads such records.</summary>
 internal static class PrintedFile
 {
+    /// <summary>Returns the statistics of all days.</summary>
+    public static Task<ImmutableArray<PrintTotals>> ListAllAsync(this PrintLog log, PrintSumBy by) =>
+        log.GetTotalsAsync(by, new(new(1970, 1, 1), new(2999, 12, 31)), limit: 10_000, CancellationToken.None);
+
     extension(PrintLedger ledger)
     {
         /// <summary>Orders a print and charges it in full, as a download by a print-api terminal does.</summary>

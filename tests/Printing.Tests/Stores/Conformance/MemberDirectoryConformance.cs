@@ -21,7 +21,7 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     public async Task Search_FindsAddedAndImportedMembers()
     {
         await Members.AddAsync(new("LEFÈVRE", "10 150", null), Cancellation);
-        await Members.AddOrReplaceAsync([new("LE FEVRE", "2", null)], Cancellation);
+        await Members.AddOrReplaceAsync([new("LE FEVRE", "2", null)], TimeZoneInfo.Utc, Cancellation);
         Assert.NotNull(await Members.AddAsync(new("ALEFEVRE", "3", "S-3"), Cancellation));
         Assert.Null(await Members.AddAsync(new("OTHER", null, "S-3"), Cancellation));
         Assert.Null(await Members.AddAsync(new("LEFEVRE", "010150", null), Cancellation));
@@ -55,7 +55,11 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     [Fact]
     public async Task Find_BySurnameAndUnionOrStudentNumber_ReturnsTheMember()
     {
-        await Members.AddOrReplaceAsync([new("ИВАНОВ", "1015000", "S-1"), new("PETROV", null, "S-2")], Cancellation);
+        await Members.AddOrReplaceAsync(
+            [new("ИВАНОВ", "1015000", "S-1"), new("PETROV", null, "S-2")],
+            TimeZoneInfo.Utc,
+            Cancellation
+        );
         Storage.Restart();
 
         var found = await Members.FindAsync("ИВАНОВ", "1015000", includeStudents: false, Cancellation);
@@ -72,7 +76,11 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     [Fact]
     public async Task Find_NumberMatchesTwoMembers_PrefersTheUnionNumber()
     {
-        await Members.AddOrReplaceAsync([new("SAME", "U-1", "7"), new("SAME", "7", null)], Cancellation);
+        await Members.AddOrReplaceAsync(
+            [new("SAME", "U-1", "7"), new("SAME", "7", null)],
+            TimeZoneInfo.Utc,
+            Cancellation
+        );
 
         Assert.Equal("7", (await Members.FindAsync("SAME", "7", includeStudents: true, Cancellation))!.UnionNumber);
     }
@@ -80,16 +88,20 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     [Fact]
     public async Task Replace_SameUnionOrStudentNumber_ReplacesTheMemberAndKeepsItsId()
     {
-        await Members.AddOrReplaceAsync([new("A", "1", null), new("B", null, "2"), new("C", "3", null)], Cancellation);
+        await Members.AddOrReplaceAsync(
+            [new("A", "1", null), new("B", null, "2"), new("C", "3", null)],
+            TimeZoneInfo.Utc,
+            Cancellation
+        );
         var before = await ListByIdAsync();
 
-        await Members.AddOrReplaceAsync([new("BOTH", "1", "2"), new("NEW", "4", "5")], Cancellation);
+        await Members.AddOrReplaceAsync([new("A", "1", "2"), new("NEW", "4", "5")], TimeZoneInfo.Utc, Cancellation);
         Storage.Restart();
 
         Assert.Empty(await Storage.GetService<MemberDataStore>().ListDeletedIdsAsync(Cancellation));
 
         var after = await ListByIdAsync();
-        Assert.Equal(["BOTH", "C", "NEW"], after.Select(member => member.Surname));
+        Assert.Equal(["A", "C", "NEW"], after.Select(member => member.Surname));
         Assert.Equal(before[0].Id, after[0].Id);
         Assert.DoesNotContain(before[1].Id, after.Select(member => member.Id));
         Assert.DoesNotContain(after[2].Id, before.Select(member => member.Id));
@@ -98,10 +110,10 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     [Fact]
     public async Task Replace_StudentNumbersSwapped_KeepsEachMembersIdAndDeletesNobody()
     {
-        await Members.AddOrReplaceAsync([new("A", "1", "S1"), new("B", "2", "S2")], Cancellation);
+        await Members.AddOrReplaceAsync([new("A", "1", "S1"), new("B", "2", "S2")], TimeZoneInfo.Utc, Cancellation);
         var before = await ListByIdAsync();
 
-        await Members.AddOrReplaceAsync([new("B", "2", "S1"), new("A", "1", "S2")], Cancellation);
+        await Members.AddOrReplaceAsync([new("B", "2", "S1"), new("A", "1", "S2")], TimeZoneInfo.Utc, Cancellation);
 
         Assert.Equal(
             before.Select(member => (member.Id, member.Surname)),
@@ -112,9 +124,9 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     [Fact]
     public async Task Replace_OneMemberWithTwo_KeepsBothWithUniqueNumbers()
     {
-        await Members.AddOrReplaceAsync([new("OLD", "1", "2")], Cancellation);
+        await Members.AddOrReplaceAsync([new("OLD", "1", "2")], TimeZoneInfo.Utc, Cancellation);
 
-        await Members.AddOrReplaceAsync([new("X", "1", null), new("Y", null, "2")], Cancellation);
+        await Members.AddOrReplaceAsync([new("X", "1", null), new("Y", null, "2")], TimeZoneInfo.Utc, Cancellation);
 
         Assert.Equal(["X", "Y"], (await ListByIdAsync()).Select(member => member.Surname).Order());
     }
@@ -134,6 +146,7 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
                                         .Range(0, 50)
                                         .Select(j => new NewMember($"N{i}", $"{j}", $"s{(j + i) % 50}")),
                                 ],
+                                TimeZoneInfo.Utc,
                                 Cancellation
                             ),
                         Cancellation
@@ -152,6 +165,7 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     {
         await Members.AddOrReplaceAsync(
             [.. Enumerable.Range(0, 25).Select(i => new NewMember("M", $"{i}", null))],
+            TimeZoneInfo.Utc,
             Cancellation
         );
 
@@ -169,7 +183,7 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     [Fact]
     public async Task Delete_ByNumber_RemovesThatMember()
     {
-        await Members.AddOrReplaceAsync([new("A", "1", "S"), new("B", "2", null)], Cancellation);
+        await Members.AddOrReplaceAsync([new("A", "1", "S"), new("B", "2", null)], TimeZoneInfo.Utc, Cancellation);
 
         var id = Assert.Single(await Members.FindIdsByNumberAsync("S", Cancellation));
 

@@ -135,7 +135,7 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
         var import = await Imports.ImportAsync("AUBRY;1;11 BLANC;2;12 CARON;3;13", "absent:block");
         var stored = await Members.ListAllAsync(Cancellation);
         await Members.UpdateAsync(stored[0], new("AUBRY", "1", "11"), Cancellation);
-        await Members.AddOrReplaceAsync([new("BLANC", "2", "12")], Cancellation);
+        await Members.AddOrReplaceAsync([new("BLANC", "2", "12")], TimeZoneInfo.Utc, Cancellation);
         await Quotas.SetLimitAsync(stored[3].Id, new(Monthly: 0), Cancellation);
 
         await UndoAsync(import);
@@ -226,7 +226,11 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
     {
         await Imports.ImportAsync("AUBRY;1;");
         var plan = await Imports.PlanAsync(rows);
-        await Members.AddOrReplaceAsync([new("AUBREY", "1", null), new("ZOLA", "2", null)], Cancellation);
+        await Members.AddOrReplaceAsync(
+            [new("AUBREY", "1", null), new("ZOLA", "2", null)],
+            TimeZoneInfo.Utc,
+            Cancellation
+        );
 
         Assert.False(await Imports.SaveAsync(Guid.NewGuid(), plan, _ => { }, Cancellation));
 
@@ -255,6 +259,7 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
     {
         await Members.AddOrReplaceAsync(
             [new("AUBRY", "1", null), new("BLANC", "2", null), new("CARON", "3", null)],
+            TimeZoneInfo.Utc,
             Cancellation
         );
         var stored = await Members.ListAllAsync(Cancellation);

@@ -173,7 +173,7 @@ public abstract class MemberTermsConformance<THarness> : StorageConformance<THar
     {
         await Imports.ImportAsync(Aubry);
 
-        await Members.AddOrReplaceAsync([new("AUBRY", "001", "7")], Cancellation);
+        await Members.AddOrReplaceAsync([new("AUBRY", "001", "7")], TimeZoneInfo.Utc, Cancellation);
 
         Assert.Equal("Child;2027-06-30;50;5", await DescribeAsync());
     }
@@ -234,16 +234,9 @@ public abstract class MemberTermsConformance<THarness> : StorageConformance<THar
 
         await ledger.AnonymiseOldAsync(now.AddDays(1), Cancellation);
 
-        var totals = await log.GetTotalsAsync(
-            PrintSumBy.Group,
-            now,
-            now.AddDays(1),
-            TimeZoneInfo.Utc,
-            10,
-            Cancellation
-        );
+        var totals = await log.ListAllAsync(PrintSumBy.Group);
         var day = DateOnly.FromDateTime(now.UtcDateTime);
-        var months = await log.GetGroupTotalsByMonthAsync(day, day.AddDays(1), TimeZoneInfo.Utc, Cancellation);
+        var months = await log.GetTotalsByMonthAsync(PrintMeasures.ByGroup, new(day, day), Cancellation);
         Assert.Equal([":4", "-1:3", "0:2", $"{group.Id}:1"], totals.Select(sum => $"{sum.Key}:{sum.Sheets}"));
         Assert.Equivalent(totals, Assert.Single(months));
     }

@@ -18,17 +18,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         await Ledger.AddAsync([print with { Ordered = 30 }, print with { Id = Guid.NewGuid() }], Cancellation);
 
         Assert.Equal(print, await Storage.GetService<PrintRecords>().FindAsync(print.Id, Cancellation));
-        Assert.Equal(
-            [new("hall", 1, 3)],
-            await PrintLog.GetTotalsAsync(
-                PrintSumBy.Terminal,
-                s_noon,
-                s_noon.AddSeconds(1),
-                TimeZoneInfo.Utc,
-                10,
-                Cancellation
-            )
-        );
+        Assert.Equal([new("hall", 1, 3)], await PrintLog.ListAllAsync(PrintSumBy.Terminal));
     }
 
     [Fact]
@@ -149,14 +139,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         Storage.Clock.Advance(TimeSpan.FromDays(1));
         await releases.DeleteExpiredAsync(Cancellation);
         Assert.Empty(await releases.ListAsync([print.File], Cancellation));
-        var totals = await PrintLog.GetTotalsAsync(
-            PrintSumBy.Member,
-            now,
-            now.AddDays(1),
-            TimeZoneInfo.Utc,
-            10,
-            Cancellation
-        );
+        var totals = await PrintLog.ListAllAsync(PrintSumBy.Member);
         Assert.Equal(new("7", Prints: 2, Sheets: 6, Released: 1, Refunded: 3), Assert.Single(totals));
     }
 
@@ -343,54 +326,5 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         Assert.NotNull(await list.FindAsync(file.Id, Cancellation));
         Storage.Clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Equal(0, (await list.SearchAsync(new(), stage: null, Cancellation)).Total);
-    }
-
-    [Fact]
-    public async Task Sum_ByDayMemberOrTerminal_CountsPrintsInThePeriod()
-    {
-        foreach (
-            var (member, terminal, hours, sheets) in ((long?, string, int, int)[])
-                [
-                    (7, "b", -13, 1),
-                    (7, "b", -12, 2),
-                    (12, "B", 0, 4),
-                    (null, "a", 0, 8),
-                    (7, "a", 12, 16),
-                    (7, "a", 13, 32),
-                ]
-        )
-        {
-            await Ledger.AddPrintedAsync(member, terminal, s_noon.AddHours(hours), sheets);
-        }
-
-        var (since, until) = (s_noon.AddHours(-12), s_noon.AddHours(13));
-        var (day, next) = ($"{s_noon:yyyy-MM-dd}", $"{s_noon.AddDays(1):yyyy-MM-dd}");
-        var chatham = TimeZones.Find("Pacific/Chatham");
-        Assert.Equal(
-            [new(day, 1, 2), new(next, 3, 28)],
-            await PrintLog.GetTotalsAsync(PrintSumBy.Day, since, until, chatham, 10, Cancellation)
-        );
-        Assert.Equal(
-            [new(day, 3, 14), new(next, 1, 16)],
-            await PrintLog.GetTotalsAsync(PrintSumBy.Day, since, until, TimeZoneInfo.Utc, 10, Cancellation)
-        );
-        Assert.Equal(
-            [new(null, 1, 8), new("7", 2, 18), new("12", 1, 4)],
-            await PrintLog.GetTotalsAsync(PrintSumBy.Member, since, until, TimeZoneInfo.Utc, 10, Cancellation)
-        );
-        Assert.Equal(
-            [new("B", 1, 4), new("a", 2, 24)],
-            await PrintLog.GetTotalsAsync(PrintSumBy.Terminal, since, until, TimeZoneInfo.Utc, 2, Cancellation)
-        );
-        Assert.Empty(
-            await PrintLog.GetTotalsAsync(
-                PrintSumBy.Day,
-                until.AddDays(1),
-                until.AddDays(2),
-                TimeZoneInfo.Utc,
-                10,
-                Cancellation
-            )
-        );
     }
 }

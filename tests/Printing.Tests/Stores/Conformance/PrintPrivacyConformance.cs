@@ -58,9 +58,7 @@ public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THa
         Assert.Equal(0, await CountRowsAsync(ann));
         Assert.Equal(6, await CountRowsAsync(bob));
         Assert.Equal(bob, Assert.Single(await Expiries.ListOwnedPinsAsync([ann, bob], 10, Cancellation)).Member);
-        var totals = await Storage
-            .GetService<PrintLog>()
-            .GetTotalsAsync(PrintSumBy.Terminal, Now, Now.AddDays(1), TimeZoneInfo.Utc, 10, Cancellation);
+        var totals = await Storage.GetService<PrintLog>().ListAllAsync(PrintSumBy.Terminal);
         Assert.Equal(new PrintTotals("hall", 2, 6), Assert.Single(totals));
     }
 
@@ -87,10 +85,14 @@ public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task DeleteInactive_SparesMembersWhoWereImportedOrSentAFile()
     {
-        await Members.AddOrReplaceAsync([new("IDLE", "1", null), new("LISTED", "2", null)], Cancellation);
+        await Members.AddOrReplaceAsync(
+            [new("IDLE", "1", null), new("LISTED", "2", null)],
+            TimeZoneInfo.Utc,
+            Cancellation
+        );
         var sender = await Members.AddAsync(new("SENDER", "3", null), Cancellation);
         Storage.Clock.Advance(TimeSpan.FromDays(800));
-        await Members.AddOrReplaceAsync([new("LISTED", "2", null)], Cancellation);
+        await Members.AddOrReplaceAsync([new("LISTED", "2", null)], TimeZoneInfo.Utc, Cancellation);
         await Expiries.AddNewAsync("AB12CD", Now.AddDays(7), sender, Cancellation);
 
         Assert.Single(await Members.DeleteInactiveAsync(Now.AddDays(-730), 10, Cancellation));
@@ -118,7 +120,11 @@ public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Search_BySurnameKeys_FindsWholeSurnames()
     {
-        await Members.AddOrReplaceAsync([new("LE FÈVRE", "1", null), new("LEFEVRES", "2", null)], Cancellation);
+        await Members.AddOrReplaceAsync(
+            [new("LE FÈVRE", "1", null), new("LEFEVRES", "2", null)],
+            TimeZoneInfo.Utc,
+            Cancellation
+        );
 
         var found = await Members.FindBySurnameKeysAsync(["MARIE", "LEFEVRE"], 10, Cancellation);
 

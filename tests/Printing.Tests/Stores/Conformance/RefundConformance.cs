@@ -116,10 +116,9 @@ public abstract class RefundConformance<THarness> : StorageConformance<THarness>
         await AddPrintAsync("hall", april.AddDays(9), sheets: 32);
         await Storage.GetService<PrintLedger>().RefundAsync(refunded, Cancellation);
 
-        var totals = await log.GetTerminalTotalsByMonthAsync(
-            new(2024, 3, 15),
-            new(2024, 4, 10),
-            TimeZones.Find("Europe/Paris"),
+        var totals = await log.GetTotalsByMonthAsync(
+            PrintMeasures.ByTerminal,
+            new(new(2024, 3, 15), new(2024, 4, 9)),
             Cancellation
         );
 

@@ -1,0 +1,3 @@
+namespace Actors.Printing.Tests.Stores;
+
+public sealed class SqliteMemberSuccessionTests : MemberSuccessionConformance<SqliteHarness>;

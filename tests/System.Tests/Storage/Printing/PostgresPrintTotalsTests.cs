@@ -1,0 +1,5 @@
+using Actors.Printing.Tests.Stores;
+
+namespace Actors.SystemTests.Storage;
+
+public sealed class PostgresPrintTotalsTests : PrintTotalsConformance<PostgresHarness>;
