@@ -35,6 +35,10 @@ internal static class PermitAudit
         "permits.replace_permit_sheet",
         Translatable("Replaced a permit’s sheet")
     );
+    public static readonly AuditAction EmailPermitSheet = new(
+        "permits.email_permit_sheet",
+        Translatable("Emailed a permit’s sheet")
+    );
     public static readonly AuditAction RenewPermit = new("permits.renew_permit", Translatable("Renewed a permit"));
     public static readonly AuditAction RenewPermits = new("permits.renew_permits", Translatable("Renewed permits"));
     public static readonly AuditAction RemovePermitTerm = new(

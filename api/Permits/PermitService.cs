@@ -33,10 +33,11 @@ internal sealed class PermitService(
         );
 
     /// <summary>Saves one dossier of an import. <see cref="ImportAsync"/> writes one audit entry for all.</summary>
-    public Task<SaveDossierStatus> SaveImportedDossierAsync(Caller caller, Dossier dossier)
+    public async Task<SaveDossierStatus> SaveImportedDossierAsync(Caller caller, Dossier dossier)
     {
         actions.Authorize(caller, PermitScopes.Write);
-        return grains.GetDossierGrain(dossier.Key).SaveAsync(dossier, isBulk: true);
+        ActorContext.SetOrigin(ChangeOrigin.Import);
+        return await grains.GetDossierGrain(dossier.Key).SaveAsync(dossier, isBulk: true);
     }
 
     /// <summary>Runs an import of dossiers and records its counts in the audit log.</summary>

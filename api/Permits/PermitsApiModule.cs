@@ -25,6 +25,8 @@ public sealed class PermitsApiModule : IApiModule
         services.AddSingleton<PermitRegisterService>();
         services.AddSingleton<PermitImportService>();
         services.AddSingleton<PermitRenewalService>();
+        services.AddSingleton<PermitWithdrawalService>();
+        services.AddSingleton<HolderMailService>();
         services.AddSingleton<PermitHandoutPdf>();
         services.AddSingleton<PermitOfficeService>();
         services.AddSingleton<WardenService>();

@@ -48,8 +48,12 @@ internal sealed class HandOverGrain(
 
         return outcomes.Count > 0 ? NextStep.Now : NextStep.Later;
 
-        async Task AssignAsync(HandOverItem item) =>
+        async Task AssignAsync(HandOverItem item)
+        {
+            ActorContext.Set(item.Actor);
+            ActorContext.SetOrigin(ChangeOrigin.HandOver);
             outcomes[item] = await GrainFactory.GetMeetingGrain(item.Meeting).AssignHostAsync(item.Command);
+        }
     }
 }
 

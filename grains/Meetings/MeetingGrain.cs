@@ -113,7 +113,8 @@ internal sealed partial class MeetingGrain(
         await CommitAsync(
             move.ChangesAnything
                 ? MeetingRules.Reschedule(current, move, watch.Presence, Zone, time.GetUtcNow())
-                : _saved
+                : _saved,
+            command.Reason
         );
         return RescheduleStatus.Done;
     }
@@ -517,13 +518,19 @@ internal sealed partial class MeetingGrain(
     /// The next state. A command that changes nothing passes the stored one, because it may be the retry of a request
     /// that was interrupted after its write.
     /// </param>
-    private async Task CommitAsync(MeetingState next)
+    /// <param name="reason">Staff's note for the history, or null.</param>
+    private async Task CommitAsync(MeetingState next, string? reason = null)
     {
         if (!ReferenceEquals(next, _saved))
         {
             // Register the reminder first, so that no crash can leave a stored change without its effects.
             await this.RegisterRetryReminderAsync(ReminderName);
-            await StoreAsync(SharedHostLink.ReplaceIfHostIsRemoved(_saved, next));
+            var recorded = new MeetingChanges(ActorContext.Current, Zone, time.GetUtcNow()).Record(
+                _saved,
+                next,
+                reason
+            );
+            await StoreAsync(SharedHostLink.ReplaceIfHostIsRemoved(_saved, recorded));
         }
 
         await ReconcileAsync();

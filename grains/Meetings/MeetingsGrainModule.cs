@@ -87,6 +87,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddSingleton<AppointmentStore>()
             .AddSingleton<OccurrenceStore>()
             .AddSingleton<MeetingTotals>()
+            .AddSingleton<MeetingHistory>()
             .AddSingleton<InvitationLog>()
             .AddSingleton<IMailFailureRecorder>(provider => provider.GetRequiredService<InvitationLog>())
             .AddSingleton<MeetingRecordIndex>()

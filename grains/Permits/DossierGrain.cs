@@ -216,10 +216,12 @@ internal sealed partial class DossierGrain(
         return _dossier?.Record.Starts != starts;
     }
 
-    public async Task SetWithdrawnAsync(bool isWithdrawn)
+    public async Task SetWithdrawnAsync(bool isWithdrawn, string? reason = null)
     {
-        await ChangeAsync(old =>
-            SetWithdrawn(old.IsWithdrawnByDossier ? old with { IsWithdrawnByDossier = false } : old, isWithdrawn)
+        await ChangeAsync(
+            old =>
+                SetWithdrawn(old.IsWithdrawnByDossier ? old with { IsWithdrawnByDossier = false } : old, isWithdrawn),
+            reason
         );
         await SyncCertificateAsync();
     }
@@ -554,8 +556,8 @@ internal sealed partial class DossierGrain(
             return changed == alert ? old : old with { Alerts = old.Alerts.Replace(alert, changed) };
         });
 
-    private Task ChangeAsync(Func<StoredDossier, StoredDossier> change) =>
-        StoreAsync(old => ValueTask.FromResult<StoredDossier?>(old is null ? null : change(old)));
+    private Task ChangeAsync(Func<StoredDossier, StoredDossier> change, string? reason = null) =>
+        StoreAsync(old => ValueTask.FromResult<StoredDossier?>(old is null ? null : change(old)), reason);
 
     /// <summary>
     /// Applies a change to the dossier and saves it. After a version conflict, reloads the dossier and tries again.
@@ -563,7 +565,8 @@ internal sealed partial class DossierGrain(
     /// <param name="change">
     /// Computes the new dossier from the current one. If it returns the same instance or null, nothing is written.
     /// </param>
-    private async Task StoreAsync(Func<StoredDossier?, ValueTask<StoredDossier?>> change)
+    /// <param name="reason">Staff's note for the history, or null.</param>
+    private async Task StoreAsync(Func<StoredDossier?, ValueTask<StoredDossier?>> change, string? reason = null)
     {
         for (var attempt = 0; ; attempt++)
         {
@@ -581,7 +584,9 @@ internal sealed partial class DossierGrain(
 
             var next = changed with { Version = (_dossier?.Version ?? 0) + 1 };
             var isWritten = false;
-            await this.WriteOrDeactivateAsync(async () => isWritten = await persistence.TryWriteAsync(_dossier, next));
+            await this.WriteOrDeactivateAsync(async () =>
+                isWritten = await persistence.TryWriteAsync(_dossier, next, reason)
+            );
             if (isWritten)
             {
                 _dossier = next;

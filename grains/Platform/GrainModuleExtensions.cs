@@ -11,6 +11,7 @@ public static class GrainModuleExtensions
     public static IServiceCollection AddStores(this IServiceCollection services, IReadOnlyList<IGrainModule> modules)
     {
         services.AddTotals().AddPrivacyStores().AddStaffPrivacy();
+        services.AddSingleton<HistoryReader>().AddSingleton<ActorNames>();
         foreach (var schema in modules.GetSchemas())
         {
             services.AddSingleton(schema);

@@ -15,7 +15,7 @@ public abstract class ImportUndoGrain<TItem>(IPersistentState<ImportUndoIntent> 
 
     public async Task StartAsync(int total)
     {
-        await BeginAsync(Intent ?? new ImportUndoIntent(total));
+        await BeginAsync(Intent ?? new ImportUndoIntent(total, ActorContext.Current));
         _batches = null;
         ContinueInBackground();
     }
@@ -24,6 +24,8 @@ public abstract class ImportUndoGrain<TItem>(IPersistentState<ImportUndoIntent> 
 
     protected override async Task<NextStep> StepAsync(ImportUndoIntent intent, CancellationToken cancellationToken)
     {
+        ActorContext.Set(intent.Actor);
+        ActorContext.SetOrigin(ChangeOrigin.Undo);
         if (_batches is null)
         {
             var items = await ListItemsAsync(cancellationToken);

@@ -30,7 +30,7 @@ internal sealed class BulkActionGrain(
     {
         if (Intent is null)
         {
-            await BeginAsync(new BulkActionIntent(Attempt: 1));
+            await BeginAsync(new BulkActionIntent(Attempt: 1, ActorContext.Current));
             ContinueInBackground();
         }
     }
@@ -50,6 +50,10 @@ internal sealed class BulkActionGrain(
             return NextStep.None;
         }
 
+        ActorContext.Set(intent.Actor);
+        ActorContext.SetOrigin(
+            action.Command.Kind is BulkActionKind.UndoImport ? ChangeOrigin.Undo : ChangeOrigin.BulkAction
+        );
         var operation = GetOperation(action);
         if (
             (await rules.GetAsync(action.Campaign)).IsClosed
@@ -67,7 +71,7 @@ internal sealed class BulkActionGrain(
 
         if ((await store.CountAsync(Id, cancellationToken)).Pending > 0)
         {
-            await CheckpointAsync(new BulkActionIntent(intent.Attempt + 1));
+            await CheckpointAsync(intent with { Attempt = intent.Attempt + 1 });
             _cursor = 0;
             return NextStep.Later;
         }

@@ -32,7 +32,12 @@ internal sealed partial class BulkScanGrain(
         }
 
         var position = await tallyLog.GetLastPositionAsync(command.Campaign, CancellationToken.None);
-        var next = new BulkScanIntent(command, position, new BulkScanProgress(WorkStatus.Running, GetNow()));
+        var next = new BulkScanIntent(
+            command,
+            position,
+            new BulkScanProgress(WorkStatus.Running, GetNow()),
+            Actor: ActorContext.Current
+        );
         if (Intent is { Progress.Status: not WorkStatus.Done } unfinished)
         {
             next = next.TakeOver(unfinished);
@@ -61,6 +66,8 @@ internal sealed partial class BulkScanGrain(
             return NextStep.None;
         }
 
+        ActorContext.Set(intent.Actor);
+        ActorContext.SetOrigin(ChangeOrigin.BulkAction);
         var page = await store.ReadPageAsync(intent, cancellationToken);
         if (page.NextCursor is not { } nextCursor)
         {

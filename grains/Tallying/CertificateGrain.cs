@@ -495,7 +495,9 @@ internal sealed partial class CertificateGrain(
 
     private async Task<long?> AppendAsync(TallyRow row)
     {
-        var position = await tallyLog.AppendAsync(row);
+        // A copy keeps the reader of its original, but that reader has not moved it.
+        var isFromReader = row.Scan.ReaderId != Guid.Empty && !AttendeeHistory.IsCopy(row.Scan);
+        var position = await tallyLog.AppendAsync(isFromReader ? row : row with { Actor = ActorContext.Current });
         if (position is not null)
         {
             _state = _state with { LastSequenceNumber = row.SequenceNumber!.Value, State = row.State! };

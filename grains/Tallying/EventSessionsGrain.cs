@@ -390,6 +390,7 @@ internal sealed class EventSessionsGrain(
             || (await ticketStore.FindAsync(Slug, id, CancellationToken.None))?.SessionId == session.Id
         )
         {
+            ActorContext.Set(Actor.Product.Through(ChangeOrigin.CallOff));
             await tickets.RevokeAsync(Slug, id);
         }
     }

@@ -70,7 +70,7 @@ internal sealed class TicketReplacementGrain(
             return null;
         }
 
-        await BeginAsync(new ReplacementIntent(campaign, IsReplacement: true));
+        await BeginAsync(new ReplacementIntent(campaign, IsReplacement: true) { Actor = ActorContext.Current });
         await RunStepAsync(CancellationToken.None);
         return await GetReplacementIdAsync(campaign);
     }
@@ -96,7 +96,9 @@ internal sealed class TicketReplacementGrain(
                 return new(problem, Certificate: null);
             }
 
-            await BeginAsync(new ReplacementIntent(campaign, IsReplacement: true, transfer));
+            await BeginAsync(
+                new ReplacementIntent(campaign, IsReplacement: true, transfer) { Actor = ActorContext.Current }
+            );
             await RunStepAsync(CancellationToken.None);
         }
 
@@ -159,7 +161,9 @@ internal sealed class TicketReplacementGrain(
         // The scan may have been copied since the caller read it. The copy must then be undone too.
         if (Intent is null && await HasReplacementAsync(scan.Campaign))
         {
-            await BeginAsync(new ReplacementIntent(scan.Campaign, IsReplacement: false));
+            await BeginAsync(
+                new ReplacementIntent(scan.Campaign, IsReplacement: false) { Actor = ActorContext.Current }
+            );
         }
 
         // Readers are not notified here, because their silos poll the scan log.
@@ -179,7 +183,7 @@ internal sealed class TicketReplacementGrain(
                 return;
             }
 
-            await BeginAsync(new ReplacementIntent(campaign, IsReplacement: false));
+            await BeginAsync(new ReplacementIntent(campaign, IsReplacement: false) { Actor = ActorContext.Current });
         }
 
         await RunStepAsync(CancellationToken.None);
@@ -188,6 +192,7 @@ internal sealed class TicketReplacementGrain(
     protected override async Task<NextStep> StepAsync(ReplacementIntent intent, CancellationToken cancellationToken)
     {
         var (campaign, isReplacement, newHolder) = intent;
+        ActorContext.Set(intent.Actor);
         if ((await rules.GetAsync(campaign)).IsClosed)
         {
             // The campaign is being erased, so the remaining steps would fail forever.

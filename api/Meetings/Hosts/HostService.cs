@@ -97,7 +97,14 @@ internal sealed class HostService(
                     from candidate in plan.Candidates
                     where selected.Contains(candidate.Meeting.Id)
                     let replaced = plan.FindReplacedHost(candidate)
-                    select new HandOverItem(candidate.Meeting.Id, command with { ReplacedLink = replaced?.Link });
+                    select new HandOverItem(
+                        candidate.Meeting.Id,
+                        command with
+                        {
+                            ReplacedLink = replaced?.Link,
+                        },
+                        ActorContext.Current
+                    );
                 if (!await grains.GetHandOverGrain().StartAsync([.. items]))
                 {
                     throw new ProblemException(

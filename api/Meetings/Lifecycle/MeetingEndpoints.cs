@@ -60,6 +60,12 @@ internal static class MeetingEndpoints
             .WithAuditAction(MeetingAudit.ViewParticipants)
             .WithSummary("Returns the current and past attendees, and the delivery status of the invitations.");
         meeting
+            .MapGet("history", ListHistoryAsync)
+            .RequireScope(MeetingScopes.Manage)
+            .WithName("listMeetingHistory")
+            .WithAuditAction(MeetingAudit.ViewMeetings)
+            .WithSummary("Lists the changes of a meeting, newest first: when, what, who and why.");
+        meeting
             .MapPost("reschedule", RescheduleAsync)
             .RequireScope(MeetingScopes.Write)
             .WithMetadata(new RequestSizeLimitAttribute(RescheduleRequest.MaxBytes))
@@ -206,6 +212,14 @@ internal static class MeetingEndpoints
         Guid id,
         CancellationToken cancellationToken
     ) => MeetingAttendanceResponse.From(await staff.GetAttendanceAsync(caller, new(id), cancellationToken));
+
+    private static Task<ListPage<HistoryLine>> ListHistoryAsync(
+        Caller caller,
+        MeetingService meetings,
+        Guid id,
+        [AsParameters] PageQuery query,
+        CancellationToken cancellationToken
+    ) => meetings.ListHistoryAsync(caller, new(id), query, cancellationToken);
 
     private static async Task<MeetingResponse> RescheduleAsync(
         HttpContext http,

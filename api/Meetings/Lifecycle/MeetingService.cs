@@ -7,6 +7,7 @@ internal sealed class MeetingService(
     IGrainFactory grains,
     MeetingSecrets secrets,
     BbbServerProvider servers,
+    MeetingHistory history,
     SampleSetStore samples,
     StaffActions actions
 )
@@ -74,6 +75,21 @@ internal sealed class MeetingService(
         var meeting = await GetAsync(reference);
         await access.RecordReadAsync(MeetingAudit.ViewMeetings, subject: $"{meeting.Id}");
         return meeting;
+    }
+
+    /// <remarks>It has staff's names and notes, so a portal's scope for reading is not enough.</remarks>
+    public async Task<ListPage<HistoryLine>> ListHistoryAsync(
+        Caller caller,
+        MeetingReference reference,
+        PageQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var access = actions.Authorize(caller, MeetingScopes.Manage);
+        var meeting = await GetAsync(reference);
+        await access.RecordReadAsync(MeetingAudit.ViewMeetings, subject: $"{meeting.Id}");
+        var links = await grains.GetMeetingGrain(meeting.Id).GetLinksAsync() ?? [];
+        return await history.PageAsync(meeting, links, query, cancellationToken);
     }
 
     /// <summary>Moves a meeting and emails updated invitations. Repeating the request has no effect.</summary>
@@ -172,6 +188,11 @@ internal sealed class MeetingService(
             {
                 var meeting = await GetAsync(reference);
                 var status = await grains.GetMeetingGrain(meeting.Id).EndConferenceAsync(close);
+                if (status is MeetingStatus.Done && meeting.Running && !close)
+                {
+                    await history.AddAsync(meeting.Id, MeetingChangeKinds.ConferenceEnded);
+                }
+
                 return status switch
                 {
                     MeetingStatus.Done => true,

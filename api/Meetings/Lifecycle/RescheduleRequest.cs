@@ -12,6 +12,7 @@ namespace Actors.Api.Meetings;
 /// <param name="Prepare">The new list of what participants should have ready. If omitted, it stays as it is.</param>
 /// <param name="WaitForAgent">Whether users must wait for an agent. If omitted, it stays as it is.</param>
 /// <param name="AllowRecording">Whether agents can record. It cannot change while the conference is running.</param>
+/// <param name="Reason">Staff's note for the history. Participants do not see it.</param>
 public sealed record RescheduleRequest(
     [property: JsonConverter(typeof(AppointmentTimeConverter))] DateTimeOffset? Start = null,
     [property: Display(Name = "duration"), Range(1, 99_999)] int? Duration = null,
@@ -34,7 +35,14 @@ public sealed record RescheduleRequest(
         string? Name = null,
     IReadOnlyList<string>? Prepare = null,
     bool? WaitForAgent = null,
-    bool? AllowRecording = null
+    bool? AllowRecording = null,
+    [property:
+        Display(Name = "reason"),
+        ShortenToFit,
+        StringLength(HistoryEntry.MaxReasonLength),
+        RegularExpression(ValidationPatterns.Multiline, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
+    ]
+        string? Reason = null
 ) : IValidatableObject
 {
     public const int MaxBytes = 16 << 10;
@@ -66,6 +74,7 @@ public sealed record RescheduleRequest(
             Name?.Trim(),
             Prepare?.ToImmutableArray(),
             WaitForAgent,
-            AllowRecording
+            AllowRecording,
+            MeetingValues.NullIfBlank(Reason)?.Trim()
         );
 }

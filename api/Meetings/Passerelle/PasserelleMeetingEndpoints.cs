@@ -185,7 +185,14 @@ internal static class PasserelleMeetingEndpoints
         var body = await TemplateBodies.BindAsync<RescheduleRequest>(http, RescheduleRequest.MaxBytes);
 
         // This route ignores other members, and workflows send some, such as the name of their form.
-        var move = body with { Name = null, Prepare = null, WaitForAgent = null, AllowRecording = null };
+        var move = body with
+        {
+            Name = null,
+            Prepare = null,
+            WaitForAgent = null,
+            AllowRecording = null,
+            Reason = null,
+        };
         var meeting = await meetings.RescheduleAsync(caller, MeetingReference.Parse(slug, guid), move);
         var includeSecrets = caller.HasScope(MeetingScopes.Read);
         return BbbEnvelope.Success(PasserelleMeetingResponse.From(meeting, caller.BaseUrl, includeSecrets));

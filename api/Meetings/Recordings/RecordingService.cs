@@ -1,7 +1,12 @@
 namespace Actors.Api.Meetings;
 
 /// <summary>Authorizes, audits and runs the operations on a meeting's recordings.</summary>
-internal sealed class RecordingService(MeetingService meetings, MeetingRecordings recordings, StaffActions actions)
+internal sealed class RecordingService(
+    MeetingService meetings,
+    MeetingRecordings recordings,
+    MeetingHistory history,
+    StaffActions actions
+)
 {
     public async Task<RecordingList> ListRecordingsAsync(
         Caller caller,
@@ -38,6 +43,7 @@ internal sealed class RecordingService(MeetingService meetings, MeetingRecording
                 throw new ProblemException(MeetingProblems.RecordingInProcess);
             }
 
+            await history.AddAsync(meeting.Id, MeetingChangeKinds.RecordingDeleted);
             return true;
         });
 

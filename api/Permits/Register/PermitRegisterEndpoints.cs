@@ -1,6 +1,7 @@
 using System.Net.Mime;
 using Actors.Spreadsheets;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Http.Metadata;
 
 namespace Actors.Api.Permits;
 
@@ -63,11 +64,15 @@ internal static class PermitRegisterEndpoints
             .WithSummary("Deletes an entered or imported permit.");
         app.MapPost("/api/permits/{id}/withdraw", WithdrawAsync)
             .RequireScope(PermitScopes.Write)
+            // Many clients label an empty POST as a form, which routing would reject if the route named JSON.
+            .WithMetadata(new AcceptsMetadata([], typeof(WithdrawPermitRequest), isOptional: true))
+            .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("withdrawPermit")
             .WithAuditAction(PermitAudit.WithdrawPermit)
             .WithSummary("Makes a permit of any origin fail the public check, and revokes its certificate.");
         app.MapPost("/api/permits/{id}/reinstate", ReinstateAsync)
             .RequireScope(PermitScopes.Write)
+            .WithMetadata(new AcceptsMetadata([], typeof(ReinstatePermitRequest), isOptional: true))
             .WithName("reinstatePermit")
             .WithAuditAction(PermitAudit.ReinstatePermit)
             .WithSummary("Undoes a withdrawal. A revoked certificate must be issued again.");
@@ -77,6 +82,17 @@ internal static class PermitRegisterEndpoints
             .WithName("downloadPermitHandout")
             .WithAuditAction(PermitAudit.ViewPermits)
             .WithSummary("Returns a sheet in the holder's language, with a QR code that opens the public check.");
+        app.MapPost("/api/permits/{id}/email", EmailAsync)
+            .RequireScope(PermitScopes.Write)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("emailPermitHandout")
+            .WithAuditAction(PermitAudit.EmailPermitSheet)
+            .WithSummary("Queues an email to the holder with the sheet, at most once per minute.");
+        app.MapGet("/api/permits/{id}/history", ListHistoryAsync)
+            .RequireScope(PermitScopes.Read)
+            .WithName("listPermitHistory")
+            .WithAuditAction(PermitAudit.ViewPermits)
+            .WithSummary("Lists the changes of a permit, newest first: when, what, who and why.");
     }
 
     private static Task<ListPage<PermitResponse>> SearchAsync(
@@ -164,25 +180,46 @@ internal static class PermitRegisterEndpoints
 
     private static async Task<NoContent> WithdrawAsync(
         Caller caller,
-        PermitRegisterService permits,
+        PermitWithdrawalService withdrawals,
         string id,
+        WithdrawPermitRequest? body,
         CancellationToken cancellationToken
     )
     {
-        await permits.WithdrawPermitAsync(caller, id, cancellationToken);
+        await withdrawals.WithdrawPermitAsync(caller, id, body ?? new(), cancellationToken);
         return TypedResults.NoContent();
     }
 
     private static async Task<NoContent> ReinstateAsync(
         Caller caller,
-        PermitRegisterService permits,
+        PermitWithdrawalService withdrawals,
+        string id,
+        ReinstatePermitRequest? body,
+        CancellationToken cancellationToken
+    )
+    {
+        await withdrawals.ReinstatePermitAsync(caller, id, body ?? new(), cancellationToken);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<NoContent> EmailAsync(
+        Caller caller,
+        HolderMailService mails,
         string id,
         CancellationToken cancellationToken
     )
     {
-        await permits.ReinstatePermitAsync(caller, id, cancellationToken);
+        await mails.EmailSheetAsync(caller, id, cancellationToken);
         return TypedResults.NoContent();
     }
+
+    private static Task<ListPage<HistoryLine>> ListHistoryAsync(
+        Caller caller,
+        PermitRegisterService permits,
+        string id,
+        [AsParameters] PageQuery query,
+        CancellationToken cancellationToken
+    ) => permits.ListHistoryAsync(caller, id, query, cancellationToken);
 
     private static async Task<FileContentHttpResult> DownloadAsync(
         HttpContext http,

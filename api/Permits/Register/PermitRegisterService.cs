@@ -8,6 +8,7 @@ internal sealed class PermitRegisterService(
     PermitNumbers permitNumbers,
     OfficeDetailStore officeDetails,
     PermitReminderStore reminders,
+    HistoryReader history,
     PermitService dossiers,
     WorkCalendar calendar,
     ActionLimiter actionLimiter,
@@ -60,6 +61,19 @@ internal sealed class PermitRegisterService(
         await access.RecordReadAsync(PermitAudit.GetPermit, subject: PermitAuditSubjects.Dossier(permit.Id));
         var current = await reminders.FindCurrentAsync([permit.Id], Today, cancellationToken);
         return permit with { Reminder = current.GetValueOrDefault(permit.Id) };
+    }
+
+    public async Task<ListPage<HistoryLine>> ListHistoryAsync(
+        Caller caller,
+        string id,
+        PageQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var access = actions.Authorize(caller, PermitScopes.Read);
+        var key = (await FindAsync(id, cancellationToken)).Record.Key;
+        await access.RecordReadAsync(PermitAudit.GetPermit, subject: PermitAuditSubjects.Dossier(key));
+        return await history.PageAsync(PermitHistory.GetRecord(key), query, participants: null, cancellationToken);
     }
 
     /// <summary>Lists the holder's other permits under this reference that have not ended.</summary>
@@ -203,16 +217,6 @@ internal sealed class PermitRegisterService(
             }
         );
 
-    public Task WithdrawPermitAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, PermitAudit.WithdrawPermit, PermitScopes.Write, PermitAuditSubjects.Dossier(id), () =>
-            SetWithdrawnAsync(caller, id, isWithdrawn: true, cancellationToken)
-        );
-
-    public Task ReinstatePermitAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        actions.RunAsync(caller, PermitAudit.ReinstatePermit, PermitScopes.Write, PermitAuditSubjects.Dossier(id), () =>
-            SetWithdrawnAsync(caller, id, isWithdrawn: false, cancellationToken)
-        );
-
     /// <summary>Ends a lost sheet of an entered or imported permit. The holder needs the new one.</summary>
     /// <param name="checkCode">The permit's code as the caller saw it, so that a repeat does not end the new sheet.</param>
     public Task ReplaceSheetAsync(Caller caller, string id, string? checkCode, CancellationToken cancellationToken) =>
@@ -233,18 +237,6 @@ internal sealed class PermitRegisterService(
     {
         await ReadManualAsync(caller, id, cancellationToken);
         await dossiers.DeleteDossierAsync(caller, id);
-    }
-
-    private async Task<bool> SetWithdrawnAsync(
-        Caller caller,
-        string id,
-        bool isWithdrawn,
-        CancellationToken cancellationToken
-    )
-    {
-        var permit = await ReadAsync(caller, id, cancellationToken);
-        await grains.GetDossierGrain(permit.Id).SetWithdrawnAsync(isWithdrawn);
-        return true;
     }
 
     private async Task<PermitEntry> ValidateAsync(PermitRequest request, CancellationToken cancellationToken)
@@ -355,6 +347,12 @@ internal sealed class PermitRegisterService(
             : status is SaveDossierStatus.Saved;
     }
 
+    /// <summary>Returns a permit. The calling code must check access.</summary>
+    internal async Task<RegisteredPermit> FindAsync(string id, CancellationToken cancellationToken) =>
+        DossierReader.IsValidKey(id) && await register.FindAsync(id, cancellationToken) is { } permit
+            ? permit
+            : throw new ProblemException(PermitProblems.PermitUnknown);
+
     /// <summary>Reads an entered or imported permit that the caller is about to change.</summary>
     internal async Task<PermitResponse> ReadManualAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
@@ -376,13 +374,14 @@ internal sealed class PermitRegisterService(
             };
     }
 
-    private async Task<PermitResponse> ReadAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        DossierReader.IsValidKey(id) && await register.FindAsync(id, cancellationToken) is { } permit
-            ? PermitResponse.From(
-                permit,
-                await confirmations.FindAsync(permit, cancellationToken),
-                Today,
-                caller.BaseUrl
-            )
-            : throw new ProblemException(PermitProblems.PermitUnknown);
+    private async Task<PermitResponse> ReadAsync(Caller caller, string id, CancellationToken cancellationToken)
+    {
+        var permit = await FindAsync(id, cancellationToken);
+        return PermitResponse.From(
+            permit,
+            await confirmations.FindAsync(permit, cancellationToken),
+            Today,
+            caller.BaseUrl
+        );
+    }
 }

@@ -109,6 +109,7 @@ internal sealed class PermitRenewalService(
                     Validate(item?.Term ?? new PermitTerm(default, default));
                 }
 
+                ActorContext.SetOrigin(ChangeOrigin.BulkAction);
                 var id = Guid.NewGuid();
                 var results = await PermitImportService.RunInBatchesAsync(
                     items,

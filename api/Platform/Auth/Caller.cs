@@ -107,6 +107,17 @@ public sealed record Caller(
 
     public static string? GetId(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.NameIdentifier)?.Value;
 
+    /// <summary>Returns the caller as the author of a change.</summary>
+    internal Actor ToActor()
+    {
+        if (OpenIdConnect.IsCallerId(Id))
+        {
+            return new(ActorKind.Staff, Name: Name);
+        }
+
+        return new(StaffAccount.IsAccountId(Id) ? ActorKind.Staff : ActorKind.ApiKey, Id);
+    }
+
     /// <summary>Returns the action of a request that is refused before a service names one.</summary>
     internal AuditAction GetAction()
     {

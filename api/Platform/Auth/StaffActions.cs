@@ -36,6 +36,7 @@ public sealed class StaffActions(AuditTrail audit, PollCache cache)
         try
         {
             Authorize(caller, scope);
+            ActAs(caller);
             var result = await operation();
             if (describe is null)
             {
@@ -103,6 +104,7 @@ public sealed class StaffActions(AuditTrail audit, PollCache cache)
 
         try
         {
+            ActAs(caller);
             var result = await operation();
             await audit.AddAccessAsync(caller, action, collection);
             return result;
@@ -114,6 +116,10 @@ public sealed class StaffActions(AuditTrail audit, PollCache cache)
             throw;
         }
     }
+
+    /// <summary>Names the caller in histories. An action within another, such as an import, stays a part of it.</summary>
+    private static void ActAs(Caller caller) =>
+        ActorContext.Set(caller.ToActor() with { Via = ActorContext.Current.Via });
 
     private static ProblemException CreateDenial(Caller caller, string scope) =>
         new(Problem.MissingScope, caller.ExplainMissingScope(scope));

@@ -14,8 +14,9 @@ public interface IHandOverGrain : IGrainWithStringKey
 }
 
 /// <summary>One meeting of a hand-over.</summary>
+/// <param name="Actor">Who requested it.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.hand-over-item")]
-public sealed record HandOverItem(Guid Meeting, AssignHost Command);
+public sealed record HandOverItem(Guid Meeting, AssignHost Command, Actor? Actor = null);
 
 /// <summary>The progress of a hand-over.</summary>
 /// <param name="Skipped">How many meetings rejected the change, for example because they had been cancelled.</param>

@@ -8,6 +8,7 @@ namespace Actors.Meetings;
 /// <param name="NotAfter">The new closing time, or null to shift the current one along with the start.</param>
 /// <param name="Name">The new subject, or null to keep the current one.</param>
 /// <param name="ItemsToPrepare">What to bring, or null to keep the current list.</param>
+/// <param name="Reason">Staff's note for the history, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.reschedule")]
 public sealed record RescheduleMeeting(
     DateTimeOffset? Start,
@@ -18,5 +19,6 @@ public sealed record RescheduleMeeting(
     string? Name = null,
     ImmutableArray<string>? ItemsToPrepare = null,
     bool? WaitsForAgent = null,
-    bool? AllowsRecording = null
+    bool? AllowsRecording = null,
+    string? Reason = null
 );

@@ -136,8 +136,9 @@ public interface IDossierGrain : IGrainWithStringKey
     /// Withdraws the permit and revokes its certificate, or reinstates the permit. A withdrawal outlasts corrections,
     /// imports and new versions from the source.
     /// </summary>
+    /// <param name="reason">Staff's note for the history, or null. A repeated call keeps the first reason.</param>
     [Alias("set-withdrawn"), Idempotent]
-    Task SetWithdrawnAsync(bool isWithdrawn);
+    Task SetWithdrawnAsync(bool isWithdrawn, string? reason = null);
 
     /// <summary>
     /// Ends the sheets and links of a permit that has no source, by giving it a new check code. Its birth date no longer

@@ -7,6 +7,7 @@ namespace Actors.Meetings;
 /// </remarks>
 internal sealed class MeetingReconciler(
     MeetingIndexer indexer,
+    MeetingHistory history,
     InvitationOutbox outbox,
     PushReminders pushReminders,
     OutcomeAnnouncer outcomes,
@@ -22,10 +23,12 @@ internal sealed class MeetingReconciler(
     {
         if (state.Meeting is null)
         {
+            await history.DeleteAsync(meetingId);
             await indexer.RemoveRowsAsync(meetingId);
             return state;
         }
 
+        state = await history.FlushAsync(meetingId, state);
         state = await outcomes.CompleteEvidenceAsync(meetingId, state);
         await indexer.UpdateAsync(meetingId, state);
         state = await outcomes.AnnounceAsync(meetingId, state);

@@ -9,6 +9,7 @@ namespace Actors.Meetings;
 internal sealed class MeetingDataHandler(
     MeetingRecordIndex records,
     MeetingList list,
+    MeetingHistory history,
     IGrainFactory grains,
     TimeProvider time,
     MeetingRecordings? recordings = null
@@ -72,6 +73,10 @@ internal sealed class MeetingDataHandler(
             isModerator || meeting.EarlierDates.IsEmpty
                 ? []
                 : [new("earlierDates", Translatable("Earlier dates"), [.. meeting.EarlierDates.Select(DescribeDate)])];
+
+        // Staff's reasons are likely to be about the guest.
+        var changes = await history.ListAsync(meeting.Id, link: null, cancellationToken);
+        var visibleChanges = isModerator ? changes.ConvertAll(entry => entry with { Reason = null }) : changes;
         var fields = isModerator ? DescribeForModerator(meeting) : DescribeForGuest(meeting);
         return
         [
@@ -83,6 +88,7 @@ internal sealed class MeetingDataHandler(
             ),
             .. waitSections,
             .. dateSections,
+            MeetingChangeKinds.Vocabulary.Export(visibleChanges),
             .. await ExportRecordingsAsync(meeting, cancellationToken),
         ];
     }

@@ -13,6 +13,7 @@ internal sealed class MeetingEraser(
     OutcomeAnnouncer outcomes,
     MeetingIndexer indexer,
     RestoreGate gate,
+    MeetingHistory history,
     IOptions<PublicOptions> organisation,
     TimeProvider time
 )
@@ -60,6 +61,7 @@ internal sealed class MeetingEraser(
 
     public async Task EraseParticipantAsync(Guid meetingId, StoredMeeting meeting, ParticipantErasure erasure)
     {
+        await history.EraseParticipantAsync(meetingId, erasure.Link);
         if (erasure.CoversRecordings)
         {
             await recordings.QueueDeletionAsync(meetingId, meeting, time.GetUtcNow(), isErasure: true);

@@ -8,6 +8,7 @@ namespace Actors.Meetings;
 internal sealed class ParticipantDataHandler(
     MeetingRecordIndex records,
     MeetingList list,
+    MeetingHistory history,
     IGrainFactory grains,
     TimeProvider time
 ) : IPersonalDataHandler
@@ -44,7 +45,8 @@ internal sealed class ParticipantDataHandler(
 
     public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
     {
-        if (await ReadAsync(await records.FindAsync(id, cancellationToken)) is not { } participant)
+        var record = await records.FindAsync(id, cancellationToken);
+        if (record is null || await ReadAsync(record) is not { } participant)
         {
             return null;
         }
@@ -53,6 +55,8 @@ internal sealed class ParticipantDataHandler(
         if (participant.Link is { } link)
         {
             sections.Add(new("link", Title, [DescribeLink(participant.Meeting, link)]));
+            var changes = await history.ListAsync(record.Meeting, link.GetNumber(), cancellationToken);
+            sections.Add(MeetingChangeKinds.Vocabulary.Export(changes));
         }
 
         if (participant.Attendance is { } entry)

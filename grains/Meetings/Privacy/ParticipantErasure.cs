@@ -27,6 +27,9 @@ internal sealed record ParticipantErasure(Guid RecordId, StoredLink? Link, bool 
         {
             Attendance = [.. state.GetAttendance().Where(entry => entry.Id != RecordId)],
             ErasedAttendees = [.. erasedAttendees.TakeLast(AttendanceLog.MaxEntries)],
+            PendingHistory = state
+                .PendingHistory?.FindAll(entry => Link is null || entry.Part != Link.Number)
+                .ConvertAll(entry => entry with { Reason = null }),
         };
         if (Link is null)
         {

@@ -51,7 +51,11 @@ internal static class MeetingsRestoreKinds
                     IsCancelled = isCancelled,
                     CancellationReason = pair.Replaced?.Meeting?.CancellationReason,
                 };
-                await comparison.WriteStateAsync(s_meetings, pair.Key, state with { Meeting = closed });
+                await comparison.WriteStateAsync(
+                    s_meetings,
+                    pair.Key,
+                    Record(comparison, state, state with { Meeting = closed })
+                );
                 await comparison.ExecuteAsync(
                     "UPDATE meeting SET closed = @closed, cancelled = @isCancelled, guest_names = NULL WHERE id = @Id",
                     new
@@ -97,7 +101,8 @@ internal static class MeetingsRestoreKinds
             if (hasWithdrawals || !links.SequenceEqual(state.Links))
             {
                 var next = state with { Links = links, IsInvitationOnly = isInvitationOnly };
-                await comparison.WriteStateAsync(s_meetings, pair.Key, next);
+                var withSequences = state.WithEachLink(link => KeepSequence(link, later));
+                await comparison.WriteStateAsync(s_meetings, pair.Key, Record(comparison, withSequences, next));
 
                 // AppointmentBackfill then brings the hosts and guests in the list up to date.
                 await comparison.ExecuteAsync("UPDATE meeting SET guest_names = NULL WHERE id = @Id", new { pair.Id });
@@ -177,6 +182,13 @@ internal static class MeetingsRestoreKinds
             RemindedSequence = current.RemindedSequence,
         };
     }
+
+    /// <remarks>A restore changes no start, so the time zone does not matter.</remarks>
+    private static MeetingState Record(RestoreComparison comparison, MeetingState old, MeetingState next) =>
+        new MeetingChanges(Actor.Product.Through(ChangeOrigin.Restore), TimeZoneInfo.Utc, comparison.Now).Record(
+            old,
+            next
+        );
 
     private static StoredLink? FindLater(StoredLink link, MeetingState later) =>
         later.Links.Find(other => other.Number == link.Number && other.Created == link.Created);

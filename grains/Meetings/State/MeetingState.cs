@@ -58,6 +58,10 @@ internal sealed record MeetingState
     [Id(11)]
     public int LastOccurrence { get; init; }
 
+    /// <summary>The entries that <see cref="MeetingHistory"/> has yet to store, or null.</summary>
+    [Id(12)]
+    public List<HistoryEntry>? PendingHistory { get; init; }
+
     /// <summary>Returns the meeting, for rules that apply only to one that exists.</summary>
     public StoredMeeting GetMeeting() => Meeting ?? throw new InvalidOperationException("The meeting does not exist.");
 

@@ -50,12 +50,13 @@ internal sealed class DossierPersistence(
         return lastActivity > expiredAt ? SaveDossierStatus.Saved : SaveDossierStatus.Expired;
     }
 
-    /// <summary>Writes a dossier with the webhook events of its alerts. Returns false on a version conflict.</summary>
-    public async Task<bool> TryWriteAsync(StoredDossier? old, StoredDossier next)
+    /// <summary>Writes a dossier with its history and webhook events. Returns false on a version conflict.</summary>
+    public async Task<bool> TryWriteAsync(StoredDossier? old, StoredDossier next, string? reason)
     {
         var events = AlertWebhookEvents.FromAlerts(old, next, organisation.Current.DefaultLanguage);
         var isTransfer = next.Transfers > old?.Transfers;
-        return await dossiers.WriteAsync(next, CancellationToken.None, events, isTransfer);
+        var history = PermitChanges.List(old, next, reason, time.GetUtcNow());
+        return await dossiers.WriteAsync(next, CancellationToken.None, events, isTransfer, history: history);
     }
 
     /// <summary>Deletes the log of the validity checks of a dossier's permit.</summary>

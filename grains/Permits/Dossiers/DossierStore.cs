@@ -94,12 +94,14 @@ public sealed class DossierStore(Tables tables, Totals totals)
     /// <param name="changed">The dossier. Its version must be the stored version plus one, or 1 if it is new.</param>
     /// <param name="events">The webhook events to add to the outbox in the same transaction.</param>
     /// <param name="isTransfer">Whether the holder is new, so that no earlier reminder counts, even if sent.</param>
+    /// <param name="history">The entries to add to the permit's history in the same transaction.</param>
     /// <returns>False on a version conflict. In that case nothing is written.</returns>
     internal async ValueTask<bool> WriteAsync(
         StoredDossier changed,
         CancellationToken cancellationToken,
         WebhookEvent[]? events = null,
-        bool isTransfer = false
+        bool isTransfer = false,
+        IEnumerable<HistoryEntry>? history = null
     )
     {
         var record = changed.Record;
@@ -208,6 +210,7 @@ public sealed class DossierStore(Tables tables, Totals totals)
                 write,
                 _facts.Write(changed, onlyIf: wasWritten),
                 DossierFacts.NameDepartment(record),
+                .. PermitHistory.Write(record, history ?? [], wasWritten),
                 WebhookOutbox.Queue(tables, events, onlyIf: wasWritten),
                 wasWritten,
             ],
@@ -258,7 +261,7 @@ public sealed class DossierStore(Tables tables, Totals totals)
         var counts = await ListRemainsAsync(key, removal, isUnchanged, cancellationToken);
         var rows = await tables.WriteAndSignalAsync<int>(
             [PermitScheduler.SignalName],
-            [.. counts, delete],
+            [.. counts, HistoryStatements.Delete(PermitHistory.GetRecord(key), isUnchanged), delete],
             cancellationToken
         );
         return rows.Any();

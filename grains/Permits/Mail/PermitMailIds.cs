@@ -1,12 +1,13 @@
 namespace Actors.Permits;
 
-/// <summary>The IDs of the emails about alerts, reports and reminders, which name what each is about.</summary>
+/// <summary>The IDs of the emails about alerts, reports and permits, which name what each is about.</summary>
 /// <remarks>A key or a department can contain hyphens, so an ID is read from its end.</remarks>
 internal static class PermitMailIds
 {
     private const string Alert = "permit-alert-";
     private const string Report = "permit-report-";
     private const string Reminder = "permit-reminder-";
+    private const string Holder = "permit-holder-";
 
     public static string GetAlertPrefix(string key, AlertCode code) => $"{Alert}{key}-{(int)code}-";
 
@@ -14,6 +15,10 @@ internal static class PermitMailIds
     public static string GetReportPrefix(MonthlyReport report) => $"{Report}{report.Group.Id}-{report.Month:yyyy-MM}-";
 
     public static string GetReminderPrefix(string key) => $"{Reminder}{key}/";
+
+    public static string GetHolderPrefix(string key) => $"{Holder}{key}/";
+
+    public static string ForHolder(string key, Guid historyEntry) => $"{GetHolderPrefix(key)}{historyEntry:N}";
 
     public static string ForAlert(string key, PermitAlert alert) =>
         $"{GetAlertPrefix(key, alert.Code)}{alert.OpenedAt.ToUnixTimeMilliseconds()}";
@@ -44,6 +49,12 @@ internal static class PermitMailIds
     /// <summary>Returns the key of the permit that an email reminds of, or null for any other email.</summary>
     public static string? FindReminder(string mailId) =>
         Split(mailId, Reminder, '/') is [.. var key, _] ? string.Join('/', key) : null;
+
+    /// <summary>Returns the permit and the entry in its history of an email by staff, or null for any other email.</summary>
+    public static (string Key, Guid EntryId)? FindHolderMail(string mailId) =>
+        Split(mailId, Holder, '/') is [.. var key, var entry]
+            ? (string.Join('/', key), Guid.ParseExact(entry, "N"))
+            : null;
 
     private static string[] Split(string mailId, string prefix, char separator) =>
         mailId.StartsWith(prefix, StringComparison.Ordinal) ? mailId[prefix.Length..].Split(separator) : [];

@@ -17,7 +17,13 @@ internal sealed class DossierCopies(IGrainFactory grains, ReportStore reports)
         var alertMails = AlertLifecycle.EmailedAlertCodes.Select(code => PermitMailIds.GetAlertPrefix(key, code));
         return new RecordTraces
         {
-            MailIdPrefixes = [.. alertMails, .. reportMails, PermitMailIds.GetReminderPrefix(key)],
+            MailIdPrefixes =
+            [
+                .. alertMails,
+                .. reportMails,
+                PermitMailIds.GetReminderPrefix(key),
+                PermitMailIds.GetHolderPrefix(key),
+            ],
             Webhooks = [new WebhookTrace(AlertWebhookEvents.EventType, "dossier", key)],
         };
     }

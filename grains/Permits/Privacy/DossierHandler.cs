@@ -12,6 +12,7 @@ internal sealed class DossierHandler(
     DossierStore dossiers,
     PermitStore permits,
     PermitReminderStore reminders,
+    HistoryReader history,
     PermitNumbers numbers,
     ErasureStore erasures,
     DossierCopies copies,
@@ -63,7 +64,12 @@ internal sealed class DossierHandler(
             ? await permits.ListLookupsAsync(number, before: null, PersonalDataSection.MaxItems + 1, cancellationToken)
             : [];
         var reminded = await reminders.ListHistoryAsync(id, cancellationToken);
-        return DossierExport.Create(stored, lookups, await officeDetails.ListAsync(cancellationToken), reminded);
+        var changes = await history.ListAsync(PermitHistory.GetRecord(key), cancellationToken);
+        return
+        [
+            .. DossierExport.Create(stored, lookups, await officeDetails.ListAsync(cancellationToken), reminded),
+            PermitChangeKinds.Vocabulary.Export(PermitHistory.SelectHolders(stored, changes)),
+        ];
     }
 
     public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)

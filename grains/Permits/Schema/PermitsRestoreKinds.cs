@@ -165,6 +165,7 @@ internal static class PermitsRestoreKinds
                     permit = next.Permit is null ? null : DossierCodec.Encode(next.Permit),
                 }
             );
+            await AddToHistoryAsync(comparison, key, PermitChangeKinds.SheetReplaced);
         }
 
         return rows.Length;
@@ -241,6 +242,7 @@ internal static class PermitsRestoreKinds
             else
             {
                 await ReplaceTermsAsync(comparison, document, kept);
+                await AddToHistoryAsync(comparison, row.Key, PermitChangeKinds.TermChanged);
             }
 
             count++;
@@ -356,6 +358,13 @@ internal static class PermitsRestoreKinds
                 permit = permit is null ? null : DossierCodec.Encode(permit with { IsWithdrawn = true }),
             }
         );
+        await AddToHistoryAsync(comparison, key, PermitChangeKinds.Withdrawn);
+    }
+
+    private static async Task AddToHistoryAsync(RestoreComparison comparison, string key, string kind)
+    {
+        var entry = new HistoryEntry(Guid.NewGuid(), comparison.Now, kind, Actor.Product.Through(ChangeOrigin.Restore));
+        await comparison.ExecuteAsync([HistoryStatements.Add(PermitHistory.GetRecord(key), entry)]);
     }
 
     /// <summary>Keeps the undo of an import from taking back what the restore has kept.</summary>

@@ -49,6 +49,7 @@ public sealed partial class DossierSynchronizer(
     /// </summary>
     internal async Task<SyncResult> SyncAsync(CancellationToken cancellationToken)
     {
+        ActorContext.Set(new Actor(ActorKind.Source));
         var total = new SyncResult(Changed: 0, SourceCursor.Start);
         string? completed = null;
         while (await sources.FindAsync(cancellationToken) is { } source)

@@ -38,6 +38,10 @@ internal static class EnteredCopies
         return new KeptPermit(record, stored.WithdrawnAt, stored.Certificate, stored.RevokedCertificates);
     }
 
+    /// <summary>Returns whether a permit was made by <see cref="Create"/>, and so was issued as a dossier's.</summary>
+    public static bool IsKeptPermit(Dossier permit) =>
+        permit.ProcessedAt is null && permit.Group == ManualPermits.Group;
+
     /// <summary>Returns whether an entered permit already is the kept one, as it is after an interruption.</summary>
     public static bool IsSame(StoredDossier entered, KeptPermit kept) =>
         entered.Record.Reference == kept.Record.Reference

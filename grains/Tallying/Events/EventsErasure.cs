@@ -36,13 +36,14 @@ internal static class EventsErasure
     public static SqlStatement ReplaceNames(Tables tables, IEnumerable<NamedLogRow> rows)
     {
         const string Columns =
-            "wanted uuid, new_name text, new_gate text, new_first text, new_displaced text, "
+            "wanted uuid, new_name text, new_gate text, new_actor text, new_first text, new_displaced text, "
             + "new_state text, new_conflicts text";
         var values = rows.Select(row => new
         {
             Wanted = row.EventId,
             NewName = row.ReaderName,
             NewGate = row.Gate,
+            NewActor = row.Actor,
             NewFirst = row.First,
             NewDisplaced = row.Displaced,
             NewState = row.State,
@@ -51,7 +52,7 @@ internal static class EventsErasure
         return new(
             $"""
             UPDATE tally_event
-            SET reader_name = item.new_name, gate = item.new_gate, first = item.new_first,
+            SET reader_name = item.new_name, gate = item.new_gate, actor = item.new_actor, first = item.new_first,
               displaced = item.new_displaced, state = item.new_state, conflicts = item.new_conflicts
             FROM {tables.JsonRowsSql("@rows", Columns)} WHERE event_id = item.wanted
             """,

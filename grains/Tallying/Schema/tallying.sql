@@ -661,6 +661,7 @@ CREATE TABLE tally_speed_warning (
 -- state: JSON. The certificate's check-in state after this row.
 -- counts, conflicts: JSON. What this row adds to its zone's counts, and the conflicts that it opens and closes.
 -- is_late: TRUE if the scan arrived too late to move the end of its reader's link, or else NULL.
+-- actor: JSON. Who made an event that no reader made, or NULL.
 -- session_id: see Scan.SessionId.
 -- Owner: grains/Tallying/Events
 CREATE TABLE tally_event (
@@ -692,6 +693,7 @@ CREATE TABLE tally_event (
   counts        text,
   conflicts     text,
   is_late       boolean,
+  actor         text,
   session_id    $uuid$,
   -- There is no index on id alone. PostgreSQL would scan all of it for a reader or a campaign without rows.
   PRIMARY KEY (campaign, id),

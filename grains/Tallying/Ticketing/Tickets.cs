@@ -99,6 +99,7 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
         // Only the reader that added the walk-in gets this status.
         if (walkIn.IsCancelled && status == IssueWalkInStatus.Issued)
         {
+            ActorContext.Set(new Actor(ActorKind.Scanner));
             await RevokeAsync(walkIn.Campaign, id, RevokeUnless.Transferred | RevokeUnless.Purchased);
         }
 

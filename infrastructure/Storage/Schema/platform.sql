@@ -396,6 +396,24 @@ CREATE TABLE data_gap (
   last_day integer NOT NULL
 );
 
+-- Histories -----------------------------------------------------------------------------------------------------------
+
+-- The changes of permits and meetings, for as long as these exist. number: the order in which they were stored.
+-- actor: an Actor as JSON. details: a HistoryDetails as JSON. part: the number of a meeting's personal link.
+-- Owner: grains/Platform/History
+CREATE TABLE history_entry (
+  number  $id$,
+  record  $key$  NOT NULL,
+  id      $uuid$ NOT NULL,
+  at      bigint NOT NULL,
+  kind    text   NOT NULL,
+  actor   text   NOT NULL,
+  part    integer,
+  details text,
+  reason  text,
+  UNIQUE (record, id)
+);
+
 -- Privacy -------------------------------------------------------------------------------------------------------------
 
 -- Requests to erase a record. Completed rows are kept, so that a restore can apply them again.

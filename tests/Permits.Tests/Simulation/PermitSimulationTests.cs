@@ -33,6 +33,7 @@ public sealed class PermitSimulationTests : SimulationTests
                 "ReportMailService.SaveRecipientsAsync",
                 "ReportMailService.SendTestAsync",
             ],
+            ["It changes no permit. HolderMailTests covers its queue."] = ["POST /api/permits/{id}/email"],
             ["It resets the alerts on purpose, so they are opened and emailed again."] =
             [
                 "DELETE /api/alerts",

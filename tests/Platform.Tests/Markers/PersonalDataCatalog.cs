@@ -27,6 +27,7 @@ public static class PersonalDataCatalog
         // Shared
         new("mail", Blanked, "Recipient and content"),
         new("webhook_delivery", Deleted, "Events about tickets, members, meetings, users and dossiers"),
+        new("history_entry", Deleted, "The changes of permits and meetings, with staff's reasons"),
         new("audit_event", Blanked, "Staff names, IP addresses and targets of actions"),
         new("audit_subject", Blanked, "The IDs and names of what an audited action concerned"),
         new("erasure", NotPlanted, "A record's ID and traces, only while an erasure runs"),

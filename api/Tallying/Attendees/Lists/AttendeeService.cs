@@ -7,6 +7,7 @@ internal sealed class AttendeeService(
     IGrainFactory grains,
     AttendanceStore store,
     EventSessionStore sessions,
+    ActorNames names,
     RetentionPeriods retention,
     CampaignActions actions,
     TimeProvider time
@@ -74,12 +75,13 @@ internal sealed class AttendeeService(
         var person = await GetAttendeeAsync(caller, slug, uuid, cancellationToken);
         var period = await retention.GetScanLogPeriodAsync(cancellationToken);
         var transferred = await store.ListTransferredAsync(person.Certificate.Id, cancellationToken);
+        var name = await names.ReadAsync(person.Rows.Select(row => row.Actor).OfType<Actor>(), cancellationToken);
         return person
             .Rows.Where(row => row.Scan.Campaign == slug && !IsBookkeeping(row, person.History))
-            .Select(row => ToScanLine(row, person.History, period, transferred))
+            .Select(row => ToScanLine(row, person.History, period, transferred, name))
             .OrderBy(line => line.HappenedAt)
             .Reverse()
-            .Page(query, line => $"{line.ReaderName} {line.Gate}");
+            .Page(query, line => $"{line.ReaderName} {line.Gate} {line.Actor?.Name}");
     }
 
     /// <summary>
@@ -134,7 +136,8 @@ internal sealed class AttendeeService(
         TallyRow row,
         AttendeeHistory history,
         TimeSpan retentionPeriod,
-        ImmutableArray<Guid> transferred
+        ImmutableArray<Guid> transferred,
+        Func<Actor, NamedActor> name
     )
     {
         var scan = row.Scan;
@@ -154,7 +157,8 @@ internal sealed class AttendeeService(
             scan.ZoneId,
             scan.Answer is { } answer ? WireNames.Format(answer) : null,
             scan.Override?.Select(refusal => WireNames.Format(refusal)).ToList(),
-            row.IsRevocation && transferred.Contains(row.Certificate)
+            row.IsRevocation && transferred.Contains(row.Certificate),
+            isCopy || scan.ReaderId == Guid.Empty ? name(row.Actor ?? Actor.Unknown) : null
         );
     }
 

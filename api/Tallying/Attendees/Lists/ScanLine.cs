@@ -8,7 +8,7 @@ namespace Actors.Api.Tallying.Attendees;
 /// without an exit).
 /// </param>
 /// <param name="Effect">What the event changed when it was received.</param>
-/// <param name="ReaderName">The name of the reader, or an empty string for a staff action.</param>
+/// <param name="ReaderName">The name of the reader, or an empty string if no reader made the event.</param>
 /// <param name="CanUndo">Whether staff can undo this scan. Any check-in or check-out can be undone.</param>
 /// <param name="Zone">The ID of the zone.</param>
 /// <param name="Answer">
@@ -16,6 +16,7 @@ namespace Actors.Api.Tallying.Attendees;
 /// </param>
 /// <param name="Override">The refusals that were waived for this entry, or null.</param>
 /// <param name="Transferred">Whether the event is the revocation by which the ticket went to another person.</param>
+/// <param name="Actor">Who made the event, or null if a reader did.</param>
 public sealed record ScanLine(
     Guid EventId,
     Guid CertificateId,
@@ -31,7 +32,8 @@ public sealed record ScanLine(
     string Zone,
     string? Answer,
     IReadOnlyList<string>? Override,
-    bool Transferred = false
+    bool Transferred = false,
+    NamedActor? Actor = null
 )
 {
     /// <summary>When it was done. A move, and an undo by staff, carry the time of the scan that they refer to.</summary>

@@ -9,6 +9,7 @@ namespace Actors.Tallying.Doors;
 /// If this void took over unfinished ones, the periods between them that none of the requests covered. Otherwise null.
 /// </param>
 /// <param name="WalkInCursor">The last voided walk-in that the current attempt has processed, or null.</param>
+/// <param name="Actor">Who requested it.</param>
 [GenerateSerializer, Alias("actors.tallying.bulk-scan-intent")]
 internal sealed record BulkScanIntent(
     BulkScanCommand Command,
@@ -18,7 +19,8 @@ internal sealed record BulkScanIntent(
     long? RetryCursor = null,
     int Attempt = 1,
     TimeWindow[]? Gaps = null,
-    Guid? WalkInCursor = null
+    Guid? WalkInCursor = null,
+    Actor? Actor = null
 )
 {
     /// <summary>Extends this new intent by the work of an unfinished one.</summary>

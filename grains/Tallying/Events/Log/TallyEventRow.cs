@@ -21,6 +21,8 @@ internal record TallyEventRow
 
     public required string ReaderName { get; init; }
 
+    public required string? Actor { get; init; }
+
     public required string? Gate { get; init; }
 
     public required bool Offline { get; init; }
@@ -85,6 +87,7 @@ internal record TallyEventRow
         {
             Counts = ToCounts(),
             Conflicts = ColumnTypes.FromJsonOrNull<ConflictChange>(Conflicts),
+            Actor = ColumnTypes.FromJsonOrNull<Actor>(Actor),
         };
 
     /// <summary>Returns the row's events, without parsing the columns that they do not need.</summary>

@@ -24,6 +24,9 @@ public sealed record TallyRow(
     /// <summary>The conflicts that the row opens and closes, or null if there are none.</summary>
     public ConflictChange? Conflicts { get; init; }
 
+    /// <summary>Who made an event that no reader made, or null. Readers and webhooks never get it.</summary>
+    public Actor? Actor { get; init; }
+
     /// <summary>Whether the row records a revocation. The other rows of its type record a block.</summary>
     public bool IsRevocation => Scan.Type == TallyEventType.Revoked && State is { Revoked: true };
 

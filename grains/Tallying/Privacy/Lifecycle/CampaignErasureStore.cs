@@ -12,7 +12,7 @@ internal sealed class CampaignErasureStore(Tables tables, ImportMemory importMem
     public const int BatchSize = 250;
 
     private const string LogColumns =
-        "id, event_id, reader, reader_name, gate, first, displaced, state, conflicts, "
+        "id, event_id, reader, reader_name, gate, actor, first, displaced, state, conflicts, "
         + "EXISTS (SELECT 1 FROM tally_certificate c "
         + "WHERE c.certificate = tally_event.certificate AND c.campaign <> tally_event.campaign) AS is_foreign";
 

@@ -226,7 +226,10 @@ internal static class TicketWithdrawals
             {
                 Revoked = true,
             }
-        );
+        )
+        {
+            Actor = Actor.Product.Through(ChangeOrigin.Restore),
+        };
         var values = Tables
             .GetColumnNames(TallyLog.ColumnDefinitions)
             .Split(", ")

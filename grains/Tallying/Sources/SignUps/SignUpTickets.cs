@@ -91,6 +91,8 @@ internal sealed class SignUpTickets(
             return CancelTicketStatus.EventOver;
         }
 
+        ActorContext.Set(new Actor(ActorKind.Attendee));
+
         // A lost or transferred ticket's link must not cancel its replacement, even one that is just being created.
         var status = await tickets.RevokeAsync(campaign, certificate, RevokeUnless.Replaced | RevokeUnless.CheckedIn);
         if (status is not (RevokeStatus.Revoked or RevokeStatus.AlreadyRevoked))

@@ -10,7 +10,12 @@ namespace Actors.Tallying.Ticketing;
 /// </param>
 /// <param name="NewHolder">For a transfer, what the new holder gets. Null copies the certificate's values.</param>
 [GenerateSerializer, Alias("actors.tallying.attendee-intent")]
-internal sealed record ReplacementIntent(string Campaign, bool IsReplacement, AcceptedTransfer? NewHolder = null);
+internal sealed record ReplacementIntent(string Campaign, bool IsReplacement, AcceptedTransfer? NewHolder = null)
+{
+    /// <summary>Who requested it. Another request can resume it.</summary>
+    [Id(0)]
+    public Actor? Actor { get; init; }
+}
 
 /// <summary>A transfer that has passed its checks, with the content that was checked.</summary>
 /// <param name="Ticket">What to set besides the content.</param>

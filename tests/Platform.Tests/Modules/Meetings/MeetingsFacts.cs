@@ -23,6 +23,7 @@ internal sealed class MeetingsFacts : ModuleFacts
             anyone                    PUT    /api/meetings/{guid}/lobby/{id}
             meetings.read             GET    /api/meetings/{id}/
             meetings.manage           GET    /api/meetings/{id}/attendance
+            meetings.manage           GET    /api/meetings/{id}/history
             meetings.write            POST   /api/meetings/{id}/cancel
             meetings.write            POST   /api/meetings/{id}/close
             meetings.write            POST   /api/meetings/{id}/end

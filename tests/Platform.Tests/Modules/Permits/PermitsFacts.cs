@@ -32,6 +32,8 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.write             PUT    /api/permits/{id}
             permits.write             DELETE /api/permits/{id}
             permits.read              GET    /api/permits/{id}/handout.pdf
+            permits.read              GET    /api/permits/{id}/history
+            permits.write             POST   /api/permits/{id}/email
             permits.write             POST   /api/permits/{id}/reinstate
             permits.write             POST   /api/permits/{id}/withdraw
             permits.read+permits.write POST   /api/permits/{id}/renew
