@@ -96,16 +96,6 @@ internal static class PermitProblems
         409,
         Translatable("This is the permit’s only term. Withdraw or delete the permit instead.")
     );
-    public static readonly Problem HolderWithoutEmail = new(
-        "holder_without_email",
-        409,
-        Translatable("The permit has no email address at which its holder can be reached.")
-    );
-    public static readonly Problem EmailNotSetUp = new(
-        "email_not_set_up",
-        409,
-        Translatable("Email is not set up (Settings › Email), so the holder cannot be emailed.")
-    );
 
     public static bool IsDuplicate(Problem problem) => problem == PermitWithdrawn || problem == PermitOverlaps;
 

@@ -13,6 +13,17 @@ internal sealed class HolderMailService(
     TimeProvider time
 )
 {
+    private static readonly Problem s_holderWithoutEmail = new(
+        "holder_without_email",
+        409,
+        Translatable("The permit has no email address at which its holder can be reached.")
+    );
+    private static readonly Problem s_emailNotSetUp = new(
+        "email_not_set_up",
+        409,
+        Translatable("Email is not set up (Settings › Email), so the holder cannot be emailed.")
+    );
+
     /// <summary>Returns the address at which the holder can be emailed, or else why that is impossible.</summary>
     public async Task<(string? Address, Problem? Obstacle)> FindRecipientAsync(
         Caller caller,
@@ -75,10 +86,10 @@ internal sealed class HolderMailService(
     {
         if (HolderMailComposer.FindAddress(permit.Record) is null)
         {
-            return PermitProblems.HolderWithoutEmail;
+            return s_holderWithoutEmail;
         }
 
-        return mailServer.Current.IsSendingEnabled ? null : PermitProblems.EmailNotSetUp;
+        return mailServer.Current.IsSendingEnabled ? null : s_emailNotSetUp;
     }
 
     private async Task<byte[]> DrawAsync(Caller caller, RegisteredPermit permit)

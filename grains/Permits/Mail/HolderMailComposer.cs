@@ -10,7 +10,7 @@ public sealed class HolderMailComposer(OrganisationProvider organisation, WorkCa
         permit.Email is { } address
         && MailAddresses.IsValid(address)
         && !ManualPermits.IsSampleKey(permit.Key)
-        && !DossierExport.HasOtherApplicant(permit)
+        && !PermitHolderRules.HasOtherApplicant(permit)
             ? address
             : null;
 

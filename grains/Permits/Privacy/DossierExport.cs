@@ -9,10 +9,6 @@ namespace Actors.Permits;
 /// </remarks>
 internal static class DossierExport
 {
-    /// <summary>Returns whether the applicant is not the holder. For a foreign worker, the employer applies.</summary>
-    public static bool HasOtherApplicant(Dossier dossier) =>
-        !ManualPermits.IsKey(dossier.Key) && dossier.Nationality is not null;
-
     /// <summary>Builds the export of an applicant who is not the holder.</summary>
     public static IReadOnlyList<PersonalDataSection> CreateForApplicant(Dossier dossier)
     {
@@ -39,7 +35,7 @@ internal static class DossierExport
     )
     {
         stored = WithoutFormerHoldersTerms(stored);
-        if (HasOtherApplicant(stored.Record))
+        if (PermitHolderRules.HasOtherApplicant(stored.Record))
         {
             stored = stored with { Record = stored.Record with { Email = null, Messages = [] } };
         }

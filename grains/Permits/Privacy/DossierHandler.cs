@@ -172,7 +172,7 @@ internal sealed class DossierHandler(
 
     private PersonalRecord ToResult(DossierStore.Document stored, PersonQuery query, PersonMatch match)
     {
-        if (!DossierExport.HasOtherApplicant(stored.Case) || stored.Case.Email is not { } address)
+        if (!PermitHolderRules.HasOtherApplicant(stored.Case) || stored.Case.Email is not { } address)
         {
             return ToRecord(stored, match, query.Language);
         }

@@ -25,6 +25,10 @@ public static class PermitHolderRules
         return HaveOtherBirthDates(before, after) && IsAnotherPerson(before, after);
     }
 
+    /// <summary>Returns whether the applicant is not the holder. For a foreign worker, the employer applies.</summary>
+    internal static bool HasOtherApplicant(Dossier dossier) =>
+        !ManualPermits.IsKey(dossier.Key) && dossier.Nationality is not null;
+
     /// <summary>Returns the values that describe the permit, without those that may describe its holder.</summary>
     internal static PermitEntry WithoutHolder(PermitEntry entry) =>
         new("", "", BirthDate: null, entry.Starts, entry.Ends, entry.Purpose, entry.Siret, entry.Reference);

@@ -10,9 +10,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 
     private const string RowColumnDefinitions =
         "certificate uuid, number int, event_id uuid, campaign text, type int, related_event uuid, reader uuid, "
-        + "actor text, "
-        + "reader_name text, gate text, offline boolean, reader_time bigint, clock_offset bigint, not_before bigint, "
-        + "received_at bigint, time bigint, effect int, first text, displaced text, "
+        + "actor text, reader_name text, gate text, offline boolean, reader_time bigint, clock_offset bigint, "
+        + "not_before bigint, received_at bigint, time bigint, effect int, first text, displaced text, "
         + "zone text, answer int, terms text, waived text, state text, counts text, conflicts text, "
         + "session_id uuid";
 
