@@ -10,25 +10,13 @@ internal sealed class PermitHistoryStep : IStep
 
     private static IEnumerable<(string, IEnumerable<PastChange>)> ListPermits(StoredData data)
     {
-        var renewals = data.Stream(
-                "SELECT key, starts, renewed_at FROM permit_earlier_term WHERE renewed_at IS NOT NULL"
-            )
-            .ToLookup(
-                row => row.Get<string>("key"),
-                row => new Renewal(
-                    DateOnly.FromDayNumber(row.Get<int>("starts")),
-                    row.Get<DateTimeOffset>("renewed_at")
-                ),
-                StringComparer.Ordinal
-            );
         foreach (var row in data.Stream($"SELECT key, saved_at, record FROM permit_case WHERE state = {AcceptedState}"))
         {
             if (row.FindDocument("record") is { } document && GrantsPermit(document["case"]))
             {
-                var key = row.Get<string>("key");
                 yield return (
-                    $"permit:{key}",
-                    ListChanges(document, [.. renewals[key]], row.Get<DateTimeOffset>("saved_at"))
+                    $"permit:{row["key"]}",
+                    ListChanges(document, row.Get<DateTimeOffset>("saved_at"))
                 );
             }
         }
@@ -42,7 +30,6 @@ internal sealed class PermitHistoryStep : IStep
 
     private static IEnumerable<PastChange> ListChanges(
         JsonObject document,
-        List<Renewal> renewals,
         DateTimeOffset savedAt
     )
     {
@@ -55,18 +42,19 @@ internal sealed class PermitHistoryStep : IStep
             yield return new(issuedAt, "issued", dossier["origin"] is null ? enteredBy : PastChange.BySource);
         }
 
-        foreach (var renewal in renewals.OrderBy(renewal => renewal.Starts))
+        var renewals = (document["renewedAt"]?.AsArray() ?? []).Select(at => (DateTimeOffset)at!).ToList();
+        List<JsonNode?> terms = [.. dossier["earlierTerms"]?.AsArray() ?? [], dossier];
+        foreach (var (index, renewedAt) in renewals.Index())
         {
-            var step = imports.Find(candidate => (DateTimeOffset?)candidate["at"] == renewal.At);
-            yield return new(renewal.At, "renewed", GetActor(step))
-            {
-                Details = DescribeNextTerm(dossier, renewal.Starts),
-            };
+            // If some renewals have no time, it is not known to which terms the others belong.
+            var details = renewals.Count == terms.Count - 1 ? Describe(terms[index + 1]!) : null;
+            var import = imports.Find(candidate => (DateTimeOffset?)candidate["at"] == renewedAt);
+            yield return new(renewedAt, "renewed", GetActor(import)) { Details = details };
         }
 
         foreach (var step in imports.Where(step => step["replaced"] is not null))
         {
-            if ((DateTimeOffset?)step["at"] is { } at && !renewals.Exists(renewal => renewal.At == at))
+            if ((DateTimeOffset?)step["at"] is { } at && !renewals.Contains(at))
             {
                 yield return new(at, step["isRenewal"] is null ? "corrected" : "renewed", GetActor(step));
             }
@@ -92,14 +80,6 @@ internal sealed class PermitHistoryStep : IStep
             _ => PastChange.ByBulkAction,
         };
 
-    private static JsonObject DescribeNextTerm(JsonNode dossier, DateOnly starts)
-    {
-        var next = (dossier["earlierTerms"]?.AsArray() ?? []).FirstOrDefault(term =>
-            DateOnly.Parse((string)term!["starts"]!, CultureInfo.InvariantCulture) > starts
-        ) ?? dossier;
-        return new() { ["first_day"] = (string?)next["starts"], ["last_day"] = (string?)next["ends"] };
-    }
-
-    /// <param name="Starts">The first day of the term that got a successor.</param>
-    private sealed record Renewal(DateOnly Starts, DateTimeOffset At);
+    private static JsonObject Describe(JsonNode term) =>
+        new() { ["first_day"] = (string?)term["starts"], ["last_day"] = (string?)term["ends"] };
 }

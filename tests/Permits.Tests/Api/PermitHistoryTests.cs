@@ -83,7 +83,7 @@ public sealed class PermitHistoryTests
         await office.DisconnectAsync();
 
         var earlier = await office.GetAsync($"{SourcePath}/earlier-dossiers");
-        await office.PostAsync($"{SourcePath}/earlier-dossiers/keep", new { origin = earlier["completeOrigin"] });
+        await office.PostAsync($"{SourcePath}/earlier-dossiers/keep", new { completeOrigin = (string?)earlier["completeOrigin"] });
 
         Assert.Equal(
             ["issued source", "withdrawn apiKey", "detached apiKey"],

@@ -35,6 +35,29 @@ public sealed class StaffActionTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task History_OfActionsThatNoScannerMade_NamesTheirAuthorAlsoInTheBackground()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var reader = await campaign.NewReaderAsync();
+        var ticket = await campaign.NewCertificateAsync();
+        await ScanAsync(campaign, reader, ticket);
+        await PostAsync(campaign, $"readers/{reader}/void");
+        await PostAsync(campaign, $"certificates/{ticket}/check-in");
+        await PostAsync(campaign, "check-out");
+
+        await PostAsync(campaign, $"certificates/{ticket}/replace");
+
+        var lines = (await GetAsync(campaign, $"certificates/{ticket}/scans"))["items"]!.AsArray().OfType<JsonNode>().ToList();
+        Assert.Equal(
+            ["exit apiKey bulkAction", "moved apiKey", "moved apiKey", "revoked apiKey", "seen", "seen apiKey", "undo apiKey bulkAction"],
+            lines
+                .Select(line => $"{line["type"]} {line["actor"]?["kind"]} {line["actor"]?["via"]}".TrimEnd())
+                .Order(StringComparer.Ordinal)
+        );
+        Assert.All(lines.Select(line => line["actor"]).OfType<JsonNode>(), actor => Assert.NotNull(actor["name"]));
+    }
+
+    [Fact]
     public async Task Void_WithSince_KeepsEarlierScans_AndARepeatCatchesLaterUploads()
     {
         using var campaign = await api.NewCampaignAsync();

@@ -234,6 +234,18 @@ public sealed class SignUpGrainTests(SharedCluster shared) : IClassFixture<Share
     }
 
     [Fact]
+    public async Task CancelTicket_ByItsAttendee_IsNotPutDownToStaff()
+    {
+        var ticket = Assert.Single(await ListTicketsAsync(await JoinAsync(places: 1)));
+
+        await Grain.CancelTicketAsync(ticket.Id);
+
+        var passages = _world.Cluster.Services.GetRequiredService<PassageStore>();
+        var revocation = Assert.Single(await passages.ReadHistoryAsync(ticket.Id, Cancellation));
+        Assert.Equal(new Actor(ActorKind.Attendee), revocation.Actor);
+    }
+
+    [Fact]
     public async Task Refresh_AfterStaffActions_OffersOnlyThePlacesThatTheyFreed()
     {
         var tickets = await ListTicketsAsync(await JoinAsync(places: 3));
