@@ -14,10 +14,7 @@ internal sealed class PermitHistoryStep : IStep
         {
             if (row.FindDocument("record") is { } document && GrantsPermit(document["case"]))
             {
-                yield return (
-                    $"permit:{row["key"]}",
-                    ListChanges(document, row.Get<DateTimeOffset>("saved_at"))
-                );
+                yield return ($"permit:{row["key"]}", ListChanges(document, row.Get<DateTimeOffset>("saved_at")));
             }
         }
     }
@@ -28,10 +25,7 @@ internal sealed class PermitHistoryStep : IStep
         && (dossier["birthDate"] ?? dossier["checkCode"]) is not null
         && (dossier["isIntroduction"] is not null || (dossier["starts"] is not null && dossier["ends"] is not null));
 
-    private static IEnumerable<PastChange> ListChanges(
-        JsonObject document,
-        DateTimeOffset savedAt
-    )
+    private static IEnumerable<PastChange> ListChanges(JsonObject document, DateTimeOffset savedAt)
     {
         var dossier = document["case"]!;
         var imports = (document["imports"]?.AsArray() ?? []).OfType<JsonObject>().ToList();

@@ -58,7 +58,9 @@ public sealed class HistoryPageTests
     private static async Task SaveAsync(ConsoleBrowser desk, string name)
     {
         await desk.Page.AssertAccessibleAndResponsiveAsync(name);
-        await desk.Page.ScreenshotAsync(new() { Path = Repository.PathOf($"artifacts/pictures/{name}.png"), FullPage = true });
+        await desk.Page.ScreenshotAsync(
+            new() { Path = Repository.PathOf($"artifacts/pictures/{name}.png"), FullPage = true }
+        );
     }
 
     private static async Task<ConsoleBrowser> AddClerkAsync(HttpClient admin)

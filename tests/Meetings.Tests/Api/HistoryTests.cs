@@ -30,7 +30,10 @@ public sealed class HistoryTests(MeetingApi api)
         await api.PostAsync($"/bbb/sha256/meeting/{id}/reschedule", new { start = "2099-05-07T10:00:00Z" });
 
         var history = await api.AdminClient.GetFromJsonAsync<JsonNode>($"/api/meetings/{id}/history", Cancellation);
-        var lines = history!["items"]!.AsArray().Select(line => $"{line!["kind"]} {line["actor"]!["kind"]} {line["participant"]}".TrimEnd()).ToList();
+        var lines = history!["items"]!
+            .AsArray()
+            .Select(line => $"{line!["kind"]} {line["actor"]!["kind"]} {line["participant"]}".TrimEnd())
+            .ToList();
         Assert.Equal(23, lines.Count);
         Assert.Equal(["moved apiKey", "declined guest Marie", "declineWithdrawn guest Marie"], lines[..3]);
         Assert.Equal(["guestAdded apiKey Marie", "created apiKey"], lines[^2..]);

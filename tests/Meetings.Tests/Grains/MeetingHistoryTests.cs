@@ -40,7 +40,8 @@ public sealed class MeetingHistoryTests(SharedCluster cluster)
         await MeetingWorld.WaitUntilAsync(async () => (await ReadAsync(world)).Count == 4);
         Assert.Equal(
             ["hostRemoved Anna Ines HandOver", "hostAdded Karim Ines HandOver"],
-            (await ReadAsync(world))[2..].Select(line => $"{line.Kind} {line.Participant} {line.Actor.Name} {line.Actor.Via}")
+            (await ReadAsync(world))[2..]
+                .Select(line => $"{line.Kind} {line.Participant} {line.Actor.Name} {line.Actor.Via}")
         );
     }
 

@@ -52,7 +52,11 @@ public sealed class HistoryStepsTests
             """
         )!;
         var erased = new JsonObject { ["ErasedAt"] = OldDatabase.Now };
-        database.Data.States.Insert("meeting", [($"meeting:{id}", state.AsObject()), ("meeting:b", erased)], isSecret: true);
+        database.Data.States.Insert(
+            "meeting",
+            [($"meeting:{id}", state.AsObject()), ("meeting:b", erased)],
+            isSecret: true
+        );
 
         database.RunStep();
 

@@ -66,7 +66,11 @@ public sealed class HolderMailTests
         await EnterAsync(office, email);
         using var client = office.Api.CreateClient();
 
-        using var response = await client.PostAsJsonAsync($"{Permit}/withdraw", new { notifyHolder = true }, Cancellation);
+        using var response = await client.PostAsJsonAsync(
+            $"{Permit}/withdraw",
+            new { notifyHolder = true },
+            Cancellation
+        );
 
         Assert.Equal(HttpStatusCode.Conflict, response.StatusCode);
         Assert.Equal(code, (string?)(await response.ReadJsonAsync())["code"]);

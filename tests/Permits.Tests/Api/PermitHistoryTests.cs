@@ -83,7 +83,10 @@ public sealed class PermitHistoryTests
         await office.DisconnectAsync();
 
         var earlier = await office.GetAsync($"{SourcePath}/earlier-dossiers");
-        await office.PostAsync($"{SourcePath}/earlier-dossiers/keep", new { completeOrigin = (string?)earlier["completeOrigin"] });
+        await office.PostAsync(
+            $"{SourcePath}/earlier-dossiers/keep",
+            new { completeOrigin = (string?)earlier["completeOrigin"] }
+        );
 
         Assert.Equal(
             ["issued source", "withdrawn apiKey", "detached apiKey"],
@@ -102,10 +105,16 @@ public sealed class PermitHistoryTests
             .TryInviteAsync(account, new(Guid.NewGuid().ToByteArray(), office.Clock.GetUtcNow()), Cancellation);
         await office.EnterAsync(Number);
         var caller = new Caller(account.Id, account.Name, [PermitScopes.Write]);
-        await services.GetRequiredService<PermitWithdrawalService>().WithdrawPermitAsync(caller, Key, new(), Cancellation);
+        await services
+            .GetRequiredService<PermitWithdrawalService>()
+            .WithdrawPermitAsync(caller, Key, new(), Cancellation);
         Assert.Equal("Ines", (string?)(await ReadAsync(office, Key))[^1]["actor"]!["name"]);
 
-        await services.GetServices<IPersonalDataHandler>().OfType<StaffAccountHandler>().Single().EraseAsync(account.Id, Cancellation);
+        await services
+            .GetServices<IPersonalDataHandler>()
+            .OfType<StaffAccountHandler>()
+            .Single()
+            .EraseAsync(account.Id, Cancellation);
 
         var actor = (await ReadAsync(office, Key))[^1]["actor"]!;
         Assert.Equal(("staff", null), ((string?)actor["kind"], (string?)actor["name"]));

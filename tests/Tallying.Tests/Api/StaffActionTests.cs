@@ -47,9 +47,20 @@ public sealed class StaffActionTests(SharedApiFactory api)
 
         await PostAsync(campaign, $"certificates/{ticket}/replace");
 
-        var lines = (await GetAsync(campaign, $"certificates/{ticket}/scans"))["items"]!.AsArray().OfType<JsonNode>().ToList();
+        var lines = (await GetAsync(campaign, $"certificates/{ticket}/scans"))["items"]!
+            .AsArray()
+            .OfType<JsonNode>()
+            .ToList();
         Assert.Equal(
-            ["exit apiKey bulkAction", "moved apiKey", "moved apiKey", "revoked apiKey", "seen", "seen apiKey", "undo apiKey bulkAction"],
+            [
+                "exit apiKey bulkAction",
+                "moved apiKey",
+                "moved apiKey",
+                "revoked apiKey",
+                "seen",
+                "seen apiKey",
+                "undo apiKey bulkAction",
+            ],
             lines
                 .Select(line => $"{line["type"]} {line["actor"]?["kind"]} {line["actor"]?["via"]}".TrimEnd())
                 .Order(StringComparer.Ordinal)
