@@ -126,6 +126,8 @@
       href: reference/settings.md
     - name: Limits
       href: reference/limits.md
+    - name: History entries
+      href: reference/history.md
     - name: Threat model
       href: reference/threats.md
     - name: Personal data
