@@ -36,7 +36,7 @@ internal sealed class PermitService(
     public async Task<SaveDossierStatus> SaveImportedDossierAsync(Caller caller, Dossier dossier)
     {
         actions.Authorize(caller, PermitScopes.Write);
-        ActorContext.SetOrigin(ChangeOrigin.Import);
+        ActorContext.SetOperation(ParentOperation.Import);
         return await grains.GetDossierGrain(dossier.Key).SaveAsync(dossier, isBulk: true);
     }
 

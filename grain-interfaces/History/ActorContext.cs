@@ -16,5 +16,5 @@ public static class ActorContext
     public static void Set(Actor? actor) => RequestContext.Set(Key, actor ?? Actor.Unknown);
 
     /// <summary>Marks the current actor's next changes as part of an operation.</summary>
-    public static void SetOrigin(ChangeOrigin origin) => Set(Current.Through(origin));
+    public static void SetOperation(ParentOperation operation) => Set(Current.Through(operation));
 }

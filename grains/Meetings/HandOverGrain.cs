@@ -51,7 +51,7 @@ internal sealed class HandOverGrain(
         async Task AssignAsync(HandOverItem item)
         {
             ActorContext.Set(item.Actor);
-            ActorContext.SetOrigin(ChangeOrigin.HandOver);
+            ActorContext.SetOperation(ParentOperation.HandOver);
             outcomes[item] = await GrainFactory.GetMeetingGrain(item.Meeting).AssignHostAsync(item.Command);
         }
     }

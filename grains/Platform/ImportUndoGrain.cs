@@ -25,7 +25,7 @@ public abstract class ImportUndoGrain<TItem>(IPersistentState<ImportUndoIntent> 
     protected override async Task<NextStep> StepAsync(ImportUndoIntent intent, CancellationToken cancellationToken)
     {
         ActorContext.Set(intent.Actor);
-        ActorContext.SetOrigin(ChangeOrigin.Undo);
+        ActorContext.SetOperation(ParentOperation.Undo);
         if (_batches is null)
         {
             var items = await ListItemsAsync(cancellationToken);

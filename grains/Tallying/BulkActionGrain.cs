@@ -51,8 +51,8 @@ internal sealed class BulkActionGrain(
         }
 
         ActorContext.Set(intent.Actor);
-        ActorContext.SetOrigin(
-            action.Command.Kind is BulkActionKind.UndoImport ? ChangeOrigin.Undo : ChangeOrigin.BulkAction
+        ActorContext.SetOperation(
+            action.Command.Kind is BulkActionKind.UndoImport ? ParentOperation.Undo : ParentOperation.BulkAction
         );
         var operation = GetOperation(action);
         if (

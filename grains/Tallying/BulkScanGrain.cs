@@ -67,7 +67,7 @@ internal sealed partial class BulkScanGrain(
         }
 
         ActorContext.Set(intent.Actor);
-        ActorContext.SetOrigin(ChangeOrigin.BulkAction);
+        ActorContext.SetOperation(ParentOperation.BulkAction);
         var page = await store.ReadPageAsync(intent, cancellationToken);
         if (page.NextCursor is not { } nextCursor)
         {

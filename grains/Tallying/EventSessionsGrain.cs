@@ -390,7 +390,7 @@ internal sealed class EventSessionsGrain(
             || (await ticketStore.FindAsync(Slug, id, CancellationToken.None))?.SessionId == session.Id
         )
         {
-            ActorContext.Set(Actor.Product.Through(ChangeOrigin.CallOff));
+            ActorContext.Set(Actor.Product.Through(ParentOperation.CallOff));
             await tickets.RevokeAsync(Slug, id);
         }
     }

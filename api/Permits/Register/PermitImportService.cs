@@ -60,7 +60,7 @@ internal sealed class PermitImportService(
                     CancellationToken.None
                 );
 
-                ActorContext.SetOrigin(ChangeOrigin.Import);
+                ActorContext.SetOperation(ParentOperation.Import);
                 var id = Guid.NewGuid();
                 var size = plan.Permits.Count(IsWrite);
                 var saved = await RunInBatchesAsync(plan.Permits, permit => SaveAsync(permit, id, size), progress);

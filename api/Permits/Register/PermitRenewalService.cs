@@ -109,7 +109,7 @@ internal sealed class PermitRenewalService(
                     Validate(item?.Term ?? new PermitTerm(default, default));
                 }
 
-                ActorContext.SetOrigin(ChangeOrigin.BulkAction);
+                ActorContext.SetOperation(ParentOperation.BulkAction);
                 var id = Guid.NewGuid();
                 var results = await PermitImportService.RunInBatchesAsync(
                     items,

@@ -185,7 +185,7 @@ internal static class MeetingsRestoreKinds
 
     /// <remarks>A restore changes no start, so the time zone does not matter.</remarks>
     private static MeetingState Record(RestoreComparison comparison, MeetingState old, MeetingState next) =>
-        new MeetingChanges(Actor.Product.Through(ChangeOrigin.Restore), TimeZoneInfo.Utc, comparison.Now).Record(
+        new MeetingChanges(Actor.Product.Through(ParentOperation.Restore), TimeZoneInfo.Utc, comparison.Now).Record(
             old,
             next
         );

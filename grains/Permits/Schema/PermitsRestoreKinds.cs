@@ -363,7 +363,12 @@ internal static class PermitsRestoreKinds
 
     private static async Task AddToHistoryAsync(RestoreComparison comparison, string key, string kind)
     {
-        var entry = new HistoryEntry(Guid.NewGuid(), comparison.Now, kind, Actor.Product.Through(ChangeOrigin.Restore));
+        var entry = new HistoryEntry(
+            Guid.NewGuid(),
+            comparison.Now,
+            kind,
+            Actor.Product.Through(ParentOperation.Restore)
+        );
         await comparison.ExecuteAsync([HistoryStatements.Add(PermitHistory.GetRecord(key), entry)]);
     }
 

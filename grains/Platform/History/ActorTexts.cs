@@ -6,7 +6,7 @@ public static class ActorTexts
     public static string Describe(this Language language, NamedActor actor)
     {
         var who = language.Translate(GetName(actor));
-        return actor.Via is { } origin ? $"{who} · {language.Translate(GetLabel(origin))}" : who;
+        return actor.Via is { } operation ? $"{who} · {language.Translate(GetLabel(operation))}" : who;
     }
 
     internal static LocalizableText GetLabel(ActorKind kind) =>
@@ -32,14 +32,14 @@ public static class ActorTexts
             _ => GetLabel(actor.Kind),
         };
 
-    private static LocalizableText GetLabel(ChangeOrigin origin) =>
-        origin switch
+    private static LocalizableText GetLabel(ParentOperation operation) =>
+        operation switch
         {
-            ChangeOrigin.Import => TranslatableIn("change", "by an import"),
-            ChangeOrigin.Undo => TranslatableIn("change", "by an undo"),
-            ChangeOrigin.BulkAction => TranslatableIn("change", "by a bulk action"),
-            ChangeOrigin.HandOver => TranslatableIn("change", "by a hand-over"),
-            ChangeOrigin.CallOff => TranslatableIn("change", "after a call-off"),
+            ParentOperation.Import => TranslatableIn("change", "by an import"),
+            ParentOperation.Undo => TranslatableIn("change", "by an undo"),
+            ParentOperation.BulkAction => TranslatableIn("change", "by a bulk action"),
+            ParentOperation.HandOver => TranslatableIn("change", "by a hand-over"),
+            ParentOperation.CallOff => TranslatableIn("change", "after a call-off"),
             _ => TranslatableIn("change", "repeated after a restore"),
         };
 }

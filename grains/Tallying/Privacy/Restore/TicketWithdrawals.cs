@@ -228,7 +228,7 @@ internal static class TicketWithdrawals
             }
         )
         {
-            Actor = Actor.Product.Through(ChangeOrigin.Restore),
+            Actor = Actor.Product.Through(ParentOperation.Restore),
         };
         var values = Tables
             .GetColumnNames(TallyLog.ColumnDefinitions)

@@ -18,7 +18,7 @@ public sealed class ImportWriter(
     /// <exception cref="ImportUndoneException">An undo has stopped the import.</exception>
     public async Task<ImportPlan> ApplyAsync(string slug, Guid id, ImportPlan plan, IImportSupervisor supervisor)
     {
-        ActorContext.SetOrigin(ChangeOrigin.Import);
+        ActorContext.SetOperation(ParentOperation.Import);
         var import = await progressStore.StartAsync(slug, plan.Rows.Count, CancellationToken.None);
         var batchSize = Math.Clamp(plan.Rows.Count / ProgressSteps, BulkWriteSize.Small, BulkWriteSize.Large);
         var done = new List<PlannedRow>(plan.Rows.Count);

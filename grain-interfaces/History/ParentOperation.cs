@@ -1,8 +1,8 @@
 namespace Actors;
 
 /// <summary>The larger operation of which a change was a part.</summary>
-[GenerateSerializer, Alias("actors.change-origin")]
-public enum ChangeOrigin
+[GenerateSerializer, Alias("actors.parent-operation")]
+public enum ParentOperation
 {
     Import = 1,
 
