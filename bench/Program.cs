@@ -73,6 +73,12 @@ Scenario[] scenarios =
         OldRecords.RunAsync()
     ),
     new(
+        "reports",
+        "time to report a year, a month and ten years; exits with 1 if a figure is wrong (argument: number of facts, "
+            + "default 1000000)",
+        YearReport.RunAsync
+    ),
+    new(
         "upgrades",
         "time and memory of the first start on each release's data (arguments: tickets, formats)",
         Upgrades.RunAsync

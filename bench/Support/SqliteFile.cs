@@ -15,6 +15,8 @@ internal sealed class SqliteFile : IDisposable
         _connection.Open();
     }
 
+    public SqliteConnection Connection => _connection;
+
     public void Execute(string sql) =>
         _connection.Execute(
             sql,
