@@ -102,7 +102,9 @@ public sealed class PublicTopicTests(PushApi api) : IDisposable
         var topics = new TopicStore(tables);
         await topics.TryAddAsync(new("roads", "Roads"), Cancellation);
         var rules = new PushEndpointRules(Options.Create(new PushOptions()));
-        var service = new TopicSubscriptionService(topics, new(tables), rules, TimeProvider.System) { MaxDevices = 1 };
+        var totals = new NotificationTotals(tables, new(tables.JsonRowsSql, new()), TimeProvider.System);
+        var devices = new PublicDeviceStore(tables, totals);
+        var service = new TopicSubscriptionService(topics, devices, rules, TimeProvider.System) { MaxDevices = 1 };
 
         await SaveAsync("first");
         await SaveAsync("first");
