@@ -46,7 +46,7 @@ public sealed class GrainCluster : IAsyncDisposable
             .UseEmptyDatabase(_folder.FullName);
         _stores =
         [
-            .. storage.Where(service => service.ServiceType.Namespace!.StartsWith("Actors.", StringComparison.Ordinal)),
+            .. storage.Where(service => service.ServiceType.Namespace!.StartsWith("Actors", StringComparison.Ordinal)),
         ];
         _storage = storage.BuildServiceProvider();
         _cluster = Build();

@@ -1,0 +1,3 @@
+namespace Actors.Platform.Tests.Stores;
+
+public sealed class SqliteHistoryTests : HistoryConformance<SqliteHarness>;

@@ -1,0 +1,5 @@
+using Actors.Platform.Tests.Stores;
+
+namespace Actors.SystemTests.Storage;
+
+public sealed class PostgresHistoryTests : HistoryConformance<PostgresHarness>;
