@@ -7,8 +7,8 @@ namespace Actors.ApiKit.Simulation.Years;
 /// <param name="Day">The <see cref="YearWorld.BusinessDay"/> of that.</param>
 internal sealed record Customer(int Number, DateOnly Day)
 {
-    /// <summary>No other customer's name contains it.</summary>
-    public string Surname => $"Martin{(char)('a' + (Number / 26))}{(char)('a' + (Number % 26))}";
+    /// <summary>It resembles no other customer's name, because the search for a person accepts other spellings.</summary>
+    public string Surname => $"M{new Random(Number).GetString("abcdefghijklmnopqrstuvwxyz", length: 10)}";
 
     /// <summary>The ID of the customer's record.</summary>
     public string Id { get; init; } = "";
@@ -25,6 +25,8 @@ internal abstract class YearWorld() : World(At(new(2027, 11, 15), OpeningHour))
 
     /// <summary>Last month's records can still be changed, and those of the month before are deleted.</summary>
     public const int RetentionDays = 50;
+
+    private const string DateInDoubt = "The date has jumped";
 
     private (ImmutableList<Customer> Counted, ImmutableList<Customer> Untouched) _backedUp;
 
@@ -72,13 +74,17 @@ internal abstract class YearWorld() : World(At(new(2027, 11, 15), OpeningHour))
     }
 
     /// <remarks>
-    /// Retention pauses after the restore of an old backup, until an administrator confirms the date. Jobs repeat the
-    /// erasures within a minute.
+    /// After the restore of an old backup, Actors logs an error and pauses retention until an administrator confirms the
+    /// date. Jobs repeat the erasures within a minute.
     /// </remarks>
     public sealed override async Task OnRestartedAsync()
     {
         await Get<DateGuard>().ConfirmAsync(Cancellation);
         await PassTimeAsync(Now + Margin);
+        while (Installation.Errors.TryPeek(out var error) && error.StartsWith(DateInDoubt, StringComparison.Ordinal))
+        {
+            Installation.Errors.TryDequeue(out _);
+        }
     }
 
     protected sealed override async Task PopulateAsync()
