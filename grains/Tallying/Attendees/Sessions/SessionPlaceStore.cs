@@ -87,8 +87,7 @@ public sealed class SessionPlaceStore(
             }
         }
 
-        var latestStart = time.GetUtcNow() + AttendanceRules.MaxEntryDistance;
-        var begun = held.Values.Where(session => session.Start <= latestStart).ToList();
+        var begun = held.Values.Where(session => MayHaveVisits(session, rules)).ToList();
         foreach (
             var group in await GroupEntrantsAsync(campaign, rules, begun, hasTicketsWithoutSession, cancellationToken)
         )
@@ -102,6 +101,14 @@ public sealed class SessionPlaceStore(
         }
 
         return parts;
+    }
+
+    /// <remarks>A session that was moved to later in the day keeps the visits that it had.</remarks>
+    private bool MayHaveVisits(EventSession session, EntryRules rules)
+    {
+        var now = time.GetUtcNow();
+        return session.Start <= now + AttendanceRules.MaxEntryDistance
+            || (session.Revision > 0 && AttendanceRules.GetOwnPeriod(rules, session).From <= now);
     }
 
     private static TimeWindow GetSpan(IReadOnlyCollection<EventSession> sessions) =>
