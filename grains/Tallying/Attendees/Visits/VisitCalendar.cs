@@ -33,7 +33,10 @@ internal sealed class VisitCalendar(AttendanceRules? rules, Totals totals)
         var sessions = entryRules.Event.HasSessions
             ? await store.ListAsync(campaign, window, EventSession.MaxPerCampaign, cancellationToken)
             : [];
-        return new(new(entryRules, sessions), totals);
+        var runs = sessions.IsEmpty
+            ? []
+            : await new SessionRunStore(tables).ListAsync(campaign, window, cancellationToken);
+        return new(new(entryRules, sessions, runs), totals);
     }
 
     /// <summary>Returns a calendar for all times.</summary>
