@@ -35,6 +35,32 @@ public sealed class PushHistoryTests(PushApi api)
         }
     }
 
+    [Fact]
+    public async Task Report_AfterAMessageToUsersWithoutDevices_CountsEachOfThem()
+    {
+        var before = CountNotifications(await api.GetJsonAsync(api.PortalClient, "/api/reports"));
+        string[] users = ["counted-1", "counted-2"];
+
+        await api.SendNotificationAsync(
+            new
+            {
+                users,
+                origin = "library",
+                summary = "Closed on Monday",
+            }
+        );
+
+        var report = await api.WaitUntilAsync(api.PortalClient, "/api/reports", next =>
+            CountNotifications(next) >= before + 2
+        );
+        Assert.Null(FindModule(report)["completeFrom"]);
+
+        static JsonNode FindModule(JsonNode report) =>
+            report["modules"]!.AsArray().Single(module => (string?)module!["name"] == "notifications")!;
+
+        static double CountNotifications(JsonNode report) => (double)FindModule(report)["figures"]![0]!["value"]!;
+    }
+
     [Theory]
     [InlineData(404, "messages/none")]
     [InlineData(400, "messages?limit=0")]

@@ -147,7 +147,14 @@ public sealed class HelpDeskTests(PrintApi api)
         await api.AdminClient.GetUntilAsync("/api/print/statistics?by=member", page =>
             page["completeFrom"] is not null
         );
-        var report = await api.AdminClient.GetByteArrayAsync("/api/print/report.xlsx".ToUri(), Cancellation);
+        var report = await api.AdminClient.GetByteArrayAsync(
+            "/api/print/report.xlsx?language=en".ToUri(),
+            Cancellation
+        );
+        var modules = (await SendExpectingStatusAsync(OK, "GET", "/api/reports"))["modules"]!.AsArray();
+        var byTerminal = modules.Single(module => (string?)module!["name"] == "printing")!["breakdowns"]![0]!;
+        var row = byTerminal["rows"]!.AsArray().Single(candidate => (string?)candidate!["key"] == terminal)!;
+        Assert.Equal(("Annexe", 2), ((string?)row["label"], (int)row["values"]![0]!));
         Assert.Contains("Total|Annexe (removed)|1|2|0|0", PrintReport.ReadRows(report));
         Assert.StartsWith(
             "The figures by member are complete from",
