@@ -27,19 +27,18 @@ public sealed class HistoryPageTests
         await clerk.Page.GotoAsync(permit);
         await clerk.ClickAsync("Email the sheet");
         await clerk.SubmitDialogAsync();
-        await smtp.WaitForNextMailAsync();
-        await clerk.ClickMoreAsync("Withdraw the permit");
+        await WaitForMailAsync(smtp, "The sheet of your permit");
+        await clerk.ClickMoreAsync("Withdraw the permit", clerk.MainContent);
         await clerk.Field("Reason (optional)").FillAsync("The stall was given up");
         await clerk.Field("Tell the holder by email").CheckAsync();
         await clerk.SubmitDialogAsync();
-        Assert.Equal("Your permit has been withdrawn", (string?)(await smtp.WaitForNextMailAsync())["subject"]);
+        await WaitForMailAsync(smtp, "Your permit has been withdrawn");
         await Expect(clerk.HistoryEntry("The stall was given up")).ToContainTextAsync("Inès Marchand");
         await Expect(clerk.HistoryEntry("Permit renewed")).ToContainTextAsync("API key");
         await SaveAsync(clerk, "permit-history.en");
 
         await AddMeetingAsync(admin);
-        await clerk.ClickMenuAsync("Meetings");
-        await clerk.ClickAsync("Housing benefit");
+        await clerk.Page.GotoAsync("/console/meetings/1");
         await clerk.ClickAsync("Edit or reschedule");
         await clerk.Field("Start").FillAsync("2099-05-13T14:00");
         await clerk.Field("Reason (optional)").FillAsync("The adviser is at a training");
@@ -55,12 +54,16 @@ public sealed class HistoryPageTests
         await SaveAsync(french, "meeting-history.fr");
     }
 
+    /// <summary>Skips other emails, such as the clerk's security notice.</summary>
+    private static Task WaitForMailAsync(MailServer smtp, string subject) =>
+        Eventually.TrueAsync(async () => (string?)(await smtp.WaitForNextMailAsync())["subject"] == subject);
+
     private static async Task SaveAsync(ConsoleBrowser desk, string name)
     {
-        await desk.Page.AssertAccessibleAndResponsiveAsync(name);
         await desk.Page.ScreenshotAsync(
             new() { Path = Repository.PathOf($"artifacts/pictures/{name}.png"), FullPage = true }
         );
+        await desk.Page.AssertAccessibleAndResponsiveAsync(name);
     }
 
     private static async Task<ConsoleBrowser> AddClerkAsync(HttpClient admin)
