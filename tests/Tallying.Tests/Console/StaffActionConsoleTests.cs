@@ -17,8 +17,8 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
         page.ShouldShow("Already checked in");
         await page.SubmitAsync();
 
-        page.ShouldHaveHistoryEntry("Refused: Ticket blocked", "Staff");
-        page.ShouldHaveHistoryEntry("Checked in", "overridden: Ticket blocked, Already checked in", "Staff");
+        page.ShouldHaveHistoryEntry("Refused: Ticket blocked", "API key");
+        page.ShouldHaveHistoryEntry("Checked in", "overridden: Ticket blocked, Already checked in", "API key");
         Assert.Equal("2 check-ins", page.GetDefinitionValue("Main entrance"));
 
         await page.ClickAsync("Check out");
