@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using Actors.Http;
 using Actors.Platform.Tests.Stores;
 using Actors.Privacy;
@@ -16,9 +15,15 @@ public sealed class UpgradedReportTests
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
+    [Fact]
+    public Task Report_AfterAllRetentionPeriods_IsTheSame() => AssertSameReportAsync("2.3");
+
     [Theory]
+    [Slow]
     [MemberData(nameof(FixtureTests.Folders), MemberType = typeof(FixtureTests))]
-    public async Task Report_AfterAllRetentionPeriods_IsTheSame(string format)
+    public Task Report_OfEveryRelease_OutlivesAllRetentionPeriods(string format) => AssertSameReportAsync(format);
+
+    private static async Task AssertSameReportAsync(string format)
     {
         var fixture = new Fixture(format, Fixture.Embedded);
         var clock = new HostClock(fixture.Answers.StoppedAt);
@@ -27,7 +32,7 @@ public sealed class UpgradedReportTests
         api.ConfigureServices = services =>
         {
             clock.AddTo(services);
-            services.AddSingleton(new OutboundConnections(new(), new NoNetwork()));
+            services.AddSingleton(new OutboundConnections(new(), new RefusingNetwork()));
         };
         fixture.UnpackFolder(api.DataPath);
         await api.StartAsync();
@@ -60,13 +65,26 @@ public sealed class UpgradedReportTests
                 .FindAsync<long>("SELECT count(*) FROM fact", new { }, Cancellation);
     }
 
-    /// <summary>The data still names the partners of its recording, which the jobs would call.</summary>
-    private sealed class NoNetwork : INetwork
+    /// <summary>Answers for the partners that the data still names, without opening a connection.</summary>
+    /// <remarks>After a failed connection, a job would wait for its retry on a clock that waits for the job.</remarks>
+    private sealed class RefusingNetwork : INetwork
     {
         public Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken) =>
-            throw new SocketException((int)SocketError.HostNotFound);
+            Task.FromResult<IPAddress[]>([IPAddress.Loopback]);
 
         public ValueTask<Stream> ConnectAsync(IPEndPoint endPoint, CancellationToken cancellationToken) =>
-            throw new SocketException((int)SocketError.ConnectionRefused);
+            ValueTask.FromResult<Stream>(new Refusal());
+    }
+
+    /// <summary>A connection that ignores the request.</summary>
+    private sealed class Refusal()
+        : MemoryStream("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"u8.ToArray())
+    {
+        public override void Write(byte[] buffer, int offset, int count) { }
+
+        public override ValueTask WriteAsync(
+            ReadOnlyMemory<byte> buffer,
+            CancellationToken cancellationToken = default
+        ) => ValueTask.CompletedTask;
     }
 }
