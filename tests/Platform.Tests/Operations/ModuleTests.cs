@@ -9,7 +9,7 @@ public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
     private const string CorePaths = """
         /_blazor /_framework /brand /ca /ca.crt /healthz /openapi /orleans /privacy /readyz
         /api/audit /api/organisation /api/privacy /api/sessions /api/settings/secrets /api/settings/tests/mail
-        /api/sample-data /api/staff /api/status /api/tokens
+        /api/sample-data /api/staff /api/status /api/tokens /api/reports /api/reports.xlsx /console/reports
         /api/webhooks /console/account /console/audit /console/forgot-password /console/invitation /console/link
         /console/oidc /console/personal-data /console/reset /console/retention /console/settings /console/setup
         /console/sign-in /console/sign-out /console/status /console/team /console/tokens /console/webhooks

@@ -9,8 +9,6 @@ public sealed class TerminalOutcomeTests(SharedCluster shared)
     private readonly Guid _connection = Guid.NewGuid();
     private readonly TerminalScreen _screen = new();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(null, 2, 6)]
     [InlineData(0, 0, 0)]
