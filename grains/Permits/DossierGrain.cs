@@ -183,21 +183,24 @@ internal sealed partial class DossierGrain(
         return status;
     }
 
-    public async Task<RenewalOutcome> RenewAsync(PermitTerm term, Guid? importId, int importSize)
+    public async Task<RenewalOutcome> RenewAsync(PermitTerm term, Guid? importId, int importSize, string? reason = null)
     {
         var outcome = RenewalOutcome.Unknown;
-        await ChangeAsync(old =>
-        {
-            var terms = old.Record.ListTerms();
-            outcome = RenewalRules.Check(old.Record, old.WithdrawnAt is not null, term);
-            return outcome switch
+        await ChangeAsync(
+            old =>
             {
-                RenewalOutcome.Renewed when !terms.Contains(term) => ReplaceTerms(old, terms.Put(term))
-                    .WithImport(importId, importSize, old.Record, isRenewal: true),
-                RenewalOutcome.Renewed when importId is null => old.CloseImports(),
-                _ => old,
-            };
-        });
+                var terms = old.Record.ListTerms();
+                outcome = RenewalRules.Check(old.Record, old.WithdrawnAt is not null, term);
+                return outcome switch
+                {
+                    RenewalOutcome.Renewed when !terms.Contains(term) => ReplaceTerms(old, terms.Put(term))
+                        .WithImport(importId, importSize, old.Record, isRenewal: true),
+                    RenewalOutcome.Renewed when importId is null => old.CloseImports(),
+                    _ => old,
+                };
+            },
+            reason
+        );
         await SyncCertificateAsync();
         return _dossier is null ? RenewalOutcome.Unknown : outcome;
     }

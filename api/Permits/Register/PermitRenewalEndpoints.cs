@@ -42,7 +42,7 @@ internal static class PermitRenewalEndpoints
         Caller caller,
         PermitRenewalService renewals,
         string id,
-        PermitTerm body,
+        RenewPermitRequest body,
         CancellationToken cancellationToken
     ) => renewals.RenewPermitAsync(caller, id, body, cancellationToken);
 

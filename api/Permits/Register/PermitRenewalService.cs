@@ -29,7 +29,7 @@ internal sealed class PermitRenewalService(
     public Task<PermitResponse> RenewPermitAsync(
         Caller caller,
         string id,
-        PermitTerm term,
+        RenewPermitRequest request,
         CancellationToken cancellationToken
     ) =>
         actions.RunAsync(
@@ -41,8 +41,12 @@ internal sealed class PermitRenewalService(
             {
                 actions.Authorize(caller, PermitScopes.Read);
                 var permit = await permits.ReadManualAsync(caller, id, cancellationToken);
+                ProblemException.ThrowIfInvalid(request);
+                var term = new PermitTerm(request.Starts, request.Ends);
                 Validate(term);
-                var outcome = await grains.GetDossierGrain(permit.Id).RenewAsync(term, importId: null, importSize: 0);
+                var outcome = await grains
+                    .GetDossierGrain(permit.Id)
+                    .RenewAsync(term, importId: null, importSize: 0, request.Reason);
                 return outcome switch
                 {
                     RenewalOutcome.Withdrawn => throw new ProblemException(

@@ -29,9 +29,7 @@ internal sealed class PermitWithdrawalService(
                     holderMails.EnsureCanEmail(permit);
                 }
 
-                await grains
-                    .GetDossierGrain(permit.Record.Key)
-                    .SetWithdrawnAsync(isWithdrawn: true, Trim(request.Reason));
+                await grains.GetDossierGrain(permit.Record.Key).SetWithdrawnAsync(isWithdrawn: true, request.Reason);
                 if (request.NotifyHolder)
                 {
                     await holderMails.QueueWithdrawalAsync(permit);
@@ -56,12 +54,8 @@ internal sealed class PermitWithdrawalService(
             {
                 ProblemException.ThrowIfInvalid(request);
                 var permit = await permits.FindAsync(id, cancellationToken);
-                await grains
-                    .GetDossierGrain(permit.Record.Key)
-                    .SetWithdrawnAsync(isWithdrawn: false, Trim(request.Reason));
+                await grains.GetDossierGrain(permit.Record.Key).SetWithdrawnAsync(isWithdrawn: false, request.Reason);
                 return true;
             }
         );
-
-    private static string? Trim(string? reason) => string.IsNullOrWhiteSpace(reason) ? null : reason.Trim();
 }

@@ -124,8 +124,9 @@ public interface IDossierGrain : IGrainWithStringKey
     /// <summary>Adds a term to a permit that has no source.</summary>
     /// <param name="importId">The ID with which a renewal of many permits is undone like an import, or null.</param>
     /// <param name="importSize">The number of permits that are renewed together.</param>
+    /// <param name="reason">Staff's note for the history, or null.</param>
     [Alias("renew"), Idempotent]
-    Task<RenewalOutcome> RenewAsync(PermitTerm term, Guid? importId, int importSize);
+    Task<RenewalOutcome> RenewAsync(PermitTerm term, Guid? importId, int importSize, string? reason = null);
 
     /// <summary>Removes the term that starts on this day, if there is one.</summary>
     /// <returns>False if it is the permit's only term, which stays.</returns>

@@ -6,7 +6,7 @@ namespace Actors.Permits;
 /// <remarks>It compares what is stored, so no command can change a permit without an entry.</remarks>
 internal static class PermitChanges
 {
-    /// <param name="reason">The reason for a withdrawal or a reinstatement, or null.</param>
+    /// <param name="reason">Staff's note on the change, or null.</param>
     public static List<HistoryEntry> List(StoredDossier? old, StoredDossier next, string? reason, DateTimeOffset now)
     {
         var changes = old is null || !GrantsPermit(old) ? ListIssue(old, next) : ListChanges(old, next);
@@ -16,7 +16,7 @@ internal static class PermitChanges
                 HistoryEntry.Create(change.Kind, now) with
                 {
                     Details = change.Details,
-                    Reason = reason,
+                    Reason = string.IsNullOrWhiteSpace(reason) ? null : reason.Trim(),
                 }
             ),
         ];

@@ -27,7 +27,17 @@ public sealed class PermitHistoryTests
         };
         await office.EnterAsync(Number);
         await TwiceAsync(() => office.SendAsync(HttpMethod.Put, Permit, correction));
-        await TwiceAsync(() => office.PostAsync($"{Permit}/renew", new { starts = "2027-01-01", ends = "2027-12-31" }));
+        await TwiceAsync(() =>
+            office.PostAsync(
+                $"{Permit}/renew",
+                new
+                {
+                    starts = "2027-01-01",
+                    ends = "2027-12-31",
+                    reason = "Paid",
+                }
+            )
+        );
         await TwiceAsync(() => office.PostAsync($"{Permit}/withdraw", new { reason = " Fees unpaid " }));
 
         var check = await office.CheckAsync($"{Number}");
@@ -44,6 +54,7 @@ public sealed class PermitHistoryTests
         Assert.Equal("""["purpose"]""", lines[1]["details"]!["fields"]!.ToJsonString());
         Assert.Equal("2026-12-31", (string?)lines[2]["details"]!["formerLastDay"]);
         Assert.Equal("2027-12-31", (string?)lines[3]["details"]!["lastDay"]);
+        Assert.Equal("Paid", (string?)lines[3]["reason"]);
         Assert.Equal("Fees unpaid", (string?)lines[4]["reason"]);
 
         static async Task TwiceAsync(Func<Task> request)
