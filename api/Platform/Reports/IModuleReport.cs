@@ -8,7 +8,7 @@ public interface IModuleReport
 
     LocalizableText Title { get; }
 
-    /// <summary>The main figures. The chart by month shows the first.</summary>
+    /// <summary>The main figures. The chart by month shows the first that is not zero.</summary>
     IReadOnlyList<ReportFigure> Figures { get; }
 
     IReadOnlyList<ReportBreakdown> Breakdowns => [];
