@@ -116,7 +116,7 @@ internal static class BackupCommands
             WorkRoot = options.GetWorkRoot(data, database),
             AllowUnencrypted = parsed.GetValue(s_allowUnencryptedOption),
             Secrets = settings.GetSettings<SecretsOptions>(),
-            TimeZone = settings.GetSettings<PublicOptions>().TimeZone,
+            Settings = settings.GetSettings<EffectiveSettings>(),
             AdditionalErasures = ErasureCommands.ReadOption(parsed),
             ErasuresBesideBackup = hasOwnList ? null : parsed.GetValue(s_erasuresBesideOption) ?? listBeside,
             ReplacesOtherInstallation = parsed.GetValue(s_otherInstallationOption),

@@ -26,6 +26,14 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
 
     public IEnumerable<SettingInfo> All => _settings.OrderBy(setting => setting.Name, StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>Returns the value of a setting, or null unless the operator has configured it.</summary>
+    public string? FindConfigured(string? name) =>
+        _settings
+            .Find(setting =>
+                setting.Sources.Count > 0 && string.Equals(setting.Name, name, StringComparison.OrdinalIgnoreCase)
+            )
+            ?.Value;
+
     /// <summary>
     /// Records the value and source of one setting. If the options class has a matching <c>Effective…</c> property,
     /// such as <c>EffectivePort</c> for <c>Port</c>, that property's value is recorded instead.

@@ -126,7 +126,7 @@ public static partial class StorageServiceCollectionExtensions
             Secrets = provider.GetService<SecretsOptions>() ?? new(),
             UploadFolder = UploadStorage.Find(provider.GetServices<ModuleSchema>())?.GetFolder(provider)
                 ?? (connectionString is null ? Path.Combine(dataPath, FolderFileStore.DefaultFolderName) : null),
-            TimeZone = provider.GetService<PublicOptions>()?.TimeZone,
+            Settings = provider.GetService<EffectiveSettings>(),
             Report = CreateUpgradeLog(provider.GetService<ILogger<Upgrader>>() ?? NullLogger<Upgrader>.Instance),
             BackUp = () => provider.GetService<UpgradeBackup>()?.Make(),
         };

@@ -77,7 +77,8 @@ internal static class MeetingTotalsRebuild
             "SELECT days FROM retention_period WHERE rule = @Name",
             new { rule.Name }
         );
-        var period = days is [var chosen] ? TimeSpan.FromDays(chosen) : rule.Default;
+        var period = rule.FindConfiguredPeriod(tables.Settings)
+            ?? (days is [var chosen] ? TimeSpan.FromDays(chosen) : rule.Default);
         var cutoff = await FindTimeAsync(tables, "SELECT max(started_at) FROM job_run") - period;
 
         // If the very first meeting is gone, it was not older than the installation.

@@ -54,8 +54,8 @@ public sealed class BackupService(
     /// <summary>The passphrase of the stored secrets. A restore needs it if they are encrypted in the backup.</summary>
     public SecretsOptions Secrets { get; init; } = new();
 
-    /// <inheritdoc cref="Upgrader.TimeZone"/>
-    public string? TimeZone { get; init; }
+    /// <inheritdoc cref="Upgrader.Settings"/>
+    public EffectiveSettings? Settings { get; init; }
 
     /// <summary>Shows the progress of a restore that upgrades an older backup.</summary>
     public Action<string> ReportUpgrade { get; init; } = _ => { };
@@ -256,7 +256,7 @@ public sealed class BackupService(
         {
             Secrets = Secrets,
             UploadFolder = uploads,
-            TimeZone = TimeZone,
+            Settings = Settings,
             Report = ReportUpgrade,
         };
 

@@ -13,16 +13,23 @@ public sealed class RebuildTables
 
     static RebuildTables() => ColumnTypes.Register();
 
-    /// <param name="configuredTimeZone">The setting <c>Public:TimeZone</c>, which overrides the console's.</param>
-    internal RebuildTables(DbConnection connection, string? configuredTimeZone = null)
+    internal RebuildTables(DbConnection connection, EffectiveSettings? settings = null)
     {
         _connection = connection;
+        Settings = settings;
         var entered = new Lazy<string?>(ReadEnteredTimeZone);
-        _organisation = new PublicOptions { TimeZone = configuredTimeZone, GetEnteredTimeZone = () => entered.Value };
+        _organisation = new PublicOptions
+        {
+            TimeZone = settings?.FindConfigured("Public:TimeZone"),
+            GetEnteredTimeZone = () => entered.Value,
+        };
         Totals = new Totals(JsonRowsSql, _organisation);
     }
 
     public Totals Totals { get; }
+
+    /// <inheritdoc cref="Upgrader.Settings"/>
+    public EffectiveSettings? Settings { get; }
 
     /// <summary>The organisation's time zone.</summary>
     public TimeZoneInfo Zone => _organisation.Zone;

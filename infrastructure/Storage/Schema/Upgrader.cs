@@ -16,8 +16,8 @@ internal sealed class Upgrader(IReadOnlyList<ModuleSchema> modules, TimeProvider
     /// <inheritdoc cref="IUpgradeHost.UploadFolder"/>
     public string? UploadFolder { get; init; }
 
-    /// <summary>The setting <c>Public:TimeZone</c>, by which the totals of past days are filled.</summary>
-    public string? TimeZone { get; init; }
+    /// <summary>The configuration, by whose time zone and retention periods the totals of past days are filled.</summary>
+    public EffectiveSettings? Settings { get; init; }
 
     /// <summary>Shows a sentence about the progress. It is called on any thread.</summary>
     public Action<string> Report { get; init; } = _ => { };
@@ -72,7 +72,7 @@ internal sealed class Upgrader(IReadOnlyList<ModuleSchema> modules, TimeProvider
             {
                 activity = $"rebuilding {rebuild.Name}";
 #pragma warning disable VSTHRD002 // The database is opened in synchronous startup code, which has no context to block.
-                rebuild.RunAsync(new RebuildTables(connection, TimeZone)).GetAwaiter().GetResult();
+                rebuild.RunAsync(new RebuildTables(connection, Settings)).GetAwaiter().GetResult();
 #pragma warning restore VSTHRD002
             }
         }

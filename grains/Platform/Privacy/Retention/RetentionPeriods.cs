@@ -54,18 +54,12 @@ public sealed class RetentionPeriods(
         EffectiveSettings? effective
     )
     {
-        var explicitSettings = effective?.All.Where(setting => setting.Sources.Count > 0).ToList() ?? [];
         var periods = new Dictionary<string, TimeSpan>();
         foreach (var rule in allRules)
         {
-            var match = explicitSettings.Find(setting =>
-                string.Equals(setting.Name, rule.Setting, StringComparison.OrdinalIgnoreCase)
-            );
-            if (match?.Value is { } value)
+            if (rule.FindConfiguredPeriod(effective) is { } period)
             {
-                periods[rule.Name] = rule.SettingUnit is { } unit
-                    ? unit * int.Parse(value, CultureInfo.InvariantCulture)
-                    : TimeSpan.Parse(value, CultureInfo.InvariantCulture);
+                periods[rule.Name] = period;
             }
         }
 

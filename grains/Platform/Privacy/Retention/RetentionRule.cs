@@ -15,4 +15,17 @@ public sealed record RetentionRule(string Name, LocalizableText Title, Localizab
 
     /// <summary>The unit of <see cref="Setting"/> if its value is a number, or null if it is a time span.</summary>
     public TimeSpan? SettingUnit { get; init; }
+
+    /// <summary>Returns the period that <see cref="Setting"/> has in a configuration, or null.</summary>
+    public TimeSpan? FindConfiguredPeriod(EffectiveSettings? settings)
+    {
+        if (settings?.FindConfigured(Setting) is not { } value)
+        {
+            return null;
+        }
+
+        return SettingUnit is { } unit
+            ? unit * int.Parse(value, CultureInfo.InvariantCulture)
+            : TimeSpan.Parse(value, CultureInfo.InvariantCulture);
+    }
 }
