@@ -24,6 +24,7 @@ public sealed class PrintSimulationTests : SimulationTests
                 "POST /print/admin/update",
                 "POST /ipp/print/{key}/{job:int}",
             ],
+            ["It removes one member and adds another, and both have a step."] = ["MemberService.ReplaceMemberAsync"],
             ["They store nothing."] =
             [
                 "POST /api/print/members/import/refused.xlsx",
