@@ -29,5 +29,15 @@ internal sealed class MeetingsReport : IModuleReport
     ];
 
     private static ReportFigure ToFigure(MeetingOutcome outcome) =>
-        new(outcome.GetKebabName(), outcome.GetLabel(), MeetingTotals.GetMeasure(outcome));
+        new(outcome.GetKebabName(), GetLabel(outcome), MeetingTotals.GetMeasure(outcome));
+
+    /// <summary>Some languages name a number of meetings differently from the outcome of one.</summary>
+    private static LocalizableText GetLabel(MeetingOutcome outcome) =>
+        outcome switch
+        {
+            MeetingOutcome.Held => TranslatableIn("number of meetings", "Held"),
+            MeetingOutcome.Cancelled => TranslatableIn("number of meetings", "Cancelled"),
+            MeetingOutcome.MissedEachOther => TranslatableIn("number of meetings", "Missed each other"),
+            _ => outcome.GetLabel(),
+        };
 }

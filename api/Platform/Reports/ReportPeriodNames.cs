@@ -12,6 +12,11 @@ internal static class ReportPeriodNames
             return from.Year.ToString(CultureInfo.InvariantCulture);
         }
 
+        if (from == to)
+        {
+            return language.FormatDate(from);
+        }
+
         return from.Day == 1 && to.AddDays(1) == from.AddMonths(1)
             ? FormatMonth(from, language)
             : $"{language.FormatDate(from)} – {language.FormatDate(to)}";

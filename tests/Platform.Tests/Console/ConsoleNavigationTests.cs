@@ -14,7 +14,7 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
             {
                 "admin",
                 string.Join(", ", ModuleFacts.All.SelectMany(module => module.MenuEntries))
-                    + ", Team, Integrations, Data protection, Audit log, System status, Settings"
+                    + ", Reports, Team, Integrations, Data protection, Audit log, System status, Settings"
             },
         };
 
