@@ -74,7 +74,7 @@ internal static class YearReport
         var tables = new RebuildTables(database.Connection);
         var random = new Random(year);
         var (facts, prints) = (0, 0L);
-        database.Execute("BEGIN");
+        database.Execute("BEGIN TRANSACTION");
         while (facts < count)
         {
             var records = Enumerable
@@ -88,7 +88,7 @@ internal static class YearReport
                 .Count(fact => fact.Measure == PrintMeasures.ByTerminal.Prints);
         }
 
-        database.Execute("COMMIT");
+        database.Execute("COMMIT TRANSACTION");
         Console.WriteLine($"{facts} facts and the check-ins make {database.Count("total")} totals.");
         return prints;
     }
