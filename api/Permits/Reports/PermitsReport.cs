@@ -38,8 +38,8 @@ internal sealed class PermitsReport(FigureStore store, WorkCalendar calendar, Ti
             s_submitted,
             s_decisions,
             .. s_decisionsByKind,
-            Compute("backlog", Metric.Backlog),
-            Compute("median-delay", Metric.Median),
+            Compute("backlog", Metric.Backlog, store.ListBacklogsAsync),
+            Compute("median-delay", Metric.Median, store.ListMedianDaysAsync),
         ];
 
     public IReadOnlyList<ReportBreakdown> Breakdowns { get; } =
@@ -50,23 +50,21 @@ internal sealed class PermitsReport(FigureStore store, WorkCalendar calendar, Ti
         },
     ];
 
-    private ReportFigure Compute(string name, Metric metric) =>
+    /// <summary>A running period has today's backlog, and one that has not begun has none.</summary>
+    private ReportFigure Compute(
+        string name,
+        Metric metric,
+        Func<IReadOnlyList<ReportPeriod>, CancellationToken, Task<IEnumerable<double?>>> listAsync
+    ) =>
         new(name, metric.Label)
         {
             IsDays = metric.IsDays,
-            ComputeAsync = (periods, cancellationToken) => ComputeAsync(metric, periods, cancellationToken),
+            ComputeAsync = async (periods, cancellationToken) =>
+            {
+                var today = calendar.GetLocalDate(time.GetUtcNow());
+                var begun = periods.Select(period => period.To > today ? period with { To = today } : period).ToList();
+                var values = await listAsync(begun, cancellationToken);
+                return [.. periods.Zip(values, (period, value) => period.From > today ? null : value)];
+            },
         };
-
-    /// <summary>A running period has today's backlog, and one that has not begun has none.</summary>
-    private async Task<IReadOnlyList<double?>> ComputeAsync(
-        Metric metric,
-        IReadOnlyList<ReportPeriod> periods,
-        CancellationToken cancellationToken
-    )
-    {
-        var today = calendar.GetLocalDate(time.GetUtcNow());
-        var begun = periods.Select(period => period.To > today ? period with { To = today } : period).ToList();
-        var figures = await store.SumDossiersAsync(begun, cancellationToken);
-        return [.. figures.Select(item => item.From > today ? null : metric.GetValue(item))];
-    }
 }

@@ -33,15 +33,37 @@ public sealed class FigureStore(Tables tables, Totals totals, TotalReader reader
     public Task<DateOnly?> FindListsCompleteFromAsync(CancellationToken cancellationToken) =>
         reader.FindCompleteFromAsync(PermitMeasures.DossierGap, cancellationToken);
 
-    /// <summary>Returns the figures about the dossiers of all departments, for periods that have begun.</summary>
-    public async Task<IReadOnlyList<Figures>> SumDossiersAsync(
+    /// <summary>Returns the undecided dossiers of all departments at the end of each period.</summary>
+    public async Task<IEnumerable<double?>> ListBacklogsAsync(
         IReadOnlyList<ReportPeriod> periods,
         CancellationToken cancellationToken
     )
     {
-        var counts = await CountAsync(periods, sampleGroups: [], cancellationToken);
-        return counts.ConvertAll(count =>
-            count.Sum([.. count.Totals.Select(item => item.Key)], includesRegister: false)
+        var levels = await ReadLevelsAsync(
+            PermitMeasures.Backlog,
+            periods.Select(period => period.To),
+            cancellationToken
+        );
+        return periods.Select(period => (double?)levels[period.To].Sum(level => level.Amount));
+    }
+
+    /// <summary>Returns the median delay of all departments in each period. Overlapping periods share one read.</summary>
+    public async Task<IEnumerable<double?>> ListMedianDaysAsync(
+        IReadOnlyList<ReportPeriod> periods,
+        CancellationToken cancellationToken
+    )
+    {
+        var span = new ReportPeriod(periods.Min(period => period.From), periods.Max(period => period.To));
+        var days = await reader.ListDaysAsync([PermitMeasures.Delay], span, cancellationToken);
+        var delays = days.Select(day => (day.Day, Tenths: PeriodCount.GetBucket(day.Dimension), day.Amount))
+            .OrderBy(delay => delay.Tenths)
+            .ToList();
+        return periods.Select(period =>
+            PeriodCount.FindMedianDays([
+                .. from delay in delays
+                where delay.Day >= period.From && delay.Day <= period.To
+                select (delay.Tenths, delay.Amount),
+            ])
         );
     }
 

@@ -32,10 +32,13 @@ internal sealed record PeriodCount
     public Figures Sum(IReadOnlyCollection<string> groups, bool includesRegister)
     {
         var totals = groups.SelectMany(group => Totals[group]).ToLookup(total => total.Measure, StringComparer.Ordinal);
-        var backlog = totals[PermitMeasures.Backlog].ToLookup(GetBucket, total => total.Amount);
-        var delays = totals[PermitMeasures.Delay].Select(total => (GetBucket(total), total.Amount)).Order().ToList();
+        var backlog = totals[PermitMeasures.Backlog]
+            .ToLookup(total => GetBucket(total.Dimension), total => total.Amount);
+        var delays = totals[PermitMeasures.Delay]
+            .Select(total => (GetBucket(total.Dimension), total.Amount))
+            .Order()
+            .ToList();
         var decided = totals[PermitMeasures.Delay].Sum(total => total.Amount);
-        var middle = (FindDelay(delays, rank: (decided + 1) / 2) + FindDelay(delays, rank: (decided / 2) + 1)) / 2.0;
         var figures = new Figures(Days.From, Days.To)
         {
             Submitted = Get(PermitMeasures.Submitted),
@@ -43,7 +46,7 @@ internal sealed record PeriodCount
             Refused = Get(PermitMeasures.Refused),
             Dismissed = Get(PermitMeasures.Dismissed),
             BacklogByAge = [.. AgeBand.All.Select((_, band) => backlog[band].Sum())],
-            MedianDays = middle is { } tenths ? Math.Round(tenths, MidpointRounding.AwayFromZero) / 10 : null,
+            MedianDays = FindMedianDays(delays),
             NinetiethDays = FindDelay(delays, rank: ((decided * 90) + 99) / 100) / 10.0,
             OpenAlerts = OpenAlerts is { } open ? groups.Sum(group => open.GetValueOrDefault(group)) : null,
             LacksRemovedDossiers = Get(PermitMeasures.DecisionOnly) > 0,
@@ -54,10 +57,18 @@ internal sealed record PeriodCount
         long Get(string measure) => totals[measure].Sum(total => total.Amount);
     }
 
-    private static string GetGroup(PeriodTotal total) => total.Dimension.Split(PermitMeasures.Separator)[0];
+    /// <summary>Returns the median of some delays in days, or null if there are none.</summary>
+    public static double? FindMedianDays(List<(int Tenths, long Amount)> ascending)
+    {
+        var count = ascending.Sum(delay => delay.Amount);
+        var middle = (FindDelay(ascending, rank: (count + 1) / 2) + FindDelay(ascending, rank: (count / 2) + 1)) / 2.0;
+        return middle is { } tenths ? Math.Round(tenths, MidpointRounding.AwayFromZero) / 10 : null;
+    }
 
-    private static int GetBucket(PeriodTotal total) =>
-        int.Parse(total.Dimension.Split(PermitMeasures.Separator)[1], CultureInfo.InvariantCulture);
+    public static int GetBucket(string dimension) =>
+        int.Parse(dimension.Split(PermitMeasures.Separator)[1], CultureInfo.InvariantCulture);
+
+    private static string GetGroup(PeriodTotal total) => total.Dimension.Split(PermitMeasures.Separator)[0];
 
     /// <summary>Returns a delay in tenths of a day. The shortest has rank 1.</summary>
     private static int? FindDelay(List<(int Tenths, long Amount)> ascending, long rank)

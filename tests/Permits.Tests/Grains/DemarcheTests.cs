@@ -1,3 +1,4 @@
+using Actors.Permits.Tests.Stores;
 using Microsoft.AspNetCore.Http;
 
 namespace Actors.Permits.Tests.Grains;
