@@ -95,6 +95,7 @@ public sealed class HistoryPageTests
             ends = "2097-12-31",
             purpose = "Market stall",
             email = "amara@example.org",
+            locale = "en",
         };
         var id = (await PostAsync(admin, "/api/permits", request))["id"];
         await PostAsync(admin, $"/api/permits/{id}/renew", new { starts = "2098-01-01", ends = "2098-12-31" });

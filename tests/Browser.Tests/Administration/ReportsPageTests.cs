@@ -35,7 +35,7 @@ public sealed class ReportsPageTests
         Assert.NotEmpty(await desk.DownloadAsync(download));
 
         await desk.Field(from).FillAsync($"{s_lastYear + 1}-01-01");
-        await Expect(desk.Page.Locator("[role=alert]")).ToBeVisibleAsync();
+        await Expect(desk.Page.GetByRole(AriaRole.Alert)).ToBeVisibleAsync();
         await Expect(printing).ToHaveCountAsync(0);
     }
 
