@@ -159,6 +159,7 @@
         - href: ../bench/reports/printing.md
         - href: ../bench/reports/push.md
         - href: ../bench/reports/rehearsal.md
+        - href: ../bench/reports/reports.md
         - href: ../bench/reports/scale-out.md
         - href: ../bench/reports/scanner.md
         - href: ../bench/reports/screen.md
