@@ -41,6 +41,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "jobId",
             "terminalId",
             "topicId",
+            "groupId",
             "memberId",
             "printId",
             "readerId",
