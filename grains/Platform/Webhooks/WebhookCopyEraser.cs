@@ -3,7 +3,8 @@ using Actors.Privacy;
 namespace Actors.Webhooks;
 
 /// <summary>Deletes the deliveries about a record. Those that were still pending are never posted.</summary>
-internal sealed class WebhookCopyEraser(WebhookQueue queue) : ICopyEraser
+/// <remarks>Events with only IDs stay. They can be about other records too, and one of them reports the erasure.</remarks>
+internal sealed class WebhookCopyEraser(WebhookQueue queue, IEnumerable<WebhookEventType> types) : ICopyEraser
 {
     private const int PageSize = 500;
 
@@ -16,6 +17,8 @@ internal sealed class WebhookCopyEraser(WebhookQueue queue) : ICopyEraser
         {
             return;
         }
+
+        var kept = types.Where(type => type.HasOnlyIds).Select(type => type.Name).ToHashSet(StringComparer.Ordinal);
 
         // An event that was built before the record was erased must not be queued behind this pass.
         await queue.InvalidateFeedBatchesAsync(cancellationToken);
@@ -32,7 +35,8 @@ internal sealed class WebhookCopyEraser(WebhookQueue queue) : ICopyEraser
         }
 
         bool IsMatch(WebhookQueue.StoredBody delivery) =>
-            ReadProperties(delivery.Body)
+            !kept.Contains(delivery.Type)
+            && ReadProperties(delivery.Body)
                 .SelectMany(property => typePrefixes[property])
                 .Any(prefix => delivery.Type.StartsWith(prefix, StringComparison.Ordinal));
     }

@@ -1,4 +1,5 @@
 using System.Text.Encodings.Web;
+using System.Text.Json.Serialization;
 
 namespace Actors.Webhooks;
 
@@ -13,10 +14,21 @@ public sealed record WebhookEvent(string Id, string Type, long At, string Body)
     /// <summary>The type of the test event that staff can send. A webhook need not subscribe to it.</summary>
     public const string TestType = "webhook.test";
 
-    private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
-    {
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
+    /// <summary>The most records that one event reports.</summary>
+    public const int MaxItems = 1_000;
+
+    internal static JsonSerializerOptions Json { get; } =
+        new(JsonSerializerDefaults.Web)
+        {
+            Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+            Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
+        };
+
+    /// <summary>The campaign that a limited webhook must have. Null if the caller has applied the limits.</summary>
+    public string? Campaign { get; init; }
+
+    /// <summary>The number of its records, if <see cref="WebhookJoiner"/> may join it with others. Otherwise 0.</summary>
+    public int OpenItems { get; init; }
 
     /// <summary>Creates an event with a deterministic ID.</summary>
     /// <param name="uniqueKey">Identifies the event within its type. It is hashed, so it may contain a secret.</param>
@@ -29,6 +41,6 @@ public sealed record WebhookEvent(string Id, string Type, long At, string Body)
             timestamp = time.ToUniversalTime(),
             data,
         };
-        return new(id, type, ColumnTypes.ToTicks(time), JsonSerializer.Serialize(payload, s_json));
+        return new(id, type, ColumnTypes.ToTicks(time), JsonSerializer.Serialize(payload, Json));
     }
 }

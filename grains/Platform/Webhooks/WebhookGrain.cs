@@ -10,6 +10,7 @@ internal sealed partial class WebhookGrain(
     WebhookQueue queue,
     WebhookSender sender,
     WebhookFeedReader feed,
+    WebhookJoiner joiner,
     WebhookDisabledMailer mailer,
     IHostApplicationLifetime lifetime,
     WebhookInstruments instruments,
@@ -102,6 +103,11 @@ internal sealed partial class WebhookGrain(
     /// <returns>True if more events can be sent immediately.</returns>
     private async Task<bool> SendBatchAsync(Webhook hook)
     {
+        if (!await joiner.TryCloseHeadAsync(hook.Id, _stopping))
+        {
+            return false;
+        }
+
         var waiting = await queue.ReadWaitingAsync(hook.Id, BatchSize, _stopping);
         if (waiting.IsEmpty)
         {
@@ -113,8 +119,8 @@ internal sealed partial class WebhookGrain(
         var startedAt = time.GetTimestamp();
         foreach (var delivery in waiting)
         {
-            // The delivery may have been erased or skipped since the batch was read.
-            if (!await queue.IsWaitingAsync(hook.Id, delivery.Id, _stopping))
+            // The delivery may have been erased or skipped since the batch was read, or may have to be joined first.
+            if (!await queue.IsReadyAsync(hook.Id, delivery.Id, _stopping))
             {
                 break;
             }

@@ -6,10 +6,11 @@ public static class WebhookOutbox
     /// <summary>The signal to publish after queuing events or changing a webhook.</summary>
     public const string SignalName = "webhooks";
 
+    private const string EventColumns = "id text, type text, at bigint, body text, campaign text, open_items integer";
+
     /// <summary>Returns the statement that queues events for the subscribed webhooks and ignores duplicates.</summary>
     /// <remarks>
-    /// Run it in the same transaction as the change that the events report. It ignores a webhook's limit to campaigns,
-    /// so the caller must apply that to the event types that can be limited.
+    /// Run it in the same transaction as the change that the events report, and publish <see cref="SignalName"/>.
     /// </remarks>
     /// <param name="onlyIf">A query that has a row if the change was stored, or null if it always is.</param>
     public static SqlStatement Queue(Tables tables, WebhookEvent[]? events, SqlStatement? onlyIf = null) =>
@@ -18,6 +19,10 @@ public static class WebhookOutbox
     /// <summary>Like <see cref="Queue"/>, but only for the webhooks whose IDs a query selects.</summary>
     internal static SqlStatement QueueFor(Tables tables, WebhookEvent[]? events, SqlStatement hooks) =>
         BuildInsert(tables, events, "webhook.id IN @query", hooks);
+
+    /// <summary>Tests whether a subscription starts with a text. LIKE would take a slug's underscore for any character.</summary>
+    private static string SubscribesSql(string start) =>
+        $"replace(' ' || webhook.events || ' ', ' ' || {start}, '') <> ' ' || webhook.events || ' '";
 
     private static SqlStatement BuildInsert(
         Tables tables,
@@ -29,11 +34,11 @@ public static class WebhookOutbox
             ? SqlStatement.None
             : new(
                 $"""
-                INSERT INTO webhook_delivery (hook, id, type, at, body)
-                SELECT webhook.id, item.id, item.type, item.at, item.body
-                FROM webhook CROSS JOIN {tables.JsonRowsSql("@events", "id text, type text, at bigint, body text")}
-                WHERE ' ' || replace(webhook.events, '@', ' ') || ' {WebhookEvent.TestType} '
-                    LIKE '% ' || item.type || ' %'
+                INSERT INTO webhook_delivery (hook, id, type, at, body, open_items)
+                SELECT webhook.id, item.id, item.type, item.at, item.body, item.open_items
+                FROM webhook CROSS JOIN {tables.JsonRowsSql("@events", EventColumns)}
+                WHERE (item.type = '{WebhookEvent.TestType}' OR {SubscribesSql("item.type || ' '")}
+                    OR {SubscribesSql("item.type || '@' || coalesce(item.campaign || ' ', '')")})
                   AND {condition}
                 ON CONFLICT DO NOTHING
                 """,

@@ -128,12 +128,12 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
         return changed > 0;
     }
 
-    /// <summary>Returns whether a delivery is still pending.</summary>
-    internal async Task<bool> IsWaitingAsync(string hook, string id, CancellationToken cancellationToken)
+    /// <summary>Returns whether a delivery is still pending, and is not open to be joined.</summary>
+    internal async Task<bool> IsReadyAsync(string hook, string id, CancellationToken cancellationToken)
     {
         // Test the state here. In SQL, the planner could choose the index of all pending deliveries.
         var states = await tables.ListAsync<WebhookDeliveryState>(
-            "SELECT state FROM webhook_delivery WHERE hook = @hook AND id = @id",
+            "SELECT state FROM webhook_delivery WHERE hook = @hook AND id = @id AND open_items = 0",
             new { hook, id },
             cancellationToken
         );

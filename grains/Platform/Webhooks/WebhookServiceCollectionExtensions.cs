@@ -16,6 +16,7 @@ internal static class WebhookServiceCollectionExtensions
             .AddSingleton(WebhookDisabledMailer.MailKind)
             .AddSingleton<IMailReviewer>(provider => provider.GetRequiredService<WebhookDisabledMailer>())
             .AddScoped<WebhookFeedReader>()
+            .AddScoped<WebhookJoiner>()
             .AddSingleton<ICopyEraser, WebhookCopyEraser>()
             .AddHostedService<WebhookActivator>()
             .AddHostedService<WebhookRetention>();

@@ -338,6 +338,7 @@ CREATE TABLE webhook_cursor (
 
 -- One event for one webhook. state: 0 waiting, 1 delivered, 2 skipped.
 -- answer: the result of the last attempt, as an HTTP status or an error code.
+-- open_items: the number of its records while it can still be joined with the next events, or else 0.
 -- Owner: grains/Platform/Webhooks
 CREATE TABLE webhook_delivery (
   place        $id$,
@@ -349,7 +350,8 @@ CREATE TABLE webhook_delivery (
   state        smallint NOT NULL DEFAULT 0,
   attempts     integer  NOT NULL DEFAULT 0,
   attempted_at bigint,
-  answer       text
+  answer       text,
+  open_items   integer  NOT NULL DEFAULT 0
 );
 
 CREATE UNIQUE INDEX webhook_delivery_id ON webhook_delivery (hook, id);

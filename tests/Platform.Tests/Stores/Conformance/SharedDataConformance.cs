@@ -95,10 +95,10 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
         await Queue.RecordAttemptsAsync(hook.Id, [new(events[0].Id, At: 0, "500")], Cancellation);
         await hooks.SaveRetryStateAsync(hook with { Failures = 9, RetryAt = Now.AddHours(6) }, Cancellation);
 
-        await new WebhookCopyEraser(Queue).EraseAsync([new() { Webhooks = [new("print.", "id", "7")] }], Cancellation);
+        await new WebhookCopyEraser(Queue, []).EraseAsync([new() { Webhooks = [new("print.", "id", "7")] }], Cancellation);
 
-        Assert.False(await Queue.IsWaitingAsync(hook.Id, events[0].Id, Cancellation));
-        Assert.True(await Queue.IsWaitingAsync(hook.Id, events[1].Id, Cancellation));
+        Assert.False(await Queue.IsReadyAsync(hook.Id, events[0].Id, Cancellation));
+        Assert.True(await Queue.IsReadyAsync(hook.Id, events[1].Id, Cancellation));
         Assert.Equal(3, await Queue.CountWaitingAsync(hook.Id, Cancellation));
         Assert.True(await hooks.FindAsync(hook.Id, Cancellation) is { Failures: 0, RetryAt: null });
     }
@@ -113,7 +113,7 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
         WebhookEvent[] events = [WebhookEvent.Create("tally.conflict", "1", Now, new { certificate = "7" })];
         var batch = new WebhookFeedBatch(events, [new WebhookCursor(scan.Scan.Campaign, scan.Position)], Remaining: []);
 
-        await new WebhookCopyEraser(Queue).EraseAsync(
+        await new WebhookCopyEraser(Queue, []).EraseAsync(
             [new() { Webhooks = [new("tally.", "certificate", "7")] }],
             Cancellation
         );

@@ -1,0 +1,1 @@
+ALTER TABLE webhook_delivery ADD COLUMN open_items integer NOT NULL DEFAULT 0;
