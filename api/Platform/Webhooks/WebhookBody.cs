@@ -24,7 +24,7 @@ public sealed record WebhookBody(
         RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
         string Url,
-    [property: Required, MaxLength(32)] IReadOnlyList<string> Events,
+    [property: Required, MaxLength(100)] IReadOnlyList<string> Events,
     [property:
         Required,
         StringLength(254),

@@ -8,7 +8,11 @@ internal static class WebhookEndpoints
     public static void AddWebhooksServices(this IServiceCollection services) =>
         services
             .AddSingleton<WebhookService>()
-            .ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer<WebhookEventsDescription>());
+            .ConfigureAll<OpenApiOptions>(options =>
+                options
+                    .AddSchemaTransformer<WebhookEventsDescription>()
+                    .AddDocumentTransformer<WebhookPayloadsDescription>()
+            );
 
     public static void MapWebhooksEndpoints(this IEndpointRouteBuilder app)
     {

@@ -299,7 +299,9 @@ internal sealed class WebhookService(
         {
             throw ProblemException.ForField(
                 "events",
-                Translatable("A webhook that is limited to events can report only check-ins and conflicts (tally.*).")
+                Translatable(
+                    "A webhook that is limited to events can report only tickets, check-ins and conflicts (tally.*)."
+                )
             );
         }
 

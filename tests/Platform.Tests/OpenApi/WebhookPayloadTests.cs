@@ -1,0 +1,32 @@
+using Actors.Webhooks;
+
+namespace Actors.Platform.Tests.OpenApi;
+
+public sealed class WebhookPayloadTests
+{
+    [Fact]
+    public async Task Document_DescribesThePayloadOfEveryEventType_AndTheGuideNamesIt()
+    {
+        await using var api = new ApiFactory();
+        await api.StartAsync();
+        using var admin = api.CreateClientWithToken();
+        var cancellation = TestContext.Current.CancellationToken;
+        var types = api.Services.GetServices<WebhookEventType>().Select(type => type.Name).ToList();
+
+        var document = (await admin.GetFromJsonAsync<JsonNode>("/openapi/v1.json", cancellation))!;
+
+        var described = document["webhooks"]!.AsObject();
+        Assert.Equal(types, described.Select(pair => pair.Key));
+        Assert.All(types, type => Assert.NotEmpty(GetData(type).AsObject()));
+        Assert.DoesNotContain("\"$ref\":\"#/properties", described.ToJsonString(), StringComparison.Ordinal);
+        Assert.NotNull(GetData("meeting.moved")["items"]!["items"]!["properties"]!["idempotentId"]);
+        Assert.Contains("apiKey", GetData("permit.issued")["actor"]!.ToJsonString(), StringComparison.Ordinal);
+        var guide = await File.ReadAllTextAsync(Repository.PathOf("docs/how-to/webhooks.md"), cancellation);
+        Assert.All(types, type => Assert.Contains($"`{type}`", guide, StringComparison.Ordinal));
+
+        JsonNode GetData(string type) =>
+            described[type]!["post"]!["requestBody"]!["content"]!["application/json"]!["schema"]!["properties"]![
+                "data"
+            ]!["properties"]!;
+    }
+}
