@@ -64,7 +64,7 @@ public sealed class PrintingGrainModule : IGrainModule
                 )
             )
             .AddSingleton(PrintingMailKinds.UnknownSender)
-            .AddSingleton(new WebhookEventType(PrintWebhookEvents.EventType, Translatable("File printed")))
+            .AddSingleton<WebhookEventType>(PrintWebhookEvents.Printed)
             .AddSingleton<MemberDirectory>()
             .AddSingleton<PrintLog>()
             .AddSingleton<PrintRecords>()

@@ -74,6 +74,7 @@ internal sealed class PermitOfficeService(
                 throw new ProblemException(Problem.NotFound);
             }
 
+            ActorContext.SetOperation(ParentOperation.BulkAction);
             var keys = register
                 .ReadAllAsync(CancellationToken.None)
                 .Where(permit => permit.Record.Details?.Find(id) is not null)

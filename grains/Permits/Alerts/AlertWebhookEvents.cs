@@ -5,8 +5,7 @@ namespace Actors.Permits;
 /// <summary>Creates the webhook events that report newly opened alerts.</summary>
 internal static class AlertWebhookEvents
 {
-    /// <summary>An alert was opened for a dossier.</summary>
-    public const string EventType = "alert.opened";
+    public static WebhookEventType<OpenedAlert> Opened { get; } = new("alert.opened", Translatable("Alert opened"));
 
     /// <summary>Compares two versions of a dossier and creates an event for each newly opened alert.</summary>
     public static WebhookEvent[] FromAlerts(StoredDossier? before, StoredDossier after, Language language)
@@ -24,14 +23,8 @@ internal static class AlertWebhookEvents
 
     private static WebhookEvent FromAlert(PermitAlert alert, Language language)
     {
-        var data = new
-        {
-            dossier = alert.Key,
-            code = (int)alert.Code,
-            text = language.Translate(AlertTexts.Describe(alert.Code)),
-            alert.Group,
-        };
-        var uniqueKey = $"{data.dossier} {data.code} {alert.OpenedAt.UtcTicks}";
-        return WebhookEvent.Create(EventType, uniqueKey, alert.OpenedAt, data);
+        var text = language.Translate(AlertTexts.Describe(alert.Code));
+        var data = new OpenedAlert(alert.Key, (int)alert.Code, text, alert.Group);
+        return Opened.Create($"{data.Dossier} {data.Code} {alert.OpenedAt.UtcTicks}", alert.OpenedAt, data);
     }
 }

@@ -1,4 +1,5 @@
 using Actors.Privacy;
+using Actors.Webhooks;
 
 namespace Actors.Permits;
 
@@ -53,9 +54,14 @@ internal sealed class DossierPersistence(
     /// <summary>Writes a dossier with its history and webhook events. Returns false on a version conflict.</summary>
     public async Task<bool> TryWriteAsync(StoredDossier? old, StoredDossier next, string? reason)
     {
-        var events = AlertWebhookEvents.FromAlerts(old, next, organisation.Current.DefaultLanguage);
+        var now = time.GetUtcNow();
         var isTransfer = next.Transfers > old?.Transfers;
-        var history = PermitChanges.List(old, next, reason, time.GetUtcNow());
+        var history = PermitChanges.List(old, next, reason, now);
+        WebhookEvent[] events =
+        [
+            .. AlertWebhookEvents.FromAlerts(old, next, organisation.Current.DefaultLanguage),
+            .. PermitWebhookEvents.FromWrite(old, next, history, now),
+        ];
         return await dossiers.WriteAsync(next, CancellationToken.None, events, isTransfer, history: history);
     }
 
@@ -71,6 +77,10 @@ internal sealed class DossierPersistence(
     }
 
     /// <summary>Deletes a dossier unless its version has changed.</summary>
-    public async Task DeleteAsync(string key, StoredDossier old, DossierRemovalKind kind) =>
-        await dossiers.DeleteAsync(key, old.Version, CancellationToken.None, new(kind, time.GetUtcNow()));
+    public async Task DeleteAsync(string key, StoredDossier old, DossierRemovalKind kind)
+    {
+        var removal = new DossierRemoval(kind, time.GetUtcNow());
+        var events = PermitWebhookEvents.FromRemoval(old, removal);
+        await dossiers.DeleteAsync(key, old.Version, CancellationToken.None, removal, events);
+    }
 }

@@ -224,11 +224,13 @@ public sealed class DossierStore(Tables tables, Totals totals)
     /// <paramref name="version"/>.
     /// </summary>
     /// <param name="removal">Null for a mistake. An expired dossier leaves a hash of its key.</param>
+    /// <param name="events">The webhook events to add to the outbox in the same transaction.</param>
     internal async ValueTask<bool> DeleteAsync(
         string key,
         long version,
         CancellationToken cancellationToken,
-        DossierRemoval? removal = null
+        DossierRemoval? removal = null,
+        WebhookEvent[]? events = null
     )
     {
         // Write the dependent rows first, while the dossier row still exists for the version check.
@@ -260,8 +262,13 @@ public sealed class DossierStore(Tables tables, Totals totals)
         var isUnchanged = new SqlStatement($"SELECT 1 WHERE {VersionMatches}", new { key, version });
         var counts = await ListRemainsAsync(key, removal, isUnchanged, cancellationToken);
         var rows = await tables.WriteAndSignalAsync<int>(
-            [PermitScheduler.SignalName],
-            [.. counts, HistoryStatements.Delete(PermitHistory.GetRecord(key), isUnchanged), delete],
+            [PermitScheduler.SignalName, WebhookOutbox.SignalName],
+            [
+                .. counts,
+                HistoryStatements.Delete(PermitHistory.GetRecord(key), isUnchanged),
+                WebhookOutbox.Queue(tables, events, onlyIf: isUnchanged),
+                delete,
+            ],
             cancellationToken
         );
         return rows.Any();

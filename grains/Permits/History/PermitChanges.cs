@@ -22,7 +22,7 @@ internal static class PermitChanges
         ];
     }
 
-    private static bool GrantsPermit(StoredDossier stored) => PermitRules.CreatePermit(stored.Record) is not null;
+    public static bool GrantsPermit(StoredDossier stored) => PermitRules.CreatePermit(stored.Record) is not null;
 
     private static IEnumerable<Change> ListIssue(StoredDossier? old, StoredDossier next)
     {

@@ -24,7 +24,7 @@ internal sealed class DossierCopies(IGrainFactory grains, ReportStore reports)
                 PermitMailIds.GetReminderPrefix(key),
                 PermitMailIds.GetHolderPrefix(key),
             ],
-            Webhooks = [new WebhookTrace(AlertWebhookEvents.EventType, "dossier", key)],
+            Webhooks = [new WebhookTrace(AlertWebhookEvents.Opened.Name, "dossier", key)],
         };
     }
 

@@ -46,6 +46,7 @@ internal sealed class PermitCleanUp(
 
     private async Task ExpireDossiersAsync(CancellationToken cancellationToken)
     {
+        ActorContext.SetOperation(ParentOperation.BulkAction);
         var cutoffs = new DossierCutoffs(
             Time.GetUtcNow() - s_gracePeriod,
             await periods.GetCutoffAsync(PermitRetention.OpenDossiers, cancellationToken),

@@ -1,3 +1,5 @@
+using Actors.Webhooks;
+
 namespace Actors.Permits;
 
 /// <summary>What a restore keeps and counts of permits and dossiers.</summary>
@@ -165,7 +167,7 @@ internal static class PermitsRestoreKinds
                     permit = next.Permit is null ? null : DossierCodec.Encode(next.Permit),
                 }
             );
-            await AddToHistoryAsync(comparison, key, PermitChangeKinds.SheetReplaced);
+            await ReportAsync(comparison, next.Record, PermitChangeKinds.SheetReplaced, PermitWebhookEvents.Changed);
         }
 
         return rows.Length;
@@ -242,7 +244,12 @@ internal static class PermitsRestoreKinds
             else
             {
                 await ReplaceTermsAsync(comparison, document, kept);
-                await AddToHistoryAsync(comparison, row.Key, PermitChangeKinds.TermChanged);
+                await ReportAsync(
+                    comparison,
+                    document.Case,
+                    PermitChangeKinds.TermChanged,
+                    PermitWebhookEvents.Changed
+                );
             }
 
             count++;
@@ -358,18 +365,23 @@ internal static class PermitsRestoreKinds
                 permit = permit is null ? null : DossierCodec.Encode(permit with { IsWithdrawn = true }),
             }
         );
-        await AddToHistoryAsync(comparison, key, PermitChangeKinds.Withdrawn);
+        await ReportAsync(comparison, document.Case, PermitChangeKinds.Withdrawn, PermitWebhookEvents.Withdrawn);
     }
 
-    private static async Task AddToHistoryAsync(RestoreComparison comparison, string key, string kind)
+    /// <summary>Adds a repeated change to the permit's history and to the outbox of webhooks.</summary>
+    private static async Task ReportAsync(
+        RestoreComparison comparison,
+        Dossier record,
+        string kind,
+        ChangeEventType<PermitIds> type
+    )
     {
-        var entry = new HistoryEntry(
-            Guid.NewGuid(),
-            comparison.Now,
-            kind,
-            Actor.Product.Through(ParentOperation.Restore)
-        );
-        await comparison.ExecuteAsync([HistoryStatements.Add(PermitHistory.GetRecord(key), entry)]);
+        var actor = Actor.Product.Through(ParentOperation.Restore);
+        var entry = new HistoryEntry(Guid.NewGuid(), comparison.Now, kind, actor);
+        await comparison.ExecuteAsync([
+            HistoryStatements.Add(PermitHistory.GetRecord(record.Key), entry),
+            WebhookOutbox.QueueInBackup(PermitWebhookEvents.Create(type, record, actor, comparison.Now)),
+        ]);
     }
 
     /// <summary>Keeps the undo of an import from taking back what the restore has kept.</summary>

@@ -59,6 +59,7 @@ public sealed class EarlierSourceDossiers(
             await store.DeleteCursorAsync(cancellationToken);
         }
 
+        ActorContext.SetOperation(ParentOperation.BulkAction);
         var calls = new FanOut(FanOut.DefaultLimit);
         string? after = null;
         for (var pageNumber = 0; pageNumber < MaxPagesPerCall; pageNumber++)

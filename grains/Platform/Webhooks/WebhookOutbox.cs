@@ -14,18 +14,22 @@ public static class WebhookOutbox
     /// </remarks>
     /// <param name="onlyIf">A query that has a row if the change was stored, or null if it always is.</param>
     public static SqlStatement Queue(Tables tables, WebhookEvent[]? events, SqlStatement? onlyIf = null) =>
-        BuildInsert(tables, events, onlyIf is null ? "TRUE" : "EXISTS @query", onlyIf);
+        BuildInsert(tables.JsonRowsSql, events, onlyIf is null ? "TRUE" : "EXISTS @query", onlyIf);
+
+    /// <summary>Like <see cref="Queue"/>, but for the unpacked backup of a <see cref="RestoreComparison"/>.</summary>
+    public static SqlStatement QueueInBackup(WebhookEvent[]? events) =>
+        BuildInsert(RestoreComparison.JsonRowsSql, events, "TRUE", query: null);
 
     /// <summary>Like <see cref="Queue"/>, but only for the webhooks whose IDs a query selects.</summary>
     internal static SqlStatement QueueFor(Tables tables, WebhookEvent[]? events, SqlStatement hooks) =>
-        BuildInsert(tables, events, "webhook.id IN @query", hooks);
+        BuildInsert(tables.JsonRowsSql, events, "webhook.id IN @query", hooks);
 
     /// <summary>Tests whether a subscription starts with a text. LIKE would take a slug's underscore for any character.</summary>
     private static string SubscribesSql(string start) =>
         $"replace(' ' || webhook.events || ' ', ' ' || {start}, '') <> ' ' || webhook.events || ' '";
 
     private static SqlStatement BuildInsert(
-        Tables tables,
+        Func<string, string, string> jsonRowsSql,
         WebhookEvent[]? events,
         string condition,
         SqlStatement? query
@@ -36,7 +40,7 @@ public static class WebhookOutbox
                 $"""
                 INSERT INTO webhook_delivery (hook, id, type, at, body, open_items)
                 SELECT webhook.id, item.id, item.type, item.at, item.body, item.open_items
-                FROM webhook CROSS JOIN {tables.JsonRowsSql("@events", EventColumns)}
+                FROM webhook CROSS JOIN {jsonRowsSql("@events", EventColumns)}
                 WHERE (item.type = '{WebhookEvent.TestType}' OR {SubscribesSql("item.type || ' '")}
                     OR {SubscribesSql("item.type || '@' || coalesce(item.campaign || ' ', '')")})
                   AND {condition}

@@ -80,7 +80,7 @@ internal sealed class MemberDataHandler(
         {
             MailIdPrefixes = [PrintMailIds.GetPrefix(member)],
             MailRecipients = [.. addresses.OfType<string>()],
-            Webhooks = [new WebhookTrace(PrintWebhookEvents.EventType, "member", $"{member}")],
+            Webhooks = [new WebhookTrace(PrintWebhookEvents.Printed.Name, "member", $"{member}")],
             Audit =
             [
                 new AuditTrace(PrintAuditSubjects.Member(member), KeepsId: true),

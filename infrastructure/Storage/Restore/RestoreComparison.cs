@@ -33,6 +33,10 @@ public sealed class RestoreComparison
     /// <summary>How many rows <see cref="DecodeOrNull{T}"/> has given up on.</summary>
     internal int UndecodableCount { get; private set; }
 
+    /// <inheritdoc cref="Tables.JsonRowsSql"/>
+    public static string JsonRowsSql(string parameter, string columns) =>
+        SqliteTables.BuildJsonRowsSql(parameter, columns);
+
     /// <returns>The number of affected rows.</returns>
     public Task<int> ExecuteAsync(string sql, object? parameters = null) => _copy.ExecuteAsync(sql, parameters);
 

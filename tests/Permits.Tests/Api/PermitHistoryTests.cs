@@ -100,7 +100,7 @@ public sealed class PermitHistoryTests
         );
 
         Assert.Equal(
-            ["issued source", "withdrawn apiKey", "detached apiKey"],
+            ["issued source", "withdrawn apiKey", "detached apiKey bulkAction"],
             await SummarizeAsync(office, $"manual_{First}")
         );
     }
