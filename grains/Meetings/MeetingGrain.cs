@@ -482,8 +482,15 @@ internal sealed partial class MeetingGrain(
             return _saved.Meeting is null;
         }
 
+        if (_saved.Meeting is not null)
+        {
+            await RecordAsync(new MeetingState());
+        }
+
         if (state.RecordExists)
         {
+            // The state may hold the event of the deletion. The reminder stays until the state is cleared.
+            await reconciler.ReconcileAsync(Id, _saved);
             await this.ClearIfStoredAsync(state);
             _saved = new MeetingState();
             ForgetConference();
@@ -523,17 +530,21 @@ internal sealed partial class MeetingGrain(
     {
         if (!ReferenceEquals(next, _saved))
         {
-            // Register the reminder first, so that no crash can leave a stored change without its effects.
-            await this.RegisterRetryReminderAsync(ReminderName);
-            var recorded = new MeetingChanges(ActorContext.Current, Zone, time.GetUtcNow()).Record(
-                _saved,
-                next,
-                reason
-            );
-            await StoreAsync(SharedHostLink.ReplaceIfHostIsRemoved(_saved, recorded));
+            await RecordAsync(next, reason);
         }
 
         await ReconcileAsync();
+    }
+
+    /// <summary>Stores a change with the entries of its history and its webhook event.</summary>
+    private async Task RecordAsync(MeetingState next, string? reason = null)
+    {
+        // Register the reminder first, so that no crash can leave a stored change without its effects.
+        await this.RegisterRetryReminderAsync(ReminderName);
+        var changes = new MeetingChanges(Id, ActorContext.Current, Zone, time.GetUtcNow());
+
+        // Record first, because a shared host link that the command itself has replaced marks a hand-over.
+        await StoreAsync(SharedHostLink.ReplaceIfHostIsRemoved(_saved, changes.Record(_saved, next, reason)));
     }
 
     /// <summary>Carries out what follows from the stored state, and sets the reminder to the next due work.</summary>

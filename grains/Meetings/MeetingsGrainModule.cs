@@ -1,6 +1,5 @@
 using Actors.Http;
 using Actors.Privacy;
-using Actors.Webhooks;
 
 namespace Actors.Meetings;
 
@@ -49,6 +48,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddSingleton<IMailReviewer, InvitationReviewer>()
             .AddSingleton<PushReminders>()
             .AddSingleton<DeclineReporter>()
+            .AddSingleton<MeetingWebhooks>()
             .AddSingleton<MeetingReconciler>()
             .AddSingleton<MeetingEraser>()
             .AddSingleton<OutcomeAnnouncer>()
@@ -73,12 +73,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddSingleton(new MaskedPrefixes("/join/agent/", "/join/user/", "/join/link/", "/ended/", "/sample/room/"))
             // The ID of a link that staff create in the console is the guest's email address.
             .AddSingleton(new MaskedPrefixes("/links/"))
-            .AddSingleton(new WebhookEventType(MeetingEndedWebhooks.EventType, Translatable("Meeting ended")))
-            .AddSingleton(new WebhookEventType(OutcomeAnnouncer.EventType, Translatable("Outcome of a meeting")))
-            .AddSingleton(new WebhookEventType(DeclineReporter.DeclinedEventType, Translatable("Guest cannot come")))
-            .AddSingleton(
-                new WebhookEventType(DeclineReporter.WithdrawnEventType, Translatable("Guest can come after all"))
-            )
+            .AddMeetingEventTypes()
             .AddSingleton(MeetingSecrets.KeySetting)
             .AddSingleton(BbbServerStore.SettingsColumn)
             // BigBlueButton's response, which the state keeps, contains the conference's passwords.

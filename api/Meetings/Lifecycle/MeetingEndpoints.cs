@@ -37,6 +37,11 @@ internal static class MeetingEndpoints
             .WithName("listWaitingMeetings")
             .WithAuditAction(MeetingAudit.ViewMeetings)
             .WithSummary("Lists the meetings in which users are waiting for an agent, longest wait first.");
+        app.MapGet("/api/meetings/by-public-id/{publicId}", GetByPublicIdAsync)
+            .RequireScope(MeetingScopes.Read)
+            .WithName("getMeetingByPublicId")
+            .WithAuditAction(MeetingAudit.ViewMeetings)
+            .WithSummary("Returns the meeting that a webhook event names, with its shared join links.");
         app.MapPost("/api/meetings", CreateAsync)
             .RequireScope(MeetingScopes.Write)
             .WithMetadata(new RequestSizeLimitAttribute(CreateMeetingRequest.MaxBytes))
@@ -203,6 +208,17 @@ internal static class MeetingEndpoints
     )
     {
         var meeting = await meetings.ReadMeetingAsync(caller, new(id));
+        return MeetingResponse.From(meeting, caller.BaseUrl, http.GetTimeZone(), includeAgentUrl: true);
+    }
+
+    private static async Task<MeetingResponse> GetByPublicIdAsync(
+        HttpContext http,
+        Caller caller,
+        MeetingService meetings,
+        Guid publicId
+    )
+    {
+        var meeting = await meetings.ReadByPublicIdAsync(caller, publicId, http.RequestAborted);
         return MeetingResponse.From(meeting, caller.BaseUrl, http.GetTimeZone(), includeAgentUrl: true);
     }
 

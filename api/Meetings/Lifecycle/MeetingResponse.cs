@@ -42,6 +42,9 @@ internal sealed record MeetingResponse(
     string? JoinAgentUrl
 )
 {
+    /// <summary>The ID by which webhook events name the meeting. Without an API key, it opens nothing.</summary>
+    public Guid PublicId => MeetingPublicId.Of(Id, Created);
+
     /// <summary>Whether the server is the simulated one of the sample data. Its rooms have no video or sound.</summary>
     public bool Simulated => SampleIds.IsSample(Slug);
 

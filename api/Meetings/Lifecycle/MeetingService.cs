@@ -7,6 +7,7 @@ internal sealed class MeetingService(
     IGrainFactory grains,
     MeetingSecrets secrets,
     BbbServerProvider servers,
+    MeetingList list,
     MeetingHistory history,
     SampleSetStore samples,
     StaffActions actions
@@ -75,6 +76,17 @@ internal sealed class MeetingService(
         var meeting = await GetAsync(reference);
         await access.RecordReadAsync(MeetingAudit.ViewMeetings, subject: $"{meeting.Id}");
         return meeting;
+    }
+
+    /// <summary>Like <see cref="ReadMeetingAsync"/>, for the ID that a webhook event has.</summary>
+    public async Task<MeetingInfo> ReadByPublicIdAsync(
+        Caller caller,
+        Guid publicId,
+        CancellationToken cancellationToken
+    )
+    {
+        actions.Authorize(caller, MeetingScopes.Read);
+        return await ReadMeetingAsync(caller, new(await list.FindIdAsync(publicId, cancellationToken)));
     }
 
     /// <remarks>It has staff's names and notes, so a portal's scope for reading is not enough.</remarks>

@@ -1,11 +1,9 @@
-using Actors.Webhooks;
-
 namespace Actors.Meetings;
 
 /// <summary>Reports to hosts and webhooks that a guest cannot come, or can come after all.</summary>
 internal sealed class DeclineReporter(
     MailQueue mails,
-    Tables tables,
+    MeetingWebhooks webhooks,
     MeetingList list,
     SkippedItemTracker skipped,
     OrganisationProvider organisations,
@@ -13,9 +11,6 @@ internal sealed class DeclineReporter(
     TimeProvider time
 )
 {
-    public const string DeclinedEventType = "meeting.declined";
-    public const string WithdrawnEventType = "meeting.decline_withdrawn";
-
     /// <summary>Returns the ID by which an erasure finds a guest's events. Link IDs are not unique.</summary>
     public static string GetParticipantId(Guid recordId) => $"{recordId:N}";
 
@@ -30,7 +25,7 @@ internal sealed class DeclineReporter(
             if (isNew)
             {
                 report = new((report?.Number ?? 0) + 1, guest.Declined is not null, now, LastHost: 0);
-                await QueueEventAsync(meetingId, state.GetMeeting(), guest, report);
+                await QueueEventsAsync(meetingId, state.GetMeeting(), guest, report);
             }
 
             // A host who takes the meeting over later must also learn of a decline.
@@ -52,25 +47,26 @@ internal sealed class DeclineReporter(
     public DateTimeOffset? GetNextDueTime(MeetingState state) =>
         state.Links.Min(link => DeclineRules.FindReportTime(link, time.GetUtcNow()));
 
-    /// <remarks>The payload omits the meeting's GUID, which would let any recipient join.</remarks>
-    private async Task QueueEventAsync(Guid meetingId, StoredMeeting meeting, StoredLink guest, DeclineReport report)
+    private Task QueueEventsAsync(Guid meetingId, StoredMeeting meeting, StoredLink guest, DeclineReport report)
     {
         var participant = GetParticipantId(MeetingRecord.GetId(meetingId, guest.Number, guest.Created));
-        var payload = new
-        {
+        var payload = new MeetingDeclinePayload(
             meeting.Content.Slug,
             meeting.Content.IdempotentId,
             meeting.Content.Name,
-            Start = meeting.GetStartTime(options.Value.Zone, guest)?.ToUniversalTime(),
-            LinkId = guest.Content.Id,
-            Participant = participant,
-        };
-        var type = report.IsDeclined ? DeclinedEventType : WithdrawnEventType;
-        await MeetingWebhooks.QueueAsync(
-            tables,
-            meeting,
-            WebhookEvent.Create(type, $"{participant} {report.Number}", report.At, payload)
+            meeting.GetStartTime(options.Value.Zone, guest)?.ToUniversalTime(),
+            guest.Content.Id,
+            participant
         );
+        var key = $"{participant} {report.Number}";
+        var type = report.IsDeclined ? MeetingEventTypes.Declined : MeetingEventTypes.DeclineWithdrawn;
+        var changed = MeetingEventTypes.Changed.Create(
+            key,
+            report.At,
+            new Actor(ActorKind.Guest),
+            [ChangedMeeting.From(meetingId, meeting)]
+        );
+        return webhooks.QueueAsync(meeting, [type.Create(key, report.At, payload), .. changed]);
     }
 
     /// <summary>Emails the hosts who have not had the report, and returns it with that noted.</summary>

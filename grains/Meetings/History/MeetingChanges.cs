@@ -2,20 +2,23 @@ using static Actors.Meetings.MeetingChangeKinds;
 
 namespace Actors.Meetings;
 
-/// <summary>Turns a change of a meeting's state into the entries of its history.</summary>
-/// <remarks>It compares the states, so no command can change a meeting without an entry.</remarks>
-internal sealed class MeetingChanges(Actor actor, TimeZoneInfo zone, DateTimeOffset now)
+/// <summary>Turns a change of a meeting's state into the entries of its history and its webhook event.</summary>
+/// <remarks>It compares the states, so no command can change a meeting without them.</remarks>
+internal sealed class MeetingChanges(Guid meetingId, Actor actor, TimeZoneInfo zone, DateTimeOffset now)
 {
-    /// <summary>Returns the next state with its entries, so that one write stores both.</summary>
+    /// <summary>Returns the next state with its entries and its event, so that one write stores all three.</summary>
     /// <param name="reason">Staff's note on the change, or null.</param>
     public MeetingState Record(MeetingState old, MeetingState next, string? reason = null)
     {
-        if (next.Meeting is not { } meeting)
+        List<HistoryEntry> entries = next.Meeting is { } meeting
+            ? [.. ListOwnChanges(old, next, meeting), .. ListLinkChanges(old, next)]
+            : [];
+        if (FindEvent(old, next, entries) is { } change)
         {
-            return next;
+            // The state of a deleted meeting starts empty, so take the earlier events from the old one.
+            next = next with { PendingEvents = [.. old.PendingEvents ?? [], change] };
         }
 
-        var entries = ListOwnChanges(old, next, meeting).Concat(ListLinkChanges(old, next)).ToList();
         return entries.Count == 0
             ? next
             : next with
@@ -26,6 +29,20 @@ internal sealed class MeetingChanges(Actor actor, TimeZoneInfo zone, DateTimeOff
                     .. entries.Select(entry => entry with { Reason = reason }),
                 ],
             };
+    }
+
+    private PendingEvent? FindEvent(MeetingState old, MeetingState next, List<HistoryEntry> entries)
+    {
+        if (
+            (next.Meeting ?? old.Meeting) is not { IsSample: false } meeting
+            || MeetingEventRules.FindType(old, next, entries) is not { } type
+        )
+        {
+            return null;
+        }
+
+        var author = entries.Find(entry => entry.Actor.Kind is not ActorKind.Guest)?.Actor ?? actor;
+        return new(Guid.NewGuid(), type.Name, now, author.Kind, actor.Via, ChangedMeeting.From(meetingId, meeting));
     }
 
     private IEnumerable<HistoryEntry> ListOwnChanges(MeetingState old, MeetingState next, StoredMeeting meeting)
@@ -51,7 +68,7 @@ internal sealed class MeetingChanges(Actor actor, TimeZoneInfo zone, DateTimeOff
             yield return Create(meeting.IsCancelled ? Cancelled : Closed);
         }
 
-        if (old.ErasedLinks?.LastOrDefault() != next.ErasedLinks?.LastOrDefault())
+        if (!ReferenceEquals(old.ErasedLinks, next.ErasedLinks))
         {
             yield return Create(ParticipantErased);
         }

@@ -8,6 +8,7 @@ namespace Actors.Meetings;
 internal sealed class MeetingReconciler(
     MeetingIndexer indexer,
     MeetingHistory history,
+    MeetingWebhooks webhooks,
     InvitationOutbox outbox,
     PushReminders pushReminders,
     OutcomeAnnouncer outcomes,
@@ -25,12 +26,15 @@ internal sealed class MeetingReconciler(
         {
             await history.DeleteAsync(meetingId);
             await indexer.RemoveRowsAsync(meetingId);
-            return state;
+            return await webhooks.FlushAsync(state);
         }
 
         state = await history.FlushAsync(meetingId, state);
         state = await outcomes.CompleteEvidenceAsync(meetingId, state);
         await indexer.UpdateAsync(meetingId, state);
+
+        // The receiver of an event finds the meeting through the index.
+        state = await webhooks.FlushAsync(state);
         state = await outcomes.AnnounceAsync(meetingId, state);
         state = await pushReminders.ReconcileAsync(meetingId, state);
         state = await outbox.QueuePendingAsync(meetingId, state);

@@ -1,19 +1,14 @@
-using Actors.Webhooks;
-
 namespace Actors.Meetings;
 
 /// <summary>Completes a meeting's evidence at its end, and queues the <c>meeting.outcome</c> webhook event.</summary>
 internal sealed class OutcomeAnnouncer(
-    Tables tables,
+    MeetingWebhooks webhooks,
     InvitationLog invitations,
     ConferenceMonitor monitor,
     IOptions<PublicOptions> organisation,
     TimeProvider time
 )
 {
-    /// <summary>A meeting is over and has an outcome, or a late arrival has changed that outcome.</summary>
-    public const string EventType = "meeting.outcome";
-
     /// <summary>A server's first poll can follow the creation of its first meeting by a moment.</summary>
     private static readonly TimeSpan s_firstPollAllowance = TimeSpan.FromSeconds(2);
 
@@ -131,22 +126,9 @@ internal sealed class OutcomeAnnouncer(
     )
     {
         var content = meeting.Content;
-        var payload = new MeetingOutcomePayload(content.Slug, content.IdempotentId, name, start, outcome.GetCode());
-        return MeetingWebhooks.QueueAsync(
-            tables,
-            meeting,
-            WebhookEvent.Create(EventType, key, time.GetUtcNow(), payload)
-        );
+        var payload = new MeetingOutcomePayload(content.Slug, content.IdempotentId, name, start, outcome);
+        return webhooks.QueueAsync(meeting, MeetingEventTypes.Outcome.Create(key, time.GetUtcNow(), payload));
     }
 
     private OutcomeRules GetRules(MeetingState state) => new(state, organisation.Value.Zone);
-
-    /// <summary>It omits the meeting's GUID, which would let any recipient join, and the people who waited.</summary>
-    private sealed record MeetingOutcomePayload(
-        string Slug,
-        string IdempotentId,
-        string Name,
-        DateTimeOffset? Start,
-        string Outcome
-    );
 }

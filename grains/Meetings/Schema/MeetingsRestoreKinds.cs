@@ -51,13 +51,9 @@ internal static class MeetingsRestoreKinds
                     IsCancelled = isCancelled,
                     CancellationReason = pair.Replaced?.Meeting?.CancellationReason,
                 };
-                await comparison.WriteStateAsync(
-                    s_meetings,
-                    pair.Key,
-                    Record(comparison, state, state with { Meeting = closed })
-                );
+                await WriteAsync(comparison, pair, state, state with { Meeting = closed });
                 await comparison.ExecuteAsync(
-                    "UPDATE meeting SET closed = @closed, cancelled = @isCancelled, guest_names = NULL WHERE id = @Id",
+                    "UPDATE meeting SET closed = @closed, cancelled = @isCancelled WHERE id = @Id",
                     new
                     {
                         pair.Id,
@@ -102,10 +98,7 @@ internal static class MeetingsRestoreKinds
             {
                 var next = state with { Links = links, IsInvitationOnly = isInvitationOnly };
                 var withSequences = state.WithEachLink(link => KeepSequence(link, later));
-                await comparison.WriteStateAsync(s_meetings, pair.Key, Record(comparison, withSequences, next));
-
-                // AppointmentBackfill then brings the hosts and guests in the list up to date.
-                await comparison.ExecuteAsync("UPDATE meeting SET guest_names = NULL WHERE id = @Id", new { pair.Id });
+                await WriteAsync(comparison, pair, withSequences, next);
             }
 
             if (hasWithdrawals)
@@ -130,7 +123,7 @@ internal static class MeetingsRestoreKinds
             if (pair.Replaced is { } later && later.HostLinkRenewals > state.HostLinkRenewals)
             {
                 var next = state with { HostLinkRenewals = later.HostLinkRenewals + 1 };
-                await comparison.WriteStateAsync(s_meetings, pair.Key, next);
+                await WriteAsync(comparison, pair, state, next);
                 count++;
             }
         }
@@ -183,12 +176,20 @@ internal static class MeetingsRestoreKinds
         };
     }
 
+    /// <summary>Stores a change. <see cref="AppointmentBackfill"/> then has the meeting's grain finish it.</summary>
     /// <remarks>A restore changes no start, so the time zone does not matter.</remarks>
-    private static MeetingState Record(RestoreComparison comparison, MeetingState old, MeetingState next) =>
-        new MeetingChanges(Actor.Product.Through(ParentOperation.Restore), TimeZoneInfo.Utc, comparison.Now).Record(
-            old,
-            next
-        );
+    private static async Task WriteAsync(
+        RestoreComparison comparison,
+        StatePair<MeetingState> pair,
+        MeetingState old,
+        MeetingState next
+    )
+    {
+        var actor = Actor.Product.Through(ParentOperation.Restore);
+        var changes = new MeetingChanges(Guid.Parse(pair.Id), actor, TimeZoneInfo.Utc, comparison.Now);
+        await comparison.WriteStateAsync(s_meetings, pair.Key, changes.Record(old, next));
+        await comparison.ExecuteAsync("UPDATE meeting SET guest_names = NULL WHERE id = @Id", new { pair.Id });
+    }
 
     private static StoredLink? FindLater(StoredLink link, MeetingState later) =>
         later.Links.Find(other => other.Number == link.Number && other.Created == link.Created);

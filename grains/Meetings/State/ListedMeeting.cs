@@ -26,4 +26,8 @@ public sealed record ListedMeeting(
     int Participants = 0,
     MeetingOutcome? Outcome = null,
     int? Occurrence = null
-);
+)
+{
+    /// <summary>The ID by which webhook events name the meeting. Without an API key, it opens nothing.</summary>
+    public Guid PublicId => MeetingPublicId.Of(Id, Created);
+}

@@ -144,6 +144,17 @@ public sealed class MeetingList(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns the GUID of the meeting with a <see cref="MeetingPublicId"/>, or null.</summary>
+    public async Task<Guid?> FindIdAsync(Guid publicId, CancellationToken cancellationToken)
+    {
+        var row = await tables.FindAsync<RecordRow>(
+            $"SELECT meeting FROM meeting_record WHERE id = @publicId AND link = {MeetingRecord.NoLink}",
+            new { publicId },
+            cancellationToken
+        );
+        return row?.Meeting;
+    }
+
     /// <summary>Returns a page of meetings, newest first by default.</summary>
     /// <param name="only">The GUIDs of the meetings to include, or null to include all meetings.</param>
     /// <param name="from">If set, lists only open meetings that start at or after this time, earliest first.</param>
@@ -226,6 +237,8 @@ public sealed class MeetingList(Tables tables)
             ? $"EXISTS ({matches} AND person.meeting = {UuidSql})"
             : $"{UuidSql} IN ({matches})";
     }
+
+    private sealed record RecordRow(Guid Meeting);
 
     internal sealed record MeetingRow(
         long Number,

@@ -21,7 +21,7 @@ internal sealed record MeetingState
     [Id(3)]
     public List<string>? ErasedLinks { get; init; }
 
-    /// <summary>When the meeting was erased, or null. An erased meeting's state holds nothing else.</summary>
+    /// <summary>When the meeting was erased, or null. Once its event is queued, the state holds nothing else.</summary>
     [Id(4)]
     public DateTimeOffset? ErasedAt { get; init; }
 
@@ -61,6 +61,10 @@ internal sealed record MeetingState
     /// <summary>The entries that <see cref="MeetingHistory"/> has yet to store, or null.</summary>
     [Id(12)]
     public List<HistoryEntry>? PendingHistory { get; init; }
+
+    /// <summary>The events that <see cref="MeetingWebhooks"/> has yet to queue, or null.</summary>
+    [Id(13)]
+    public List<PendingEvent>? PendingEvents { get; init; }
 
     /// <summary>Returns the meeting, for rules that apply only to one that exists.</summary>
     public StoredMeeting GetMeeting() => Meeting ?? throw new InvalidOperationException("The meeting does not exist.");

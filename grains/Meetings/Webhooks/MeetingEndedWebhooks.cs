@@ -8,9 +8,6 @@ namespace Actors.Meetings;
 /// </summary>
 internal sealed class MeetingEndedWebhooks(Tables tables)
 {
-    /// <summary>A meeting's conference ended.</summary>
-    public const string EventType = "meeting.ended";
-
     private const string SelectSql = "SELECT meeting, server, data FROM webhook_conference";
 
     public ValueTask<ImmutableArray<StartedConference>> ListStartedConferencesAsync(
@@ -73,7 +70,7 @@ internal sealed class MeetingEndedWebhooks(Tables tables)
         {
             WebhookEvent[] events =
             [
-                WebhookEvent.Create(EventType, $"{meeting} {data.StartedAt.UtcTicks}", presence.At, data),
+                MeetingEventTypes.Ended.Create($"{meeting} {data.StartedAt.UtcTicks}", presence.At, data),
             ];
             await tables.WriteAndSignalAsync(
                 [WebhookOutbox.SignalName],
@@ -103,8 +100,3 @@ internal sealed class MeetingEndedWebhooks(Tables tables)
 
 /// <summary>A conference that has started and has no <c>meeting.ended</c> event yet.</summary>
 internal sealed record StartedConference(Guid Meeting, string Server, MeetingEndedPayload Data);
-
-/// <summary>
-/// The payload of a <c>meeting.ended</c> event. It omits the meeting's GUID, which would let any recipient join.
-/// </summary>
-internal sealed record MeetingEndedPayload(string Slug, string IdempotentId, string Name, DateTimeOffset StartedAt);

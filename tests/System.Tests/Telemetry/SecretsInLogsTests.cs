@@ -48,6 +48,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "sessionId",
             "recordingId",
             "linkId",
+            "publicId",
             "campaign",
             "year",
             "month",

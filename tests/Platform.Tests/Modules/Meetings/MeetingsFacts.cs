@@ -7,6 +7,7 @@ internal sealed class MeetingsFacts : ModuleFacts
             meetings.manage           GET    /api/meetings
             meetings.write            POST   /api/meetings
             meetings.manage           GET    /api/meetings.xlsx
+            meetings.read             GET    /api/meetings/by-public-id/{publicId}
             meetings.manage           GET    /api/meetings/removed-servers
             admin                     DELETE /api/meetings/removed-servers/{name}
             meetings.manage           GET    /api/meetings/servers
